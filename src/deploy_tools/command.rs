@@ -205,12 +205,27 @@ impl SuggestedCommand {
         if is_one { self.with_same_stacks() } else { self.with_same_inputs() }
     }
 
+    /// Like [`Self::with_same_stack`], for a command with `--live`, which cannot be combined with an inventory.
+    pub(crate) fn with_same_stack_without_inventory(self) -> Self {
+        let Some(Invocation { stack_options, stacks, .. }) = INVOCATION.get() else { return self };
+        let options = stack_options.iter().filter(|(name, _)| *name != "-n");
+        let command = options.fold(self, |command, (name, value)| command.option(name, value));
+        if let [only] = &stacks[..] { command.argument(only) } else { command }
+    }
+
     /// Like [`Self::with_same_stack`], and adds `name` if this run does not name one stack.
     pub(crate) fn with_stack(self, name: &str) -> Self {
         let is_named = INVOCATION.get().is_some_and(|it| {
             it.stacks.len() == 1 || it.stack_options.iter().any(|(option, _)| *option == "-s")
         });
         if is_named { self.with_same_stack() } else { self.with_same_inputs().argument(name) }
+    }
+
+    /// Adds a placeholder for the old side of `diff`. Beside `-c`, a bare word would be taken for the name of the stack.
+    pub(crate) fn some_revision(self) -> Self {
+        let mut options = INVOCATION.get().into_iter().flat_map(|it| &it.stack_options);
+        let names_files = options.any(|(option, _)| *option == "-c");
+        self.text(if names_files { "--git REVISION" } else { "REVISION" })
     }
 
     /// Adds flags, or a placeholder such as `FILE`.

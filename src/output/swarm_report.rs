@@ -171,6 +171,7 @@ impl<T> Swarms<T> {
         page.blank()?;
         conclusion.closing.iter().try_for_each(|it| page.line(0, it))?;
         not_checked::human(&conclusion.gaps, conclusion.main_limit.as_deref(), width, page.out)?;
+        conclusion.highlights.iter().try_for_each(|it| page.hanging_line(0, it))?;
         page.verdict(conclusion.status.into(), &conclusion.verdict)
     }
 
@@ -183,6 +184,9 @@ impl<T> Swarms<T> {
     ) -> io::Result<()> {
         let status = StatusSymbol::from(conclusion.status).emoji();
         writeln!(out, "### {status} {}", message_to_markdown(&conclusion.verdict))?;
+        for sentence in &conclusion.highlights {
+            writeln!(out, "\n{}", escape_markdown(sentence))?;
+        }
         if !conclusion.findings.is_empty() {
             writeln!(out)?;
         }
@@ -304,6 +308,8 @@ pub(super) struct Conclusion {
     /// What "Not checked" starts with: the part of the command's own question that it cannot answer.
     pub main_limit: Option<String>,
     pub gaps: NotChecked,
+    /// The sentences that stand next to the verdict.
+    pub highlights: Vec<String>,
     pub status: DeployStatus,
     pub verdict: String,
 }

@@ -19,6 +19,9 @@ pub(in crate::output) const PIPED_WIDTH: usize = 100;
 /// A column of sentences is hard to read if it is narrower than this.
 const NARROWEST_PROSE: usize = 18;
 
+/// The width that a wide last column keeps before the long names in the first column stay in one piece.
+const WIDE_PROSE: usize = 22;
+
 /// The width that the last column keeps before an item of a list, such as `node.role == manager`, stays in one piece.
 const COMFORTABLE_PROSE: usize = 30;
 
@@ -37,6 +40,7 @@ pub(crate) struct ColumnTable {
     pub(in crate::output) rows: Vec<Vec<TableCell>>,
     /// The title of each group of rows, by the index of its first row. An empty title only ends the previous group.
     pub(in crate::output) groups: BTreeMap<usize, String>,
+    has_wide_last_column: bool,
 }
 
 /// A cell, optionally in the color of a status.
@@ -46,6 +50,8 @@ pub(in crate::output) struct TableCell {
     pub status: Option<StatusSymbol>,
     /// A dimmed remark. It follows the text in parentheses, or else takes the next line.
     pub detail: Option<String>,
+    /// Lines such as `stays down: db`, each optionally in the color of a status. Their continuations are indented.
+    pub facts: Vec<(Option<StatusSymbol>, String)>,
     /// A line that starts with this status, and is in its color.
     pub mark: Option<(StatusSymbol, String)>,
 }
@@ -85,6 +91,21 @@ impl TableCell {
         Self { detail: Some(escape_control_chars(detail).into_owned()), ..self }
     }
 
+    /// Extends the detail by those `parts` that are not empty.
+    pub(in crate::output) fn with_details(self, parts: impl IntoIterator<Item = String>) -> Self {
+        let parts = parts.into_iter().filter(|it| !it.is_empty());
+        let parts = parts.map(|it| escape_control_chars(&it).into_owned());
+        let detail = self.detail.into_iter().chain(parts).reduce(|all, next| all + ", " + &next);
+        Self { detail, ..self }
+    }
+
+    /// Creates a cell with a line for each fact.
+    pub(in crate::output) fn of_facts(facts: &[(Option<StatusSymbol>, String)]) -> Self {
+        let facts =
+            facts.iter().map(|(status, it)| (*status, escape_control_chars(it).into_owned()));
+        Self { facts: facts.collect(), ..Self::default() }
+    }
+
     /// Adds a line with a problem.
     pub(in crate::output) fn with_mark(self, status: StatusSymbol, problem: &str) -> Self {
         Self { mark: Some((status, Self::of_problem(status, problem).text)), ..self }
@@ -95,12 +116,21 @@ impl TableCell {
         self.detail.as_ref().map_or_else(|| self.text.clone(), |it| format!("{} ({it})", self.text))
     }
 
+    /// Returns its lines for a format that wraps them itself.
+    pub(in crate::output) fn unwrapped_lines(&self) -> Vec<String> {
+        let mut lines = vec![self.text_with_detail()];
+        lines.extend(self.facts.iter().map(|(_, it)| it.clone()));
+        lines.extend(self.mark.iter().map(|(_, it)| it.clone()));
+        lines.retain(|it| !it.is_empty());
+        lines
+    }
+
     /// Returns the status of its problem, if it has one.
     pub(in crate::output) fn problem(&self) -> Option<StatusSymbol> {
         self.status.or(self.mark.as_ref().map(|(status, _)| *status))
     }
 
-    /// Wraps the cell into lines of at most `width` columns: its text, its dimmed detail, and its marked problem.
+    /// Wraps the cell into lines of at most `width` columns: its text, its dimmed detail, its facts, and its marked problem.
     ///
     /// The text has the color of the cell's status, or else the `usual` style. The detail follows it in parentheses if
     /// it fits on the last line, and otherwise starts a new one. `breaks` are the separators at which the text and the
@@ -125,6 +155,11 @@ impl TableCell {
                 _ => lines.extend(styled(detail, LIST_BREAKS, Style::Dim)),
             }
         }
+        for (status, fact) in &self.facts {
+            let style = status.map_or(usual, Style::Sign);
+            let wrapped = wrap_hanging(fact, width, GAP, breaks).into_iter();
+            lines.extend(wrapped.map(|text| CellLine { text, style, dimmed: String::new() }));
+        }
         if let Some((status, problem)) = &self.mark {
             lines.extend(styled(problem, breaks, Style::Sign(*status)));
         }
@@ -141,7 +176,18 @@ impl CellLine {
 impl ColumnTable {
     pub(in crate::output) fn new(heads: &[impl AsRef<str>], right: &[usize]) -> Self {
         let heads = heads.iter().map(|it| escape_control_chars(it.as_ref()).into_owned()).collect();
-        Self { heads, right: right.to_vec(), rows: Vec::new(), groups: BTreeMap::new() }
+        Self {
+            heads,
+            right: right.to_vec(),
+            rows: Vec::new(),
+            groups: BTreeMap::new(),
+            has_wide_last_column: false,
+        }
+    }
+
+    /// Makes the table wrap long names before its last column gets narrower than [`WIDE_PROSE`].
+    pub(in crate::output) fn with_wide_last_column(self) -> Self {
+        Self { has_wide_last_column: true, ..self }
     }
 
     /// Starts a group with the next row.
@@ -245,22 +291,7 @@ impl ColumnTable {
 
         // The last column has the sentences, so the weights 2 and 3 below let it stay half as wide again as the others.
         let last = columns.len() - 1;
-        let whole_words: Vec<_> = columns
-            .map(|it| self.longest_piece(it, " ").max(NARROWEST_PROSE.min(widths[it])))
-            .collect();
-        let mut whole_items: Vec<_> =
-            (0..last).map(|it| self.longest_piece(it, ", ").max(whole_words[it])).collect();
-        whole_items.push(whole_words[last].max(COMFORTABLE_PROSE));
-        // Shrink in three passes, each with a minimum for every column. The first keeps the items of lists whole, and
-        // the second the words. The third only leaves room for an indentation and one character.
-        // As a last resort, words are broken, but the names in the first column only after all others.
-        let longest_words: Vec<_> = (0..=last).map(|it| self.longest_piece(it, " ")).collect();
-        let mut whole_names: Vec<_> =
-            longest_words.iter().map(|it| NARROWEST_PROSE.min(*it)).collect();
-        whole_names[0] = longest_words[0];
-        for minimums in
-            [whole_items, whole_words, longest_words, whole_names, vec![GAP + 1; widths.len()]]
-        {
+        for minimums in self.minimum_widths(&widths) {
             while widths.iter().sum::<usize>() > room {
                 let reducible = (0..=last).filter(|it| widths[*it] > minimums[*it]);
                 let Some(widest) =
@@ -279,6 +310,42 @@ impl ColumnTable {
             widths[last] += spare;
         }
         widths
+    }
+
+    /// Returns the minimum of each column for each pass of shrinking, given their `unwrapped` widths.
+    ///
+    /// The first pass keeps the items of lists whole, and the next two the words. Then long words are broken, and those
+    /// in the first column last. A heading is only wrapped if the headings alone do not fit.
+    fn minimum_widths(&self, unwrapped: &[usize]) -> Vec<Vec<usize>> {
+        let last = unwrapped.len() - 1;
+        let longest_words: Vec<_> = (0..=last).map(|it| self.longest_piece(it, " ")).collect();
+        let whole_words: Vec<_> = (0..=last)
+            .map(|it| longest_words[it].max(NARROWEST_PROSE.min(unwrapped[it])))
+            .collect();
+        let mut whole_items: Vec<_> =
+            (0..last).map(|it| self.longest_piece(it, ", ").max(whole_words[it])).collect();
+        whole_items.push(whole_words[last].max(COMFORTABLE_PROSE));
+        let short_words: Vec<_> = longest_words.iter().map(|it| NARROWEST_PROSE.min(*it)).collect();
+        let mut whole_names = short_words.clone();
+        whole_names[0] = longest_words[0];
+
+        let mut passes =
+            vec![whole_items, whole_words, longest_words, whole_names, short_words.clone()];
+        if self.has_wide_last_column {
+            for minimums in &mut passes {
+                minimums[last] = minimums[last].max(WIDE_PROSE);
+            }
+        }
+        // This leaves room for an indentation and one character.
+        let narrowest = vec![GAP + 1; unwrapped.len()];
+        passes.extend([short_words, narrowest.clone()]);
+        for minimums in &mut passes {
+            for (minimum, head) in minimums.iter_mut().zip(&self.heads) {
+                *minimum = head.width().max(*minimum);
+            }
+        }
+        passes.push(narrowest);
+        passes
     }
 
     /// Returns the cells of a column, each with its indentation.
@@ -304,7 +371,9 @@ impl ColumnTable {
     fn longest_piece(&self, column: usize, separator: &str) -> usize {
         let longest = self.cells(column).filter_map(|(indent, cell)| {
             let text = cell.text.replace(" ×", "_×");
-            text.split_inclusive(separator).map(|it| indent + it.trim_end().width()).max()
+            let of_text = text.split_inclusive(separator).map(|it| it.trim_end().width());
+            let of_facts = cell.facts.iter().flat_map(|(_, it)| it.split_inclusive(separator));
+            Some(indent + of_text.chain(of_facts.map(|it| GAP + it.trim_end().width())).max()?)
         });
         longest.max().unwrap_or_default()
     }
@@ -312,9 +381,14 @@ impl ColumnTable {
 
 /// Wraps a text after the first of the `breaks` with which its pieces fit.
 fn wrap(text: &str, width: usize, breaks: &[&str]) -> Vec<String> {
+    wrap_hanging(text, width, 0, breaks)
+}
+
+/// Like [`wrap`], and starts each line but the first with `indent` spaces.
+fn wrap_hanging(text: &str, width: usize, indent: usize, breaks: &[&str]) -> Vec<String> {
     let mut lines = vec![String::new()];
     // A count stays with its name, as in `w1 ×2`.
-    add_wrapped(&text.replace(" ×", "\u{a0}×"), width, breaks, &mut lines);
+    add_wrapped(&text.replace(" ×", "\u{a0}×"), width, indent, breaks, &mut lines);
     lines
         .iter()
         .map(|it| it.trim_end().replace("\u{a0}×", " ×"))
@@ -323,16 +397,22 @@ fn wrap(text: &str, width: usize, breaks: &[&str]) -> Vec<String> {
 }
 
 /// Appends `text` to the `lines`. If it is too long for a line of its own, it is split at the first of the `separators`.
-fn add_wrapped(text: &str, width: usize, separators: &[&str], lines: &mut Vec<String>) {
+fn add_wrapped(
+    text: &str,
+    width: usize,
+    indent: usize,
+    separators: &[&str],
+    lines: &mut Vec<String>,
+) {
     let needed = text.trim_end().width();
     match (lines.last_mut(), separators) {
         (Some(line), _) if line.width() + needed <= width => line.push_str(text),
-        (_, [separator, finer @ ..]) if needed > width => {
+        (_, [separator, finer @ ..]) if indent + needed > width => {
             for piece in text.split_inclusive(separator) {
-                add_wrapped(piece, width, finer, lines);
+                add_wrapped(piece, width, indent, finer, lines);
             }
         }
-        _ => lines.push(text.to_owned()),
+        _ => lines.push(" ".repeat(indent) + text),
     }
 }
 

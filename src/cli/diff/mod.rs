@@ -17,6 +17,8 @@ mod sides;
 
 pub(super) use arguments::Arguments;
 
+pub(super) use operands::is_outside_git;
+
 use swarm_plan_core::parallel::in_parallel;
 
 use crate::analysis::verdict::Objection;

@@ -230,7 +230,8 @@ fn old_directory(old: &Path, new: &Path) -> PathSide {
     }
 }
 
-fn is_outside_git(path: &Path) -> bool {
+/// Whether no Git repository contains a path.
+pub(in crate::cli) fn is_outside_git(path: &Path) -> bool {
     !is_repository(&root_of(&full_path(path), &Disk), &Disk)
 }
 

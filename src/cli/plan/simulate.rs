@@ -1,6 +1,7 @@
 //! Simulates one swarm, and decides its status.
 
 use std::collections::BTreeMap;
+use std::path::Path;
 
 use swarm_plan_core::plan::failure_effect::FailureModel;
 use swarm_plan_core::plan::{self, Plan};
@@ -11,6 +12,7 @@ use crate::analysis::outcome::{self, DeployStatus, PlanBasis};
 use crate::analysis::swarm::{PlanQuestion, ShownPlan};
 use crate::analysis::verdict::{Entry, Policy, ProblemAssessment, Verdict};
 use crate::cli::args::GlobalArgs;
+use crate::cli::diff::is_outside_git;
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::plan::arguments::{Arguments, assumptions};
 use crate::cli::plan::prepare::PreparedSwarm;
@@ -145,6 +147,7 @@ impl<'p> SimulatedSwarm<'p> {
             facts: planned.swarm.whole().facts(),
             failures: &self.failures,
             selection,
+            is_in_repository: !is_outside_git(Path::new(".")),
             // The list is only filled if the plan covers several stacks.
             stacks: if self.stacks.len() == 1 { &[] } else { &self.stacks },
             labels: &self.labels,

@@ -1,10 +1,12 @@
 //! What an update of a service does, and how it proceeds. `plan`, `diff` and the editor all describe this one value.
 //!
-//! Start with [`UpdateForecast`]. `downtime` works out which requests fail.
+//! Start with [`UpdateForecast`]. `downtime` works out which requests fail, and `method` words the order and the batches.
 
 mod downtime;
+mod method;
 
 pub(crate) use downtime::Downtime;
+pub(crate) use method::UpdateMethod;
 
 use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::{OneShot, Plan, Update};
@@ -158,9 +160,8 @@ impl UpdateForecast {
         length > SLOW_UPDATE && !self.is_one_batch()
     }
 
-    /// Whether it stops the only task and then starts another, as Swarm does by default.
-    pub(crate) fn is_plain_restart(&self) -> bool {
-        self.tasks.all == Some(1) && !self.starts_first
+    fn is_single_task(&self) -> bool {
+        self.tasks.all == Some(1)
     }
 
     /// Returns the effect in a few words, such as `down for 15s`.
@@ -205,31 +206,29 @@ impl UpdateForecast {
     /// Returns the batch size, the order and the duration, such as `2 at a time, start-first, 2 min`. A single task has
     /// only an order.
     pub(crate) fn method(&self) -> String {
-        let order = if self.starts_first { "start-first" } else { "stop-first" };
-        if self.tasks.all == Some(1) {
-            return order.to_owned();
-        }
+        self.method_beside(None)
+    }
 
-        let batch = if self.is_one_batch() && self.batch != 1 {
-            "all at once".to_owned()
-        } else {
-            format!("{} at a time", self.batch)
-        };
-        match self.length {
-            UpdateLength::Simulated(length) if self.is_slow() => {
-                format!("{batch}, {order}, takes {}", rounded_duration(length))
+    /// Like [`Self::method`], without what the `usual` method of a table already says. The result can be empty.
+    pub(crate) fn method_beside(&self, usual: Option<UpdateMethod>) -> String {
+        let duration = match self.length {
+            _ if self.is_single_task() => None,
+            // Without the order before it, a bare duration would read as the downtime.
+            UpdateLength::Simulated(length) if self.is_slow() || usual.is_some() => {
+                Some(format!("takes {}", rounded_duration(length)))
             }
-            UpdateLength::Simulated(length) => {
-                format!("{batch}, {order}, {}", rounded_duration(length))
-            }
+            UpdateLength::Simulated(length) => Some(rounded_duration(length)),
             UpdateLength::AtLeast(length) if self.is_slow() => {
-                format!("{batch}, {order}, takes over {}", format_duration(length))
+                Some(format!("takes over {}", format_duration(length)))
             }
             UpdateLength::PerBatch(delay) if self.is_slow() => {
-                format!("{batch}, {order}, {} apart", format_duration(delay))
+                Some(format!("{} apart", format_duration(delay)))
             }
-            _ => format!("{batch}, {order}"),
-        }
+            _ => None,
+        };
+        let mut parts = self.differences(usual);
+        parts.extend(duration);
+        parts.join(", ")
     }
 }
 

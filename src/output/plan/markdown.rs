@@ -46,6 +46,7 @@ pub(super) fn write_swarm(
     if let Some(nodes) = &swarm.nodes {
         writeln!(out)?;
         table(nodes, out)?;
+        swarm.node_notes.iter().try_for_each(|it| writeln!(out, "\n{}", rich(it)))?;
     }
 
     // If the real nodes are unknown, the report hides the made-up ones unless the user has asked about them.
@@ -137,14 +138,9 @@ pub(in crate::output) fn table(table: &ColumnTable, out: &mut dyn Write) -> io::
             writeln!(out, "| **{}** |{}", escape_markdown(title), " |".repeat(heads.len() - 1))?;
         }
         let cells = row.iter().map(|cell| {
-            let lines = [cell.text_with_detail()]
-                .into_iter()
-                .chain(cell.mark.clone().map(|(_, text)| text));
-            lines
-                .filter(|it| !it.is_empty())
-                .map(|it| escape_markdown(&it))
-                .collect::<Vec<_>>()
-                .join("<br>")
+            let lines: Vec<_> =
+                cell.unwrapped_lines().iter().map(|it| escape_markdown(it)).collect();
+            lines.join("<br>")
         });
         let mut cells: Vec<_> = cells.collect();
         // Markdown has no indentation, so a row that is a group of its own must look like a heading.

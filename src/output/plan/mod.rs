@@ -58,6 +58,7 @@ pub(in crate::output) fn placement_table(
     let simulation = SwarmPlan::of_simulation(plan, SwarmSelection::DEFAULT);
     let (table, _) =
         report::ServiceTable::new(&SwarmPlan { facts, broken, entrances, ..simulation })
+            .with_whole_methods()
             .layout(true);
     table
 }

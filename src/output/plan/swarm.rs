@@ -31,6 +31,8 @@ pub(crate) struct SwarmPlan<'a> {
     pub failures: &'a FailureModel,
     /// The swarm that suggested commands reach.
     pub selection: &'a SwarmSelection,
+    /// Whether the command runs in a Git repository, so that a suggested command can name a revision.
+    pub is_in_repository: bool,
     /// The names of the stacks in the order of their deploys; empty for one stack.
     pub stacks: &'a [&'a str],
     /// The label of each deploy, in the same order.
@@ -93,6 +95,7 @@ impl<'a> SwarmPlan<'a> {
             facts: SpecFacts::NONE,
             failures: &NO_LINKS,
             selection,
+            is_in_repository: false,
             stacks: &[],
             labels: &[],
             rejected: &[],

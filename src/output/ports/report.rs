@@ -108,6 +108,14 @@ impl PortsReport<'_> {
         gaps.remove(GapKind::RefusedStacks);
 
         let verdict = self.swarms.verdict(verdict::result(&self.swarms));
-        Conclusion { findings, closing, main_limit, gaps, status: self.status(), verdict }
+        Conclusion {
+            findings,
+            closing,
+            main_limit,
+            gaps,
+            highlights: Vec::new(),
+            status: self.status(),
+            verdict,
+        }
     }
 }

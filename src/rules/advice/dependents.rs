@@ -39,28 +39,30 @@ impl<'a> Dependents<'a> {
     /// Returns who depends on the service with this name in the swarm.
     pub(crate) fn of(&self, service: &str) -> AffectedDependents<'a> {
         let callers = self.calls_to(service).map(|it| it.name).collect();
-        AffectedDependents { callers, routes: self.routes_to(service) }
+        AffectedDependents { callers, routes: self.routes_to(&[service]) }
     }
 
     fn calls_to(&self, service: &str) -> impl Iterator<Item = Caller<'a>> {
         self.callers.get(service).into_iter().flatten().copied()
     }
 
-    /// Follows the callers of a service outwards, and collects the addresses of each.
-    fn routes_to(&self, service: &str) -> Vec<String> {
+    /// Follows the callers of some services outwards, and collects the addresses of each.
+    pub(crate) fn routes_to(&self, services: &[&str]) -> Vec<String> {
         if self.routes.is_empty() {
             return Vec::new();
         }
 
-        let mut reached = vec![service];
-        let mut seen = BTreeSet::from([service]);
+        let mut reached = services.to_vec();
+        let mut seen: BTreeSet<_> = services.iter().copied().collect();
         let mut routes = Vec::new();
         let mut addresses = BTreeSet::new();
         let mut next = 0;
         while let Some(&name) = reached.get(next) {
             // A proxy serves its other routes without the services that it calls.
             let own = self.routes.get(name).into_iter().flatten();
-            let own = own.filter(|it| next == 0 || it.service == name).map(|it| it.text.clone());
+            let own = own
+                .filter(|it| next < services.len() || it.service == name)
+                .map(|it| it.text.clone());
             routes.extend(own.filter(|it| addresses.insert(it.clone())));
 
             let callers = self.calls_to(name).filter(|it| !it.is_scrape).map(|it| it.name);

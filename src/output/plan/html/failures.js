@@ -26,7 +26,7 @@ function resultOf({ stack, isLarge, ownAndNeeded, short }, failure) {
  * Only problems get a sign, because the page's verdict can be a ✗ even if these tasks recover.
  */
 function failureCard(view, failure, restore) {
-  const { ownAndNeeded, named, sign, FAULT } = view;
+  const { ownAndNeeded, named, faultSign, FAULT } = view;
   const [MOST_SERVICES, MOST_TASKS] = [200, 20];
   const outcomes = {
     moved: (it) => `${it.from} → ${it.to}`,
@@ -36,7 +36,7 @@ function failureCard(view, failure, restore) {
     gone: () => "will stop with the node",
     "not-moved": (it) => `will not be replaced until ${it.from} returns, because jobs do not move`,
   };
-  const task = (it) => make("p", null, breakable(it.slot === null ? it.service : `${it.service}.${it.slot}`), " ", recovers(it) ? null : [sign(false), " "], outcomes[it.outcome](it),
+  const task = (it) => make("p", null, breakable(it.slot === null ? it.service : `${it.service}.${it.slot}`), " ", recovers(it) ? null : [faultSign(), " "], outcomes[it.outcome](it),
     it.left_behind.length ? breakable(`; its data stays on ${it.from}: ${it.left_behind.join(", ")}`) : null);
   const hits = new Map(failure.services.map((it) => [it.service, it]));
   const counts = (it) => (it ? [String(it.before), make("span", { class: it.at_once < it.before && "doubtful" }, String(it.at_once)),
@@ -52,14 +52,14 @@ function failureCard(view, failure, restore) {
       make("h3", { class: verdict }, survived ? null : `${FAULT} `, `${failure.kind === "asked" ? "If" : "Without"} ${failure.lost}`, view.stack && prose(`, for ${view.stack} and what it needs`)),
       make("button", { class: "small", type: "button", onclick: restore }, "bring it back (Esc)")),
     make("p", null, withCode(text)),
-    view.stack === null ? make("p", { class: "effect" }, withCode(`Effect: ${view.answer.effects[failure.lost].text}`)) : null,
+    view.stack === null ? make("div", { class: "effect" }, view.answer.effects[failure.lost].facts.map((text) => factLine({ text }))) : null,
     list && view.isLarge ? make("details", null, make("summary", null, plural(services.length, "service")), list) : list,
     make("p", { class: "legend" }, "Swarm notices the failure after about 15s. It does not move tasks back when the node returns."));
 }
 
-/** The table of all failures, in which those with the same result share a row. `show` makes one the scenario. */
+/** The table of all failures, in which those with the same result share a row. Only problems get a sign. `show` makes one the scenario. */
 function failuresSection(view, show) {
-  const { plan, ownAndNeeded, sign } = view;
+  const { plan, ownAndNeeded, faultSign } = view;
   const MOST = 60;
   const relevant = plan.failures.filter((it) => {
     if (it.kind === "node") return ownAndNeeded(it.moves).length > 0 || !it.quorum || plan.quorum.managers.includes(it.nodes[0]);
@@ -70,7 +70,7 @@ function failuresSection(view, show) {
   const rows = [...grouped(results, (it) => `${it.survived}\n${it.text}`).values()].sort(([one], [other]) => one.survived - other.survived);
   const link = ({ failure }, at) => [at ? ", " : null, make("button", { class: "link", type: "button", onclick: () => show(failure) }, breakable(failure.lost))];
   const row = (them) => [make("th", { scope: "row", class: "many" }, them.slice(0, 4).map(link), them.length > 4 ? ` and ${them.length - 4} more` : null),
-    [sign(them[0].survived), " ", withCode(them[0].text)]];
+    [them[0].survived ? null : [faultSign(), " "], withCode(them[0].text)]];
   return section({ id: "losses", title: "Failures", hint: "what recovers if nodes fail" },
     card(table(["if this fails", "result"], rows.slice(0, MOST).map(row)), andMore(Math.max(0, rows.length - MOST) + plan.failures_left_out)));
 }

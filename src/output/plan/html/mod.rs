@@ -5,7 +5,7 @@
 
 mod map;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
 use serde_json::{Value, json};
@@ -183,7 +183,9 @@ fn answer(swarm: &SwarmSummary, map: Option<&ServiceMap>) -> Value {
         "heads": heads,
         "rows": rows_json(&rows),
         "notes": swarm.service_notes,
-        "nodes": swarm.nodes.as_ref().map(|it| json!({ "heads": it.heads, "rows": rows_json(&it.rows) })),
+        "method": services.method_sentence(),
+        "nodes": swarm.nodes.as_ref().map(|it| json!({ "heads": it.heads, "rows": rows_json(&it.rows), "notes": swarm.node_notes })),
+        "single_points": swarm.single_points.as_ref().map(|it| json!({ "count": it.count(), "names": it.names(planned) })),
         "advice": swarm.advice(),
         "after_deploy": wording::after_deploy(planned.plan),
         "about_nodes": planned.assumed_nodes.map(|it| format!("Not checked: {}.", wording::unknown_nodes(it))),
@@ -196,7 +198,11 @@ fn rows_json(rows: &[Vec<TableCell>]) -> Value {
             .mark
             .as_ref()
             .map(|(status, text)| json!({ "text": text, "verdict": verdict_word(*status) }));
-        json!({ "text": cell.text_with_detail(), "verdict": cell.status.map(verdict_word), "mark": mark })
+        let facts = cell
+            .facts
+            .iter()
+            .map(|(status, text)| json!({ "text": text, "verdict": status.map(verdict_word) }));
+        json!({ "facts": facts.collect::<Value>(), "text": cell.text_with_detail(), "verdict": cell.status.map(verdict_word), "mark": mark })
     };
     rows.iter().map(|row| row.iter().map(cell).collect::<Value>()).collect()
 }
@@ -235,18 +241,19 @@ pub(in crate::output) fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
-/// Returns the summary of each failure by its name, and whether it might hit a service that the plan has elsewhere.
+/// Returns the cost of each failure by its name, and the services that it might hit although the plan has them elsewhere.
 fn failure_effects(planned: &SwarmPlan) -> Value {
     let plan = planned.plan;
-    let dependents = planned.dependents();
+    let costs = wording::FailureCosts::new(planned);
     let effects = plan.failures.iter().chain(&plan.what_if).map(|failure| {
         let text = wording::FailureText::new(planned, failure);
         let at_risk = text.effect.possible.iter().filter(|(_, it)| it.is_at_risk());
         let possible: Value =
             at_risk.map(|(it, _)| json!({ "service": plan.services[*it].name })).collect();
+        let facts = costs.cell(&text, &BTreeSet::new()).unwrapped_lines();
         (
             wording::lost_short(plan, &failure.lost),
-            json!({ "text": text.summary(&dependents), "possible": possible }),
+            json!({ "facts": facts, "damage": (!failure.is_survived()).then(|| text.lasting_damage()), "possible": possible }),
         )
     });
     effects.collect()

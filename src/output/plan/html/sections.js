@@ -23,13 +23,15 @@ function headline(view, lost, heading) {
     const { survived } = resultOf(view, lost);
     const possible = answer.effects[lost.lost].possible.map((it) => it.service);
     const own = !survived ? answer.fault : possible.length ? "doubtful" : "good";
-    const text = !lost.quorum && !plan.assumed_nodes ? "the managers will lose their quorum"
-      : !survived ? "not all tasks will recover" : possible.length ? `${few(possible, 3)} might not recover` : "all tasks will recover";
+    // The managers of assumed nodes say nothing about the real quorum.
+    const damage = (lost.quorum || !plan.assumed_nodes) && answer.effects[lost.lost].damage;
+    const recovery = !survived ? "not all tasks will recover" : possible.length ? `${few(possible, 3)} might not recover` : "all tasks will recover";
+    const text = damage || `${recovery} without ${lost.lost}`;
     // A problem of the deploy itself remains in every scenario.
     const remains = !plan.what_if && summary.verdict !== "good";
     summary = {
       verdict: ["bad", "doubtful", "good"].find((it) => it === own || (remains && it === summary.verdict)),
-      text: `${text} without ${lost.lost}${remains ? `. With all nodes, ${summary.text}` : ""}`,
+      text: `${text}${remains ? `. With all nodes, ${summary.text}` : ""}`,
     };
   }
   // Only the heading of the page says that all is well. A ✓ below it could contradict a ✗ there.
@@ -91,15 +93,21 @@ function problemsSection({ answer, stack }) {
     folded(cards.slice(MOST), plural(cards.length - MOST, "more problem")), folded(others, `${plural(others.length, "finding")} in other stacks`)) : null;
 }
 
-/** A cell of a table from the terminal, with the problem that marks it. */
-const reportCell = ({ text, verdict, mark }) => make("span", null, make("span", { class: verdict && `certain ${verdict}` }, withCode(text)),
-  mark && make("div", { class: `certain ${mark.verdict}` }, withCode(mark.text)));
+/** One fact about a failure, such as `stays down: db`, with its label in bold. */
+function factLine({ text, verdict }) {
+  const end = text.indexOf(": ") + 1;
+  return make("div", { class: `fact certain ${verdict ?? ""}` }, end ? make("b", null, text.slice(0, end)) : null, prose(text.slice(end)));
+}
 
-/** The table of the terminal. Its notes are about the whole swarm, so a single stack does not get them. */
+/** A cell of a table from the terminal, with its facts and the problem that marks it. */
+const reportCell = ({ text, verdict, facts, mark }) => make("span", null, make("span", { class: verdict && `certain ${verdict}` }, withCode(text)),
+  facts.map(factLine), mark && make("div", { class: `certain ${mark.verdict}` }, withCode(mark.text)));
+
+/** The table of the terminal. Its notes are about the whole swarm, so a single stack gets only the usual update method. */
 function servicesSection({ answer, stack, isLarge, includes, named }, lost) {
   const rows = answer.rows.filter(([name]) => includes(name.text));
   if (!rows.length) return null;
-  const notes = answer.notes.map((it) => make("p", null, withCode(it)));
+  const notes = (stack === null ? answer.notes : [answer.method].filter(Boolean)).map((it) => make("p", null, withCode(it)));
   const hits = new Map(lost?.services.map((it) => [it.service, it]));
   const after = (name) => {
     const hit = hits.get(name);
@@ -107,7 +115,7 @@ function servicesSection({ answer, stack, isLarge, includes, named }, lost) {
   };
   const [first, ...heads] = answer.heads.map((it) => it.toLowerCase());
   return section({ id: "services", title: "Services", hint: isLarge && `all ${rows.length} in one table`, isOpen: !isLarge },
-    card(table([first, `without ${lost?.lost}`, ...heads], rows.map(([name, ...cells]) => [named(name.text), after(name.text), ...cells.map(reportCell)])), stack === null ? notes : null));
+    card(table([first, `without ${lost?.lost}`, ...heads], rows.map(([name, ...cells]) => [named(name.text), after(name.text), ...cells.map(reportCell)])), notes));
 }
 
 /** The terminal's table of nodes, which is about the whole swarm. */
@@ -115,14 +123,14 @@ function loadSection({ answer: { nodes }, stack }) {
   const MANY_ROWS = 30;
   if (!nodes || stack !== null) return null;
   return section({ id: "load", title: "Load and risks", hint: "how full each node is, and what happens if it fails", isOpen: nodes.rows.length <= MANY_ROWS },
-    card(table(nodes.heads.map((it) => it.toLowerCase()), nodes.rows.map((row) => row.map(reportCell)))));
+    card(table(nodes.heads.map((it) => it.toLowerCase()), nodes.rows.map((row) => row.map(reportCell))), nodes.notes.map((it) => make("p", null, withCode(it)))));
 }
 
 /** The main figures of the whole swarm, after the failure `lost` if there is one. Without an inventory, none is known. */
 function tiles({ plan, answer, stack, judgesFailures }, lost) {
   if (stack !== null || answer.hides_nodes) return null;
-  const singles = plan.failures.filter((it) => judgesFailures && it.kind === "node");
-  const critical = singles.filter((it) => !it.survived).length;
+  const singles = plan.failures.filter((it) => it.kind === "node");
+  const critical = answer.single_points;
   const finishing = plan.update.filter((it) => it.duration_ms !== null).length;
   const { summary } = plan;
   const gone = lost ? plan.quorum.reachable - lost.managers : 0;
@@ -134,8 +142,8 @@ function tiles({ plan, answer, stack, judgesFailures }, lost) {
   const tile = (value, label, color) => make("div", { class: "card tile" }, make("b", { class: color }, value), make("span", { class: "soft" }, label));
   return make("div", { class: "tiles" },
     tile(`${summary.tasks - missing} of ${summary.tasks}`, "tasks have a node", (summary.pending > 0 || stopped.some((it) => it.outcome !== "gone")) && "bad"),
-    singles.length ? tile(critical ? `${critical} of ${plural(singles.length, "node")}` : "No node",
-      critical > 1 ? "are single points of failure" : "is a single point of failure", critical > 0 && "doubtful") : null,
+    critical && singles.length ? tile(critical.count ? `${critical.count} of ${plural(singles.length, "node")}` : "No node",
+      [critical.count > 1 ? "are single points of failure" : "is a single point of failure", critical.names && prose(`: ${critical.names}`)], critical.count > 0 && "doubtful") : null,
     judgesFailures && quorum.managers.length && quorum.kept ? tile(plural(quorum.managers.length - gone, "manager"),
       `the quorum tolerates ${quorum.spare ? plural(quorum.spare, "failure") : "no failure"}`, quorum.spare === 0 && "doubtful") : null,
     !plan.assumed_nodes && quorum.managers.length && !quorum.kept ? tile("No quorum", `${quorum.reachable} of ${plural(quorum.managers.length, "manager")} reachable`, "bad") : null,
@@ -152,7 +160,7 @@ function pendingSection({ plan, isLarge, own, named, FAULT }) {
     const passed = FILTERS.filter((filter) => !shown.includes(filter));
     const row = (reason) => [few(reason.nodes), ...shown.map((filter) => {
       const refusal = reason.refusals.find((refusal) => refusal.filter === filter);
-      if (!refusal) return make("td", { class: "good" }, "✓");
+      if (!refusal) return make("td", { class: "good" }, "passes");
       return make("td", { class: refusal === reason.refusals[0] ? "first" : null }, make("b", { class: "bad" }, FAULT), " ", withCode(refusal.lacks.join("; ")));
     })];
     return make("div", { class: "card", "data-pending": it.service },

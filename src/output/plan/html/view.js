@@ -39,7 +39,7 @@ function viewOf(plan, answer, stack) {
     judgesFailures: !plan.assumed_nodes && plan.nodes.length > 1,
     /** The sign of what goes wrong in the simulation. It is only a risk if it rests on a guess. */
     FAULT,
-    sign: (good) => make("b", { class: good ? "good" : "bad" }, good ? "✓" : FAULT),
+    faultSign: () => make("b", { class: "bad" }, FAULT),
     /** Returns the name of a service, without that of its stack if no other stack is shown. */
     short: (name) => (onlyStack !== null && includes(name) && service(name).key) || name,
     named: (name) => [dot(name), "\u00a0", breakable(name)],

@@ -36,8 +36,11 @@ pub(super) fn write_swarm(
 ) -> io::Result<()> {
     write_tables(swarm, sections.shows_all_sections(), page)?;
     optional_sections(&swarm.planned, sections, page)?;
-    page.blank()?;
-    swarm.remarks.iter().try_for_each(|it| page.line(0, it))
+    // The remarks continue the paragraph below the table of nodes, unless a section stands between them.
+    if swarm.node_notes.is_empty() || !sections.0.is_empty() {
+        page.blank()?;
+    }
+    swarm.remarks.iter().try_for_each(|it| page.hanging_line(0, it))
 }
 
 /// Writes the table of services and the table of nodes for one swarm. With `--down` or `--drain`, it writes the effect
@@ -74,9 +77,11 @@ fn write_tables(
     }
     page.table(&services)?;
     page.blank()?;
-    omission.iter().chain(&swarm.service_notes).try_for_each(|it| page.line(0, it))?;
+    omission.iter().chain(&swarm.service_notes).try_for_each(|it| page.hanging_line(0, it))?;
     page.blank()?;
-    swarm.nodes.iter().try_for_each(|it| page.table(it))
+    swarm.nodes.iter().try_for_each(|it| page.table(it))?;
+    page.blank()?;
+    swarm.node_notes.iter().try_for_each(|it| page.hanging_line(0, it))
 }
 
 fn optional_sections(

@@ -71,6 +71,7 @@ impl MaintenanceReport<'_> {
             closing: Vec::from_iter(self.swarms.check_advice()),
             main_limit: None,
             gaps,
+            highlights: Vec::new(),
             status: self.status,
             verdict: self.swarms.verdict(SwarmResult::worst(results.collect())),
         }

@@ -2,10 +2,12 @@
 //! from it.
 //!
 //! `rows` says where each service runs and how it is updated, and `services` arranges these rows by stack and order.
-//! `nodes` has the second table, `sentences` the text around both, and `verdict` the last line. Findings come from the rules.
+//! `nodes` has the second table, `risks` what its rows add up to, `sentences` the other text, and `verdict` the last line.
+//! Findings come from the rules.
 
 mod needs;
 mod nodes;
+mod risks;
 mod rows;
 mod sentences;
 mod services;
@@ -18,12 +20,14 @@ pub(super) use verdict::swarm_result;
 use std::io;
 
 use indexmap::IndexSet;
+use swarm_plan_core::plural::plural;
 use termcolor::{NoColor, WriteColor};
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::outcome::DeployStatus;
 use crate::output::finding::FindingBlock;
 use crate::output::plan::page::TerminalPage;
+use crate::output::plan::report::risks::{NodeRisks, SinglePoints};
 use crate::output::plan::{
     PlanFormat, ShownSections, SwarmPlan, html, human, json, markdown, wording,
 };
@@ -68,6 +72,10 @@ pub(super) struct SwarmSummary<'a> {
     pub service_notes: Vec<String>,
     /// `None` if the nodes are not known or run nothing, or if the user has asked about the failure of certain ones.
     pub nodes: Option<ColumnTable>,
+    /// The facts that several rows of that table share.
+    pub node_notes: Vec<String>,
+    /// `None` for one node, for assumed nodes, and without a quorum.
+    pub single_points: Option<SinglePoints>,
     /// The sentences about the swarm as a whole, and about the limits of the simulation.
     pub remarks: Vec<String>,
 }
@@ -93,7 +101,6 @@ impl<'a> PlanReport<'a> {
         let assumed = self.swarms.contents().find_map(|it| it.assumed_nodes);
 
         let findings = self.swarms.findings(self.sections.shows_all_sections(), findings);
-        let first_step = first_step(&findings);
 
         let conclusion = Conclusion {
             findings,
@@ -101,7 +108,6 @@ impl<'a> PlanReport<'a> {
                 .iter()
                 .flat_map(|it| it.lines())
                 .map(str::to_owned)
-                .chain(first_step)
                 .chain(swarms.check_advice())
                 .collect(),
             // Not knowing the real nodes limits a plan more than anything else, so it is mentioned first.
@@ -113,6 +119,7 @@ impl<'a> PlanReport<'a> {
                 .collect::<Vec<_>>()
                 .iter()
                 .collect(),
+            highlights: single_points_of_failure(&swarms),
             status: self.status,
             verdict: swarms.verdict(verdict::result(&swarms, self.sections)),
         };
@@ -160,10 +167,14 @@ impl<'a> SwarmSummary<'a> {
         let has_nodes = !planned.hides_nodes()
             && planned.plan.what_if.is_none()
             && planned.plan.loads.iter().any(|it| it.tasks > 0);
+        let risks = NodeRisks::new(planned);
+        let (nodes, node_notes) = has_nodes.then(|| nodes::table(planned, &risks)).unzip();
         Self {
             planned: *planned,
             service_notes: sentences::about_services(planned, &services),
-            nodes: has_nodes.then(|| nodes::table(planned)),
+            nodes,
+            node_notes: node_notes.unwrap_or_default(),
+            single_points: risks.single_points(),
             remarks: sentences::about_swarm(planned),
             services,
         }
@@ -174,7 +185,9 @@ impl<'a> SwarmSummary<'a> {
 fn relate_to_earlier_swarms(swarms: &mut Swarms<SwarmSummary>) {
     let (mut notes, mut node_lists) = (IndexSet::new(), IndexSet::new());
     for swarm in swarms.0.iter_mut().filter_map(|it| it.content.as_mut()) {
-        swarm.service_notes.retain(|it| notes.insert(it.clone()));
+        // The rows of each table depend on its own usual method.
+        let method = swarm.services.method_sentence();
+        swarm.service_notes.retain(|it| method.as_ref() == Some(it) || notes.insert(it.clone()));
         let node_names: Vec<_> =
             swarm.planned.plan.cluster.nodes.iter().map(|it| it.name.value.clone()).collect();
         if !node_lists.insert(node_names) && swarm.planned.assumed_nodes.is_none() {
@@ -183,10 +196,19 @@ fn relate_to_earlier_swarms(swarms: &mut Swarms<SwarmSummary>) {
     }
 }
 
-/// Points to the most serious of several findings, which has probably scrolled out of the terminal.
-fn first_step(findings: &[FindingBlock]) -> Option<String> {
-    let [first, _, _, ..] = findings else { return None };
-    Some(format!("Start with the {} at {}.", first.severity.word(), first.location_text()?))
+/// Names the single points of failure in the tables of nodes. Swarms get a sentence each, unless all have the same.
+fn single_points_of_failure(swarms: &Swarms<SwarmSummary>) -> Vec<String> {
+    let sentence = |swarm: &SwarmSummary, scope: &str| {
+        let points = swarm.single_points.as_ref().filter(|_| swarm.nodes.is_some())?;
+        let nodes = points.names(&swarm.planned)?;
+        Some(format!("Single {} of failure{scope}: {nodes}.", plural(points.count(), "point")))
+    };
+
+    let distinct: IndexSet<_> = swarms.contents().map(|it| sentence(it, "")).collect();
+    if distinct.len() == 1 {
+        return distinct.into_iter().flatten().collect();
+    }
+    swarms.named().filter_map(|(name, it)| sentence(it, &format!(" for {name}"))).collect()
 }
 
 /// Returns the findings of the rules, starting with those that fail the deploy.

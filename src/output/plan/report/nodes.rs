@@ -4,18 +4,18 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::cluster::{Availability, NodeStatus};
 use swarm_plan_core::plan::failure_effect::Outage;
-use swarm_plan_core::plan::{Failure, Load, Lost, Share};
+use swarm_plan_core::plan::{Load, Share};
 
+use crate::output::plan::report::risks::NodeRisks;
 use crate::output::plan::wording::FailureText;
 use crate::output::plan::{SwarmPlan, wording};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
-use crate::rules::advice::dependents::Dependents;
 
 /// If more nodes than this can fail without an outage, they share a row.
 const MAX_HARMLESS: usize = 3;
 
-/// With up to this many nodes, each has its own row.
+/// With up to this many nodes, only equal ones with consecutive numbers share a row.
 const FEW_NODES: usize = 8;
 
 /// The most nodes that get a row of their own. Those with the worst failures are kept.
@@ -56,18 +56,20 @@ impl NodeFailure {
     }
 }
 
+#[derive(Clone)]
 struct NodeRow<'a> {
     node: u32,
     load: &'a Load,
-    failure: Option<FailureText<'a>>,
+    /// The cell under "IF IT FAILS".
+    cost: TableCell,
     worst: NodeFailure,
 }
 
 /// Returns the table of nodes: their tasks, the reserved share of their CPUs and memory, and what their failure does.
 ///
 /// A resource only gets a column if some task reserves it. Nodes that need no attention can share a row, whose cells
-/// then have ranges such as `25-50%`.
-pub(super) fn table(planned: &SwarmPlan) -> ColumnTable {
+/// then have ranges such as `25-50%`. The second value has the sentences below the table.
+pub(super) fn table(planned: &SwarmPlan, risks: &NodeRisks) -> (ColumnTable, Vec<String>) {
     let plan = planned.plan;
     let resources: Vec<_> = RESOURCES
         .into_iter()
@@ -79,45 +81,67 @@ pub(super) fn table(planned: &SwarmPlan) -> ColumnTable {
         .chain(["IF IT FAILS"])
         .collect();
 
-    let mut table = ColumnTable::new(&heads, &[]);
-    let dependents = planned.dependents();
-    for rows in grouped(node_rows(planned)) {
+    let mut table = ColumnTable::new(&heads, &[]).with_wide_last_column();
+    let mut shown = Vec::new();
+    for rows in with_equal_rows_merged(&grouped(node_rows(planned, risks)), planned) {
+        let unit = if rows.len() > 1 { " each" } else { "" };
         let mut cells = vec![
             names(&rows, planned),
-            range(rows.iter().map(|it| Some(i64::from(it.load.tasks))), "").into(),
+            range(rows.iter().map(|it| Some(i64::from(it.load.tasks))), unit).into(),
         ];
         cells.extend(
             resources
                 .iter()
                 .map(|(_, share)| range(rows.iter().map(|it| percent(share(it.load))), "%").into()),
         );
-        cells.push(failure_cell(&rows, &dependents, planned));
+        cells.push(failure_cell(&rows, planned));
         table.rows.push(cells);
+        shown.extend(rows.iter().filter(|it| it.cost == rows[0].cost).map(|it| it.node));
     }
-    table
+    (table, risks.notes(&shown))
 }
 
-/// Returns each node with its load, the simulated failure of that node alone, and the worst result of that failure.
-fn node_rows<'a>(planned: &SwarmPlan<'a>) -> Vec<NodeRow<'a>> {
+/// Returns each node with its load, and with what the failure of that node alone does.
+fn node_rows<'a>(planned: &SwarmPlan<'a>, risks: &NodeRisks) -> Vec<NodeRow<'a>> {
     let plan = planned.plan;
-    let of_one_node = |failure: &'a Failure| {
-        if let Lost::Node(node) = failure.lost { Some((node, failure)) } else { None }
-    };
-    let failures: BTreeMap<_, _> = plan.failures.iter().filter_map(of_one_node).collect();
-
     let rows = (0..).zip(&plan.loads).map(|(node, load)| {
-        let failure = failures.get(&node).map(|it| FailureText::new(planned, it));
-        let worst = match &failure {
-            _ if plan.cluster.nodes[node as usize].state.value == NodeStatus::Down => {
-                NodeFailure::AlreadyDown
-            }
-            // In a large swarm, not every failure is simulated.
-            None => NodeFailure::NotSimulated,
-            Some(failure) => NodeFailure::of(failure),
+        let (worst, cost) = match risks.failures.get(&node) {
+            _ if plan.cluster.nodes[node as usize].state.value == NodeStatus::Down => (
+                NodeFailure::AlreadyDown,
+                TableCell::of_problem(StatusSymbol::Risk, "it is down now"),
+            ),
+            None => (NodeFailure::NotSimulated, "not simulated".into()),
+            Some(failure) => (NodeFailure::of(failure), risks.cell(failure)),
         };
-        NodeRow { node, load, failure, worst }
+        NodeRow { node, load, cost, worst }
     });
     rows.collect()
+}
+
+/// Merges the rows of nodes such as `web-1`, `web-2` and `web-3`, if they differ only in their names.
+fn with_equal_rows_merged<'a>(
+    rows: &[Vec<NodeRow<'a>>],
+    planned: &SwarmPlan,
+) -> Vec<Vec<NodeRow<'a>>> {
+    let plan = planned.plan;
+    let state = |row: &NodeRow| {
+        let shares = RESOURCES.map(|(_, share)| {
+            let share = share(row.load);
+            if share.reserved == 0 { Some(0) } else { percent(share) }
+        });
+        (row.load.tasks, shares, availability(row, planned))
+    };
+    let runs = wording::runs(rows, |row, next| {
+        let ([row], [next]) = (&row[..], &next[..]) else { return false };
+        wording::is_next_name(plan.node(row.node), plan.node(next.node))
+            && state(row) == state(next)
+            && row.cost == next.cost
+    });
+    runs.into_iter().map(<[_]>::concat).collect()
+}
+
+fn availability(row: &NodeRow, planned: &SwarmPlan) -> Availability {
+    planned.plan.cluster.nodes[row.node as usize].availability.value
 }
 
 /// Returns the nodes of each row of the table. Those that need no attention share a row, and so do any beyond [`MAX_ROWS`].
@@ -144,10 +168,14 @@ fn grouped(mut rows: Vec<NodeRow>) -> Vec<Vec<NodeRow>> {
 }
 
 fn names(rows: &[NodeRow], planned: &SwarmPlan) -> TableCell {
-    let plan = planned.plan;
-    let cell = TableCell::from(wording::placement(plan, rows.iter().map(|it| it.node)));
-    let [only] = rows else { return cell };
-    match plan.cluster.nodes[only.node as usize].availability.value {
+    let mut nodes: Vec<_> = rows.iter().map(|it| it.node).collect();
+    nodes.sort_unstable();
+    let cell = TableCell::from(wording::node_names(planned.plan, &nodes));
+    let first = availability(&rows[0], planned);
+    if rows.iter().any(|it| availability(it, planned) != first) {
+        return cell;
+    }
+    match first {
         Availability::Active => cell,
         Availability::Drain => cell.with_detail("drained"),
         Availability::Pause => cell.with_detail("paused"),
@@ -171,20 +199,11 @@ fn range(values: impl Iterator<Item = Option<i64>> + Clone, unit: &str) -> Strin
 
 /// Returns the cell under "IF IT FAILS" for the nodes that share a row. They all have the same `worst` result, so the
 /// first is an example for the others.
-fn failure_cell(rows: &[NodeRow], dependents: &Dependents, planned: &SwarmPlan) -> TableCell {
+fn failure_cell(rows: &[NodeRow], planned: &SwarmPlan) -> TableCell {
     let first = &rows[0];
-    if first.worst == NodeFailure::AlreadyDown {
-        return TableCell::of_problem(StatusSymbol::Risk, "it is down now");
+    if rows.iter().all(|it| it.cost == first.cost) {
+        return first.cost.clone();
     }
-
-    let mut summaries = rows.iter().flat_map(|it| &it.failure).map(|it| it.summary(dependents));
-    let Some(mut text) = summaries.next() else { return "not simulated".into() };
-    if summaries.any(|it| it != text) {
-        text = format!("for example, without {}: {text}", planned.plan.node(first.node));
-    }
-    if first.worst == NodeFailure::Causes(Outage::WithoutData) {
-        TableCell::with_status(&text, StatusSymbol::Risk)
-    } else {
-        text.into()
-    }
+    let heading = format!("for example, without {}:", planned.plan.node(first.node));
+    TableCell { facts: first.cost.facts.clone(), ..TableCell::from(heading) }
 }

@@ -35,15 +35,33 @@ pub(in crate::output::plan) struct ServiceRow<'a> {
     pub update: TableCell,
     /// The requests that the update in the table loses.
     pub downtime: Option<Downtime>,
-    /// Whether its update stops the only task first, which is too common to repeat in every row.
-    pub(super) is_plain_restart: bool,
+    /// The update whose method the row has to give. The table words it, because that depends on the other rows.
+    pub(super) forecast: Option<UpdateForecast>,
+}
+
+/// The fields of a [`ServiceRow`] that describe its update.
+struct UpdateColumn {
+    cell: TableCell,
+    downtime: Option<Downtime>,
+    forecast: Option<UpdateForecast>,
+}
+
+impl From<TableCell> for UpdateColumn {
+    fn from(cell: TableCell) -> Self {
+        Self { cell, downtime: None, forecast: None }
+    }
+}
+
+impl UpdateColumn {
+    fn with_method(cell: TableCell, forecast: UpdateForecast) -> Self {
+        Self { cell, downtime: None, forecast: Some(forecast) }
+    }
 }
 
 impl<'a> ServiceRow<'a> {
     /// Returns the name of its stack.
     pub(super) fn stack(&self) -> &'a str {
-        let Service { name, key, .. } = self.service;
-        key.and_then(|key| name.strip_suffix(key)?.strip_suffix('_')).unwrap_or_default()
+        wording::stack_of(self.service)
     }
 
     pub(super) fn has_problem(&self) -> bool {
@@ -96,7 +114,7 @@ impl<'a> RowBuilder<'_, 'a> {
     fn row(&self, findings: &[&ReportedFinding]) -> ServiceRow<'a> {
         let (tasks, nodes) =
             if self.planned.hides_nodes() { self.needs() } else { self.placement() };
-        let (mut update, downtime) = self.update();
+        let UpdateColumn { cell: mut update, downtime, mut forecast } = self.update();
 
         // Don't repeat a problem that the simulation has already put into the row. If it has, skip
         // `service-not-running`, and a finding that stops the tasks or the deploy if it is about placement, or if the
@@ -118,7 +136,8 @@ impl<'a> RowBuilder<'_, 'a> {
             // A forecast such as "no downtime" assumes that the new tasks work, so a finding that stops them replaces
             // it. Any other finding is added below it, as is one in a cell that already shows a problem.
             update = if worst.stops == FailureScope::Tasks && update.status.is_none() {
-                TableCell::of_problem(status, cause).with_detail(&self.configured().method())
+                forecast = Some(self.configured());
+                TableCell::of_problem(status, cause)
             } else {
                 update.with_mark(status, cause)
             };
@@ -126,6 +145,7 @@ impl<'a> RowBuilder<'_, 'a> {
             // No finding is left to give a cause, but an error is known to break the service. Unless the cell already
             // shows a problem, replace its forecast, which assumes that the update works.
             update = TableCell::of_problem(StatusSymbol::Fails, "will fail");
+            forecast = None;
         }
         // A cell has room for one mark, and a failure matters more than a risk.
         let is_worst =
@@ -141,7 +161,7 @@ impl<'a> RowBuilder<'_, 'a> {
             nodes,
             order: None,
             update,
-            is_plain_restart: downtime.is_some() && self.configured().is_plain_restart(),
+            forecast,
             downtime,
         }
     }
@@ -258,12 +278,12 @@ impl<'a> RowBuilder<'_, 'a> {
     ///
     /// If the running services are known, the cell says what this deploy does to the service. Otherwise, it describes
     /// any future update, such as "down for 15s".
-    fn update(&self) -> (TableCell, Option<Downtime>) {
+    fn update(&self) -> UpdateColumn {
         let planned = self.planned;
         let plan = planned.plan;
         let simulated = plan.update_of(self.index);
         if let Some(problem) = self.failed_update(simulated) {
-            return (problem, None);
+            return problem;
         }
 
         // Use the simulated times only if they mean something: the nodes are real or shown, the number of tasks is
@@ -281,30 +301,23 @@ impl<'a> RowBuilder<'_, 'a> {
         if let Some(fate) = self.fate_without_update() {
             // If the deploy restarts no service at all (`replaces_tasks` is false), the column would say little, so add
             // the forecast for a later update. A service that is meant to exit gets none.
-            let next = format!("next update: {}, {}", forecast.summary(), forecast.method());
             let cell = TableCell::from(fate);
-            return (
-                if self.replaces_tasks || is_one_shot { cell } else { cell.with_detail(&next) },
-                None,
-            );
+            if self.replaces_tasks || is_one_shot {
+                return cell.into();
+            }
+            let next = format!("next update: {}", forecast.summary());
+            return UpdateColumn::with_method(cell.with_detail(&next), forecast);
         }
 
         let cell = TableCell::from(forecast.summary());
         // A service that is meant to exit, or that has no tasks, loses no requests and needs no batch size or order.
         if is_one_shot {
-            (cell, None)
+            cell.into()
         } else if self.task_count() == Some(0) {
-            (
-                if self.service.spec.mode.is_per_node() {
-                    "no tasks to update"
-                } else {
-                    "scaled to 0"
-                }
-                .into(),
-                None,
-            )
+            let is_global = self.service.spec.mode.is_per_node();
+            TableCell::from(if is_global { "no tasks to update" } else { "scaled to 0" }).into()
         } else {
-            (cell.with_detail(&forecast.method()), forecast.downtime().cloned())
+            UpdateColumn { cell, downtime: forecast.downtime().cloned(), forecast: Some(forecast) }
         }
     }
 
@@ -327,16 +340,18 @@ impl<'a> RowBuilder<'_, 'a> {
     ///
     /// If the real nodes are unknown (`hides_nodes`), a lack of room on the made-up ones proves nothing. Pending tasks
     /// and jobs are then not reported here, and the stuck update of a replicated service only "needs a spare node".
-    fn failed_update(&self, simulated: Option<&Update>) -> Option<TableCell> {
+    fn failed_update(&self, simulated: Option<&Update>) -> Option<UpdateColumn> {
         let Self { planned, service, fault, .. } = *self;
         if service.is_refused() {
-            return Some(TableCell::of_problem(fault, "Swarm rejects the change"));
+            return Some(TableCell::of_problem(fault, "Swarm rejects the change").into());
         }
         if !planned.hides_nodes()
             && let Some(cause) = self.missing_tasks()
         {
             if wording::running(service, planned.facts) == 0 {
-                return Some(TableCell::with_status(&format!("cannot start: {cause}"), fault));
+                return Some(
+                    TableCell::with_status(&format!("cannot start: {cause}"), fault).into(),
+                );
             }
             let tasks = if service.is_rejected(self.planned.facts) {
                 "new tasks".to_owned()
@@ -344,7 +359,7 @@ impl<'a> RowBuilder<'_, 'a> {
                 format_count(service.missing(), "task")
             };
             let cell = TableCell::with_status(&format!("{tasks} cannot start: {cause}"), fault);
-            return Some(cell.with_detail(&self.configured().method()));
+            return Some(UpdateColumn::with_method(cell, self.configured()));
         }
         // A job without `done_at` never completes in the simulation.
         if let Some(job) = planned
@@ -352,10 +367,13 @@ impl<'a> RowBuilder<'_, 'a> {
             .job_of(self.index)
             .filter(|it| it.done_at.is_none() && !planned.hides_nodes())
         {
-            return Some(TableCell::of_problem(
-                fault,
-                &format!("only {} of {} tasks of the job can finish", job.completed, job.total),
-            ));
+            return Some(
+                TableCell::of_problem(
+                    fault,
+                    &format!("only {} of {} tasks of the job can finish", job.completed, job.total),
+                )
+                .into(),
+            );
         }
 
         // If tasks are missing even without an update, that is the problem to show, and not the stuck update.
@@ -369,7 +387,7 @@ impl<'a> RowBuilder<'_, 'a> {
             "cannot finish"
         };
         let problem = format!("{result}: {}", why_stuck(service, update));
-        Some(TableCell::of_problem(fault, &problem).with_detail(&self.configured().method()))
+        Some(UpdateColumn::with_method(TableCell::of_problem(fault, &problem), self.configured()))
     }
 
     fn configured(&self) -> UpdateForecast {

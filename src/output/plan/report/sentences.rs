@@ -9,7 +9,6 @@ use crate::analysis::outcome::DeployStatus;
 use crate::analysis::requests::{RequestPath, can_overlap, stops_all_tasks};
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::doubts::sentence;
-use crate::output::forecast::Downtime;
 use crate::output::plan::report::{ServiceRow, ServiceTable, SwarmSummary};
 use crate::output::plan::{SwarmPlan, wording};
 use crate::output::text::join_abbreviated;
@@ -18,29 +17,10 @@ use crate::output::text::join_abbreviated;
 const MAX_EARLIER_STACKS: usize = 3;
 
 /// Returns the sentences below the table of services. They explain its columns, give the order of the stacks, and warn
-/// if Swarm might choose other nodes than those shown. Each appears only if some row needs it.
+/// if the nodes rest on unknown values. Each appears only if some row needs it.
 pub(super) fn about_services(planned: &SwarmPlan, services: &ServiceTable) -> Vec<String> {
-    let mut sentences = Vec::new();
-    if services.omits_default {
-        sentences.push(
-            "A single task is updated stop-first, unless its row says start-first.".to_owned(),
-        );
-    }
-    if services.rows().any(|it| {
-        matches!(
-            it.downtime,
-            Some(Downtime::UntilRefresh(_) | Downtime::StaleRoutes { length: Some(_), .. })
-        )
-    }) {
-        sentences.push(
-            "\"Up to\" includes the requests that fail while Traefik switches tasks.".to_owned(),
-        );
-    }
-    if services.has_order {
-        sentences.push(
-            format!("Swarm updates all services at once. If several change, deploy them by ORDER. See `{}`.", SuggestedCommand::swarm_plan(planned.selection, "diff").text("--show steps").with_same_stack()),
-        );
-    }
+    let mut sentences = Vec::from_iter(services.method_sentence());
+    sentences.extend(services.has_order.then(|| how_to_follow_order(planned)));
     sentences.extend(order_of_stacks(planned, services));
 
     // The simulation ignores a constraint with an unknown value, such as `node.labels.tier == ${TIER}`. A row that
@@ -60,22 +40,21 @@ pub(super) fn about_services(planned: &SwarmPlan, services: &ServiceTable) -> Ve
             join_abbreviated(&guessed)
         ));
     }
-
-    // Leave out a service whose row promises no nodes, because its tasks are rejected or it shows constraints instead.
-    let varying: Vec<_> = services
-        .rows()
-        .filter(|it| it.service.varies && !it.service.is_rejected(planned.facts))
-        .filter(|it| planned.constraints_in_place_of_nodes(it.service).is_none())
-        .map(|it| planned.name_of(it.service))
-        .collect();
-    if !varying.is_empty() && !planned.hides_nodes() && planned.plan.cluster.nodes.len() > 1 {
-        let subject =
-            if varying.len() > 2 { "some tasks".to_owned() } else { join_abbreviated(&varying) };
-        sentences.push(format!(
-            "Swarm chooses at random among equal nodes, so {subject} might run elsewhere."
-        ));
-    }
     sentences
+}
+
+/// Names the command that prints the steps of a deploy. After an offline plan, it needs no swarm if Git has the old files.
+fn how_to_follow_order(planned: &SwarmPlan) -> String {
+    let diff = SuggestedCommand::swarm_plan(planned.selection, "diff");
+    let (command, legend) = if planned.selection.is_read {
+        (diff.text("--show steps").with_same_stack(), "")
+    } else if planned.is_in_repository {
+        let command = diff.some_revision().text("--show steps").with_same_stack();
+        (command, " (REVISION is the deployed commit)")
+    } else {
+        (diff.text("--live --show steps").with_same_stack_without_inventory(), "")
+    };
+    format!("Swarm updates all services at once. To follow ORDER{legend}: `{command}`")
 }
 
 /// Returns a sentence such as "Deploy the stack db before shop.", or `None` if the order of the stacks is free.

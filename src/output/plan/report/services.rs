@@ -6,6 +6,7 @@ use indexmap::IndexMap;
 use swarm_plan_core::plan::{Failure, Hit, Outcome, Service};
 use swarm_plan_core::plural::format_count;
 
+use crate::output::forecast::UpdateMethod;
 use crate::output::plan::report::rows::{ServiceRow, rows};
 use crate::output::plan::wording::{loses_data, running};
 use crate::output::plan::{SwarmPlan, wording};
@@ -15,9 +16,6 @@ use crate::output::table::{ColumnTable, TableCell};
 /// With more services than this in several stacks, a stack without problems shrinks to one row.
 const MANY_SERVICES: usize = 40;
 
-/// With more plain restarts than this, a sentence below the table gives their order.
-const MAX_PLAIN_RESTARTS: usize = 3;
-
 /// The services of one swarm.
 pub(in crate::output::plan) struct ServiceTable<'a> {
     planned: SwarmPlan<'a>,
@@ -25,8 +23,8 @@ pub(in crate::output::plan) struct ServiceTable<'a> {
     stacks: IndexMap<&'a str, Vec<ServiceRow<'a>>>,
     /// Whether the order matters for any service.
     pub(super) has_order: bool,
-    /// Whether the rows of single tasks leave out `stop-first`.
-    pub(super) omits_default: bool,
+    /// The method that the rows leave out, because a sentence states it.
+    usual_method: Option<UpdateMethod>,
 }
 
 impl<'a> ServiceTable<'a> {
@@ -44,15 +42,26 @@ impl<'a> ServiceTable<'a> {
         }
         let has_order = stacks.values().flatten().any(|it| it.order.is_some());
 
-        let plain_restarts: Vec<_> =
-            stacks.values_mut().flatten().filter(|it| it.is_plain_restart).collect();
-        let omits_default = plain_restarts.len() > MAX_PLAIN_RESTARTS;
-        if omits_default {
-            for row in plain_restarts {
-                row.update.detail = None;
-            }
-        }
-        Self { planned: *planned, stacks, has_order, omits_default }
+        let forecasts = stacks.values().flatten().filter_map(|it| it.forecast.as_ref());
+        let usual_method = UpdateMethod::commonest(forecasts);
+        Self { planned: *planned, stacks, has_order, usual_method }
+    }
+
+    /// Makes each row give its whole method, for a table that has no sentences below it.
+    pub(in crate::output::plan) fn with_whole_methods(self) -> Self {
+        Self { usual_method: None, ..self }
+    }
+
+    /// States the method that the rows leave out.
+    pub(in crate::output::plan) fn method_sentence(&self) -> Option<String> {
+        let has_exceptions = self.rows().any(|it| !self.differences(it).is_empty());
+        let exceptions = if has_exceptions { ", unless noted" } else { "" };
+        Some(format!("Each service updates {}{exceptions}.", self.usual_method?))
+    }
+
+    /// Returns how the method of a row differs from the usual one.
+    fn differences(&self, row: &ServiceRow) -> Vec<String> {
+        row.forecast.as_ref().map(|it| it.differences(self.usual_method)).unwrap_or_default()
     }
 
     pub(in crate::output::plan) fn rows(&self) -> impl Iterator<Item = &ServiceRow<'a>> {
@@ -69,12 +78,13 @@ impl<'a> ServiceTable<'a> {
     /// Returns the cells of a service under this `name`.
     pub(in crate::output::plan) fn cells(&self, name: &str, row: &ServiceRow) -> Vec<TableCell> {
         let order = row.order.map_or("any".to_owned(), |it| it.to_string());
+        let method = row.forecast.as_ref().map(|it| it.method_beside(self.usual_method));
         self.without_unused_order([
             name.into(),
             row.tasks.clone(),
             row.nodes.clone(),
             order.into(),
-            row.update.clone(),
+            row.update.clone().with_details(method),
         ])
     }
 
@@ -101,7 +111,7 @@ impl<'a> ServiceTable<'a> {
         let is_long =
             !shows_all_sections && self.stacks.len() > 1 && self.rows().count() > MANY_SERVICES;
 
-        let mut table = ColumnTable::new(&self.heads(), &[]);
+        let mut table = ColumnTable::new(&self.heads(), &[]).with_wide_last_column();
         let mut first_shrunk = None;
         for (stack, rows) in &self.stacks {
             table.start_group("");
@@ -174,8 +184,11 @@ impl<'a> ServiceTable<'a> {
         } else {
             format!("interrupts {}", format_count(interrupted.len(), "service"))
         };
+        let differences: BTreeSet<_> = rows.iter().flat_map(|it| self.differences(it)).collect();
+        let update =
+            TableCell::from(update).with_details(differences.iter().map(|it| format!("some {it}")));
         let name = TableCell::from(stack).with_detail(&format_count(rows.len(), "service"));
-        self.without_unused_order([name, tasks.into(), nodes.into(), "".into(), update.into()])
+        self.without_unused_order([name, tasks.into(), nodes.into(), "".into(), update])
     }
 }
 

@@ -130,6 +130,8 @@ pub(in crate::output::plan) fn swarm_result(planned: &SwarmPlan) -> String {
         let fits = |clause: &&String| clause.len() + problem.len() <= LONGEST_VERDICT;
         match [&with_names, &with_count].into_iter().find(fits) {
             Some(clause) => format!("{clause}; {problem}"),
+            // With `--down` or `--drain`, there is no table to point to.
+            None if planned.plan.what_if.is_some() => format!("{with_count}; {problem}"),
             None => format!("{with_names}; the table has more problems"),
         }
     } else if let Some(result) = result_despite_findings(planned, &findings) {

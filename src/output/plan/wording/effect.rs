@@ -1,18 +1,16 @@
-//! Puts the effect of a failure into words: briefly for the table of nodes, and in full for `--down` and `--drain`.
+//! Sorts the services of a failure by what happens to them, and describes each for `--down` and `--drain`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use indexmap::IndexSet;
-use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::Failure;
-use swarm_plan_core::plan::failure_effect::{FailureEffect, GuessedPlacement, Outage};
-use swarm_plan_core::plural::{format_count, plural};
+use swarm_plan_core::plan::failure_effect::{FailureEffect, Outage};
+use swarm_plan_core::plural::plural;
 
 use crate::output::plan::{SwarmPlan, wording};
-use crate::output::text::{
-    join_abbreviated, join_abbreviated_with_or, join_at_most, join_with_and,
-};
-use crate::rules::advice::dependents::Dependents;
+use crate::output::text::{join_abbreviated, join_abbreviated_with_or, join_at_most};
+
+/// The most characters of the names in one part of a verdict, unless one name is longer.
+const LONGEST_NAMES: usize = 52;
 
 /// One failure of a swarm, with its effect.
 pub(in crate::output::plan) struct FailureText<'a> {
@@ -34,167 +32,79 @@ impl<'a> FailureText<'a> {
         Self { planned: *planned, failure, effect: planned.failures.effect(planned.plan, failure) }
     }
 
-    /// Returns the cell under "IF IT FAILS": lost data, then what clients notice, then the other services and the quorum.
-    pub(in crate::output::plan) fn summary(&self, dependents: &Dependents) -> String {
-        if self.failure.nodes.len() == self.planned.plan.cluster.nodes.len() {
-            return "every service is down".to_owned();
-        }
-
-        let mut by_outage: BTreeMap<Outage, Vec<usize>> = BTreeMap::new();
-        for (service, outage) in &self.effect.outages {
-            let is_said_with_routes = self.effect.stopped_proxies.contains(service)
-                && *outage >= Outage::UntilNodeReturns;
-            if !is_said_with_routes {
-                by_outage.entry(*outage).or_default().push(*service);
-            }
-        }
-        let keeping_data = by_outage.split_off(&Outage::NotRestarted);
-        let describe = |(outage, services): (Outage, Vec<usize>)| {
-            self.outage_clause(outage, &services, dependents)
-        };
-
-        let mut clauses: Vec<_> = by_outage.into_iter().map(describe).collect();
-        clauses.extend(self.routes_clause());
-        clauses.extend(self.ports_clause());
-        clauses.extend(keeping_data.into_iter().map(describe));
-        clauses.extend(self.possible_clause());
-        if !self.failure.has_quorum {
-            clauses.push("no quorum: Swarm cannot replace tasks or deploy".to_owned());
-        }
-
-        match &clauses[..] {
-            [] if self.effect.stops_unrelated => {
-                format!("no outage for {}", join_abbreviated(self.planned.labels))
-            }
-            [] => "no outage".to_owned(),
-            _ => clauses.join("; "),
-        }
+    fn services_where(&self, keep: impl Fn(Outage) -> bool) -> Vec<usize> {
+        let outages = self.effect.outages.iter();
+        outages.filter(|(_, it)| keep(**it)).map(|(service, _)| *service).collect()
     }
 
-    fn names(&self, services: impl IntoIterator<Item = usize>) -> Vec<&'a str> {
-        services
+    pub(super) fn with_outage(&self, outage: Outage) -> Vec<usize> {
+        self.services_where(|it| it == outage)
+    }
+
+    /// Returns the services that have no task once Swarm has replaced what it can.
+    pub(in crate::output::plan) fn staying_down(&self) -> Vec<usize> {
+        self.services_where(|it| matches!(it, Outage::NotRestarted | Outage::UntilNodeReturns))
+    }
+
+    /// Returns the services that move away from a volume or from the directory of a bind mount.
+    pub(in crate::output::plan) fn leaving_data(&self) -> Vec<usize> {
+        self.services_where(|it| matches!(it, Outage::WithoutData | Outage::WithoutHostPath))
+    }
+
+    /// Returns the services whose clients notice the failure, because all tasks stop or one gets an empty volume.
+    pub(super) fn disrupted(&self) -> BTreeSet<usize> {
+        let stops =
+            |service: &usize| self.failure.hit_of(*service).is_some_and(|it| it.at_once == 0);
+        let stopped = self.effect.outages.keys().copied().filter(stops);
+        stopped.chain(self.with_outage(Outage::WithoutData)).collect()
+    }
+
+    /// Returns the ports that close, except those of the services that are down as long as the node anyway.
+    pub(in crate::output::plan) fn ports_of_survivors(&self) -> BTreeSet<u32> {
+        let survives = |service: usize| self.failure.hit_of(service).is_some_and(|it| it.after > 0);
+        let closed = self.effect.closed_ports.iter().filter(|(it, _)| survives(**it));
+        closed.flat_map(|(_, ports)| ports).copied().collect()
+    }
+
+    /// Names the two worst results of a failure that is not survived, as in `shop_db will stay down if w1 fails`.
+    pub(in crate::output::plan) fn lasting_damage(&self) -> String {
+        let (plan, failure) = (self.planned.plan, self.failure);
+        let event = wording::lost(plan, &failure.lost);
+        if failure.nodes.len() == plan.cluster.nodes.len() {
+            return format!("every service will be down if {event}");
+        }
+
+        let harmed = failure.moves.iter().filter(|it| !wording::is_harmless(it));
+        let jobs: BTreeSet<_> = harmed
+            .map(|it| it.service)
+            .filter(|it| plan.services[*it].spec.mode.is_job())
+            .collect();
+        let outages = [
+            (self.staying_down(), "will stay down"),
+            (self.with_outage(Outage::WithoutData), "will start with an empty volume"),
+            (self.with_outage(Outage::WithoutHostPath), "might start without data"),
+            (self.with_outage(Outage::FewerTasks), "will run with fewer tasks"),
+            (Vec::from_iter(jobs), "will not finish"),
+        ];
+        let outages = outages.iter().filter(|(services, _)| !services.is_empty());
+        let mut results = (!failure.has_quorum)
+            .then(|| "the managers will lose their quorum".to_owned())
             .into_iter()
-            .map(|it| self.planned.name_of(&self.planned.plan.services[it]))
-            .collect()
-    }
-
-    /// Describes an outage of some services, such as `db is down until the node returns, which affects api`.
-    fn outage_clause(&self, outage: Outage, services: &[usize], dependents: &Dependents) -> String {
-        let mut names: Vec<_> =
-            self.names(services.iter().copied()).into_iter().map(str::to_owned).collect();
-        let is_guess = |it: &usize| {
-            self.planned.failures.guessed(*it).is_some_and(GuessedPlacement::is_at_risk)
-        };
-        let are_all_guesses = services.iter().all(is_guess);
-        for (name, _) in
-            names.iter_mut().zip(services).filter(|(_, it)| !are_all_guesses && is_guess(it))
-        {
-            name.push_str(" (if here)");
-        }
-
-        let [is, s, its] = if names.len() == 1 { ["is", "s", "its"] } else { ["are", "", "their"] };
-        // Lost data always gets all names. An outage that ends by itself needs none if there are many.
-        let subject = match outage {
-            Outage::WithoutData | Outage::WithoutHostPath => join_with_and(&names),
-            Outage::UntilReplaced if names.len() > 2 => format_count(names.len(), "service"),
-            _ => join_abbreviated(&names),
-        };
-        let predicate = match outage {
-            Outage::WithoutData => format!("move{s} without {its} data"),
-            Outage::WithoutHostPath => {
-                format!("move{s} without {its} data, unless the nodes share it")
-            }
-            Outage::NotRestarted => format!("{is} not restarted"),
-            Outage::UntilNodeReturns | Outage::UntilReplaced => {
-                format!("{is} down {}", self.duration(services))
-            }
-            Outage::FewerTasks => format!("run{s} fewer tasks"),
-        };
-
-        let condition = if are_all_guesses { "if here, " } else { "" };
-        let clients = match outage {
-            Outage::WithoutHostPath | Outage::FewerTasks => None,
-            Outage::UntilReplaced if self.effect.outages.len() > 2 => None,
-            _ => self.clients(services, dependents),
-        };
-        format!("{condition}{subject} {predicate}{}", clients.unwrap_or_default())
-    }
-
-    /// Says how long the slowest of some services has no task.
-    fn duration(&self, services: &[usize]) -> String {
-        let times: Option<Vec<u64>> =
-            services.iter().map(|it| self.failure.hit_of(*it)?.back_after).collect();
-        match times.into_iter().flatten().max() {
-            Some(longest) => format!("for {}", format_duration(longest)),
-            None => "until the node returns".to_owned(),
-        }
-    }
-
-    /// Names the other services and the routes that notice an outage, as in `, which affects api`.
-    fn clients(&self, services: &[usize], dependents: &Dependents) -> Option<String> {
-        let stays_down =
-            |it: &usize| self.effect.outages.get(it) == Some(&Outage::UntilNodeReturns);
-        let callers = services.iter().flat_map(|it| self.planned.failures.callers_of(*it));
-        let callers = self.names(callers.filter(|it| !services.contains(it) && !stays_down(it)));
-        let mut clients: IndexSet<_> = callers.into_iter().map(str::to_owned).collect();
-        if !self.effect.stops_all_routes {
-            clients.extend(
-                services
-                    .iter()
-                    .flat_map(|it| dependents.of(self.planned.plan.services[*it].name).routes),
+            .chain(
+                outages.map(|(services, result)| format!("{} {result}", self.subject(services))),
             );
-        }
-        (!clients.is_empty()).then(|| {
-            format!(", which affects {}", join_at_most(&Vec::from_iter(clients), 2, "and"))
-        })
+
+        let worst = results.next().unwrap_or_else(|| "not all tasks will recover".to_owned());
+        let second = results.next().map(|it| format!(", and {it}")).unwrap_or_default();
+        format!("{worst} if {event}{second}")
     }
 
-    fn routes_clause(&self) -> Option<String> {
-        let proxies: Vec<_> = self.effect.stopped_proxies.iter().copied().collect();
-        let share = if self.effect.stops_all_routes { "all" } else { "some" };
-        let condition = if self.planned.failures.guessed(*proxies.first()?).is_some() {
-            ", if here"
-        } else {
-            ""
-        };
-        Some(format!(
-            "{share} routes are down {} ({}{condition})",
-            self.duration(&proxies),
-            join_abbreviated(&self.names(proxies.clone()))
-        ))
-    }
-
-    /// Names the ports that close, except those of the services that are down as long as the node anyway.
-    fn ports_clause(&self) -> Option<String> {
-        let running = self
-            .effect
-            .closed_ports
-            .iter()
-            .filter(|(it, _)| self.failure.hit_of(**it).is_some_and(|it| it.after > 0));
-        let ports: BTreeSet<u32> = running.flat_map(|(_, ports)| ports).copied().collect();
-        let verb = if ports.len() == 1 { "stops" } else { "stop" };
-        (!ports.is_empty()).then(|| format!("{} {verb} answering on this node", port_list(&ports)))
-    }
-
-    fn possible_clause(&self) -> Option<String> {
-        const MAX_POSSIBLE: usize = 6;
-
-        let at_risk: Vec<_> =
-            self.effect.possible.iter().filter(|(_, it)| it.is_at_risk()).collect();
-        let names = self.names(at_risk.iter().map(|(service, _)| **service));
-        // A long list would be repeated in every row. The row of each service's planned node has its name.
-        let names = if names.len() > MAX_POSSIBLE {
-            format_count(names.len(), "service")
-        } else {
-            join_abbreviated(&names)
-        };
-        match at_risk[..] {
-            [] => None,
-            _ if at_risk.iter().all(|(_, it)| it.has_data) => {
-                Some(format!("the data of {names} might be here"))
-            }
-            _ => Some(format!("{names} might be here, and would not recover")),
-        }
+    /// Names as many of these services as a verdict has room for.
+    fn subject(&self, services: &[usize]) -> String {
+        let names: Vec<_> =
+            services.iter().map(|it| self.planned.plan.services[*it].name).collect();
+        let usual = join_abbreviated(&names);
+        if usual.len() <= LONGEST_NAMES { usual } else { join_at_most(&names, 1, "and") }
     }
 
     /// Describes each service that is on the lost nodes, and then each that might be.
@@ -260,6 +170,5 @@ impl<'a> FailureText<'a> {
 
 /// Returns a phrase such as `ports 80 and 443`.
 pub(super) fn port_list(ports: &BTreeSet<u32>) -> String {
-    let numbers: Vec<_> = ports.iter().map(u32::to_string).collect();
-    format!("{} {}", plural(ports.len(), "port"), join_abbreviated(&numbers))
+    format!("{} {}", plural(ports.len(), "port"), join_abbreviated(&wording::port_ranges(ports)))
 }

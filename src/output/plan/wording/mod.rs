@@ -4,6 +4,7 @@
 //! `verdict`, which has the headline.
 
 mod address;
+mod cost;
 mod effect;
 mod failure;
 mod holder;
@@ -13,6 +14,7 @@ mod matrix;
 mod nowhere;
 mod order;
 mod quorum;
+mod ranges;
 mod steps;
 mod tasks;
 mod update;
@@ -20,6 +22,7 @@ mod verdict;
 mod why;
 
 pub(super) use address::{KEEP_ADDRESS, dead_address};
+pub(super) use cost::{FailureCosts, MAX_LISTED, stack_of};
 pub(super) use effect::FailureText;
 pub(super) use failure::{affected, after_deploy, breach, chance, hit, limit, lost, lost_short};
 pub(super) use holder::holders;
@@ -29,10 +32,11 @@ pub(super) use matrix::{FailureCell, FailureRow, matrix};
 pub(in crate::output) use nowhere::nowhere;
 pub(super) use order::order;
 pub(super) use quorum::{assumed_nodes, lost_nodes, quorum, quorum_after, shared, unknown_nodes};
+pub(super) use ranges::{is_next_name, name_range, port_ranges, runs};
 pub(in crate::output) use steps::order_sentence;
 pub(super) use steps::{safe_order, total_duration, updated_services};
 pub(super) use tasks::{
-    loses_data, new_nodes, nodes_of, placement, replaces, running, targets, times,
+    loses_data, new_nodes, node_names, nodes_of, placement, replaces, running, targets, times,
 };
 pub(super) use update::{
     assumed, change, crash, crash_result, dead_end, dead_ends, delay, health, job, pace, place,

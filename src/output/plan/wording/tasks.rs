@@ -6,9 +6,10 @@ use swarm_plan_core::plan::{DisplacedTask, Failure, Outcome, Plan, Service, is_r
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::facts::SpecFacts;
 
+use crate::output::plan::wording::{is_next_name, name_range, runs};
 use crate::output::text::join_abbreviated;
 
-/// With more nodes than this, a cell names only the first [`NAMED_OF_MANY`].
+/// With more nodes and ranges than this, a cell names only the first [`NAMED_OF_MANY`].
 const MAX_NAMED: usize = 8;
 const NAMED_OF_MANY: usize = 6;
 
@@ -61,15 +62,29 @@ pub(in crate::output::plan) fn new_nodes(plan: &Plan, moves: &[DisplacedTask]) -
 /// Names the `nodes` of some tasks, such as `w1, w2 ×2` or `every worker`.
 pub(in crate::output::plan) fn placement(plan: &Plan, nodes: impl Iterator<Item = u32>) -> String {
     let counts = tasks_per_node(nodes);
-    if let Some(class) = whole_class(plan, &counts) {
-        return class;
-    }
+    whole_class(plan, &counts).unwrap_or_else(|| with_ranges(plan, &Vec::from_iter(counts)))
+}
 
-    let shown = if counts.len() > MAX_NAMED { NAMED_OF_MANY } else { counts.len() };
-    let mut names: Vec<_> =
-        counts.iter().take(shown).map(|(node, tasks)| times(plan.node(*node), *tasks)).collect();
-    if shown < counts.len() {
-        names.push(format!("and {}", format_count(counts.len() - shown, "more node")));
+/// Names some nodes, such as `db, web-1..3`.
+pub(in crate::output::plan) fn node_names(plan: &Plan, nodes: &[u32]) -> String {
+    with_ranges(plan, &nodes.iter().map(|it| (*it, 1)).collect::<Vec<_>>())
+}
+
+/// Lists nodes with their numbers of tasks. The nodes of a range all have the same number.
+fn with_ranges(plan: &Plan, counts: &[(u32, usize)]) -> String {
+    let runs = runs(counts, |(node, tasks), (next, next_tasks)| {
+        tasks == next_tasks && is_next_name(plan.node(*node), plan.node(*next))
+    });
+    let (shown, omitted) =
+        runs.split_at(if runs.len() > MAX_NAMED { NAMED_OF_MANY } else { runs.len() });
+
+    let mut names = Vec::new();
+    for run in shown {
+        let ((first, tasks), (last, _)) = (run[0], run[run.len() - 1]);
+        names.push(times(&name_range(plan.node(first), plan.node(last)), tasks));
+    }
+    if !omitted.is_empty() {
+        names.push(format!("and {}", format_count(omitted.concat().len(), "more node")));
     }
     names.join(", ")
 }

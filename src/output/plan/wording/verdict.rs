@@ -1,8 +1,6 @@
 //! The headline of a plan, and the notes on what it does not cover.
 
-use swarm_plan_core::plan::{
-    Cause, Change, DisplacedTask, Down, Failure, Outcome, Plan, Problem, Service,
-};
+use swarm_plan_core::plan::{Cause, Change, Down, Failure, Plan, Problem, Service};
 use swarm_plan_core::plural::{format_count, plural};
 
 use crate::analysis::not_checked::GapKind;
@@ -12,7 +10,7 @@ use crate::output::ReportedFinding;
 use crate::output::plan::SwarmPlan;
 use crate::output::plan::wording::address::dead_address_clause;
 use crate::output::plan::wording::nowhere::nowhere;
-use crate::output::plan::wording::{lost, lost_nodes};
+use crate::output::plan::wording::{FailureText, lost, lost_nodes};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::text::join_abbreviated;
 use crate::rules;
@@ -152,6 +150,9 @@ fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
     if fatal_count == 2 && text.len() + causes[1].1.len() <= LONGEST_VERDICT {
         format!("{text}; {}", causes[1].1)
     } else if fatal_count > 1 {
+        // The answer to `--down` or `--drain` is never among the problems that are only counted.
+        let answer = causes.iter().find(|(cause, _)| *cause == Cause::NotSurvived);
+        let text = answer.map_or(text, |(_, answer)| answer);
         format!("{text}, and {}", format_count(fatal_count - 1, "more problem"))
     } else if cause.is_fatal() {
         text.clone()
@@ -357,9 +358,11 @@ fn clause(planned: &SwarmPlan, cause: Cause, problems: &[Problem]) -> String {
             format!("{network} {} {has} too few IP addresses", networks())
         }
         Cause::Policy => "the availability requirements are not met".to_owned(),
-        Cause::NotSurvived => {
-            plan.what_if.as_ref().map(|it| not_survived(plan, it)).unwrap_or_default()
-        }
+        Cause::NotSurvived => plan
+            .what_if
+            .as_ref()
+            .map(|it| FailureText::new(planned, it).lasting_damage())
+            .unwrap_or_default(),
         Cause::OrderMatters => {
             "whether all tasks can run depends on the random order of the deploy".to_owned()
         }
@@ -377,28 +380,6 @@ fn clause(planned: &SwarmPlan, cause: Cause, problems: &[Problem]) -> String {
 /// Whether a further node could take the extra task of a `start-first` update.
 pub(in crate::output::plan) fn can_use_spare_node(service: &Service) -> bool {
     !service.spec.mode.is_per_node() && !service.spec.is_pinned_to_one_node()
-}
-
-/// Names the worst result of a failure: a lost quorum, tasks that stay down, or lost data.
-fn not_survived(plan: &Plan, failure: &Failure) -> String {
-    let event = lost(plan, &failure.lost);
-    if failure.nodes.len() == plan.cluster.nodes.len() {
-        return format!("every service will be down if {event}");
-    }
-    if !failure.has_quorum {
-        return format!("the managers will lose their quorum if {event}");
-    }
-
-    let is_replaced = |task: &DisplacedTask| matches!(task.outcome, Outcome::To(_) | Outcome::Gone);
-    let emptied = failure.hits.iter().filter(|it| {
-        failure.moves_of(it.service).iter().any(|it| plan.starts_with_empty_volume(it))
-    });
-    let names: Vec<&str> = emptied.map(|it| plan.services[it.service].name).collect();
-    if names.is_empty() || !failure.moves.iter().all(is_replaced) {
-        return format!("not all tasks will recover if {event}");
-    }
-
-    format!("{} will start with an empty volume if {event}", join_abbreviated(&names))
 }
 
 /// Describes a service that is down, such as `0 of 3 tasks of shop_web run now`, with its error.

@@ -1,0 +1,187 @@
+//! What the failures of single nodes add up to: the facts that they share, and the single points of failure.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use swarm_plan_core::cluster::Availability;
+use swarm_plan_core::plan::failure_effect::{GuessedPlacement, Outage};
+use swarm_plan_core::plan::{Lost, local_volumes};
+use swarm_plan_core::plural::plural;
+
+use crate::output::plan::wording::{FailureCosts, FailureText, MAX_LISTED};
+use crate::output::plan::{SwarmPlan, wording};
+use crate::output::table::TableCell;
+use crate::output::text::join_at_most;
+
+/// The simulated failure of each node of one swarm.
+pub(super) struct NodeRisks<'a> {
+    planned: SwarmPlan<'a>,
+    costs: FailureCosts<'a>,
+    /// A node is absent if it is down, or if the swarm is too large to simulate each failure.
+    pub failures: BTreeMap<u32, FailureText<'a>>,
+    /// The ports that close with any node, such as those of a global exporter.
+    shared_ports: BTreeSet<u32>,
+}
+
+/// The nodes whose failure loses the quorum, or leaves down a service that has clients.
+#[derive(Default)]
+pub(in crate::output::plan) struct SinglePoints {
+    certain: Vec<u32>,
+    /// The nodes that count only for a service that might run on another one.
+    assumed: Vec<u32>,
+}
+
+impl SinglePoints {
+    pub(in crate::output::plan) fn count(&self) -> usize {
+        self.certain.len() + self.assumed.len()
+    }
+
+    /// Returns a list such as `m1, db-1..3`, or `None` if there are no such nodes.
+    pub(in crate::output::plan) fn names(&self, planned: &SwarmPlan) -> Option<String> {
+        let lists = [(&self.certain, ""), (&self.assumed, "possibly ")];
+        let lists = lists.into_iter().filter(|(nodes, _)| !nodes.is_empty());
+        lists
+            .map(|(nodes, doubt)| format!("{doubt}{}", wording::node_names(planned.plan, nodes)))
+            .reduce(|certain, assumed| format!("{certain}, and {assumed}"))
+    }
+}
+
+impl<'a> NodeRisks<'a> {
+    pub(super) fn new(planned: &SwarmPlan<'a>) -> Self {
+        let plan = planned.plan;
+        let failures = plan.failures.iter().filter_map(|failure| match failure.lost {
+            Lost::Node(node) => Some((node, FailureText::new(planned, failure))),
+            _ => None,
+        });
+        let failures: BTreeMap<_, _> = failures.collect();
+
+        // A drained node has no tasks, so it answers on no such port even before it fails.
+        let in_use = failures.iter().filter(|(node, _)| {
+            plan.cluster.nodes[**node as usize].availability.value != Availability::Drain
+        });
+        let shared_ports = in_use
+            .map(|(_, it)| it.ports_of_survivors())
+            .reduce(|shared, ports| &shared & &ports)
+            .filter(|_| plan.failures_left_out == 0)
+            .unwrap_or_default();
+        Self { planned: *planned, costs: FailureCosts::new(planned), failures, shared_ports }
+    }
+
+    /// Returns the cell under "IF IT FAILS" for one of the failures.
+    pub(super) fn cell(&self, lost: &FailureText) -> TableCell {
+        self.costs.cell(lost, &self.shared_ports)
+    }
+
+    /// Returns the sentences below the table of nodes, which has the cells of the `shown` nodes.
+    pub(super) fn notes(&self, shown: &[u32]) -> Vec<String> {
+        let services = &self.planned.plan.services;
+        let mut notes = Vec::from_iter(self.choice_of_nodes());
+
+        let unreplaced: BTreeSet<_> =
+            self.guesses().filter(|(_, it)| it.stays_down).map(|(service, _)| service).collect();
+        if !unreplaced.is_empty() {
+            let names = self.costs.list(&Vec::from_iter(unreplaced));
+            notes.push(format!("Might be on another node, and stay down if it fails: {names}."));
+        }
+
+        let shown = shown.iter().filter_map(|it| self.failures.get(it));
+        let named: BTreeSet<_> = shown.clone().flat_map(FailureText::leaving_data).collect();
+        let unnamed = Vec::from_iter(&self.movable_with_data() - &named);
+        if !unnamed.is_empty() {
+            let also = if named.is_empty() { "" } else { "also " };
+            notes.push(format!("Can {also}move without data: {}.", self.costs.list(&unnamed)));
+        }
+        if shown.flat_map(|it| it.effect.outages.values()).any(|it| *it == Outage::WithoutHostPath)
+            || unnamed.iter().any(|it| local_volumes(services[*it].spec).next().is_none())
+        {
+            notes.push("Bind mounts keep their data only if the nodes share the path.".to_owned());
+        }
+
+        if !self.shared_ports.is_empty() {
+            notes.push(format!(
+                "Any node that fails stops answering on {} {}.",
+                plural(self.shared_ports.len(), "port"),
+                join_at_most(&wording::port_ranges(&self.shared_ports), MAX_LISTED, "and")
+            ));
+        }
+        notes
+    }
+
+    /// Returns the services whose node is only the plan's choice.
+    fn guesses(&self) -> impl Iterator<Item = (usize, &GuessedPlacement)> {
+        let services = 0..self.planned.plan.services.len();
+        services.filter_map(|it| Some((it, self.planned.failures.guessed(it)?)))
+    }
+
+    /// Warns that Swarm might choose other nodes than those in the tables.
+    fn choice_of_nodes(&self) -> Option<String> {
+        let planned = &self.planned;
+        // Swarm has no choice for a service that is pinned to an unknown node, or whose tasks are rejected.
+        let has_choice = |index: usize| {
+            let service = &planned.plan.services[index];
+            !service.is_rejected(planned.facts)
+                && planned.constraints_in_place_of_nodes(service).is_none()
+        };
+        let guesses: Vec<_> = self.guesses().filter(|(it, _)| has_choice(*it)).collect();
+        let mut services = planned.plan.services.iter().enumerate();
+        let varies = services.any(|(index, it)| it.varies && it.key.is_some() && has_choice(index));
+
+        let data = if guesses.iter().any(|(_, it)| it.has_data) { " and their data" } else { "" };
+        (planned.plan.cluster.nodes.len() > 1 && (varies || !guesses.is_empty())).then(|| {
+            format!("Swarm picks among equal nodes, so some tasks{data} might be elsewhere.")
+        })
+    }
+
+    /// Returns the services that some failure moves away from their data, or would if they ran on that node.
+    fn movable_with_data(&self) -> BTreeSet<usize> {
+        let mut services = BTreeSet::new();
+        for lost in self.failures.values().filter(|it| it.failure.has_quorum) {
+            let possible = lost.effect.possible.iter();
+            let movable = possible.filter(|(_, it)| it.has_data && !it.stays_down);
+            services.extend(movable.map(|(service, _)| *service).chain(lost.leaving_data()));
+        }
+        services
+    }
+
+    /// Returns `None` if the question has no useful answer: for one node, for assumed nodes, and without a quorum.
+    pub(super) fn single_points(&self) -> Option<SinglePoints> {
+        let SwarmPlan { plan, failures, assumed_nodes, .. } = self.planned;
+        if plan.cluster.nodes.len() < 2 || assumed_nodes.is_some() || !plan.quorum.is_kept() {
+            return None;
+        }
+
+        let mut points = SinglePoints::default();
+        for (node, lost) in &self.failures {
+            let down = lost.staying_down();
+            let is_missed = |service: &usize| {
+                (lost.effect.stopped_proxies.contains(service) || self.costs.has_clients(*service))
+                    && !self.is_covered_by_peers(*service, &down)
+            };
+            let missed: Vec<_> = down.iter().copied().filter(is_missed).collect();
+            let is_surely_here =
+                |service: &usize| failures.guessed(*service).is_none_or(|it| !it.stays_down);
+
+            if !lost.failure.has_quorum || missed.iter().any(is_surely_here) {
+                points.certain.push(*node);
+            } else if !missed.is_empty() {
+                points.assumed.push(*node);
+            }
+        }
+        Some(points)
+    }
+
+    /// Whether a service is a member of a replicated store, such as `etcd1`, of which at most half is `down`.
+    fn is_covered_by_peers(&self, service: usize, down: &[usize]) -> bool {
+        let services = &self.planned.plan.services;
+        let dependencies = &self.planned.connections.dependencies;
+        let name = services[service].name;
+        if !dependencies.is_member(name) {
+            return false;
+        }
+
+        let peers =
+            (0..services.len()).filter(|it| dependencies.are_peers(name, services[*it].name));
+        let (lost, running): (Vec<_>, Vec<_>) =
+            peers.partition(|it| down.contains(it) || services[*it].running() == 0);
+        running.len() > lost.len()
+    }
+}
