@@ -358,7 +358,7 @@ const tests = {
     const { page, done } = await open("pending", plan(join(stories, "pending-by-constraint"), "html"));
     const rows = await page.locator("[data-pending=shop_db] tr").evaluateAll((them) => them.map((row) => [...row.cells].map((it) => it.innerText.trim() + (it.className === "first" ? " (Swarm's)" : ""))));
     assert.deepEqual(rows[0], ["nodes", "ready", "resources", "constraints"]);
-    assert.deepEqual(rows.find((it) => it[0] === "w2"), ["w2", "✓", "✗ has only 2 GiB of memory free (4 GiB needed) (Swarm's)", "✗ does not match node.labels.storage == ssd"]);
+    assert.deepEqual(rows.find((it) => it[0] === "w2"), ["w2", "passes", "✗ has only 2 GiB of memory free (4 GiB needed) (Swarm's)", "✗ does not match node.labels.storage == ssd"]);
     assert.match(await page.locator("#problems").innerText(), /docker node update --availability active w3/);
     await done();
   },
@@ -520,15 +520,15 @@ const tests = {
     const order = await page.locator("main > *").evaluateAll((them) => them.map((it) => it.id || it.localName));
     assert.deepEqual(order.slice(0, 6), ["result", "div", "problems", "services", "load", "map"]);
     assert.ok((await page.locator("#problems").boundingBox()).y < 400);
-    assert.match(await page.locator("#services").innerText(), /shop_db\s+\S+\s+\w+\s+1\s[^]*shop_web0\s+\S+\s+\w+\s+2\s[^]*deploy them by ORDER/);
+    assert.match(await page.locator("#services").innerText(), /shop_db\s+\S+\s+\w+\s+1\s[^]*shop_web0\s+\S+\s+\w+\s+2\s[^]*To follow ORDER/);
     assert.equal(await page.locator("#together .lane").count(), 21);
     assert.match(await page.locator('.box[data-name="shop_db"]').innerText(), /✗ two copies share the data/);
     await page.evaluate(() => { location.hash = "without=m1"; });
-    await page.locator("h1", { hasText: "the managers will lose their quorum without m1" }).waitFor();
+    await page.locator("h1", { hasText: "the managers will lose their quorum if m1 fails" }).waitFor();
     assert.match(await page.locator(".tiles").innerText(), /^1[01] of 21[^]*No quorum/);
     assert.match(await page.locator("#services").innerText(), /0 of 1 run/);
     await page.keyboard.press("Escape");
-    assert.doesNotMatch(await page.locator("h1").innerText(), /without m1/);
+    assert.doesNotMatch(await page.locator("h1").innerText(), /if m1 fails/);
     assert.match(await page.locator("#problems").innerText(), /2 copies of db[^]*stack\.yml:1:\d+.* single-writer-start-first[^]*stop-first/);
     await done();
   },
@@ -677,8 +677,26 @@ const tests = {
       await page.locator('[data-node="w1"]').click();
       assert.match(await page.locator("[data-lost]").innerText(), /blog_web\.\d w1 → m1/);
       assert.equal(await signs(), withoutNode, setting);
+      await openAll(page);
+      assert.doesNotMatch((await page.locator(".section").allInnerTexts()).join(""), /✓/, setting);
       await done();
     }
+  },
+
+  async "the page has the facts and the single points of failure of the terminal"() {
+    const folder = mkdtempSync(join(work, "points-"));
+    const on = (node) => ({ image: "app:1", deploy: { placement: { constraints: [`node.hostname == ${node}`] } } });
+    // Nothing needs notes, so its node is no single point of failure.
+    const services = { db: on("w1"), notes: on("w2"), api: { ...on("m1"), environment: { DB_HOST: "db" } }, web: { image: "web:1" } };
+    writeFileSync(join(folder, "nodes.yml"), "nodes: {m1: {role: manager}, w1: {}, w2: {}, w3: {}}\n");
+    writeFileSync(join(folder, "stack.yml"), JSON.stringify({ services }));
+    assert.match(plan(folder, "human"), /Single points of failure: m1, w1\./);
+    const { page, done } = await open("points", plan(folder, "html"));
+    assert.match(await page.locator(".tiles").innerText(), /2 of 4 nodes\s+are single points of failure: m1, w1\n/);
+    assert.match(await page.locator("#load").innerText(), /stays down: db\nalso affects: api\n[^]*stays down: notes[^]*Swarm picks/);
+    await page.locator('[data-node="w1"]').click();
+    assert.match(await page.locator("h1").innerText(), /shop_db will stay down if w1 fails/);
+    await done();
   },
 
   async "Mermaid renders every diagram in the Markdown reports"() {

@@ -791,7 +791,7 @@ fn headline_answers_down() {
         (
             &format!("volumes: ['/mnt/nfs:/data'], {on_worker}"),
             "w1",
-            "✗ shop: not all tasks will recover if w1 fails",
+            "✗ shop: shop_db might start without data if w1 fails",
         ),
     ] {
         let stack = format!(

@@ -137,16 +137,21 @@ def cell_agrees_with_down(trial: Trial) -> None:
     trial.write({"nodes.yml": "nodes:\n" + "".join(f"  {it}: {{role: {'worker' if it == 'w1' else 'manager'}}}\n" for it in nodes)})
 
     for command in ("plan", f"plan {rng.choice(sorted(services))}"):
-        table = trial.expect(0, command).partition("IF IT FAILS")[2].partition("\n\n")[0]
+        table, _, notes = trial.expect(0, command).partition("IF IT FAILS")[2].partition("\n\n")
+        table = table.replace("m1..3", "m1, m2, m3")
         rows = [" ".join(it.split()) for it in re.split(r"\n(?= {0,2}\S)", table)]
         for node in nodes:
             row = next((it for it in rows if node in it.split(" manager ")[0]), None)
             if row is None:
                 raise Broken(f"`{command}` has no row for {node}")
-            is_lasting = re.search("until the node returns|without (its|their) data|fewer tasks", row) is not None
+            is_lasting = re.search("(stays? down|without data|fewer tasks):", row) is not None
             verdict = verdict_line(trial.expect(int(is_lasting), f"{command} --down {node}"))
-            if not is_lasting and verdict.startswith("✓") == ("might be here" in row):
+            # A cell with facts of its own leaves the data to the note below the table. Only managers can have it.
+            might_have_data = ("and their data" in notes and node != "w1") if ":" in row else "unless data is here" in row
+            if not is_lasting and verdict.startswith("✓") == might_have_data:
                 raise Broken(f"`{command}` says '{row}', but with `--down {node}` it says '{verdict}'")
+            if bool(re.search("stays? down:", row)) != ("will stay down" in verdict):
+                raise Broken(f"`{command}` says '{row}', but the verdict of `--down {node}` is '{verdict}'")
 
 
 LAWS = [

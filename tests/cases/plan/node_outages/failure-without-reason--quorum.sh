@@ -8,6 +8,6 @@ services:
 volumes: {db: {}, files: {}}
 YAML
 echo 'nodes: {oak: {role: manager}, elm: {}}' | put nodes.yml
-run plan; says 'oak 1 no quorum: Swarm cannot replace tasks'; says 'elm 3 db and files are down until the node returns'
+run plan; says 'oak 1 no quorum: no deploys or recovery'; says 'elm 3 stays down: db, files'
 lacks 'not recover'
 run plan --show failures; says 'shop_db will not recover if elm fails: its data is on elm.*shop_files will not recover'

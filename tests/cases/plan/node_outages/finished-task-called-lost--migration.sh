@@ -10,9 +10,9 @@ services:
       restart_policy: {condition: none}
       placement: {constraints: [node.hostname == w1]}
 END
-run plan -s shop -v; says 'runs once'; lacks 'will not recover|is down|not restarted'
+run plan -s shop -v; says 'runs once'; lacks 'will not recover|is down|stays down|down for [0-9]+s:'
 run plan -s shop --down w1; exits 0; says 'no task will be affected'
 
 sed -i 's/command: .*/ports: ["80:80"]/' stack.yml
-run plan -s shop; says 'w1 1 schema is not restarted'
+run plan -s shop; says 'w1 1 stays down: schema'
 run plan -s shop --down w1; exits 1

@@ -11,7 +11,7 @@ services:
 volumes:
   rows:
 END
-run plan; says 'cedar 0 the data of ledger might be here'
+run plan; says 'birch 1 moves without data: ledger cedar 0 no outage, unless data is here'
 run plan --drain cedar; exits 0; verdict '!'; says 'ledger might run on cedar, and would then move without its data'
 run plan --drain birch; exits 1; says 'assumes that it runs on birch'
 run plan --drain boss; says 'no task will be affected'

@@ -9,7 +9,7 @@ services:
     deploy: {placement: {constraints: [node.role == manager]}}
 END
 for options in '' '--down alder' '--down alder --format markdown' --maintenance; do
-    run plan $options -n nodes.yml -c stack.yml shop; exits 0; says 'port 443 (will move away|stops answering)|no longer answer on port 443'
+    run plan $options -n nodes.yml -c stack.yml shop; exits 0; says 'port 443 will move away|ports closed here: 443|no longer answer on port 443'
 done
 run plan --down alder --format json -n nodes.yml -c stack.yml shop
 holds 'report["what_if"]["moves"][0]["moved_ports"] == [443] and report["summary"]["verdict"] == "doubtful"'

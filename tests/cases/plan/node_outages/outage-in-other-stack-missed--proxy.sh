@@ -33,7 +33,7 @@ networks:
   common: {external: true}
 END
 run plan shop
-says 'birch 2 all routes are down until the node returns .edge_gate.'
+says 'birch 2 all routes stay down: edge_gate'
 says 'cedar 2 no outage for shop'
 run plan shop --drain birch; exits 1; says 'edge_gate will stay down.*shop.example.org'
 run plan shop --down cedar; verdict ✓

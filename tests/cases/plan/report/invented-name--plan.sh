@@ -26,7 +26,7 @@ for format in markdown human; do
 done
 says 'web 3 any node no downtime'
 says 'db 1 node.labels.db == 1, 1 GiB down while it restarts'
-says 'agent per node any node stays up on the other nodes \(1 at a time'
+says 'agent per node any node stays up on the other nodes .*updates stop-first, 1 task at a time'
 says 'gate 2 free port 443'
 run plan -s shop --show updates; says '1st ░'; lacks "$invented"
 

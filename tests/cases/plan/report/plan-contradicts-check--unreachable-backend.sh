@@ -18,8 +18,8 @@ services:
 networks: {public: {}, inner: {}}
 END
 echo 'nodes: {m1: {role: manager}}' | put nodes.yml
-run plan; says 'web 1/1'; lacks 'while Traefik switches tasks'
+run plan; says 'web 1/1'; lacks 'for up to|Traefik (drops|switches)'
 sed -i 's/\[inner\]/[public]/' stack.yml
-run plan; says 'while Traefik switches tasks'
+run plan; says 'for up to|Traefik (drops|switches)'
 sed -i /server.port/d stack.yml
-run plan; says 'web 1/1'; lacks 'while Traefik switches tasks'
+run plan; says 'web 1/1'; lacks 'for up to|Traefik (drops|switches)'

@@ -9,4 +9,4 @@ END
 echo '{managers: [manager-1, manager-2, manager-3], workers: [worker-1]}' > nodes.yml
 export COLUMNS=80
 run plan --show updates; once SERVICE; once ' 0s '; once '× down'; says 'shop_web 1st .* 4th ░'
-run plan --color always; says $'\e''\[2m1 at a time'
+run plan --color always; says $'\e''\[2m \(takes 35s'

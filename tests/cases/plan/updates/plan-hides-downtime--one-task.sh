@@ -13,5 +13,5 @@ cat >> stack.yml <<'YAML'
   web: {image: "example/web:1.0", deploy: {replicas: 2}}
 YAML
 run plan; says 'cache 1/1 m1 down for 15s .*slow 1/1 m1 down for [23][0-9]s .*web 2/2 m1 ×2 1 of 2 stays up'
-says '1 at a time, stop-first, 35s'
+says 'takes 35s. Each service updates stop-first, 1 task at a time'
 run plan --format markdown; says 'cache \| 1/1 \| m1 \| down for 15s'
