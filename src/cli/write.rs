@@ -64,7 +64,7 @@ pub(super) fn public(path: &Path, bytes: &[u8]) -> io::Result<()> {
     overwrite(path, bytes, Readers::All)
 }
 
-/// Writes a file with content from the `sources`. Nobody can read it who cannot read all of those.
+/// Writes a file with content from the `sources`. Its permissions are at least as strict as theirs.
 #[cfg(unix)]
 pub(super) fn derived(path: &Path, bytes: &[u8], sources: &[Metadata]) -> io::Result<()> {
     use std::os::unix::fs::{MetadataExt, PermissionsExt};

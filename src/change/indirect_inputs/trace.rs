@@ -81,7 +81,7 @@ struct DefiningStatement {
     text: String,
     /// A hash of the conditions that enclose the statement.
     conditions_hash: u64,
-    /// What a report names if it is edited: `TAG`, for the assignment to `version` before `TAG=$version`.
+    /// The input that reports name for an edit here. That is `TAG` for an assignment to `version` before `TAG=$version`.
     affected: TracedDependency,
 }
 

@@ -31,7 +31,7 @@ pub(super) struct Draft {
 struct NewKey {
     name: String,
     value: Value,
-    /// What is assumed, unless the user has asked for the key.
+    /// The assumption behind the key. `None` if the user has asked for it.
     assumption: Option<String>,
 }
 

@@ -13,7 +13,7 @@ const LOCAL_DECLARATIONS: [&str; 3] = ["local", "declare", "typeset"];
 /// How long the result of a statement lasts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::change) enum Lifetime {
-    /// It is no shell variable, and might be read anywhere, like the `TAG=1` in `echo TAG=1 > .env`.
+    /// Text that is not a shell variable and might be read anywhere, such as `TAG=1` in `echo TAG=1 > .env`.
     Unlimited,
     /// A variable that lasts until the shell that reads the file exits.
     Process,
@@ -21,7 +21,7 @@ pub(in crate::change) enum Lifetime {
     Block(Range<usize>),
 }
 
-/// What is known about the function that is being read.
+/// The state of the function that is being read.
 #[derive(Debug, Default)]
 pub(super) struct OpenFunction {
     /// The hash of the conditions around the function itself.
