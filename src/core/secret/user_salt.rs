@@ -1,6 +1,7 @@
 //! The salts in the records of users, which need not be secret. The salt of a whole application is a key.
 
 use std::cell::LazyCell;
+use std::ops::Range;
 
 use crate::secret::leak::{Leak, LeakKind};
 use crate::secret::segments::segments;
@@ -27,13 +28,12 @@ const IDENTITIES: &[&str] = &["email", "login", "user", "userid", "username"];
 
 /// Removes the salts of users from the `leaks` of a file.
 pub(super) fn remove(leaks: &mut Vec<Leak>, text: &str) {
-    let tree = LazyCell::new(|| yaml::parse(SourceId::default(), text).root);
+    // A file can have thousands of users, so their records are located once.
+    let formats = LazyCell::new(|| [yaml_records(text), xml_records(text), toml_records(text)]);
     leaks.retain(|leak| {
-        let at = leak.range.start;
         let is_salt = leak.kind == LeakKind::Named
             && leak.name.as_ref().is_some_and(|it| is_one_of(it, SALTS));
-        !(is_salt
-            && (text.get(..at).is_some_and(ends_in_user_section) || is_in_user_record(&tree, at)))
+        !(is_salt && formats.iter().any(|records| is_within(leak.range.start, records)))
     });
 }
 
@@ -41,34 +41,71 @@ fn is_one_of(key: &str, names: &[&str]) -> bool {
     names.contains(&segments(key).iter().collect::<String>().as_str())
 }
 
-/// Whether an offset in YAML or JSON is within a member of `users`, or in a list item that names a user.
-fn is_in_user_record(root: &Node, at: usize) -> bool {
-    let is_around = |node: &Node| node.span().range().contains(&at);
-    let mut node = root;
-    let mut key = "";
-    loop {
-        let item = node.as_list().and_then(|items| items.iter().find(|it| is_around(it)));
-        let entry = node.as_map().and_then(|map| map.entries.iter().find(|it| is_around(&it.node)));
-        let Some(child) = item.or(entry.map(|it| &it.node)) else { return false };
-
-        if let Some(record) = child.as_map() {
-            let names_user = || record.entries.iter().any(|it| is_one_of(&it.key.text, IDENTITIES));
-            if is_one_of(key, COLLECTIONS) || item.is_some() && names_user() {
-                return true;
-            }
-        }
-        node = child;
-        key = entry.map_or("", |it| it.key.text.as_str());
-    }
+/// Whether an offset is in one of the `records`, which are in the order of the file.
+fn is_within(offset: usize, records: &[Range<usize>]) -> bool {
+    let started = &records[..records.partition_point(|it| it.start <= offset)];
+    started.last().is_some_and(|it| it.contains(&offset))
 }
 
-/// Whether a text ends within `<user>` of XML, or in a table such as `[[users]]` or `[users.ann]` of TOML.
-fn ends_in_user_section(text: &str) -> bool {
-    let element = text.rfind("<user ").max(text.rfind("<user>")).map(|start| &text[start..]);
-    let header =
-        text.lines().rev().find_map(|it| it.trim_end().strip_prefix('[')?.strip_suffix(']'));
-    let collection = header.and_then(|it| it.strip_prefix('[').or_else(|| it.rsplit('.').nth(1)));
+/// Locates the members of `users` in YAML or JSON, and the list items that name a user.
+fn yaml_records(text: &str) -> Vec<Range<usize>> {
+    let root = yaml::parse(SourceId::default(), text).root;
+    let mut records = Vec::new();
+    let mut pending = vec![("", &root)];
+    while let Some((key, parent)) = pending.pop() {
+        let items = parent.as_list().into_iter().flatten().map(|it| ("", it));
+        let entries = parent.as_map().into_iter().flat_map(|it| &it.entries);
+        for (child_key, child) in items.chain(entries.map(|it| (it.key.text.as_str(), &it.node))) {
+            let is_record = child.as_map().is_some()
+                && (is_one_of(key, COLLECTIONS) || parent.as_list().is_some() && names_user(child));
+            if is_record {
+                records.push(child.span().range());
+            } else {
+                pending.push((child_key, child));
+            }
+        }
+    }
+    records.sort_by_key(|it| it.start);
+    records
+}
 
-    element.is_some_and(|it| !it.contains("</user>") && !it.contains("/>"))
-        || collection.is_some_and(|it| is_one_of(it, COLLECTIONS))
+fn names_user(record: &Node) -> bool {
+    let mut entries = record.as_map().into_iter().flat_map(|it| &it.entries);
+    entries.any(|it| is_one_of(&it.key.text, IDENTITIES))
+}
+
+/// Locates the `<user>` elements of XML.
+fn xml_records(text: &str) -> Vec<Range<usize>> {
+    let tags = text.match_indices("<user");
+    let starts: Vec<_> = tags
+        .filter(|(at, tag)| text[at + tag.len()..].starts_with([' ', '>']))
+        .map(|(at, _)| at)
+        .collect();
+
+    let limits = starts.iter().copied().skip(1).chain([text.len()]);
+    let records = starts.iter().zip(limits).map(|(&start, limit)| {
+        let ends = ["</user>", "/>"].into_iter().filter_map(|it| text[start..limit].find(it));
+        start..ends.min().map_or(limit, |length| start + length)
+    });
+    records.collect()
+}
+
+/// Locates the lines of tables such as `[[users]]` and `[users.ann]` in TOML.
+fn toml_records(text: &str) -> Vec<Range<usize>> {
+    let mut records = Vec::new();
+    let mut is_in_record = false;
+    let mut end = 0;
+    for line in text.split_inclusive('\n') {
+        let start = end;
+        end += line.len();
+        if let Some(header) = line.trim_end().strip_prefix('[').and_then(|it| it.strip_suffix(']'))
+        {
+            let collection = header.strip_prefix('[').or_else(|| header.rsplit('.').nth(1));
+            is_in_record = collection.is_some_and(|it| is_one_of(it, COLLECTIONS));
+        }
+        if is_in_record {
+            records.push(start..end);
+        }
+    }
+    records
 }
