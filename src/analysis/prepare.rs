@@ -350,6 +350,7 @@ fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
         // The loader of the deploy has recorded these two.
         refused_commands: stack.context.refused_commands.clone(),
         has_working_command: stack.context.has_working_command,
+        path_origin: context.method.working_dir.clone(),
         is_deployed_by_powershell: context.method.is_in_powershell,
         // These were set by `read_configs`.
         config_contents: std::mem::take(&mut stack.context.config_contents),

@@ -99,6 +99,8 @@ pub struct StackContext {
     pub refused_commands: Vec<(Span, CommandRefusal)>,
     /// Whether another command or a deploy tool deploys the stack in spite of those.
     pub has_working_command: bool,
+    /// The directory of the repository in which relative paths start, if it is not that of the first stack file.
+    pub path_origin: Option<String>,
     /// Whether the deploy command is in a PowerShell script.
     pub is_deployed_by_powershell: bool,
     /// The variables to which the deploy gives a value that the repository does not have. Empty unless it builds an image.

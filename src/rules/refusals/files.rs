@@ -57,8 +57,9 @@ fn help_for_missing_file(
     // The path that was found has the values of variables, which the file should keep using.
     if let Some(path) = in_parent.filter(|_| !written.starts_with('/') && !written.contains('$')) {
         return format!(
-            "write {}, because the path is relative to the directory of the first stack file",
-            word::backticked_path(path)
+            "write {}, because the path is relative to {}",
+            word::backticked_path(path),
+            path_origin(context)
         );
     }
 
@@ -69,9 +70,21 @@ fn help_for_missing_file(
     } else if written.starts_with('/') {
         "create the file on the machine that runs the deploy\nor correct the path"
     } else {
-        "create the file\nor correct the path, which is relative to the directory of the first stack file"
+        &format!(
+            "create the file\nor correct the path, which is relative to {}",
+            path_origin(context)
+        )
     };
     help.to_owned()
+}
+
+/// Names the directory in which relative paths start. For a stack on standard input, that is the one of the command.
+fn path_origin(context: &RuleContext) -> String {
+    match context.stack().and_then(|it| it.context.path_origin.as_deref()) {
+        None => "the directory of the first stack file".to_owned(),
+        Some("") => "the root of the repository, where the deploy runs".to_owned(),
+        Some(directory) => format!("{}, where the deploy runs", word::backticked_path(directory)),
+    }
 }
 
 /// The keys that a secret or config without a `file` can have.
