@@ -5,8 +5,8 @@
 
 use std::sync::{Arc, Mutex};
 
-use swarm_plan_core::cluster::Cluster;
-use swarm_plan_core::source::{Sources, Spanned};
+use swarm_plan_core::cluster::{Cluster, Node};
+use swarm_plan_core::source::{Named, SourceId, Sources, Span, Spanned, ValueLocation};
 use swarm_plan_core::stack::{Object, Problem, Stack, StackProblemDetails};
 
 use crate::analysis::RulesToRun;
@@ -211,9 +211,9 @@ impl SwarmDeploys {
             return Ok(None);
         };
         let mut located = Arc::clone(&read.cluster);
-        // These are the nodes of `--add`.
+        let inventory = located.nodes.first().map(|it| it.name.span().source).unwrap_or_default();
         for added in known.nodes.iter().skip(located.nodes.len()) {
-            Arc::make_mut(&mut located).nodes.push(added.clone());
+            Arc::make_mut(&mut located).nodes.push(at_start_of(inventory, added));
         }
         Ok(Some(located))
     }
@@ -297,6 +297,19 @@ fn status_findings<'a>(judgment: &'a DeployAnalysis) -> Vec<StatusFinding<'a>> {
         }
     }
     status_findings
+}
+
+/// Locates a node of `--add`, which no file has, at the start of the `inventory`. Without a location, a finding about it
+/// would appear at the start of each stack file.
+fn at_start_of(inventory: SourceId, added: &Named<Node>) -> Named<Node> {
+    let start = ValueLocation::at(Span::new(inventory, 0, 0));
+    let mut node = added.clone();
+    node.name.place = start;
+    node.value.role.place = start;
+    if let Some(zone) = &mut node.value.zone {
+        zone.place = start;
+    }
+    node
 }
 
 /// Returns the findings for which a deploy certainly fails, without those that are about the inventory.
