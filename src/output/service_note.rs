@@ -36,7 +36,7 @@ pub(super) fn sentence(note: &ServiceNote) -> Option<String> {
             "Tasks will start and stop on the nodes that the new constraints add and remove."
                 .to_owned()
         }
-ServiceNote::HostPortMoves(moved) => host_port_move(moved, "will move"),
+        ServiceNote::HostPortMoves(moved) => host_port_move(moved, "will move"),
         ServiceNote::NoNode => {
             "No available node matches its constraints, so no task will run.".to_owned()
         }

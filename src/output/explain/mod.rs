@@ -244,7 +244,13 @@ impl Entry {
             .iter()
             .copied()
             .chain(stand_ins.iter().map(|(name, value)| (*name, value.as_str())));
-        self.explain(swarm, text, &all.collect())
+        let mut explained = self.explain(swarm, text, &all.collect());
+
+        // A sentence that ends by quoting the detail of the message is complete without it.
+        if let Some(sentence) = explained.explanation.means.strip_suffix(": WHAT") {
+            explained.explanation.means = format!("{sentence}.");
+        }
+        explained
     }
 
     /// Builds the explanation of an error message `text` from the templates of this entry: what it means, why it

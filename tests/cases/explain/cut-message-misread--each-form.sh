@@ -5,6 +5,7 @@ run explain 'no suitable node (insufficien…'; says 'free memory'; lacks 'const
 run explain '"no suitable node (2 nodes not…"'; says drain; lacks memory
 run explain '"invalid mount config for type…"'; says 'several errors'; says 'does not have the directory'; says 'target of a mount'; says no-trunc
 run explain '"starting container failed: OC…"'; says 'several errors'; lacks 'published port'
+run explain '"starting container failed: fa…"'; says 'port of the node is already in use\.'; lacks ': WHAT'
 run explain 'service web: secret not found: shop_d…'; says 'secret create NAME'
 run explain - <<'END'
 ID       NAME            IMAGE     NODE   DESIRED STATE   CURRENT STATE          ERROR                              PORTS
