@@ -9,7 +9,7 @@ use swarm_plan_core::source::{Files, Sources};
 use crate::deploy::StackDeploy;
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::repository::discovery::{
-    DeployEvidence, Origin, looks_like_mark, path, prefix_neighbor, suspected_marks,
+    DeployEvidence, Origin, likely_base, looks_like_mark, path, suspected_marks,
 };
 use crate::repository::disk::Disk;
 use crate::rules::framework::diagnostic::Severity;
@@ -77,7 +77,7 @@ impl SuppliedInput {
         let source = &deploy.source;
         let base = match (self, &source.files[..]) {
             (Self::StackFile, [file]) => {
-                prefix_neighbor(&file.to_string_lossy(), |it| Disk.size(it.as_ref()).is_ok())
+                likely_base(&file.to_string_lossy(), |it| Disk.size(it.as_ref()).is_ok())
             }
             _ => None,
         };

@@ -30,8 +30,16 @@ pub(super) struct Completed {
     pub draft: Draft,
     /// The findings of other stacks that the new placeholders hide.
     pub hidden_elsewhere: Vec<String>,
-    /// Whether Docker still rejects the stack.
-    pub is_rejected: bool,
+    /// Why Docker still rejects the stack, if it does.
+    pub rejection: Option<Rejection>,
+}
+
+/// The errors that no setting has removed.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Rejection {
+    Invalid,
+    /// An image or a declaration is missing, which another stack file might have.
+    Incomplete,
 }
 
 /// Adds the settings without which `check` would report false errors for the stack.
@@ -68,10 +76,7 @@ pub(super) fn complete(plain: &Draft, stack: &ListedStack) -> Result<Completed, 
         hidden_elsewhere =
             vanished_findings(&stack.check_others(plain)?, &stack.check_others(&draft)?);
     }
-    let is_rejection =
-        |it: &TrackedFinding| it.severity == Severity::Error && it.stops == FailureScope::Deploy;
-    let is_rejected = trial.report.tracked_findings().any(is_rejection);
-    Ok(Completed { draft, hidden_elsewhere, is_rejected })
+    Ok(Completed { draft, hidden_elsewhere, rejection: trial.rejection() })
 }
 
 fn placeholders(trial: &Trial, _: &ListedStack, draft: &mut Draft) {
@@ -155,6 +160,17 @@ fn given_files(trial: &Trial, stack: &ListedStack, draft: &mut Draft) {
 }
 
 impl Trial {
+    fn rejection(&self) -> Option<Rejection> {
+        let findings = self.report.tracked_findings();
+        let errors = findings
+            .filter(|it| it.severity == Severity::Error && it.stops == FailureScope::Deploy);
+        let kinds = errors.map(|it| match SuppliedInput::that_resolves(it, &self.report.sources) {
+            Some(SuppliedInput::StackFile) => Rejection::Incomplete,
+            _ => Rejection::Invalid,
+        });
+        kinds.max()
+    }
+
     fn findings_about(&self, input: SuppliedInput) -> impl Iterator<Item = &TrackedFinding> {
         let findings = self.report.tracked_findings();
         findings

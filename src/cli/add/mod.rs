@@ -14,7 +14,7 @@ use clap::Args;
 use swarm_plan_core::swarm::convert::check_name;
 use toml_edit::Value;
 
-use crate::cli::add::candidates::Completed;
+use crate::cli::add::candidates::{Completed, Rejection};
 use crate::cli::add::draft::Draft;
 use crate::cli::add::trial::ListedStack;
 use crate::cli::args::GlobalArgs;
@@ -192,7 +192,7 @@ fn print(
     args: &Arguments,
     terminal: &mut Terminal,
 ) -> Result<(), Error> {
-    let Completed { draft, hidden_elsewhere, is_rejected } = completed;
+    let Completed { draft, hidden_elsewhere, rejection } = completed;
     let name = &args.stack;
     if draft.is_changed() {
         let verb = if args.dry_run { "Would add" } else { "Added" };
@@ -214,8 +214,11 @@ fn print(
         .map(|it| format!("The entry keeps its own `{it}`. To change that, edit the file."))
         .collect();
     sentences.extend(hidden_elsewhere.iter().map(|it| format!("The placeholders also hide {it}.")));
-    if *is_rejected {
+    if let Some(rejection) = rejection {
         sentences.push(format!("Docker will still reject {name}."));
+        if *rejection == Rejection::Incomplete {
+            sentences.push("If your deploy merges more files, remove this entry, and pass a `-c` for each of them.".to_owned());
+        }
         if !draft.has_key("rewritten-by") {
             sentences.push("If a program edits its files first, run this command again with `--rewritten-by PROGRAM`.".to_owned());
         }

@@ -14,9 +14,7 @@ use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{choose, terminal};
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::{StackDescription, escape_control_chars, join_abbreviated};
-use crate::repository::discovery::{
-    Reason, SkippedFile, is_retired, prefix_neighbor, resembles_stack,
-};
+use crate::repository::discovery::{Reason, SkippedFile, is_retired, likely_base, resembles_stack};
 
 /// The maximum number of skipped files listed in the error "no stack files found".
 const MAX_LISTED_FILES: usize = 5;
@@ -50,9 +48,12 @@ fn gap(file: &SkippedFile) -> Gap {
 
 /// Returns the command that lists a skipped file as a stack, after its base if it looks incomplete.
 fn add_command(file: &SkippedFile) -> SuggestedCommand {
+    SuggestedCommand::add_stack(base_of(file).iter().chain([&file.path]), None)
+}
+
+fn base_of(file: &SkippedFile) -> Option<String> {
     let is_incomplete = matches!(file.reason, Reason::Override | Reason::MadeBase(_));
-    let base = prefix_neighbor(&file.path, |it| is_incomplete && Path::new(it).is_file());
-    SuggestedCommand::add_stack(base.iter().chain([&file.path]), None)
+    likely_base(&file.path, |it| is_incomplete && Path::new(it).is_file())
 }
 
 /// Whether a skipped file is unlikely to be deployed to a swarm.
@@ -130,7 +131,9 @@ pub(super) fn no_stacks_message(
         let files = left_out
             .iter()
             .filter(|it| !matches!(it.reason, Reason::Excluded | Reason::NoServices));
-        let likeliest = files.min_by_key(|it| (it.weight, !it.has_swarm_keys));
+        // The command for an override has its base too.
+        let likeliest =
+            files.min_by_key(|it| (it.weight, !it.has_swarm_keys, base_of(it).is_none()));
         let command =
             likeliest.map_or_else(|| SuggestedCommand::add_stack(["FILE"], None), add_command);
         format!(

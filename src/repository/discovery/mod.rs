@@ -106,7 +106,7 @@ pub(crate) use script::make::MakeRule;
 pub(crate) use script::{mentions_deploy, mentions_rollout, recipes};
 pub(crate) use settings::ProjectSettings;
 pub use settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
-pub(crate) use siblings::prefix_neighbor;
+pub(crate) use siblings::likely_base;
 pub(crate) use skipped::{SkippedFile, is_stack_template};
 pub(crate) use stack_file::{has_merge_tags, resembles_stack};
 pub use tree::Tree;
