@@ -335,6 +335,7 @@ fn to_finding_blocks(
 
     let mut blocks = group_by_remedy(blocks, shows_all);
     drop_repeated_notes(&mut blocks);
+    old_rejection::suggest_listing(&mut blocks, stacks);
 
     // If several stacks share the file of a finding and only some of them have it, the block names those.
     for block in &mut blocks {

@@ -14,7 +14,7 @@ use crate::output::diff::ReviewedComparison;
 use crate::output::diff::report::effect::{Effect, EffectKind};
 use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
 use crate::output::diff::report::{ComparedStack, Problem};
-use crate::output::finding::HelpLine;
+use crate::output::finding::{FindingBlock, HelpLine};
 use crate::rules::id;
 
 /// What a deploy would do to each edited or removed service if Docker accepted it, by the key of the service.
@@ -57,8 +57,7 @@ impl ComparedStack {
         self.problems.iter().any(|it| it.is_old_rejection() && it.weight.blame() == Blame::Past)
     }
 
-    /// Gives the rows of a stack that [`Self::is_still_rejected`] their `effects`, and says how to declare what might
-    /// complete its files.
+    /// Gives the rows of a stack that [`Self::is_still_rejected`] their `effects`.
     pub(super) fn look_past_rejection(&mut self, effects: &EffectsIfAccepted) {
         let findings = self.problems.iter().filter_map(|it| it.finding.as_ref());
         let not_restarted: Vec<_> = findings
@@ -76,14 +75,6 @@ impl ComparedStack {
                 _ => row.assume_accepted(),
             }
             row.effect.make_conditional();
-        }
-
-        let command = SuggestedCommand::add_stack(&self.about.files, None);
-        let help = format!(
-            "if your deploy adds or edits files, run `{command}` with another `-c` or with `--rewritten-by`"
-        );
-        for problem in self.problems.iter_mut().filter(|it| it.might_be_completed()) {
-            problem.block.help.push(HelpLine::new(help.clone()));
         }
     }
 }
@@ -125,4 +116,24 @@ pub(super) fn folded<'a>(
         kept.push((stack, problem, 0));
     }
     kept
+}
+
+/// Says how to declare what might complete the files of a stack that Docker still rejects, in the first of the `blocks`
+/// that is about that.
+///
+/// The help names the files of its stack, so it is added after grouping. Otherwise, no two stacks could share a block.
+pub(super) fn suggest_listing(blocks: &mut [FindingBlock], stacks: &[ComparedStack]) {
+    for stack in stacks.iter().filter(|it| it.is_still_rejected()) {
+        let might_be_completed = |block: &FindingBlock| {
+            let mut problems = stack.problems.iter().filter(|it| it.might_be_completed());
+            problems.any(|it| it.block.rule == block.rule && it.block.locations == block.locations)
+        };
+        let mut own = blocks.iter_mut().filter(|it| it.stacks.first() == Some(&stack.label));
+        if let Some(block) = own.find(|it| might_be_completed(it)) {
+            let command = SuggestedCommand::add_stack(&stack.about.files, None);
+            block.help.push(HelpLine::new(format!(
+                "if your deploy adds or edits files, run `{command}` with another `-c` or with `--rewritten-by`"
+            )));
+        }
+    }
 }
