@@ -7,6 +7,7 @@ use swarm_plan_core::stack::Object;
 
 use crate::models::message_format::{backticked, backticked_path, backticked_short_list};
 use crate::rules::advice::dependents;
+use crate::rules::framework::finding::{CostRole, Help};
 
 /// One cost of an action. It is displayed as a clause that follows the advice.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -86,20 +87,9 @@ pub(crate) enum ActionCost {
     Swarm,
 }
 
-/// Where a cost goes in the help of a rule, in the order in which they are added.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum CostRole {
-    /// It says what the action leads to, on the same line.
-    Consequence,
-    /// It is a further action, on a line of its own.
-    Step,
-    /// It prevents a loss of data, in a note.
-    DataCaveat,
-}
-
 impl ActionCost {
     /// Returns where it goes in the help of a rule.
-    pub(super) fn role(&self) -> CostRole {
+    fn role(&self) -> CostRole {
         match self {
             Self::DataOnNode(_)
             | Self::DataOfUnpinned(_)
@@ -123,12 +113,11 @@ impl ActionCost {
         }
     }
 
-    /// Returns `advice`, followed by the cost as a clause.
-    pub(super) fn appended_to(&self, advice: &str) -> String {
-        if advice.ends_with('?') {
-            format!("{advice} ({self})")
-        } else {
-            format!("{advice}; {self}")
+    /// Adds it to each option of a `help`.
+    pub(super) fn added_to(&self, help: Help) -> Help {
+        match self.role() {
+            CostRole::DataCaveat => help.with_caveat(self.sentence()),
+            role => help.with_cost(role, &self.to_string()),
         }
     }
 
@@ -151,7 +140,7 @@ impl fmt::Display for ActionCost {
     /// Words what following a piece of advice would cost, as a clause that is added to that advice.
     ///
     /// For example, the advice to remove and recreate a service ends with "`shop_web` will be down until the deploy". A
-    /// clause starts in lowercase and has no period, because `appended_to` puts it after a semicolon, and `sentence`
+    /// clause starts in lowercase and has no period, because `with_clause` puts it after a semicolon, and `sentence`
     /// turns it into a note.
     #[expect(clippy::too_many_lines, reason = "a table with one sentence for each variant")]
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -45,8 +45,7 @@ use crate::models::calls::{ServiceCall, incoming};
 use crate::models::services::{
     known_replica_count, may_be_global, may_skip_virtual_ip, may_start_first,
 };
-use crate::rules::advice::loss::CostRole;
-use crate::rules::framework::finding::Help;
+use crate::rules::framework::finding::{Help, with_clause};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::engines::UPDATES_ALIASES_SINCE;
 
@@ -264,19 +263,15 @@ impl SuggestedAction<'_> {
     /// Returns `advice`, which tells people to take the action, and its cost as one sentence. Rules use
     /// [`Self::help_with_caveats`] instead.
     pub(crate) fn sentence_with_caveats(&self, advice: impl Into<String>) -> String {
-        self.losses().iter().fold(advice.into(), |text, loss| loss.appended_to(&text))
+        self.losses().iter().fold(advice.into(), |text, loss| with_clause(&text, &loss.to_string()))
     }
 
     /// Returns the help of a rule that tells people to take the action. A further step gets a line of its own, and a
     /// risk to data becomes a note.
+    ///
+    /// Every option of `advice` gets the costs. Add an alternative that is another action afterwards, with [`Help::or`].
     pub(crate) fn help_with_caveats(&self, advice: impl Into<Help>) -> Help {
-        let mut losses = self.losses();
-        losses.sort_by_key(ActionCost::role);
-        losses.iter().fold(advice.into(), |help, loss| match loss.role() {
-            CostRole::Consequence => help.map(|it| loss.appended_to(&it)),
-            CostRole::Step => help.map(|it| format!("{it}\n{loss}")),
-            CostRole::DataCaveat => help.with_caveat(loss.sentence()),
-        })
+        self.losses().iter().fold(advice.into(), |help, loss| loss.added_to(help))
     }
 
     /// Returns `advice`, unless the action has a cost. For a fix, and for advice that has an alternative.

@@ -68,7 +68,14 @@ impl RemedyWriter<'_> {
                     })
                     && self.labeling(nodes, labels).losses().is_empty()
             }
-            Fix::Nodes { .. } => !has_data || workload.has_several_nodes,
+            Fix::Nodes { .. } => {
+                let is_tied_to_node = has_data || workload.host_port.is_some();
+                // A further replica needs a node of its own anyway. A task that is replaced would leave its data or
+                // its address behind.
+                let lacks_replica =
+                    (1..self.service.wanted()).contains(&(self.service.running() as u64));
+                !is_tied_to_node || lacks_replica && (!has_data || workload.has_several_nodes)
+            }
             _ => true,
         }
     }
@@ -164,12 +171,19 @@ impl RemedyWriter<'_> {
             Fix::MaxReplicas { now, least } => {
                 format!("set `deploy.placement.max_replicas_per_node` to {least} instead of {now}")
             }
-            Fix::Nodes { count: number, like } => format!(
-                "add {} like {}{}",
-                format_count(*number, "node"),
-                plan.node(*like),
-                node_size(plan, *like)
-            ),
+            Fix::Nodes { count: number, like } => {
+                let text = format!(
+                    "add {} like {}{}",
+                    format_count(*number, "node"),
+                    plan.node(*like),
+                    node_size(plan, *like)
+                );
+                if self.is_safe(fix) {
+                    text
+                } else {
+                    SuggestedAction::Move(self.workload(self.service)).sentence_with_caveats(text)
+                }
+            }
             Fix::Replicas { now, most } => {
                 let text = format!("run {} instead of {now}", format_count(*most, "replica"));
                 // Tasks that are pending have nothing to lose.

@@ -64,6 +64,7 @@ use crate::models::services::{backticked_name, known_replica_count, service_repo
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::placing::nodes_matching_constraints;
 
@@ -123,9 +124,11 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
         "build the image for the platform of the nodes, with `docker buildx build --platform`"
             .into()
     } else {
-        SuggestedAction::Move(Workload::of(service, deployment.stack)).help_with_caveats(
-            "build the image for all platforms, or add a constraint on `node.platform.arch`",
-        )
+        Help::from("build the image for all platforms").or(SuggestedAction::Move(Workload::of(
+            service,
+            deployment.stack,
+        ))
+        .help_with_caveats("add a constraint on `node.platform.arch`"))
     });
 
     if is_avoided {

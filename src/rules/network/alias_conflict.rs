@@ -72,6 +72,7 @@ use crate::models::subject::FindingSubject;
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity, Spot};
 use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -180,14 +181,16 @@ fn report_calls(
     }
 
     let help = if is_in_one_stack {
-        "use a different name for each service".to_owned()
+        with_file_edit_caveat(calls[0], stack, "use a different name for each service")
     } else {
         let mut candidates = target.passed_over.iter().chain(owners.iter().copied());
         let in_this_stack = candidates.find(|it| it.stack == stack.context.stack_name);
         let name = example_name(in_this_stack.map(|it| it.service.as_str()), stack);
-        format!("call the full name, {name}\nor keep the other service off this network")
+        with_file_edit_caveat(calls[0], stack, format!("call the full name, {name}"))
+            .or(Help::from("keep the other service off this network")
+                .provided("nothing needs it there"))
     };
-    finding.help(with_file_edit_caveat(calls[0], stack, help));
+    finding.help(help);
     point_at_other_calls(finding, calls);
 
     // The finding stays info if services of one stack merely share an alias, which can be on purpose, to migrate

@@ -79,7 +79,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             )
             .help(
                 SuggestedAction::RunOne(service, stack)
-                    .help_with_caveats("run 1 replica, or allow more nodes"),
+                    .help_with_caveats("run 1 replica")
+                    .or("allow more nodes"),
             );
         context.quote_docker("no suitable node (host-mode port already in use on 1 node)");
     }

@@ -48,6 +48,7 @@ use crate::models::message_format::backticked;
 use crate::models::services::{backticked_name, resolved_image_text};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -80,10 +81,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
         let name = backticked_name(refuser);
         let host = backticked(&call.host);
-        let help = SuggestedAction::AddAlias(callee, stack).help_with_caveats(
-            "use a network alias without `_`\n\
-             or use the short name of the service if no other stack on the network has it",
-        );
+        let help = SuggestedAction::AddAlias(callee, stack)
+            .help_with_caveats("use a network alias without `_`")
+            .or(Help::from("use the short name of the service")
+                .provided("no other stack on the network has that name"));
         context
             .report(
                 call,

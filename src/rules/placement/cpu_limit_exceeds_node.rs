@@ -49,6 +49,7 @@ use crate::models::message_format::backticked;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::placing::{first_obstacle, nodes_matching_constraints};
 use crate::rules::shared::amounts::format_node_list;
@@ -133,7 +134,10 @@ fn report(
              Swarm tries again.",
         )
         .help(
-            SuggestedAction::Move(Workload::of(service, deployment.stack))
-                .help_with_caveats("use a lower limit, or add a constraint for larger nodes"),
+            Help::from("use a lower limit").or(SuggestedAction::Move(Workload::of(
+                service,
+                deployment.stack,
+            ))
+            .help_with_caveats("add a constraint for larger nodes")),
         );
 }

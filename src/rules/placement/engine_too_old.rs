@@ -109,9 +109,11 @@ fn check_preferences(
                 "Before Docker 28.3, the search never ends if a service has several preferences \
                  and no suitable node is left.",
             )
-            .help(SuggestedAction::UpdateDocker.help_with_caveats(
-                "update Docker on the managers to 28.3 or newer, or keep only 1 `spread`",
-            ));
+            .help(
+                SuggestedAction::UpdateDocker
+                    .help_with_caveats("update Docker on the managers to 28.3 or newer")
+                    .or("keep only 1 `spread`"),
+            );
     }
 }
 

@@ -74,7 +74,7 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
             .is_some_and(|deploy| deploy.placement.max_replicas_per_node.is_some())
     };
     let why = "no node can run 1 more replica";
-    let help = "increase `max_replicas_per_node`\nor use `order: stop-first`";
+    let help = "increase `max_replicas_per_node`";
     let causes = [(DeadEndKind::StartFirstMaxReplicas, why)];
     report_blocked(is_meant, deployment, &causes, help, context);
 }

@@ -56,6 +56,7 @@ use crate::models::proxy_networks::{PeerService, ProxyKind};
 use crate::models::services::backticked_name;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::StackOnCluster;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::placement::placing::nodes_matching_constraints;
@@ -105,9 +106,9 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
         let name = backticked_name(service);
         let message = format!("nginx-proxy on node {node} does not see {name} on other nodes");
         context.report(&host.name, message).help(
-            SuggestedAction::Move(Workload::of(service, deployment.stack)).help_with_caveats(
-                "use a proxy that reads services, such as Traefik, or run both on the same node",
-            ),
+            Help::from("use a proxy that reads services, such as Traefik")
+                .or(SuggestedAction::Move(Workload::of(service, deployment.stack))
+                    .help_with_caveats("run both on the same node")),
         );
     }
 }

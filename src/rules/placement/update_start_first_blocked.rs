@@ -73,6 +73,6 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
         (DeadEndKind::StartFirstNoRoom, "no node can run 1 more task"),
         (DeadEndKind::Pending, "no node can run the new task"),
     ];
-    let help = "use `order: stop-first`\nor keep resources free for 1 more task";
+    let help = "keep resources free for 1 more task";
     report_blocked(is_meant, deployment, &causes, help, context);
 }

@@ -28,12 +28,13 @@ const MOST_TASKS: usize = 20_000;
 /// additional task. Several rules share this, and each passes the services that it checks (`should_check`) and its own
 /// causes.
 ///
-/// Each cause comes with the words for the message. `help` is used if the simulation finds no remedy.
+/// Each cause comes with the words for the message. If the simulation finds no remedy, the help offers
+/// `stop-first`, or the `other_option`.
 pub(super) fn report_blocked(
     should_check: fn(&Named<Service>) -> bool,
     deployment: &StackOnCluster,
     causes: &[(DeadEndKind, &str)],
-    help: &str,
+    other_option: &str,
     context: &mut RuleContext,
 ) {
     let settled = OnceCell::new();
@@ -53,16 +54,14 @@ pub(super) fn report_blocked(
         {
             let tried = tried_help(Shortage::InUpdate, service, deployment, context);
             // If the old task holds a host port, the caller's advice about resources would not help.
-            let fallback_help = if end.kind == DeadEndKind::StartFirstHostPort {
-                "use `order: stop-first`"
-            } else {
-                help
-            };
+            let other_option =
+                (end.kind != DeadEndKind::StartFirstHostPort).then_some(other_option);
             // A help from the simulation already says what `stop-first` costs.
             let help = tried.map_or_else(
                 || {
                     SuggestedAction::StopFirst(order.place, service)
-                        .help_with_caveats(fallback_help)
+                        .help_with_caveats("use `order: stop-first`")
+                        .or_maybe(other_option)
                 },
                 Help::from,
             );

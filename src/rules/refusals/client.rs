@@ -18,6 +18,7 @@ use crate::models::subject::FindingSubject;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::{Edit, Fix};
 use crate::rules::framework::edit::Patch;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::schema::choice;
 use crate::rules::refusals::table;
@@ -360,9 +361,10 @@ fn external_with_option(
 fn same_target(object: Object, name: &str) -> FindingWording {
     words(
         format!("a second {} has the same target as {}", object.word(), backticked(name)),
-        SuggestedAction::EditContent(object).help_with_caveats(
-            "keep one of them\nor use different targets\n\
-             to replace one from an earlier stack file, override its top-level `file`",
+        Help::from("keep one of them").or("use different targets").or(
+            SuggestedAction::EditContent(object)
+                .help_with_caveats("override its top-level `file`")
+                .provided("it is to replace one from an earlier stack file"),
         ),
     )
 }

@@ -12,6 +12,7 @@ use crate::models::message_format::{
 };
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::edit::Patch;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::{FindingWording, words};
 use crate::rules::shared::fixes::{declare, is_shared_network};
@@ -232,13 +233,15 @@ pub(super) fn absent(
 pub(super) fn size(object: Object, size: u64) -> Option<FindingWording> {
     let word = object.word();
     let shown = |size: u64| format!("{} KB", size / 1000);
+    let shrink = Help::from("make the file smaller");
+    let edit = SuggestedAction::EditContent(object);
     let (limit, help) = match object {
-        Object::Config => {
-            (CONFIG_LIMIT, "make the file smaller\nor put the content into the image or a volume")
-        }
-        _ => (SECRET_LIMIT, "make the file smaller\nor split it"),
+        Object::Config => (
+            CONFIG_LIMIT,
+            edit.help_with_caveats(shrink).or("put the content into the image or a volume"),
+        ),
+        _ => (SECRET_LIMIT, edit.help_with_caveats(shrink.or("split it"))),
     };
-    let help = || SuggestedAction::EditContent(object).help_with_caveats(help);
 
     if size >= limit {
         // Rounded sizes would look equal just above the limit.
@@ -247,7 +250,7 @@ pub(super) fn size(object: Object, size: u64) -> Option<FindingWording> {
         } else {
             format!("the {word} file is {}, but must be smaller than {}", shown(size), shown(limit))
         };
-        return Some(words(message, help()));
+        return Some(words(message, help));
     }
 
     // Swarm accepts larger configs than its manual says.
@@ -260,7 +263,7 @@ pub(super) fn size(object: Object, size: u64) -> Option<FindingWording> {
     );
     let note =
         "Swarm rejects a config of 1024 KB or more, and up to Docker 20.10.14 one of 512 KB.";
-    Some(words(message, help()).note(note).mild(true))
+    Some(words(message, help).note(note).mild(true))
 }
 
 /// The smallest sizes that the manager refuses, in bytes.

@@ -45,6 +45,7 @@ use swarm_plan_core::plan::diff::{Diff, Remark};
 use crate::models::message_format::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
@@ -63,8 +64,9 @@ fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
         let message = format!("this deploy will run the job {} again", backticked(&change.name));
         let finding = context.report(span, message);
         finding.service.clone_from(&change.key);
-        finding.help(SuggestedAction::LeaveStack.help_with_caveats(
-            "make sure that the job can run twice, or move it to a separate stack",
-        ));
+        finding.help(
+            Help::from("make sure that the job can run twice")
+                .or(SuggestedAction::LeaveStack.help_with_caveats("move it to a separate stack")),
+        );
     }
 }

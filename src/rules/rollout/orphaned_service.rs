@@ -118,25 +118,23 @@ fn help(
     // Pruning would also remove the services of another file that is deployed under the same name.
     let can_prune = deployment.stack.unknown.namesake.is_none();
 
-    SuggestedAction::Remove(spec, deployment.all).help_with_caveats(format!(
-        "{prune}run {command}",
-        prune = match (can_prune, is_name_known) {
-            (false, _) => "",
-            (true, true) => "deploy with `--prune`, which removes all services not in the file\nor ",
-            (true, false) => {
-                "if no other file is deployed to this stack, deploy with `--prune`, which removes all services not in the file\nor "
-            }
-        },
-        command = if is_name_known {
-            format!("`{}`", SuggestedCommand::remove_service(&swarm, &spec.name, None))
-        } else {
-            format!(
-                "`{}` with the name that `{}` shows",
-                SuggestedCommand::docker(&swarm, "service rm"),
-                SuggestedCommand::docker(&swarm, "service ls")
-            )
-        },
-    ))
+    let action = SuggestedAction::Remove(spec, deployment.all);
+    let removal = action.help_with_caveats(if is_name_known {
+        format!("run `{}`", SuggestedCommand::remove_service(&swarm, &spec.name, None))
+    } else {
+        format!(
+            "run `{}` with the name that `{}` shows",
+            SuggestedCommand::docker(&swarm, "service rm"),
+            SuggestedCommand::docker(&swarm, "service ls")
+        )
+    });
+    let prune = action
+        .help_with_caveats("deploy with `--prune`, which removes all services not in the file");
+    match (can_prune, is_name_known) {
+        (false, _) => removal,
+        (true, true) => prune.or(removal),
+        (true, false) => removal.or(prune.provided("no other file is deployed to this stack")),
+    }
 }
 
 /// Returns the finding for a stack that no file deploys any more. `swarm` is where it runs, or `None` if another

@@ -128,11 +128,9 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let finding = context.report(image, message);
         finding.service = Some(service.name.value.clone());
         finding.note("The image is not built for the platform of these nodes.").help(
-            SuggestedAction::Move(Workload::of(service, deployment.stack)).help_with_caveats(
-                format!(
-                    "add a constraint on `node.platform.arch`, or omit `--resolve-image {flag}`"
-                ),
-            ),
+            SuggestedAction::Move(Workload::of(service, deployment.stack))
+                .help_with_caveats("add a constraint on `node.platform.arch`")
+                .or(format!("omit `--resolve-image {flag}`")),
         );
     }
 }

@@ -50,6 +50,7 @@ use crate::models::message_format::{backticked, backticked_short_list};
 use crate::models::services::{attached_network_keys, network};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
@@ -100,7 +101,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     let help = if has_files {
         wait
     } else {
-        wait.map(|it| format!("deploy without removing the stack first\nor, {it}"))
+        Help::from("deploy without removing the stack first").or(wait)
     };
     context
         .report(&service.name, format!("the deploy might fail, because `docker stack rm` at {place} does not wait"))

@@ -43,7 +43,7 @@ pub(super) fn with_rotation(help: Help, exposure: &Exposure, stack: &Stack) -> H
         return help;
     }
 
-    let help = help.map(|it| format!("{it}\n{ROTATE}"));
+    let help = help.then(ROTATE);
     let name = leak.name.as_deref().unwrap_or_default().to_ascii_uppercase().replace('-', "_");
     let service = exposure.service.as_ref().and_then(|it| stack.service(it));
     let is_database = service

@@ -107,7 +107,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     {
         let help = SuggestedAction::ClosePort(port, context)
             .help_with_caveats("remove the port")
-            .or(&advice);
+            .or(SuggestedAction::RequireLogin.help_with_caveats(&advice));
         let message = format!(
             "anyone who can reach a node can read and delete the data of {}",
             known.product.speaks

@@ -108,15 +108,16 @@ pub(crate) fn help(path: &str) -> Help {
     }
 
     let is_serial = ["tty", "serial/"].iter().any(|it| name.starts_with(it));
-    let other_choice = if is_serial {
-        "share the serial port over TCP with `ser2net` on its node, if the application supports that"
+    let within_swarm = if is_serial {
+        Help::from("share the serial port over TCP with `ser2net` on its node")
+            .provided("the application supports that")
     } else {
-        "remove the device if the application works without it"
+        Help::from("remove the device").provided("the application works without it")
     };
-    SuggestedAction::LeaveSwarm.help_with_caveats(format!(
-        "{other_choice}\nor run this container outside the stack, with `docker run --device` for {}",
+    within_swarm.or(SuggestedAction::LeaveSwarm.help_with_caveats(format!(
+        "run this container outside the stack, with `docker run --device` for {}",
         backticked(path)
-    ))
+    )))
 }
 
 fn is_device(path: &str) -> bool {

@@ -116,7 +116,7 @@ fn share(volume: &str, stack: &Stack) -> Help {
     let help = format!(
         "replace it{everywhere} with a volume that has a new name and that every node can reach, such as an NFS share"
     );
-    SuggestedAction::ReplaceMount.help_with_caveats(help).map(|it| it + single_node_choice(stack))
+    SuggestedAction::ReplaceMount.help_with_caveats(help).or_maybe(single_node_choice(stack))
 }
 
 /// Whether a mount holds the `acme.json` in which Traefik stores its certificates.

@@ -53,6 +53,7 @@ use crate::models::mounts::{find_volume_declaration, may_be_per_task, volume_sou
 use crate::models::services::{backticked_name, known_replica_count, recognized_image};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{
     Absence, Check, Group, Grouping, Rule, RuleContext, RuleImpact,
 };
@@ -111,7 +112,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         // One constraint would take the other replicas away from their volumes.
         "split it into one service for each replica, with the name of its volume and a constraint for its node"
     };
-    finding.help(format!("{help}{}", single_node_choice(stack)));
+    finding.help(Help::from(help).or_maybe(single_node_choice(stack)));
 }
 
 /// Returns a volume that stays on its node when a task moves, preferably that of `data`, and what this assumes.
@@ -132,17 +133,13 @@ fn volume_left_behind<'a>(
     }
 }
 
-/// Returns the end of a help for a swarm that is assumed to have one node. A constraint or a network volume would end
-/// that assumption, and turn other findings into warnings.
-pub(super) fn single_node_choice(stack: &Stack) -> &'static str {
-    match stack.context.nodes.are_several() {
-        HoldsOnNodes::WithMoreNodes(_) => {
-            "\n\
-             or, if there is only one node, list it in `nodes.yml`; with more nodes, other \
-             local mounts have the same problem"
-        }
-        HoldsOnNodes::No | HoldsOnNodes::Yes => "",
-    }
+/// Returns the option for a swarm that is assumed to have one node. A constraint or a network volume would end that
+/// assumption, and turn other findings into warnings.
+pub(super) fn single_node_choice(stack: &Stack) -> Option<Help> {
+    let may_be_single = matches!(stack.context.nodes.are_several(), HoldsOnNodes::WithMoreNodes(_));
+    let action =
+        "list it in `nodes.yml`; with more nodes, other local mounts have the same problem";
+    may_be_single.then(|| Help::from(action).provided("there is only one node"))
 }
 
 /// A volume that [`local_volume`] does not cover, and that also stays on its node.

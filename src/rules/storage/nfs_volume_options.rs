@@ -65,6 +65,7 @@ use crate::models::mounts::{is_read_only, is_writable, volume_source};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::framework::shared_cause::SharedCause;
 
@@ -234,8 +235,9 @@ fn check_credentials_file(options: &Text, volume: &str, context: &mut RuleContex
         .report(options, message)
         .note("Only `mount.cifs` reads that file, and Docker does not run it.")
         .help(SuggestedAction::EditVolume.help_with_caveats(
-            "use `username=USER,password=${PASSWORD}`, or mount the share on each node (see \
-             `swarm-plan rules secret-in-driver-option`)",
+            Help::from("use `username=USER,password=${PASSWORD}`").or(
+                "mount the share on each node (see `swarm-plan rules secret-in-driver-option`)",
+            ),
         ));
 }
 

@@ -43,6 +43,7 @@ use crate::models::services::{
 };
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::storage::single_writer_many_replicas::second_writer;
 
@@ -109,9 +110,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             "Swarm spreads connections over all replicas, so a client finds its data only \
              sometimes.",
         )
-        .help(SuggestedAction::RunOne(service, stack).help_with_caveats(
-            "set up a cluster as the database's documentation describes, or run 1 replica",
-        ));
+        .help(
+            Help::from("set up a cluster as the database's documentation describes")
+                .or(SuggestedAction::RunOne(service, stack).help_with_caveats("run 1 replica")),
+        );
 }
 
 /// Returns the protocol of a product that stores data for its clients.

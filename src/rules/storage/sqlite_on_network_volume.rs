@@ -51,6 +51,7 @@ use crate::models::mounts::{builtin_sqlite_path, innermost_mount, is_writable, v
 use crate::models::services::backticked_name;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -90,7 +91,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
                 .note("File locks are not reliable there, so the database might become corrupt.")
                 .help(
                     SuggestedAction::ReplaceMount.help_with_caveats(
-                        "use a local volume with a new name and a placement constraint\nor use a database server",
+                        Help::from("use a local volume with a new name and a placement constraint")
+                            .or("use a database server"),
                     ),
                 );
             return;

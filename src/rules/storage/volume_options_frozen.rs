@@ -96,7 +96,8 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
                     format!("nodes that already have the volume {name} will keep its old options");
                 context.report(volume.name.place, message).help(
                     SuggestedAction::RecreateVolume(mount, deployment.stack)
-                        .help_with_caveats("keep the old options, or give the volume a new name"),
+                        .help_with_caveats("give the volume a new name")
+                        .or("keep the old options"),
                 );
             }
         }

@@ -56,6 +56,7 @@ use crate::models::mounts::{is_writable, local_volume};
 use crate::models::services::may_be_global;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use std::collections::BTreeMap;
 
@@ -160,9 +161,11 @@ fn report(volume: &str, users: &[VolumeUser], stack: &Stack, context: &mut RuleC
         backticked(volume)
     );
     let help = if users.iter().any(VolumeUser::may_be_global) {
-        format!("{SHARE}, because a global service runs on all nodes")
+        SuggestedAction::ReplaceMount
+            .help_with_caveats(format!("{SHARE}, because a global service runs on all nodes"))
     } else {
-        format!("{}\nor {SHARE}", pin_together(pinned.first().copied()))
+        SuggestedAction::ReplaceMount
+            .help_with_caveats(Help::from(pin_together(pinned.first().copied())).or(SHARE))
     };
 
     context
@@ -171,5 +174,5 @@ fn report(volume: &str, users: &[VolumeUser], stack: &Stack, context: &mut RuleC
         )
         .report(mount.source.as_ref().map_or(mount.place, |it| it.place), message)
         .related(other.place.span, "also mounted here")
-        .help(SuggestedAction::ReplaceMount.help_with_caveats(help));
+        .help(help);
 }

@@ -5,16 +5,7 @@ use std::fmt::Display;
 use swarm_plan_core::source::Span;
 
 use crate::rules::framework::diagnostic::{Fix, docker_note};
-use crate::rules::framework::finding::Finding;
-
-/// How to resolve a finding. A string converts to a help without caveats.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Help {
-    /// One action on each line.
-    pub actions: String,
-    /// Warnings that protect data. Reports show them as notes, so each must make sense on its own.
-    caveats: Vec<String>,
-}
+use crate::rules::framework::finding::{Finding, Help};
 
 /// A note of a finding.
 #[derive(Clone, Copy, Debug)]
@@ -38,30 +29,6 @@ pub(crate) enum NoteRole {
     IgnoreComment,
 }
 
-impl Help {
-    /// Adds a warning that protects data.
-    pub(crate) fn with_caveat(mut self, sentence: impl Into<String>) -> Self {
-        self.caveats.push(sentence.into());
-        self
-    }
-
-    /// Adds an alternative on a line of its own.
-    pub(crate) fn or(self, action: &str) -> Self {
-        self.map(|it| format!("{it}\nor {action}"))
-    }
-
-    /// Rewrites the actions, and keeps the caveats.
-    pub(crate) fn map(self, rewrite: impl FnOnce(String) -> String) -> Self {
-        Self { actions: rewrite(self.actions), ..self }
-    }
-}
-
-impl<T: Into<String>> From<T> for Help {
-    fn from(actions: T) -> Self {
-        Self { actions: actions.into(), caveats: Vec::new() }
-    }
-}
-
 impl NoteRole {
     /// Whether every report shows such a note.
     pub(crate) fn is_essential(self) -> bool {
@@ -72,15 +39,15 @@ impl NoteRole {
 impl Finding {
     /// Sets the advice on how to resolve the finding. It replaces an earlier help and the caveats of that.
     pub(crate) fn help(&mut self, help: impl Into<Help>) -> &mut Self {
-        self.set_help(help.into());
+        self.set_help(&help.into());
         self
     }
 
-    fn set_help(&mut self, Help { actions, caveats }: Help) {
-        self.diagnostic.help = Some(actions);
+    fn set_help(&mut self, help: &Help) {
+        self.diagnostic.help = Some(help.to_string());
         self.take_caveats();
-        for caveat in caveats {
-            self.add_note(NoteRole::Caveat, caveat);
+        for caveat in help.caveats() {
+            self.add_note(NoteRole::Caveat, caveat.to_owned());
         }
     }
 

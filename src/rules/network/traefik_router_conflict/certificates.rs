@@ -8,6 +8,7 @@ use crate::models::message_format::backticked;
 use crate::models::services::known_replica_count;
 use crate::models::traefik::{effective_startup_options, is_traefik};
 use crate::rules::advice::SuggestedAction;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts;
 
@@ -42,9 +43,8 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
         .report(texts::word(option, context), message)
         .note("Let's Encrypt might reach the wrong instance, which makes the challenge fail.")
         .help(
-            SuggestedAction::RunOne(service, stack).help_with_caveats(
-                "use a different tool to renew the certificates\nor run 1 replica",
-            ),
+            Help::from("use a different tool to renew the certificates")
+                .or(SuggestedAction::RunOne(service, stack).help_with_caveats("run 1 replica")),
         );
 }
 

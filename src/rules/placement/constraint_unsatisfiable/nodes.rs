@@ -285,7 +285,7 @@ fn advice(
     if culprit.values.is_empty() {
         labeling.or("correct the constraint")
     } else {
-        labeling.map(|it| format!("correct the constraint\nor {it}"))
+        Help::from("correct the constraint").or(labeling)
     }
 }
 

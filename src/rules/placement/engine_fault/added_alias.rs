@@ -8,6 +8,7 @@ use crate::models::message_format::backticked;
 use crate::models::service_update::ServiceUpdate;
 use crate::models::services::{backticked_name, may_skip_virtual_ip};
 use crate::rules::advice::SuggestedAction;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::placement::placing::ready_nodes;
 use crate::rules::shared::engines::{UPDATES_ALIASES_SINCE, describe_node_engine, version};
@@ -41,14 +42,13 @@ pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut Rule
         ));
         finding.note("Source: moby/moby#52236.");
 
-        let restart = if service.is_global() {
-            ""
-        } else {
-            "\nor deploy it once with `replicas: 0`, which stops it until the next deploy"
-        };
-        finding.help(SuggestedAction::UpdateDocker.help_with_caveats(format!(
-            "call {name} by a name that it already has{restart}\nor first update Docker to 29.5 or newer"
-        )));
+        let restart = "deploy it once with `replicas: 0`, which stops it until the next deploy";
+        finding.help(
+            Help::from(format!("call {name} by a name that it already has"))
+                .or_maybe((!service.is_global()).then_some(restart))
+                .or(SuggestedAction::UpdateDocker
+                    .help_with_caveats("first update Docker to 29.5 or newer")),
+        );
     }
 }
 

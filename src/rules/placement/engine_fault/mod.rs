@@ -163,6 +163,9 @@ fn report(
 
     let help = match fault.remedy {
         EngineRemedy::UpdateDocker(help) => SuggestedAction::UpdateDocker.help_with_caveats(help),
+        EngineRemedy::UpdateDockerOr(update, other) => {
+            SuggestedAction::UpdateDocker.help_with_caveats(update).or(other)
+        }
         EngineRemedy::EditStack(help) => help.into(),
     };
     finding.note(format!("Source: {}.", fault.source)).help(help);

@@ -30,6 +30,8 @@ pub(super) enum AffectedFeature {
 #[derive(Clone, Copy)]
 pub(super) enum EngineRemedy {
     UpdateDocker(&'static str),
+    /// The update, and an alternative that needs none.
+    UpdateDockerOr(&'static str, &'static str),
     EditStack(&'static str),
 }
 
@@ -72,8 +74,9 @@ pub(super) const FAULTS: &[EngineFault] = &[
         feature: AffectedFeature::ImageWithoutLogin,
         severity: Severity::Warning,
         effect: "might reject a task whose image it has but cannot pull",
-        remedy: EngineRemedy::UpdateDocker(
-            "update Docker to 29.7 or newer, or push the image and deploy with `--with-registry-auth`",
+        remedy: EngineRemedy::UpdateDockerOr(
+            "update Docker to 29.7 or newer",
+            "push the image and deploy with `--with-registry-auth`",
         ),
         source: "moby/moby, commit 898a7d799e",
     },
@@ -99,8 +102,9 @@ pub(super) const FAULTS: &[EngineFault] = &[
         feature: AffectedFeature::CallThroughOwnNode,
         severity: Severity::Warning,
         effect: "does not let its own tasks reach this port of the routing mesh",
-        remedy: EngineRemedy::UpdateDocker(
-            "update Docker to 29.10 or newer, or call the service by its name",
+        remedy: EngineRemedy::UpdateDockerOr(
+            "update Docker to 29.10 or newer",
+            "call the service by its name",
         ),
         source: "moby/moby#53713",
     },
@@ -109,8 +113,9 @@ pub(super) const FAULTS: &[EngineFault] = &[
         feature: AffectedFeature::CallThroughOwnNode,
         severity: Severity::Info,
         effect: "blocks calls of its tasks to this port of the routing mesh if the node runs ufw",
-        remedy: EngineRemedy::UpdateDocker(
-            "update Docker to 29.10 or newer, or call the service by its name",
+        remedy: EngineRemedy::UpdateDockerOr(
+            "update Docker to 29.10 or newer",
+            "call the service by its name",
         ),
         source: "moby/moby#54006",
     },
