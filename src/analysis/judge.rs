@@ -90,6 +90,21 @@ pub(crate) fn judge<'a>(
     judge_all([(prepared, sources)], scope).pop().unwrap_or_default()
 }
 
+impl DeployAnalysis<'_> {
+    /// Returns its diff for another form of the same `running` state, such as one with hashes in place of values.
+    pub(crate) fn diff_from<'s>(
+        &self,
+        running: &'s DeployedState,
+        prepared: &'s PreparedDeploy,
+    ) -> Diff<'s> {
+        let mut diff = prepared.compare_with(running, prepared.context.earlier);
+        if let Some(change) = &self.report.change {
+            manual_changes::note_scaling(&mut diff, &change.histories);
+        }
+        diff
+    }
+}
+
 /// Returns what a deploy with this diff changes beyond its specs.
 pub(crate) type ChangeObserver<'a> = &'a dyn Fn(&Diff) -> ChangeFacts;
 

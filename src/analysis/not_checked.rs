@@ -72,6 +72,8 @@ pub(crate) enum GapKind {
     NodeLabels,
     /// The variables under `given` that are not set, although strict mode says that this is the machine that deploys.
     UnsetGiven,
+    /// The effect of changing variables whose old values a snapshot has only as hashes. The names are those variables.
+    HashedValues,
 }
 
 impl GapKind {
@@ -116,6 +118,7 @@ impl GapKind {
             Self::NodeSizes => "add `cpus` and `memory` to the inventory",
             Self::NodeLabels => "not in `docker node ls`; use `swarm-plan nodes export`",
             Self::UnsetGiven => "listed under `given`, but not set here",
+            Self::HashedValues => "the snapshot has only hashes of the old values; use --live",
             Self::NewerEngine => "update swarm-plan",
             Self::RequiredPorts => "describe each `firewall` in nodes.yml",
             Self::Ports => "set the values, or use --env-file",

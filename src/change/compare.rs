@@ -25,6 +25,8 @@ use crate::deploy::DeployInputs;
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::report::RepositoryFinding;
+use crate::models::calls::stale;
+use crate::models::traefik;
 use crate::models::traefik::route_change::{self, RouteChange};
 use crate::rules;
 use crate::rules::framework::change::ChangeFacts;
@@ -157,7 +159,7 @@ pub(super) fn judge_versions<T>(
         scope,
         allows_rejection: false,
         observe: &|prepared, diff| {
-            let routes = changed_routes(old, &prepared.stack, diff);
+            let routes = changed_routes(inputs, old, &prepared.stack, diff);
             for_change_review(ChangeFacts { routes, ..ChangeFacts::default() })
         },
     };
@@ -302,8 +304,9 @@ fn observe(
     // If Docker rejects the base and an older commit replaces it, the routes have to be compared again.
     let has_other_base = matches!(old.fixed_rejection, Some(FixedRejection::ComparedWith(_)));
     if known_facts.is_none() || has_other_base {
-        facts.routes = changed_routes(old, stack, diff);
+        facts.routes = changed_routes(inputs, old, stack, diff);
     }
+    facts.stale_calls = stale::of_deploy(diff, stack, old.facts().stack.as_deref());
 
     // A running swarm and a new stack have no old files.
     if let Some(old_inputs) = old.stack.as_ref().and_then(|it| it.inputs.as_ref()) {
@@ -335,9 +338,17 @@ fn add_edits_outside_specs(
 }
 
 /// Returns what a deploy does to the routes, with the secrets of the old files masked.
-fn changed_routes(old: &OldState, stack: &Stack, diff: &Diff) -> Vec<RouteChange> {
-    let earlier = old.stack.as_ref().map_or(&stack.context.routing, |it| &it.routing);
-    let mut routes = route_change::of_deploy(diff, earlier, old.others.as_ref(), stack);
+fn changed_routes(
+    inputs: &DeployInputs,
+    old: &OldState,
+    stack: &Stack,
+    diff: &Diff,
+) -> Vec<RouteChange> {
+    let earlier = match &old.stack {
+        Some(files) => files.routing.clone(),
+        None => traefik::read_running(diff, stack, inputs.tree()),
+    };
+    let mut routes = route_change::of_deploy(diff, &earlier, old.others.as_ref(), stack);
     if let Some(old) = &old.stack {
         for route in &mut routes {
             route.hide(&old.hidden);

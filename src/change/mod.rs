@@ -48,6 +48,7 @@ mod repair;
 mod routes;
 pub(crate) mod settings;
 mod stack_version;
+pub(crate) mod swarm_values;
 mod unfollowed_files;
 mod unshown_edits;
 mod unused_inputs;

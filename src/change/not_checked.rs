@@ -10,6 +10,11 @@ use crate::analysis::outcome::starts_tasks;
 use crate::change::history::FixedRejection;
 use crate::change::old_state::OldState;
 use crate::deploy::{DeployInputs, lookups};
+use crate::models::calls::ServiceCalls;
+use crate::models::listening::may_set_port;
+use crate::models::program_settings::ProgramSetting;
+use crate::models::service_update::ServiceUpdate;
+use crate::models::traefik::is_traefik;
 use crate::remote::engine::may_hide_objects;
 use crate::rules::framework::change::ChangeFacts;
 
@@ -65,6 +70,41 @@ pub(crate) fn not_checked(
         gaps.add(GapKind::RunningState, [&inputs.name]);
     }
     gaps
+}
+
+/// Returns the changed variables whose old values the rules would read, if a snapshot didn't have only their hashes.
+/// For example, `PGDATA` says where the data was, but nothing follows from the old `LOG_LEVEL`.
+pub(crate) fn hashed_settings(diff: &Diff, stack: &Stack, calls: &ServiceCalls) -> Vec<String> {
+    let mut names = Vec::new();
+    for update in ServiceUpdate::all(diff, stack).into_iter().filter(|it| it.is_edited()) {
+        let service = update.service;
+        let settings = ProgramSetting::all(service);
+        let has_mounts = !update.old.task_template.container_spec.mounts.is_empty();
+        let is_address = |name: &str| {
+            let mut own = calls.connections().filter(|it| it.caller.service == service.name.value);
+            own.any(|it| it.setting == name && it.target().is_some())
+        };
+
+        for name in update.hashed_variables() {
+            // A removed variable has no new value that shows what it is for.
+            let new = settings.iter().find(|it| it.name == name);
+            let is_read = may_set_port(&name, new.map_or("", |it| &it.value))
+                || has_mounts && new.map_or_else(|| may_name_path(&name), ProgramSetting::is_path)
+                || is_traefik(service) && name.starts_with("TRAEFIK_")
+                || is_address(&name);
+            if is_read {
+                names.push(name);
+            }
+        }
+    }
+    names
+}
+
+/// Whether the name of a variable suggests a directory, as `PGDATA` and `UPLOAD_DIR` do.
+fn may_name_path(name: &str) -> bool {
+    ["DATA", "DIR", "DIRECTORY", "FOLDER", "HOME", "PATH", "ROOT"]
+        .iter()
+        .any(|it| name.ends_with(it))
 }
 
 /// Whether `old` comes from stack files that Docker rejects. Such files do not show what is running.

@@ -27,6 +27,7 @@ use crate::change::StackImpact;
 use crate::change::context::ChangeContext;
 use crate::change::history::Acceptance;
 use crate::change::history::FixedRejection;
+use crate::change::swarm_values::{ConfigContents, RealSwarm};
 use crate::deploy::DeployInputs;
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::rejected_files::RejectedFiles;
@@ -57,6 +58,10 @@ pub(crate) struct OldState {
     earlier: OnceLock<EarlierSwarm>,
     /// The nodes of a snapshot, if the deploy is placed on those of an inventory instead.
     saved_nodes: Option<Cluster>,
+    /// The swarm that `running` is taken from, if `diff` compares with a real one.
+    real: Option<Arc<RealSwarm>>,
+    /// The same state with hashes, if `running` has values that no report may show.
+    shown: Option<Box<Self>>,
 }
 
 /// An earlier version of the stack files.
@@ -151,7 +156,30 @@ impl OldState {
             swarm: OnceLock::new(),
             earlier: OnceLock::new(),
             saved_nodes: None,
+            real: None,
+            shown: None,
         }
+    }
+
+    /// The old side of `diff` for one `stack` of a running or saved swarm.
+    pub(crate) fn of_real_swarm(swarm: Arc<RealSwarm>, stack: &str) -> Self {
+        let shown = Self::swarm(swarm.shown.clone());
+        let state = match swarm.revealed_for(stack) {
+            Some(revealed) => Self { shown: Some(Box::new(shown)), ..Self::swarm(revealed) },
+            None => shown,
+        };
+        Self { real: Some(swarm), ..state }
+    }
+
+    /// Returns what runs before the deploy of `inputs` as a report may show it, if rules see more than that.
+    pub(crate) fn shown_before(&self, inputs: &DeployInputs) -> Option<&DeployedState> {
+        self.shown.as_ref()?.swarm_before(inputs).running.as_deref()
+    }
+
+    /// The contents of the running configs, as far as they are known.
+    pub(super) fn config_contents(&self) -> &ConfigContents {
+        static NONE: LazyLock<ConfigContents> = LazyLock::new(ConfigContents::default);
+        self.real.as_ref().map_or(&NONE, |it| &it.configs)
     }
 
     /// Adds the nodes of its snapshot, so that its tasks can be found on the nodes of an inventory.

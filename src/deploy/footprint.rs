@@ -58,13 +58,9 @@ impl CreatedObjects {
                 .collect()
         };
 
-        // Docker creates only the networks that services use. A service without `networks` uses `default`.
-        let attachments = stack.services.iter().flat_map(|service| &service.networks);
-        let mut used_keys: BTreeSet<&str> =
-            attachments.map(|network| network.name.as_str()).collect();
-        if stack.services.iter().any(|service| service.networks.is_empty()) {
-            used_keys.insert("default");
-        }
+        // Docker creates only the networks that services use.
+        let used_keys: BTreeSet<&str> =
+            stack.services.iter().flat_map(|it| it.network_keys()).collect();
         let networks = used_keys.into_iter().filter_map(|key| {
             // `default` needs no declaration.
             let declared = stack.networks.iter().find(|network| network.name.value == key);

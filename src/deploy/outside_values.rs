@@ -241,8 +241,7 @@ fn users<'a>(section: &str, key: &str, stack: &'a Stack) -> Vec<&'a str> {
         "configs" => service.configs.iter().any(|it| is_key(&it.source)),
         "secrets" => service.secrets.iter().any(|it| is_key(&it.source)),
         "volumes" => service.volumes.iter().any(|it| is_key(&it.source)),
-        "networks" if service.networks.is_empty() => key == "default",
-        "networks" => service.networks.iter().any(|it| it.name.value == key),
+        "networks" => service.is_on_network(key),
         _ => false,
     });
     services.map(|it| it.name.value.as_str()).collect()

@@ -328,6 +328,7 @@ impl StackDeploy {
                 let mut settings = listed.cluster.nodes.iter().map(|it| ManualSettings::of(it));
                 if facts != InventoryFacts::NONE
                     || settings.any(|it| it != ManualSettings::default())
+                    || listed.problems.iter().any(|it| it.kind.loses_value())
                 {
                     self.swarm.inventory = facts;
                     self.swarm.replaced_inventory =

@@ -36,7 +36,8 @@ impl ParsedNodes {
         Self { cluster: Arc::new(cluster), problems, facts, completed: ParseCache::default() }
     }
 
-    /// Returns these nodes with the zones, firewalls and other manual keys of an inventory, which is added to the sources.
+    /// Returns these nodes with the zones, firewalls and other manual keys of an inventory, and with its
+    /// mistakes. The inventory is added to the sources.
     pub(super) fn completed_by(
         &self,
         file: &ReplacedInventory,
@@ -47,9 +48,11 @@ impl ParsedNodes {
             let listed = Self::read(source, &file.text);
             let mut cluster = Cluster::clone(&self.cluster);
             copy_manual_settings(&listed.cluster, &mut cluster);
+            // A misspelled `firewall` turns a check off. What the file says about tasks is replaced anyway.
+            let mistakes = listed.problems.into_iter().filter(|it| it.kind.loses_value());
             Self {
                 cluster: Arc::new(cluster),
-                problems: self.problems.clone(),
+                problems: self.problems.iter().cloned().chain(mistakes).collect(),
                 facts: InventoryFacts { reported: self.facts.reported.clone(), ..listed.facts },
                 completed: ParseCache::default(),
             }

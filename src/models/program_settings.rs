@@ -53,6 +53,11 @@ impl ProgramSetting {
         !self.place.is_unset() && !["$", "{{", "sha256:"].iter().any(|it| self.value.contains(it))
     }
 
+    /// Whether the value is one absolute path.
+    pub(crate) fn is_path(&self) -> bool {
+        self.value.starts_with('/') && !self.value.contains([' ', ':', ',', '*', '\n'])
+    }
+
     pub(crate) fn is_argument(&self) -> bool {
         self.name.is_empty() || self.name.starts_with('-')
     }

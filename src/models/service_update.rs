@@ -1,11 +1,12 @@
 //! Pairs a service with its earlier version, in one form, so that a model can read both in the same way.
 
 use swarm_plan_core::image::image_repository_name;
-use swarm_plan_core::plan::diff::{Change, Diff, Object, revealed};
+use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, revealed};
 use swarm_plan_core::source::{Named, Spanned, ValueLocation};
 use swarm_plan_core::stack::model::{Deploy, Healthcheck, Port, Text, Variable};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::{PortConfig, ServiceSpec};
+use swarm_plan_core::value::sha256::digits;
 
 /// A service that exists before and after a deploy.
 #[derive(Clone, Copy)]
@@ -41,6 +42,22 @@ impl<'a> ServiceUpdate<'a> {
     pub(crate) fn replaces_image(self) -> bool {
         let [old, new] = [self.old, self.new].map(|it| &it.task_template.container_spec.image);
         image_repository_name(old) != image_repository_name(new)
+    }
+
+    /// Returns the names of the changed or removed variables of which a snapshot has only the hash.
+    pub(crate) fn hashed_variables(self) -> Vec<String> {
+        let old = revealed(self.old, self.new).task_template.container_spec.env;
+        let hashed = old.iter().filter_map(|it| it.split_once('='));
+        let hashed = hashed.filter(|(_, value)| digits(value).is_some());
+        // A value that only the deploy knows might be the old one.
+        let is_changed = |name: &str| {
+            let end = format!(".Env[{name}]");
+            self.change
+                .fields
+                .iter()
+                .any(|it| it.path.ends_with(&end) && it.outcome != Outcome::Unknown)
+        };
+        hashed.filter(|(name, _)| is_changed(name)).map(|(name, _)| name.to_owned()).collect()
     }
 
     /// Returns the earlier version with the values that a snapshot has hashed, as far as they stay the same.

@@ -66,10 +66,7 @@ impl<'a> UnmountedPath<'a> {
 
 /// Keeps the variables and options whose value is one absolute path.
 fn path_settings(mut settings: Vec<ProgramSetting>) -> Vec<ProgramSetting> {
-    settings.retain(|it| {
-        let is_path = it.value.starts_with('/') && !it.value.contains([' ', ':', ',', '*', '\n']);
-        is_path && it.is_known() && !it.name.is_empty()
-    });
+    settings.retain(|it| it.is_path() && it.is_known() && !it.name.is_empty());
     settings.truncate(MAX_PATHS);
     settings
 }

@@ -91,7 +91,7 @@ impl Mask {
     }
 
     /// Masks a finding. A rule about changes may quote the old side, whose secrets its analysis does not know.
-    pub(super) fn reported(&self, reported: &ReportedFinding) -> ReportedFinding {
+    pub(crate) fn reported(&self, reported: &ReportedFinding) -> ReportedFinding {
         let mut masked = reported.clone();
         let JudgedFinding { stated, effects, outages, .. } = &mut masked.finding.judged;
         let Finding { diagnostic, cause, .. } = stated;

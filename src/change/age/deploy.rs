@@ -53,7 +53,7 @@ pub(in crate::change) fn set_ages(
         decided.retain(|it| !evicts_running_task(it, findings, diff));
         adopt_new_findings(findings, &decided, &report.silenced);
     } else {
-        let edits = SwarmEdits::new(diff, sources, inputs);
+        let edits = SwarmEdits::new(diff, sources, inputs, old.config_contents());
         // `highest_level` is the severity that a finding gets if it turns out to be new.
         for finding in findings.iter_mut().filter(|it| it.highest_level() >= least) {
             finding.lead_with(|part| matches!(edits.age_of(part), Age::New(_)));

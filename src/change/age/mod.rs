@@ -11,6 +11,7 @@
 //! has no files to check, so [`running`] has its own method.
 
 pub(super) mod deploy;
+mod exported_configs;
 mod running;
 mod subtract;
 mod uncovered;

@@ -18,6 +18,8 @@ use crate::analysis::match_findings::FindingTally;
 use crate::analysis::outcome::starts_tasks;
 use crate::analysis::{self, AnalyzedDeploy, DeployContext, Request};
 use crate::change::age;
+use crate::change::age::exported_configs::ExportedConfigs;
+use crate::change::swarm_values::ConfigContents;
 use crate::deploy::DeployInputs;
 use crate::deploy::export::Exporter;
 use crate::models::constraints::constraints;
@@ -33,6 +35,7 @@ pub(super) struct SwarmEdits<'a> {
     diff: &'a Diff<'a>,
     sources: &'a Sources,
     inputs: &'a DeployInputs,
+    configs: &'a ConfigContents,
     /// The keys of the objects that the deploy creates.
     created: FxHashSet<&'a str>,
     edited_fields: Vec<&'a Field>,
@@ -42,7 +45,12 @@ pub(super) struct SwarmEdits<'a> {
 
 impl<'a> SwarmEdits<'a> {
     /// Collects the edits from the `diff` between the swarm and the deploy of `inputs`.
-    pub(super) fn new(diff: &'a Diff<'a>, sources: &'a Sources, inputs: &'a DeployInputs) -> Self {
+    pub(super) fn new(
+        diff: &'a Diff<'a>,
+        sources: &'a Sources,
+        inputs: &'a DeployInputs,
+        configs: &'a ConfigContents,
+    ) -> Self {
         let mut created = FxHashSet::default();
         let mut edited_fields = Vec::new();
         for change in diff.changes() {
@@ -52,7 +60,7 @@ impl<'a> SwarmEdits<'a> {
             edited_fields
                 .extend(change.fields.iter().filter(|field| is_edited(change, field, diff)));
         }
-        Self { diff, sources, inputs, created, edited_fields, exports: OnceCell::new() }
+        Self { diff, sources, inputs, configs, created, edited_fields, exports: OnceCell::new() }
     }
 
     /// Decides whether a finding is new for `diff --live`, where the old side is a running swarm and has no files to
@@ -80,7 +88,9 @@ impl<'a> SwarmEdits<'a> {
         // A snapshot stores hashes instead of passwords, so the exports would call every password new.
         let is_about_secret = rules::has_check(finding.rule, |it| matches!(it, Check::Exposure(_)));
         if !is_about_secret {
-            let exports = self.exports.get_or_init(|| ExportComparison::of(self.diff, self.inputs));
+            let exports = self
+                .exports
+                .get_or_init(|| ExportComparison::of(self.diff, self.inputs, self.configs));
             if let Some(age) = exports.age_of(finding) {
                 return age;
             }
@@ -140,11 +150,13 @@ struct ExportComparison {
 
 impl ExportComparison {
     /// Exports and checks the swarm before and after the deploy, and records which warnings and errors are new.
-    fn of(diff: &Diff, inputs: &DeployInputs) -> Self {
+    fn of(diff: &Diff, inputs: &DeployInputs, configs: &ConfigContents) -> Self {
+        let [old_configs, new_configs] =
+            ExportedConfigs::before_and_after(diff, configs, inputs.tree());
         let swarm_before = swarm_with_known_values(diff);
-        let findings_before = analyze_export(swarm_before, inputs).report.findings;
+        let findings_before = analyze_export(swarm_before, &old_configs, inputs).report.findings;
         let swarm_after = running(diff.name, diff.specs);
-        let mut findings_after = analyze_export(swarm_after, inputs).report.findings;
+        let mut findings_after = analyze_export(swarm_after, &new_configs, inputs).report.findings;
         age::compare_with(&FindingTally::of(&findings_before), &mut findings_after);
 
         // An export has different line numbers from the real files, so its findings are recorded by rule, service and subject.
@@ -218,13 +230,19 @@ fn is_edited(change: &Change, field: &Field, diff: &Diff) -> bool {
 }
 
 /// Exports the stack of `inputs` from a state, and runs the rules on it.
-fn analyze_export(state: DeployedState, inputs: &DeployInputs) -> AnalyzedDeploy {
+fn analyze_export(
+    mut state: DeployedState,
+    configs: &ExportedConfigs,
+    inputs: &DeployInputs,
+) -> AnalyzedDeploy {
     let mut sources = inputs.sources.clone();
-    let text = Exporter::with_defaults(state).export(&inputs.name, true);
+    let config_files = configs.rename_in(&mut state);
+    let text = Exporter::with_defaults(state, config_files).export(&inputs.name, true);
     let request = Request {
         files: &[sources.add("export", text)],
         environment: &Environment::default(),
         existing: &Existing::default(),
+        disk: configs,
         cluster: None,
         inventory: &[],
         ..inputs.request()

@@ -3,9 +3,8 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
+use std::sync::Arc;
 
-use swarm_plan_core::cluster::running::DeployedState;
-use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::PreparationDepth;
@@ -13,6 +12,7 @@ use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::{DeployContext, PlanRequest, prepare};
 use crate::change::StackImpact;
 use crate::change::old_state::OldState;
+use crate::change::swarm_values::RealSwarm;
 use crate::cli::args::GlobalArgs;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::pair::{OldSideSource, StackPair};
@@ -369,9 +369,10 @@ fn old_state(
     // The old side runs on the same nodes, but shares no loaded stack.
     let workspace = Workspace::of(workspace.inventories.clone());
     match old {
-        OldSideSource::Live(snapshot) => of_swarm(&snapshot, &snapshot.source),
+        OldSideSource::Live(_, swarm) => of_swarm(swarm, new),
         OldSideSource::Snapshot(snapshot, path) => {
-            let state = of_swarm(&snapshot, &path.display().to_string())?;
+            let swarm = RealSwarm::as_it_is(&snapshot, path.display().to_string());
+            let state = of_swarm(Arc::new(swarm), new)?;
             let has_other_nodes = args.stack.nodes.is_some() && snapshot.nodes.is_some();
             Ok(if has_other_nodes {
                 state.with_saved_nodes(live::cluster(&snapshot)?)
@@ -425,12 +426,10 @@ fn report_shared_env_files(mut old: DeployInputs, new_files: &BTreeSet<PathBuf>)
     }
 }
 
-fn of_swarm(snapshot: &Snapshot, name: &str) -> Result<OldState, Error> {
-    if snapshot.services.is_none() {
+fn of_swarm(swarm: Arc<RealSwarm>, new: &DeployInputs) -> Result<OldState, Error> {
+    if swarm.shown.unseen.services {
+        let name = &swarm.shown.name;
         return Err(Error::usage(format!("{name} does not contain the services of the swarm")));
     }
-    Ok(OldState::swarm(DeployedState {
-        name: name.to_owned(),
-        ..DeployedState::of_snapshot(snapshot)
-    }))
+    Ok(OldState::of_real_swarm(swarm, &new.name))
 }

@@ -212,7 +212,7 @@ fn running(pairs: &[StackPair]) -> Option<DeployedState> {
 
 fn snapshot(pairs: &[StackPair]) -> Option<&Snapshot> {
     pairs.iter().find_map(|it| match &it.old {
-        OldSideSource::Live(snapshot) => Some(&**snapshot),
+        OldSideSource::Live(snapshot, _) => Some(&**snapshot),
         _ => None,
     })
 }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 
 use crate::analysis::not_checked::NotChecked;
+use crate::change::swarm_values::RealSwarm;
 use crate::change::{LooseFinding, StackImpact};
 use crate::deploy::{SharedFileSource, StackDeploy, Workspace};
 use crate::output::DeployLikelihood;
@@ -56,14 +57,11 @@ pub(super) enum OldSideSource {
     /// A stack file on the disk.
     File(PathBuf),
     /// The revision `name`; `deploy` is `None` if it does not have the stack.
-    Revision {
-        deploy: Option<Box<StackDeploy>>,
-        files: SharedFileSource,
-        name: String,
-    },
+    Revision { deploy: Option<Box<StackDeploy>>, files: SharedFileSource, name: String },
     /// A saved swarm and its file.
     Snapshot(Arc<Snapshot>, PathBuf),
-    Live(Arc<Snapshot>),
+    /// A running swarm: the replies of its manager as a report may show them, and its state.
+    Live(Arc<Snapshot>, Arc<RealSwarm>),
 }
 
 impl OldSideSource {
@@ -72,7 +70,7 @@ impl OldSideSource {
         match self {
             Self::File(path) | Self::Snapshot(_, path) => path.display().to_string(),
             Self::Revision { name, .. } => name.clone(),
-            Self::Live(snapshot) => snapshot.source.clone(),
+            Self::Live(snapshot, _) => snapshot.source.clone(),
         }
     }
 }

@@ -4,9 +4,9 @@ use std::cmp::Reverse;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 
+use crate::change::swarm_values::RealSwarm;
 use crate::cli::args::GlobalArgs;
 use crate::cli::diff::arguments::{Arguments, PathSide};
 use crate::cli::diff::operands;
@@ -178,8 +178,8 @@ fn against_swarm(
 ) -> Result<Sides, Error> {
     let old = read_swarm_as_old_side(&mut deploys, args, global)?;
     // A running manager can also look up images, which shows whether a tag has moved.
-    if let OldSideSource::Live(snapshot) = &old {
-        let manager = (args.live.engine.target()?, DeployedState::of_snapshot(snapshot));
+    if let OldSideSource::Live(_, swarm) = &old {
+        let manager = (args.live.engine.target()?, swarm.shown.clone());
         lookups::enable(
             &mut deploys,
             &workspace.files,
@@ -257,16 +257,17 @@ fn read_swarm_as_old_side(
         snapshot => snapshot?,
     };
 
-    // Replace possible secrets by hashes, which keeps them out of the report. Then sort the lists, so that the report
-    // does not depend on the order in which the Engine has sent them.
-    if !args.stack.show_secrets {
-        snapshot = snapshot.without_secrets();
-    }
+    // Sort the lists, so that the report does not depend on the order in which the Engine has sent them.
     snapshot.sort();
+    let state = if args.stack.show_secrets {
+        RealSwarm::as_it_is(&snapshot, snapshot.source.clone())
+    } else {
+        RealSwarm::hiding(&mut snapshot)
+    };
 
     let swarm = Arc::new(LiveSwarm::as_snapshot(&snapshot, args.live.engine.selection()));
     for deploy in deploys {
         deploy.swarm.live = Some(Arc::clone(&swarm));
     }
-    Ok(OldSideSource::Live(Arc::new(snapshot)))
+    Ok(OldSideSource::Live(Arc::new(snapshot), Arc::new(state)))
 }

@@ -65,11 +65,17 @@ fn secret_variables(spec: &Value) -> Vec<String> {
     secrets.filter(is_searched).map(str::to_owned).collect()
 }
 
+/// Returns the secrets in the variables, arguments, labels and options of a running service.
+#[doc(hidden)]
+pub fn secrets_in_spec(spec: &ServiceSpec) -> Vec<String> {
+    secrets_of(&serde_json::to_value(spec).unwrap_or_default())
+}
+
 /// Returns the secrets of a running service that a report must also mask where another field repeats them.
 #[doc(hidden)]
 pub fn distinctive_secrets(spec: &ServiceSpec) -> Vec<String> {
     let image = &spec.task_template.container_spec.image;
-    let mut secrets = secrets_of(&serde_json::to_value(spec).unwrap_or_default());
+    let mut secrets = secrets_in_spec(spec);
     secrets
         .retain(|it| secret::is_distinctive(it) && !spec.name.contains(it) && !image.contains(it));
     secrets

@@ -143,6 +143,19 @@ impl Service {
         }
     }
 
+    /// Returns the keys of the networks that it is on. Without `networks`, that is `default`.
+    #[doc(hidden)]
+    pub fn network_keys(&self) -> impl Iterator<Item = &str> + Clone {
+        let listed = self.networks.iter().map(|it| it.name.value.as_str());
+        listed.chain(self.networks.is_empty().then_some("default"))
+    }
+
+    /// Whether it is on the network with this key.
+    #[doc(hidden)]
+    pub fn is_on_network(&self, key: &str) -> bool {
+        self.network_keys().any(|it| it == key)
+    }
+
     /// Whether the mode is known to be `global`. A global job does not count.
     pub fn is_global(&self) -> bool {
         self.known_mode() == Some(ServiceMode::Global)

@@ -141,7 +141,7 @@ fn of_service(service: &Named<Service>, stack: &Stack, stack_name: &str) -> Neig
     let is_prefixed = |network: &&Named<Network>| {
         network.external.is_none()
             && text(network.value.name.as_ref()).is_empty()
-            && service.networks.iter().any(|it| it.name.value == network.name.value)
+            && service.is_on_network(&network.name)
     };
     let prefixed = stack.networks.iter().filter(is_prefixed);
     let prefixed =
@@ -190,10 +190,8 @@ fn settled(service: &Named<Service>, stack: &Stack) -> Named<Service> {
 
 /// Returns the names of the networks that a deploy creates with an explicit `name`.
 pub fn created(stack: &Stack) -> impl Iterator<Item = &Text> {
-    let used = |network: &&Named<Network>| {
-        let mut attached = stack.services.iter().flat_map(|service| &service.networks);
-        attached.any(|it| it.name.value == network.name.value)
-    };
+    let used =
+        |network: &&Named<Network>| stack.services.iter().any(|it| it.is_on_network(&network.name));
     let created = stack.networks.iter().filter(|it| it.external.is_none()).filter(used);
     let names = created.filter_map(|it| it.value.name.as_ref());
     names.filter(|it| !it.value.is_empty() && !it.place.is_unset())
@@ -203,8 +201,8 @@ pub fn created(stack: &Stack) -> impl Iterator<Item = &Text> {
 /// network's name in the swarm and the DNS name.
 pub fn names<'a>(service: &'a Named<Service>, stack: &Stack) -> Vec<(String, &'a str)> {
     let mut found = Vec::new();
-    for attached in &service.networks {
-        let network = stack.networks.iter().find(|it| it.name.value == attached.name.value);
+    for key in service.network_keys() {
+        let network = stack.networks.iter().find(|it| it.name.value == key);
         let Some(network) = network else { continue };
 
         let own = text(network.value.name.as_ref());
@@ -215,7 +213,8 @@ pub fn names<'a>(service: &'a Named<Service>, stack: &Stack) -> Vec<(String, &'a
             own => own,
         };
 
-        let aliases = attached.value.iter().flat_map(|it| &it.aliases);
+        let attached = service.networks.iter().filter(|it| it.name.value == key);
+        let aliases = attached.flat_map(|it| &it.value).flat_map(|it| &it.aliases);
         let aliases = aliases.filter(|it| !it.place.is_unset()).map(|it| it.value.as_str());
         let all = std::iter::once(service.name.value.as_str()).chain(aliases);
         found.extend(all.map(|it| (name.to_owned(), it)));

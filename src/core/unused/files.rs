@@ -80,9 +80,7 @@ impl Declared {
 /// Whether a service uses the `default` network although the file does not declare it.
 fn has_implicit_default_network(stack: &Stack) -> bool {
     let is_default = |name: &Spanned<String>| name.value == "default";
-    let uses_default = |service: &Named<Service>| {
-        service.networks.is_empty() || service.networks.iter().any(|it| is_default(&it.name))
-    };
+    let uses_default = |service: &Named<Service>| service.is_on_network("default");
     !stack.networks.iter().any(|it| is_default(&it.name)) && stack.services.iter().any(uses_default)
 }
 

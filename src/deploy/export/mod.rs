@@ -18,6 +18,7 @@ mod verify;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
+use std::path::PathBuf;
 
 use serde_json::Value;
 use swarm_plan_core::cluster::running::DeployedState;
@@ -53,6 +54,8 @@ pub(crate) struct Exporter {
     release: Release,
     /// The comments that do not follow from the file itself, by the name of the service in the swarm.
     notes: BTreeMap<String, Vec<String>>,
+    /// The files that have the contents of configs, by the names of those. Other configs are external.
+    config_files: BTreeMap<String, PathBuf>,
 }
 
 /// The sections of a stack file before they are printed.
@@ -76,19 +79,24 @@ impl Exporter {
 
         Self {
             notes: notes.collect(),
+            config_files: BTreeMap::new(),
             running,
             pool: DefaultAddressPool::from_info(&snapshot.info),
             release: version.and_then(Release::of_version).unwrap_or_default(),
         }
     }
 
-    /// Like [`Exporter::new`], for a swarm with Docker's default settings.
-    pub(crate) fn with_defaults(running: DeployedState) -> Self {
+    /// Like [`Exporter::new`], for a swarm with Docker's default settings, and files for some of its configs.
+    pub(crate) fn with_defaults(
+        running: DeployedState,
+        config_files: BTreeMap<String, PathBuf>,
+    ) -> Self {
         Self {
             running: DeployedState { api: None, ..running },
             pool: DefaultAddressPool::from_info(&Snapshot::default().info),
             release: Release::default(),
             notes: BTreeMap::new(),
+            config_files,
         }
     }
 
@@ -168,7 +176,8 @@ impl Exporter {
         services: &[&ServiceSpec],
         variables: &mut ExtractedVariables,
     ) -> Draft {
-        let mut objects = ExportedObjects::new(stack, &self.running, &self.pool);
+        let mut objects =
+            ExportedObjects::new(stack, &self.running, &self.pool, &self.config_files);
         let mut keys = KeyAllocator::default();
         let mut written = BTreeMap::new();
         // Services with the stack's prefix come first, because only their own key gives their name.

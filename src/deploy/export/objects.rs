@@ -1,6 +1,7 @@
 //! Declares the networks, volumes, secrets and configs that the exported services use.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
 
 use serde_json::Value;
 use swarm_plan_core::cluster::running::{DeployedState, belongs_to_stack};
@@ -115,6 +116,7 @@ pub(super) struct ExportedObjects<'a> {
     stack: &'a str,
     running: &'a DeployedState,
     pool: &'a DefaultAddressPool,
+    config_files: &'a BTreeMap<String, PathBuf>,
     networks: Section,
     volumes: Section,
     secrets: Section,
@@ -126,9 +128,10 @@ impl<'a> ExportedObjects<'a> {
         stack: &'a str,
         running: &'a DeployedState,
         pool: &'a DefaultAddressPool,
+        config_files: &'a BTreeMap<String, PathBuf>,
     ) -> Self {
         let [networks, volumes, secrets, configs] = std::array::from_fn(|_| Section::default());
-        Self { stack, running, pool, networks, volumes, secrets, configs }
+        Self { stack, running, pool, config_files, networks, volumes, secrets, configs }
     }
 
     /// Declares a network. It is external unless it belongs to the stack.
@@ -161,13 +164,15 @@ impl<'a> ExportedObjects<'a> {
         self.volumes.declare(self.stack, name, definition)
     }
 
-    /// Declares an external secret or config.
+    /// Declares a secret or a config. It is external unless a file has its content.
     pub(super) fn file(&mut self, kind: FileKind, name: &str) -> String {
-        let section = match kind {
-            FileKind::Secret => &mut self.secrets,
-            FileKind::Config => &mut self.configs,
+        let (section, path) = match kind {
+            FileKind::Secret => (&mut self.secrets, None),
+            FileKind::Config => (&mut self.configs, self.config_files.get(name)),
         };
-        section.declare(self.stack, name, None)
+        let definition =
+            path.map(|it| Item::Map(vec![("file".to_owned(), literal(&it.to_string_lossy()))]));
+        section.declare(self.stack, name, definition)
     }
 
     /// Returns the top-level sections that are not empty.

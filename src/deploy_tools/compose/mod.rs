@@ -196,9 +196,7 @@ fn add_bind_options(stack: &mut Stack) {
 
 /// Declares the network `default` if a service is on it and the files do not.
 fn declare_default_network(stack: &mut Stack) {
-    let on_default = stack.services.iter().find(|service| {
-        service.networks.is_empty() || service.networks.iter().any(|it| it.name.value == "default")
-    });
+    let on_default = stack.services.iter().find(|it| it.is_on_network("default"));
     if let Some(service) = on_default
         && stack.networks.iter().all(|it| it.name.value != "default")
     {

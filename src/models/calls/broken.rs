@@ -19,7 +19,7 @@ pub(crate) struct LostName<'a> {
 }
 
 /// Returns each name of a service with the network on which it has the name.
-fn names(spec: &ServiceSpec) -> impl Iterator<Item = (&str, &str)> {
+pub(super) fn names(spec: &ServiceSpec) -> impl Iterator<Item = (&str, &str)> {
     spec.task_template.networks.iter().flat_map(|network| {
         let all =
             network.aliases.iter().chain([&spec.name, &spec.task_template.container_spec.hostname]);

@@ -21,6 +21,7 @@ pub(crate) mod published;
 pub(crate) mod route;
 mod script;
 mod settings;
+pub(crate) mod stale;
 
 pub(crate) use address::{first_host, only_host};
 pub(crate) use call::{

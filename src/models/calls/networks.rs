@@ -18,10 +18,7 @@ pub(crate) enum SwarmName<'a> {
 
 /// The keys of the networks that a service is on.
 pub(crate) fn attached_network_keys(service: &Service) -> Vec<&str> {
-    if service.networks.is_empty() {
-        return vec![DEFAULT_NETWORK];
-    }
-    service.networks.iter().map(|it| it.name.value.as_str()).collect()
+    service.network_keys().collect()
 }
 
 fn declared<'a>(key: &str, stack: &'a Stack) -> Option<&'a Network> {

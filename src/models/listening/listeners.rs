@@ -254,6 +254,11 @@ fn default_ports(image: &RecognizedImage) -> Vec<u32> {
     program.ports.iter().map(|it| it.number).chain(usual).collect()
 }
 
+/// Whether a variable can choose the port of a listener, going by its `name` or its `value`.
+pub(crate) fn may_set_port(name: &str, value: &str) -> bool {
+    takes_port_number(&name_words(name)) || !ports_in(value, false).is_empty()
+}
+
 /// Whether a plain number is a port in a setting whose name has these words.
 fn takes_port_number(words: &[String]) -> bool {
     let last = words.iter().rfind(|it| *it != "NUMBER");

@@ -10,7 +10,7 @@ mod mentions;
 mod mismatch;
 mod uses;
 
-pub(crate) use listeners::{Listener, ListenerSource, listen_port};
+pub(crate) use listeners::{Listener, ListenerSource, listen_port, may_set_port};
 pub(crate) use mentions::{has_files, has_number, lacks_port, may_name_port, mentions_port};
 pub(crate) use mismatch::{MovedSide, PortChange, PortMismatch};
 pub(crate) use uses::{PortUse, UseKind, declared_ports, published_targets, routed_ports};
@@ -31,6 +31,11 @@ pub(crate) struct ServicePorts {
 }
 
 impl ServicePorts {
+    /// Whether the program is known to listen on a port.
+    pub(crate) fn listens_on(&self, port: u32) -> bool {
+        self.listeners.on(port).is_some()
+    }
+
     /// Reads a service of `stack`, or an earlier version of one, which gets these configuration `files`.
     pub(crate) fn of(service: &Named<Service>, files: &[ProxyConfigFile], stack: &Stack) -> Self {
         let uses = uses::of_service(service);

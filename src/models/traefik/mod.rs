@@ -56,8 +56,8 @@ pub(crate) use form::OptionsSyntax;
 pub(crate) use labels::{TraefikLabels, TraefikObject, TraefikProtocol, TraefikSection, is_label};
 pub(crate) use proxy::{TraefikProxy, is_traefik};
 pub(crate) use tables::{
-    effective_startup_options, files, labels_of, proxy_of, read, traefik_routing_table,
-    unread_parts,
+    effective_startup_options, files, labels_of, proxy_of, read, read_running,
+    traefik_routing_table, unread_parts,
 };
 pub(crate) use version::ReleaseRange;
 pub(crate) use view::{ProxyView, TraefikDefinition};

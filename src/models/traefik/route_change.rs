@@ -27,7 +27,12 @@ impl RouteChange {
 
     /// Keeps the secrets of an earlier state out of its name. Reports mask only those of today's files.
     pub(crate) fn hide(&mut self, hidden: &Redactions) {
-        if hidden.values.iter().any(|it| !it.is_empty() && self.route.rule.contains(it)) {
+        self.hide_if(|rule| hidden.values.iter().any(|it| !it.is_empty() && rule.contains(it)));
+    }
+
+    /// Names it by its router, if its rule `has_secret`.
+    pub(crate) fn hide_if(&mut self, has_secret: impl Fn(&str) -> bool) {
+        if has_secret(&self.route.rule) {
             self.name = format!("{} (router)", self.route.router);
         }
     }
@@ -65,7 +70,7 @@ pub(crate) struct OtherStacks {
 
 /// Returns what a deploy of `stack` does to the routes, by comparing the swarm's routing tables before and after it.
 ///
-/// `earlier` has the proxies of the old stack files, if there are any. `others` is given if the same change also covers
+/// `earlier` has the proxies that the stack had before. `others` is given if the same change also covers
 /// the other stacks of the swarm. Route changes that one of those causes are then left out, because they are reported
 /// for that stack.
 pub(crate) fn of_deploy(

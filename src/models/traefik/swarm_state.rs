@@ -156,7 +156,7 @@ impl<'a> RoutingState<'a> {
     }
 
     /// Returns the swarm before a deploy of only this stack, and gives the other stacks of both sides the labels
-    /// with which they run. `earlier` has the proxies of the old stack files, if there are any.
+    /// with which they run. `earlier` has the proxies that the stack had before.
     pub(crate) fn before(&mut self, diff: &Diff, earlier: &DerivedCache) -> Self {
         let mut old = Self { proxies: proxies(earlier, self.stack), ..self.without_stack() };
         for spec in diff.running.services.values().map(|it| &it.spec) {

@@ -3,14 +3,20 @@
 use std::sync::{Arc, OnceLock};
 
 use swarm_plan_core::image::build::Builds;
-use swarm_plan_core::source::{Files, Named, NoFiles, Spanned};
+use swarm_plan_core::image::has_role;
+use swarm_plan_core::image::program::Role;
+use swarm_plan_core::plan::diff::{Diff, revealed};
+use swarm_plan_core::source::{Files, Named, NoFiles, Spanned, ValueLocation};
 use swarm_plan_core::stack::derived::DerivedCache;
-use swarm_plan_core::stack::model::Text;
+use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::neighbors::SameSwarmEvidence;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::namespace::Namespace;
+use swarm_plan_core::value::sha256::digits;
 
 use crate::models::calls::config::traefik::tree::{TraefikNode, TraefikOrigin, TraefikValue};
 use crate::models::proxy_networks;
+use crate::models::service_update::service_of;
 use crate::models::traefik::fault::{FaultCertainty, TraefikFault};
 use crate::models::traefik::flags::arguments;
 use crate::models::traefik::judge;
@@ -32,8 +38,12 @@ struct Kept {
 impl Kept {
     fn read(stack: &Stack, builds: &Builds, disk: &dyn Files) -> Self {
         let services = stack.services.iter().filter(|it| is_traefik(it));
-        let proxies =
-            services.map(|it| Arc::new(TraefikProxy::read(it, stack, builds, disk))).collect();
+        Self::new(
+            services.map(|it| Arc::new(TraefikProxy::read(it, stack, builds, disk))).collect(),
+        )
+    }
+
+    fn new(proxies: Vec<Arc<TraefikProxy>>) -> Self {
         Self { proxies, table: OnceLock::new(), faults: OnceLock::new() }
     }
 
@@ -45,6 +55,44 @@ impl Kept {
 /// Reads the proxies of a stack with their files, for its surroundings and for its neighbors.
 pub(crate) fn read(stack: &Stack, builds: &Builds, disk: &dyn Files) -> DerivedCache {
     DerivedCache::new(Kept::read(stack, builds, disk))
+}
+
+/// Like [`read`], for the proxies that run before the deploy in `diff`.
+///
+/// Their images, arguments and variables come from the running services. A swarm doesn't say which files a proxy has
+/// read, so it gets those that the stack gives it now.
+pub(crate) fn read_running(diff: &Diff, stack: &Stack, disk: &dyn Files) -> DerivedCache {
+    let mut services = Vec::new();
+    for (name, running) in diff.running.services_of(diff.name) {
+        let Some(key) = Namespace(diff.name).key_of(name) else { continue };
+        if !has_role(&running.spec.task_template.container_spec.image, Role::Traefik) {
+            continue;
+        }
+        let new = diff.specs.services.get(key);
+        let old =
+            service_of(&new.map_or_else(|| running.spec.clone(), |it| revealed(&running.spec, it)));
+        services.push(match stack.service(key) {
+            Some(current) => with_settings_of(current, old),
+            None => Named { name: Text::new(key.to_owned(), ValueLocation::default()), value: old },
+        });
+    }
+
+    let proxies = services.iter().filter(|it| is_traefik(it));
+    let proxies =
+        proxies.map(|it| Arc::new(TraefikProxy::read(it, stack, &stack.context.builds, disk)));
+    DerivedCache::new(Kept::new(proxies.collect()))
+}
+
+/// Returns the `current` version of a proxy, with the settings of the `old` one that decide its options.
+fn with_settings_of(current: &Named<Service>, old: Service) -> Named<Service> {
+    let mut service = current.clone();
+    let Service { image, entrypoint, command, environment, ports, .. } = &mut service.value;
+    // A snapshot has hashes in place of changed variables, which would be invalid options.
+    if old.environment.iter().all(|it| digits(text(it.value.as_ref())).is_none()) {
+        *environment = old.environment;
+    }
+    (*image, *entrypoint, *command, *ports) = (old.image, old.entrypoint, old.command, old.ports);
+    service
 }
 
 /// Returns the proxies in a result of [`read`].

@@ -9,7 +9,7 @@ use swarm_plan_core::plural::format_count;
 use termcolor::WriteColor;
 
 use crate::analysis::outcome::DeployStatus;
-use crate::analysis::verdict::Verdict;
+use crate::analysis::verdict::{Effect, Verdict};
 use crate::masking::escape::write_json;
 use crate::output::diff::report::{ComparedChange, DiffReport, Problem, ReportOptions};
 use crate::output::doubts::sentence;
@@ -67,9 +67,13 @@ pub(crate) struct CommitVerdict {
     /// Like `verdict`, but without the problems that its parent already had.
     #[cfg_attr(test, schemars(extend("enum" = schema::VERDICTS)))]
     own_verdict: &'static str,
+    /// The status of its row. Like `own_verdict`, but not `good` if the commit runs into an older problem: its restart
+    /// sets that off, or Docker still rejects the stack.
+    #[cfg_attr(test, schemars(extend("enum" = schema::VERDICTS), transform = schema::may_be_absent))]
+    row_verdict: &'static str,
     /// The worst effect of the commit itself, or the reason why it could not be compared.
     summary: String,
-    /// The status behind `own_verdict`, or `None` if the commit could not be compared.
+    /// The status behind `row_verdict`, or `None` if the commit could not be compared.
     #[serde(skip)]
     status: Option<DeployStatus>,
     #[serde(skip)]
@@ -94,6 +98,7 @@ impl CommitVerdict {
             (verdict.status(), DiffReport::new(change, &verdict, options).verdict_text)
         };
         let (whole_status, text) = verdict_of(&change);
+        let triggered = change.worst_triggered_problem().map(describe_triggered);
         // Remove the problems that the parent commit had too. Those that make a deploy fail for certain are kept aside,
         // for the remarks below the list of commits.
         let mut inherited_failures = change.take_inherited_problems();
@@ -101,7 +106,12 @@ impl CommitVerdict {
             .retain(|it| it.weight.is_of_change() && it.weight.effect().is_certain_failure());
         // A commit that creates a service doesn't update it, so an error about its updates is only a risk.
         change.defer_update_failures();
-        let (status, own_text) = verdict_of(&change);
+        let (own_status, own_text) = verdict_of(&change);
+        let (status, summary) = match (change.worst_own_problem(), triggered) {
+            (Some(problem), _) => (own_status, describe(problem)),
+            (None, Some(text)) => (own_status.max(DeployStatus::Risk), text),
+            (None, None) => (own_status, own_text),
+        };
 
         let own_problems = || change.problems().map(|(_, problem)| problem);
         Self {
@@ -112,8 +122,9 @@ impl CommitVerdict {
             findings: StatusFindingJson::all(
                 own_problems().filter_map(|it| it.finding.as_ref()).filter(|it| it.is_new()),
             ),
-            own_verdict: verdict_word(status.into()),
-            summary: sentence(&change.worst_own_problem().map_or(own_text, describe)),
+            own_verdict: verdict_word(own_status.into()),
+            row_verdict: verdict_word(status.into()),
+            summary: sentence(&summary),
             status: Some(status),
             own_failures: own_problems()
                 .filter(|it| it.weight.effect().is_failure())
@@ -135,6 +146,7 @@ impl CommitVerdict {
             text,
             findings: Vec::new(),
             own_verdict: doubtful,
+            row_verdict: doubtful,
             status: None,
             own_failures: Vec::new(),
             inherited_failures: Vec::new(),
@@ -262,6 +274,16 @@ fn describe(problem: &Problem) -> String {
         problem.block.rule.is_some_and(|it| rules::id::REPEATED_KEYS.contains(&it));
     let clients = if is_repeated_key { ", which Docker 28 and later reject" } else { "" };
     format!("{}{clients}", problem.block.message)
+}
+
+/// Describes an old problem that a commit runs into. The cause of a rejection is named once, in another row or below
+/// the list.
+fn describe_triggered(problem: &Problem) -> String {
+    if problem.weight.effect() == Effect::Rejects {
+        "Docker still rejects the stack, because of an earlier error".to_owned()
+    } else {
+        format!("a restart runs into an older problem: {}", problem.block.message)
+    }
 }
 
 /// Describes each failure that the `commits` inherit from before the list, with the last commit that has it.

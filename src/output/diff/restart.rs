@@ -69,9 +69,12 @@ impl ReviewedComparison<'_> {
             return None;
         }
 
-        // No setting of the update helps if the port changes.
-        let is_avoidable =
-            |it: UpdateForecast| it.downtime().is_some_and(|it| *it != Downtime::RoutedPortChanges);
+        // No setting of the update helps if the address changes.
+        let is_avoidable = |it: UpdateForecast| {
+            it.downtime().is_some_and(|it| {
+                !matches!(it, Downtime::RoutedPortChanges | Downtime::OldAddress(_))
+            })
+        };
         let losing = self.diff.changes().filter(|it| self.forecast(it).is_some_and(is_avoidable));
         self.entrances().advice(losing.filter_map(|it| self.spec(it)))
     }
@@ -142,6 +145,22 @@ impl ReviewedComparison<'_> {
             && old.is_some_and(|it| switches_routed_port(&it.spec, spec))
         {
             forecast.effect = UpdateEffect::Loses(Downtime::RoutedPortChanges);
+        }
+        // No health check helps against this cause, so it replaces that of a missing one.
+        let stale = self
+            .review
+            .stale_calls
+            .iter()
+            .find(|it| change.key.as_ref().is_some_and(|key| it.concerns(key)));
+        if let Some(call) = stale
+            && matches!(
+                forecast.effect,
+                UpdateEffect::Seamless
+                    | UpdateEffect::Rolling
+                    | UpdateEffect::Loses(Downtime::Unready)
+            )
+        {
+            forecast.effect = UpdateEffect::Loses(Downtime::OldAddress(call.clone()));
         }
         RestartImpact::Proceeds(forecast)
     }

@@ -14,6 +14,7 @@ use crate::deploy::ChangedVariable;
 use crate::deploy::outside_values::ReleaseVariable;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::masking::mask::Mask;
+use crate::models::calls::stale::StaleCall;
 use crate::models::traefik::route_change::RouteChange;
 use crate::output::diff::{Comparison, EffectsIfAccepted, WrittenVersions};
 use crate::output::reported_finding::DisprovedPart;
@@ -72,6 +73,8 @@ pub(crate) struct DiffReview {
     pub order: SafeDeployOrder,
     /// What the deploy does to the routes of Traefik. Secrets are not masked yet.
     pub routes: Vec<RouteChange>,
+    /// The calls of old tasks that fail until the update ends.
+    pub stale_calls: Vec<StaleCall>,
     /// The swarm that suggested commands reach.
     pub swarm: Arc<SwarmSelection>,
     /// What is known about the new services besides their specs.

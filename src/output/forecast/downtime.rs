@@ -9,6 +9,7 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use crate::analysis::requests::{
     Entrance, InboundRoutes, Outage, OutageEdit, OutageRemedy, RequestPath,
 };
+use crate::models::calls::stale::StaleCall;
 use crate::output::text::join_abbreviated;
 
 /// The requests that an update loses. A length is `None` if the update was not simulated.
@@ -20,6 +21,8 @@ pub(crate) enum Downtime {
     StaleRoutes { refresh: u64, length: Option<u64> },
     /// Traefik uses the new port of the service for its old tasks too.
     RoutedPortChanges,
+    /// Old tasks call a port or a name that goes away.
+    OldAddress(StaleCall),
     /// Some requests fail for this long, for another reason.
     Partial(u64),
     /// A port in host mode closes on one node after the other.
@@ -79,6 +82,9 @@ impl fmt::Display for Downtime {
             }
             Self::RoutedPortChanges => {
                 f.write_str("requests can fail while Traefik switches ports")
+            }
+            Self::OldAddress(_) => {
+                f.write_str("requests can fail while old tasks call the old address")
             }
             Self::Partial(length) => {
                 write!(f, "requests can fail for {}", format_duration(*length))

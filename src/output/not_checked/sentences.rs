@@ -58,6 +58,7 @@ fn place(kind: GapKind) -> Place {
         | GapKind::NodeSizes
         | GapKind::NodeLabels
         | GapKind::UnsetGiven
+        | GapKind::HashedValues
         | GapKind::RefusedStacks
         | GapKind::StackName
         | GapKind::NewerEngine

@@ -69,6 +69,7 @@ fn rank(kind: GapKind) -> u8 {
         | GapKind::RefusedStacks
         | GapKind::PartialStack
         | GapKind::RunningState
+        | GapKind::HashedValues
         | GapKind::ChangedFiles => 0,
         GapKind::ExternalNetworks
         | GapKind::ExternalSecrets
@@ -240,6 +241,7 @@ impl UncheckedTopic<'_> {
             GapKind::EarlierValues => {
                 format!("the deployed {} of {names}", plural(self.gaps.len(), "value"))
             }
+            GapKind::HashedValues => format!("the effect of changing {names}"),
             GapKind::AssumedNodes => "the effect of adding nodes".to_owned(),
             GapKind::RefusedStacks => noun("rejected stack"),
             GapKind::ConfigCalls => format!("hostnames in {names}"),

@@ -3,16 +3,19 @@
 use std::collections::BTreeSet;
 
 use swarm_plan_core::hidden::Redactions;
+use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
+use crate::analysis::not_checked::GapKind;
 use crate::analysis::{DeployAnalysis, JudgmentScope, PlanRequest, PreparedDeploy};
 use crate::change::assess_problems::Scale;
 use crate::change::compare::{compare_valid_parts, judge_after, judge_rejected, judge_unchanged};
 use crate::change::history::FixedRejection;
-use crate::change::not_checked::not_checked;
+use crate::change::not_checked::{hashed_settings, not_checked};
 use crate::change::old_state::{OldStack, OldState};
 use crate::change::settings::WrittenStack;
+use crate::change::swarm_values;
 use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::report::RepositoryFinding;
 use crate::deploy::{DeployInputs, digests, make_names_relative};
@@ -65,8 +68,11 @@ pub(crate) fn compare<T>(
 ) -> Result<T, Box<RejectedFiles>> {
     let scope = JudgmentScope { simulation: options.simulation, ..JudgmentScope::default() };
     judge_after(inputs, None, old, scope, Some(options.least()), |prepared, outcome, sources| {
-        let diff =
+        let judged =
             outcome.diff.as_ref().expect("Docker reads the files, and the old state is known");
+        // The rules have seen the values of a running swarm. The report only gets their hashes.
+        let hashed = old.shown_before(inputs).map(|it| outcome.diff_from(it, prepared));
+        let diff = hashed.as_ref().unwrap_or(judged);
 
         let hidden = inputs.secrets(sources, &prepared.stack);
         let mut secrets =
@@ -94,6 +100,12 @@ pub(crate) fn compare<T>(
         };
         let new = NewSide { inputs, prepared, outcome, sources, hidden: &hidden };
         let mut review = review(new, old, comparison, options);
+        if hashed.is_some() {
+            hide_running_values(&mut review, judged, new);
+        } else if diff.running.is_real_swarm() {
+            let unchecked = hashed_settings(diff, &prepared.stack, prepared.calls(sources));
+            review.not_checked.add(GapKind::HashedValues, unchecked);
+        }
         // An order is no use for a deploy that Docker rejects, and the editor shows none.
         if diff.succeeds() && !inputs.in_editor {
             review.order = SafeDeployOrder::of(&comparison, &review, prepared, inputs, options);
@@ -101,6 +113,34 @@ pub(crate) fn compare<T>(
 
         show(&ReviewedComparison { comparison, review: &review })
     })
+}
+
+/// Masks the running values that the findings about the `judged` diff quote, unless the files show them anyway.
+fn hide_running_values(review: &mut DiffReview, judged: &Diff, new: NewSide) {
+    if review.status_findings.is_empty() && review.asides.is_empty() && review.routes.is_empty() {
+        return;
+    }
+    let values = swarm_values::unquotable(judged, &review.committed_values);
+    let hidden = Redactions { values, spans: new.hidden.spans.clone() };
+    let mask = Mask::of(Some(&[StackDiagnostics {
+        hidden: &hidden,
+        ..StackDiagnostics::new(new.sources, &[])
+    }]));
+
+    for reported in &mut review.status_findings {
+        // A comment with stars in its key would accept nothing, so suggest one without the key.
+        if reported.finding.acceptance_keys.iter().any(|it| mask.redact(it) != *it) {
+            reported.finding.remove_acceptance_keys();
+            reported.accepted_by = reported.finding.intentional_name();
+        }
+        *reported = mask.reported(reported);
+    }
+    for aside in &mut review.asides {
+        *aside = mask.message(aside);
+    }
+    for route in &mut review.routes {
+        route.hide_if(|rule| mask.values(rule) != rule);
+    }
 }
 
 /// The judged deploy that a comparison leads to.
@@ -152,6 +192,7 @@ fn review(
         order: SafeDeployOrder::default(),
         // The changes of routes assume that the whole deploy is applied.
         routes: if diff.succeeds() { change.routes.clone() } else { Vec::new() },
+        stale_calls: change.stale_calls.clone(),
         swarm: inputs.deploy.swarm_selection().cloned().unwrap_or_default(),
         label: Some(inputs.deploy.label()),
         variables: old_variables

@@ -12,7 +12,8 @@ use crate::output::plan::{UpdateChart, order_sentence};
 use crate::output::views::compare::ComparisonOptions;
 use crate::output::views::step_hazards::{hazard, is_down};
 use crate::output::views::steps;
-use crate::output::{Comparison, DiffReview};
+use crate::output::{Comparison, DiffReview, ReportedFinding};
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::shared::order::Dependencies;
 
 /// The sections that the user asks for.
@@ -104,6 +105,7 @@ impl SafeDeployOrder {
                 &swarm,
                 &prepared.facts.inventory.shared_paths,
             );
+            let hazard = hazard.or_else(|| new_error(review, options));
             order.listings = if let Some(reason) = hazard {
                 let label = inputs.deploy.label();
                 vec![format!("There are no steps for {label}, because {reason}.").into()]
@@ -119,6 +121,19 @@ impl SafeDeployOrder {
                 .extend(sentence.map(|it| format!("{it} Use --show steps to see how.").into()));
         }
         order
+    }
+}
+
+/// Returns the reason to withhold the steps of a change whose new error fails the command.
+fn new_error(review: &DiffReview, options: ComparisonOptions) -> Option<String> {
+    let fails_command =
+        |it: &&ReportedFinding| it.weight.effect().is_failure() || options.fail_on.is_some();
+    let errors =
+        review.status_findings.iter().filter(|it| it.is_new() && it.severity == Severity::Error);
+    match errors.filter(fails_command).count() {
+        0 => None,
+        1 => Some("the change has an error; fix that error first".to_owned()),
+        count => Some(format!("the change has {count} errors; fix these errors first")),
     }
 }
 

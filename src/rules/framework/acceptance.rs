@@ -28,6 +28,16 @@ impl Finding {
         }
     }
 
+    /// Makes its comment name only the rule, for keys that a report must not show.
+    pub(crate) fn remove_acceptance_keys(&mut self) {
+        let with_keys = self.name_in_comment();
+        self.acceptance_keys.clear();
+        let rule = self.rule;
+        for note in &mut self.diagnostic.notes {
+            *note = note.replace(&with_keys, rule);
+        }
+    }
+
     /// Returns its [`Self::name_in_comment`], if a change can have this effect on purpose.
     pub(crate) fn intentional_name(&self) -> Option<String> {
         self.can_be_planned().then(|| self.name_in_comment())

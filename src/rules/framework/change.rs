@@ -8,6 +8,7 @@ use swarm_plan_core::stack::{Stack, VariableUse};
 use swarm_plan_core::swarm::spec::Specs;
 
 use crate::models::calls::route::RouteChange;
+use crate::models::calls::stale::StaleCall;
 use crate::models::manual_change::ServiceHistories;
 use crate::rules::framework::unchecked_reason::UncheckedReason;
 
@@ -18,6 +19,8 @@ pub(crate) struct ChangeFacts {
     pub is_asked: bool,
     /// What the stack does to the addresses of its swarm, the losses first.
     pub routes: Vec<RouteChange>,
+    /// The calls of old tasks that fail until the update ends.
+    pub stale_calls: Vec<StaleCall>,
     pub lost: Vec<LostInput>,
     /// The changed files that may reach the stack in a way that is not known.
     pub unfollowed: Vec<UncheckedFile>,

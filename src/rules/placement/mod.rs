@@ -21,6 +21,7 @@ pub(super) mod no_room_for_lost_node;
 pub(super) mod node_agent_on_one_node;
 pub(super) mod placement_order_dependent;
 pub(super) mod placing;
+mod port_holders;
 pub(super) mod preference_ignored;
 pub(super) mod preference_label_missing;
 pub(super) mod replicas_exceed_capacity;

@@ -150,10 +150,7 @@ fn size_in_neighbor(network: &Addresses, stack: &Stack) -> Option<u64> {
 
 /// Counts the addresses on the network with this key if all tasks run on one node.
 fn fewest_addresses(network: &str, stack: &Stack) -> Addresses {
-    let joins = |service: &&Named<Service>| {
-        service.networks.iter().any(|it| it.name.value == network)
-            || network == "default" && service.networks.is_empty()
-    };
+    let joins = |service: &&Named<Service>| service.is_on_network(network);
 
     let mut needs = Addresses::default();
     for service in stack.services.iter().filter(joins) {

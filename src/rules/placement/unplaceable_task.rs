@@ -63,6 +63,9 @@ use crate::rules::framework::rule::{
     CapacityRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
 use crate::rules::placement::placing::first_obstacle;
+use crate::rules::placement::port_holders::{
+    PortHolder, help_with_leftover, port_holders, used_by,
+};
 use crate::rules::placement::tried_help::tried_help;
 use crate::rules::placement::unknown::{
     disturbs_others, has_unknown_count, has_unknown_generic_resource, has_unknown_placement,
@@ -137,7 +140,9 @@ fn report(
     let verdicts = rejections_by_nodes(schedule, scheduled);
     let blame = setting_to_blame(service, &verdicts);
     let tasks = pending_tasks(service, scheduled);
-    let common_reason = common_shortage(&verdicts).map_or(String::new(), |it| format!(": {it}"));
+    let holders = port_holders(schedule, scheduled, &verdicts);
+    let common_reason =
+        common_shortage(&verdicts, &holders).map_or(String::new(), |it| format!(": {it}"));
 
     // The tasks of a job end and free their room, so if one has a node, the others get their turn.
     let has_placed_task = scheduled
@@ -157,7 +162,11 @@ fn report(
         deployment.cluster.running.as_ref().is_some_and(|it| !it.is_real_swarm());
     let is_old_shortage = is_compared_with_files
         && context.simulation.is_some_and(SimulationView::keeps_pending_count);
-    let help = tried_help(Shortage::Now, service, deployment, context);
+    let help = help_with_leftover(&holders, deployment, context).unwrap_or_else(|| {
+        tried_help(Shortage::Now, service, deployment, context)
+            .unwrap_or_else(|| blame.help.to_owned())
+            .into()
+    });
     let finding = context
         .draft()
         // This marks the finding as one that any deploy would have, so that it doesn't count as new.
@@ -174,11 +183,11 @@ fn report(
                 .to_owned(),
         );
     }
-    note_reasons(finding, &verdicts, deployment);
+    note_reasons(finding, &verdicts, &holders, deployment);
 
     let docker_error = scheduled.tasks.iter().find_map(|it| scheduled.sentence_of(it));
     let docker_error = docker_error.unwrap_or_else(|| "no suitable node".into());
-    finding.help(help.unwrap_or_else(|| blame.help.to_owned()));
+    finding.help(help);
     context.quote_docker(docker_error);
 }
 
@@ -199,11 +208,20 @@ fn pending_tasks(service: &Named<Service>, scheduled: &Scheduled) -> String {
 }
 
 /// Adds a note for each group of nodes that reject the tasks for the same reasons.
-fn note_reasons(finding: &mut Finding, verdicts: &[Reason], deployment: &StackOnCluster) {
+fn note_reasons(
+    finding: &mut Finding,
+    verdicts: &[Reason],
+    holders: &[PortHolder],
+    deployment: &StackOnCluster,
+) {
     let mut reasons: BTreeMap<String, Vec<u32>> = BTreeMap::new();
     for verdict in verdicts {
-        let words: Vec<_> =
-            verdict.refusals.iter().flat_map(|it| &it.lacks).map(describe_lack).collect();
+        let words: Vec<_> = verdict
+            .refusals
+            .iter()
+            .flat_map(|it| &it.lacks)
+            .map(|it| describe_lack(it, &verdict.nodes, holders))
+            .collect();
         reasons.entry(words.join("; ")).or_default().extend(&verdict.nodes);
     }
 
@@ -292,17 +310,17 @@ fn first_reservation(reserved: &Resource) -> ValueLocation {
 }
 
 /// Describes the missing resource if it is the same on every suitable node.
-fn common_shortage(verdicts: &[Reason]) -> Option<String> {
+fn common_shortage(verdicts: &[Reason], holders: &[PortHolder]) -> Option<String> {
     let is_fixed = |it: &Refusal| FIXED.contains(&it.name());
     let able: Vec<_> = verdicts.iter().filter(|it| !it.refusals.iter().any(is_fixed)).collect();
     let node = if able.len() == verdicts.len() { "no node" } else { "no suitable node" };
 
-    let first = only_lack(able.first()?, node)?;
-    able.iter().all(|it| only_lack(it, node).as_ref() == Some(&first)).then_some(first)
+    let first = only_lack(able.first()?, node, holders)?;
+    able.iter().all(|it| only_lack(it, node, holders).as_ref() == Some(&first)).then_some(first)
 }
 
 /// Describes the resource that some nodes lack, if it is only one. `node` is the subject of the sentence.
-fn only_lack(verdict: &Reason, node: &str) -> Option<String> {
+fn only_lack(verdict: &Reason, node: &str, holders: &[PortHolder]) -> Option<String> {
     let lacks: Vec<_> = verdict.refusals.iter().flat_map(|it| &it.lacks).collect();
     match lacks[..] {
         [UnmetNodeRequirement::Cpus { wanted, .. }] => {
@@ -312,14 +330,19 @@ fn only_lack(verdict: &Reason, node: &str) -> Option<String> {
             Some(format!("{node} has {} of free memory", memory_next_to(*wanted, *free)))
         }
         [UnmetNodeRequirement::HostPort(it)] => {
-            Some(format!("port {} is in use on every node", it.port))
+            let users = used_by(holders.iter().filter(|holder| holder.port == *it));
+            Some(format!(
+                "port {} is in use{users} on every {}",
+                it.port,
+                node.trim_start_matches("no ")
+            ))
         }
         _ => None,
     }
 }
 
-/// Returns a short description of why a node rejects a task.
-fn describe_lack(lack: &UnmetNodeRequirement) -> String {
+/// Returns a short description of why some `nodes` reject a task.
+fn describe_lack(lack: &UnmetNodeRequirement, nodes: &[u32], holders: &[PortHolder]) -> String {
     match lack {
         UnmetNodeRequirement::Ready { state } => (*state).to_owned(),
         UnmetNodeRequirement::Active { availability: "drain" } => "drained".to_owned(),
@@ -352,7 +375,9 @@ fn describe_lack(lack: &UnmetNodeRequirement) -> String {
             format!("the image does not support {}", backticked(&format!("{os}/{arch}")))
         }
         UnmetNodeRequirement::HostPort(it) => {
-            format!("port {}/{} is in use", it.port, it.transport)
+            let here =
+                holders.iter().filter(|holder| holder.port == *it && nodes.contains(&holder.node));
+            format!("port {}/{} is in use{}", it.port, it.transport, used_by(here))
         }
         UnmetNodeRequirement::MaxReplicas { limit } => {
             format!("already runs the maximum of {}", format_count(*limit, "replica"))

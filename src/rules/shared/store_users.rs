@@ -74,11 +74,7 @@ fn names_store(address: &str, store: &Named<Service>, kind: Kind) -> bool {
 }
 
 fn share_network(one: &Service, other: &Service) -> bool {
-    fn networks(service: &Service) -> impl Iterator<Item = &str> {
-        let listed = service.networks.iter().map(|it| it.name.value.as_str());
-        listed.chain(service.networks.is_empty().then_some("default"))
-    }
-    networks(one).any(|network| networks(other).any(|it| it == network))
+    one.network_keys().any(|it| other.is_on_network(it))
 }
 
 /// Returns the key of each replica with that of a primary. If both restarted together, no copy of the data would be up.

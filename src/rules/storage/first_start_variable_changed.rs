@@ -41,7 +41,7 @@
 //! ## Fix
 //!
 //! To change the password, first set the new one in the running database, for example with PostgreSQL's `ALTER ROLE`,
-//! and then deploy. If you didn't mean to change it, go back to the old secret, as shown here.
+//! and then deploy with the ignore comment that the report shows. If you didn't mean to change it, go back to the old secret, as shown here.
 //!
 //! ```yaml good
 //! services:
@@ -72,7 +72,9 @@ use crate::models::message_format::backticked;
 use crate::models::mounts::data_mount;
 use crate::models::services::backticked_name;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 use crate::rules::shared::built::known_or_base;
 
 pub(crate) const RULE: Rule = Rule {
@@ -82,6 +84,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Change(check),
+    in_change: ChangeRole::Intentional,
     ..Rule::DEFAULT
 };
 
@@ -116,11 +119,28 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
                 backticked(name),
                 known.title()
             );
-            let finding = context.report(span, message);
+            let finding = context
+                .draft()
+                .with_acceptance_keys([acceptance_key(name, new)])
+                .report(span, message);
             finding.service = Some(service.name.value.clone());
             finding.help("make the same change in the running application before you deploy");
         }
     }
+}
+
+/// Returns what a comment names to accept this change, but no later one: the new secret or the new value. A password must
+/// not be written down, so the name of its variable has to do.
+fn acceptance_key(name: &str, new: &ContainerSpec) -> String {
+    let mut paths =
+        ["_FILE", "__FILE"].iter().filter_map(|it| value_of(new, &format!("{name}{it}")));
+    let is_plain = |value: &&str| {
+        !value.is_empty()
+            && value.chars().all(|it| it.is_ascii_alphanumeric() || "-_.".contains(it))
+            && ["_DB", "_DATABASE", "_USER", "_USERNAME"].iter().any(|it| name.ends_with(it))
+    };
+    let value = || value_of(new, name).filter(is_plain);
+    paths.find_map(|it| secret_at(new, it)).or_else(value).unwrap_or(name).to_owned()
 }
 
 /// Returns the variable `name` if its value changes, or its `_FILE` variant if that names another secret.

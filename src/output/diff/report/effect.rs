@@ -7,6 +7,7 @@ use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::analysis::requests::RequestPath;
+use crate::models::calls::stale::{LostAddress, StaleCall};
 use crate::output::diff::report::subject::ExistsIn;
 use crate::output::diff::restart::{RestartImpact, parallelism};
 use crate::output::diff::{ReviewedComparison, words};
@@ -162,6 +163,15 @@ impl ReviewedComparison<'_> {
 
     /// Returns the [`Self::effect`] of a change in a deploy that Docker accepts.
     pub(super) fn effect_if_accepted(&self, change: &Change) -> Effect {
+        let effect = self.effect_on_object(change);
+        match self.closed_ports(change) {
+            Some(clause) => effect.followed_by(&format!(", and {clause}")),
+            None => effect,
+        }
+    }
+
+    /// Returns what an accepted deploy does to an object and its tasks.
+    fn effect_on_object(&self, change: &Change) -> Effect {
         let is_service = change.object == Object::Service;
         match change.outcome {
             Outcome::None => Effect::new(EffectKind::Noted, "{will} not change"),
@@ -299,6 +309,8 @@ impl ReviewedComparison<'_> {
                 UpdateEffect::Reruns(_) => Effect::new(EffectKind::RunsAgain, "{will} run again"),
                 UpdateEffect::Loses(downtime) => effect_of_downtime(downtime),
                 _ if self.is_cut_off(change) => restart_with(", and might stop working"),
+                // The clients of a closed port lose the service for good, however smoothly its tasks are replaced.
+                _ if self.closed_ports(change).is_some() => restart_with(""),
                 UpdateEffect::Seamless => restart_with(" without downtime"),
                 // No loss of requests is known. With `start-first`, that depends on when a new task counts as ready.
                 UpdateEffect::Rolling if forecast.starts_first => {
@@ -369,6 +381,14 @@ fn effect_of_downtime(downtime: &Downtime) -> Effect {
         Downtime::RoutedPortChanges => {
             "because Traefik uses the new port for the old tasks too".to_owned()
         }
+        Downtime::OldAddress(StaleCall { ref caller, ref lost }) => match lost {
+            LostAddress::PortOf(server) => {
+                format!("while old tasks of {caller} call the old port of {server}")
+            }
+            LostAddress::Name(name) => {
+                format!("while old tasks of {caller} call the old name {name}")
+            }
+        },
         Downtime::Unready => "because {it} {has} no health check".to_owned(),
         Downtime::Partial(length) => format!("for {}", format_duration(length)),
     };

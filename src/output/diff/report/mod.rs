@@ -5,6 +5,7 @@
 //! stacks into `sections`, and adds the `closing` sentences and the `verdict`.
 
 mod alike;
+mod closed_ports;
 mod closing;
 mod counts;
 mod edits;

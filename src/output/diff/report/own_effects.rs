@@ -26,6 +26,25 @@ impl ComparedChange {
         }) || self.problems().any(|(_, it)| it.is_own() && it.weight.effect() == Effect::Unknown)
     }
 
+    /// Returns the worst old problem that the change runs into: Docker still rejects a stack that it edits, or it
+    /// restarts a service that then fails or loses its data.
+    pub(crate) fn worst_triggered_problem(&self) -> Option<&Problem> {
+        let triggered = self.stacks.iter().flat_map(|stack| {
+            let restarts = |service: &String| {
+                stack
+                    .rows
+                    .iter()
+                    .any(|it| it.is_of_service(service) && it.effect.kind <= EffectKind::Restarts)
+            };
+            let old = stack.problems.iter().filter(|it| !it.is_own() && it.weight.is_of_change());
+            old.filter(move |it| match it.weight.effect() {
+                Effect::Rejects => true,
+                effect => effect >= Effect::Risk && it.block.services.iter().any(restarts),
+            })
+        });
+        triggered.min_by_key(|it| Reverse(it.weight.effect()))
+    }
+
     /// Removes and returns the problems that were there before the change.
     pub(crate) fn take_inherited_problems(&mut self) -> Vec<Problem> {
         self.stacks

@@ -32,7 +32,8 @@ use crate::repository::discovery::Qualifier;
 use crate::rules::framework::change::ChangeDoubt;
 
 /// The gaps that could hide an effect of this very deploy. They only arise with a swarm, a registry or a deploy tool.
-const HIDING: [GapKind; 6] = [
+const HIDING: [GapKind; 7] = [
+    GapKind::HashedValues,
     GapKind::NodeSizes,
     GapKind::ImageLookups,
     GapKind::HiddenObjects,

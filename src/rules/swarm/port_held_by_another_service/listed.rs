@@ -47,13 +47,13 @@ pub(super) fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
 
 /// Returns the running services that publish each port, by its number and protocol.
 fn taken_ports<'a>(deployment: &StackOnCluster<'a>) -> FxHashMap<(u32, &'a str), PortOwners<'a>> {
-    // Skip the stack's own services, because the deploy replaces them.
-    let own: FxHashSet<&str> =
-        deployment.specs.services.values().map(|it| it.name.as_str()).collect();
+    // Skip the stack's own services, because the deploy replaces them. One with a mistake has no spec.
+    let keys = deployment.stack.services.iter().map(|it| &it.name.value);
+    let own: FxHashSet<String> = keys.map(|it| Namespace(deployment.name).qualify(it)).collect();
 
     let mut taken: FxHashMap<_, PortOwners> = FxHashMap::default();
     let others = deployment.cluster.services.iter().flatten();
-    for service in others.filter(|it| !own.contains(it.name.value.as_str())) {
+    for service in others.filter(|it| !own.contains(&it.name.value)) {
         let ports = service.spec.endpoint_spec.iter().flat_map(|it| &it.ports);
         for port in ports.filter(|it| it.published_port != 0) {
             let owners = taken.entry((port.published_port, port.transport())).or_default();

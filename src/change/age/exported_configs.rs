@@ -1,0 +1,132 @@
+//! Gives the exports of a swarm the contents of their configs, so that rules find in them what they find in the files.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io;
+use std::path::{Path, PathBuf};
+
+use swarm_plan_core::cluster::running::DeployedState;
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::source::Files;
+use swarm_plan_core::swarm::spec::{Data, ServiceSpec};
+
+use crate::change::swarm_values::ConfigContents;
+
+/// The directory in which the exports find their configs. It only exists in [`ExportedConfigs`].
+const DIRECTORY: &str = "/exported-configs";
+
+/// The name of a service in the swarm, and the path in its container.
+type Target = (String, String);
+
+/// The configs of one export, on top of the files of the repository.
+pub(super) struct ExportedConfigs<'a> {
+    contents: BTreeMap<Target, &'a Data>,
+    repository: &'a dyn Files,
+}
+
+impl<'a> ExportedConfigs<'a> {
+    /// Returns the configs before and after a deploy. If a content is unknown on one side, the other side leaves it out
+    /// too, because all problems in it would look new or fixed.
+    pub(super) fn before_and_after(
+        diff: &'a Diff,
+        running: &'a ConfigContents,
+        repository: &'a dyn Files,
+    ) -> [Self; 2] {
+        let sent = |name: &str| {
+            let config = diff.specs.configs.iter().find(|it| it.name == name);
+            config.map_or_else(|| running.get(name, diff), |it| Some(&it.data))
+        };
+        let old = diff.running.services_of(diff.name).flat_map(|(_, it)| mounted(&it.spec));
+        let old: Vec<_> = old.map(|(target, name)| (target, running.get(name, diff))).collect();
+        let new = diff.specs.services.values().flat_map(mounted);
+        let new: Vec<_> = new.map(|(target, name)| (target, sent(name))).collect();
+
+        let is_unknown =
+            |data: Option<&Data>| data.is_none_or(|it| it.is_empty() || *it == Data::unknown());
+        let unknown: BTreeSet<Target> = old
+            .iter()
+            .chain(&new)
+            .filter(|(_, it)| is_unknown(*it))
+            .map(|(it, _)| it.clone())
+            .collect();
+        [old, new].map(|side| {
+            let known = side.into_iter().filter(|(target, _)| !unknown.contains(target));
+            let contents = known.filter_map(|(target, data)| Some((target, data?))).collect();
+            Self { contents, repository }
+        })
+    }
+
+    /// Names the configs in a `state` after their targets, so that `site_v2` has the findings of `site_v1`. Returns the
+    /// file of each, by its new name.
+    pub(super) fn rename_in(&self, state: &mut DeployedState) -> BTreeMap<String, PathBuf> {
+        let mut files = BTreeMap::new();
+        for (service, running) in &mut state.services {
+            for config in &mut running.spec.task_template.container_spec.configs {
+                let Some(file) = &config.file else { continue };
+                let target = (service.clone(), file.name.clone());
+                if self.contents.contains_key(&target) {
+                    config.name = format!(
+                        "{service}_{}",
+                        file.name.replace(|it: char| !it.is_ascii_alphanumeric(), "_")
+                    );
+                    files.insert(config.name.clone(), path_of(&target));
+                }
+            }
+        }
+        files
+    }
+
+    fn content(&self, path: &Path) -> Option<&Data> {
+        path.starts_with(DIRECTORY).then_some(())?;
+        self.contents.iter().find(|(target, _)| path_of(target) == path).map(|(_, it)| *it)
+    }
+}
+
+/// Returns the targets of the configs of a service, each with the name of the config.
+fn mounted(spec: &ServiceSpec) -> impl Iterator<Item = (Target, &str)> {
+    let configs = spec.task_template.container_spec.configs.iter();
+    configs.filter_map(|it| {
+        Some(((spec.name.clone(), it.file.as_ref()?.name.clone()), it.name.as_str()))
+    })
+}
+
+fn path_of((service, target): &Target) -> PathBuf {
+    Path::new(DIRECTORY).join(service).join(target.trim_start_matches('/'))
+}
+
+impl Files for ExportedConfigs<'_> {
+    fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
+        self.content(path).and_then(Data::bytes).map_or_else(|| self.repository.read(path), Ok)
+    }
+
+    fn read_hint(&self, path: &Path) -> io::Result<Vec<u8>> {
+        self.content(path).and_then(Data::bytes).map_or_else(|| self.repository.read_hint(path), Ok)
+    }
+
+    fn size(&self, path: &Path) -> io::Result<u64> {
+        self.content(path).map_or_else(|| self.repository.size(path), |it| Ok(it.len() as u64))
+    }
+
+    fn file_names(&self, directory: &Path) -> Vec<String> {
+        self.repository.file_names(directory)
+    }
+
+    fn committed(&self, path: &Path) -> Vec<PathBuf> {
+        self.repository.committed(path)
+    }
+
+    fn follow_link(&self, path: &Path) -> Option<(PathBuf, PathBuf)> {
+        self.repository.follow_link(path)
+    }
+
+    fn is_executable(&self, path: &Path) -> Option<bool> {
+        self.repository.is_executable(path)
+    }
+
+    fn is_tracked(&self, path: &Path) -> bool {
+        self.repository.is_tracked(path)
+    }
+
+    fn is_ignored(&self, path: &Path) -> bool {
+        self.repository.is_ignored(path)
+    }
+}

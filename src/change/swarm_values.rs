@@ -1,0 +1,109 @@
+//! The values of a real swarm that rules may read, and that no report may show.
+//!
+//! Any variable of a running service can be a password, so reports get only the hashes that a snapshot has. Rules need
+//! the values, as to see that `PGDATA` moves.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use swarm_plan_core::cluster::hide;
+use swarm_plan_core::cluster::running::{Content, DeployedState};
+use swarm_plan_core::cluster::snapshot::Snapshot;
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::swarm::spec::{Data, ServiceSpec};
+use swarm_plan_core::value::sha256::hashed;
+
+/// A running or saved swarm, as the old side of a comparison.
+#[derive(Debug)]
+pub(crate) struct RealSwarm {
+    /// What a report may show.
+    pub shown: DeployedState,
+    /// The same with the values behind its hashes. `None` if they are not known, or not hidden.
+    pub(super) revealed: Option<DeployedState>,
+    pub(super) configs: ConfigContents,
+}
+
+impl RealSwarm {
+    /// Takes a swarm whose values need not be hidden, or are hashes already. Reports call it `name`.
+    pub(crate) fn as_it_is(snapshot: &Snapshot, name: String) -> Self {
+        let shown = DeployedState { name, ..DeployedState::of_snapshot(snapshot) };
+        Self { shown, revealed: None, configs: ConfigContents::of(snapshot) }
+    }
+
+    /// Takes the values of a running swarm, and leaves only their hashes in the `snapshot`.
+    pub(crate) fn hiding(snapshot: &mut Snapshot) -> Self {
+        // Findings quote the errors of tasks, and no rule needs the secrets in them.
+        let services = snapshot.services.as_deref().unwrap_or_default();
+        hide::in_task_errors(services, snapshot.tasks.as_deref_mut().unwrap_or_default(), hashed);
+
+        let Self { shown: revealed, configs, .. } =
+            Self::as_it_is(snapshot, snapshot.source.clone());
+        *snapshot = std::mem::take(snapshot).without_secrets();
+        Self { shown: DeployedState::of_snapshot(snapshot), revealed: Some(revealed), configs }
+    }
+
+    /// Returns the state for the rules about a `stack`, if that has more than the shown one. The services of other
+    /// stacks keep their hashes, because a deploy doesn't change them.
+    pub(super) fn revealed_for(&self, stack: &str) -> Option<DeployedState> {
+        let own = self.revealed.as_ref()?.services_of(stack);
+        let mut state = self.shown.clone();
+        state.services.extend(own.map(|(name, service)| (name.to_owned(), service.clone())));
+        Some(state)
+    }
+}
+
+/// The contents of the configs of a swarm, by their names. A saved snapshot usually has none.
+#[derive(Debug, Default)]
+pub(super) struct ConfigContents(BTreeMap<String, Data>);
+
+impl ConfigContents {
+    fn of(snapshot: &Snapshot) -> Self {
+        let contents = snapshot.configs.iter().flatten().filter_map(|config| {
+            let data = serde_json::from_value(config["Spec"]["Data"].as_str()?.into()).ok()?;
+            Some((config["Spec"]["Name"].as_str()?.to_owned(), data))
+        });
+        Self(contents.collect())
+    }
+
+    /// Returns the content of the running config with this `name`. If only its hash is known, the deploy in `diff` may
+    /// send the same content.
+    pub(super) fn get<'a>(&'a self, name: &str, diff: &'a Diff) -> Option<&'a Data> {
+        self.0.get(name).or_else(|| {
+            let Content::Hash(hash, _) = &diff.running.configs.get(name)?.content else {
+                return None;
+            };
+            let mut sent = diff.specs.configs.iter().map(|it| &it.data);
+            sent.find(|it| matches!(Content::of(it), Content::Hash(own, _) if own == *hash))
+        })
+    }
+}
+
+/// Returns the texts that a finding must not quote from the running services in `diff`: their secrets, and the values of
+/// the variables that the deploy changes or removes. A value is no secret if it is among the `committed` ones, which
+/// are keyed by their hashes.
+pub(crate) fn unquotable(diff: &Diff, committed: &BTreeMap<String, String>) -> Vec<String> {
+    let kept: BTreeSet<&String> = diff.specs.services.values().flat_map(variables).collect();
+    let services = diff.running.services_of(diff.name).map(|(_, it)| it);
+
+    let mut texts = BTreeSet::new();
+    for spec in services.flat_map(|it| [Some(&it.spec), it.previous.as_ref()]).flatten() {
+        texts.extend(hide::secrets_in_spec(spec));
+
+        let changed = variables(spec).iter().filter(|it| !kept.contains(it));
+        for (_, value) in changed.filter_map(|it| it.split_once('=')) {
+            if !committed.contains_key(&hashed(value.as_bytes())) {
+                texts.extend(quotable_parts(value).map(str::to_owned));
+            }
+        }
+    }
+    texts.into_iter().collect()
+}
+
+fn variables(spec: &ServiceSpec) -> &Vec<String> {
+    &spec.task_template.container_spec.env
+}
+
+/// Returns a value and the parts that a rule can pick from it, such as the host of a URL or a directory of a path.
+fn quotable_parts(value: &str) -> impl Iterator<Item = &str> {
+    let parts = value.split(|it: char| !it.is_alphanumeric() && !"-_.".contains(it));
+    parts.chain([value]).filter(|it| !it.is_empty())
+}

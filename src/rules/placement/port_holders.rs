@@ -1,0 +1,91 @@
+//! Finds the other services that hold the host ports which pending tasks need.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::cluster::running::belongs_to_stack;
+use swarm_plan_core::plan::Reason;
+use swarm_plan_core::scheduler::{
+    HostPort, Schedule, Scheduled, TaskDisposition, UnmetNodeRequirement,
+};
+use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
+use swarm_plan_core::swarm::spec::ServiceSpec;
+
+use crate::deploy_tools::command::SuggestedCommand;
+use crate::models::message_format::{backticked, backticked_short_list};
+use crate::rules::advice::SuggestedAction;
+use crate::rules::framework::finding::Help;
+use crate::rules::framework::rule::{RuleContext, StackOnCluster};
+
+/// A task that has a port in host mode on a node.
+pub(super) struct PortHolder<'a> {
+    pub port: HostPort,
+    pub node: u32,
+    spec: &'a ServiceSpec,
+}
+
+/// Returns the tasks of other services that keep a `pending` service off a node which would otherwise accept it.
+pub(super) fn port_holders<'a>(
+    schedule: &Schedule<'a>,
+    pending: &Scheduled,
+    verdicts: &[Reason],
+) -> Vec<PortHolder<'a>> {
+    let only_lack_ports = verdicts.iter().filter(|verdict| {
+        let mut lacks = verdict.refusals.iter().flat_map(|it| &it.lacks);
+        lacks.all(|it| matches!(it, UnmetNodeRequirement::HostPort(_)))
+    });
+    let nodes: BTreeSet<u32> = only_lack_ports.flat_map(|it| it.nodes.iter().copied()).collect();
+
+    let mut holders = Vec::new();
+    for other in schedule.services.iter().filter(|it| it.name != pending.name) {
+        for port in
+            other.demand.host_ports.iter().filter(|it| pending.demand.host_ports.contains(it))
+        {
+            let running = other
+                .tasks
+                .iter()
+                .filter(|it| matches!(it.fate, TaskDisposition::Kept | TaskDisposition::Placed));
+            let on_nodes = running.filter_map(|it| it.node).filter(|it| nodes.contains(it));
+            holders.extend(on_nodes.map(|node| PortHolder { port: *port, node, spec: other.spec }));
+        }
+    }
+    holders
+}
+
+/// Returns the words that follow "is in use", or nothing if only the service's own tasks have the port.
+pub(super) fn used_by<'a>(holders: impl Iterator<Item = &'a PortHolder<'a>>) -> String {
+    let names: BTreeSet<&str> = holders.map(|it| it.spec.name.as_str()).collect();
+    if names.is_empty() { String::new() } else { format!(" by {}", backticked_short_list(names)) }
+}
+
+/// Returns the help for a port that one service holds which no stack file has any more, as after a rename. Another node
+/// would not help, because the clients use the address of this one.
+pub(super) fn help_with_leftover(
+    holders: &[PortHolder],
+    deployment: &StackOnCluster,
+    context: &RuleContext,
+) -> Option<Help> {
+    let spec = holders.first()?.spec;
+    let is_in_files = deployment.all.services.values().any(|it| it.name == spec.name)
+        || !belongs_to_stack(&spec.labels, deployment.name)
+            && deployment
+                .stack
+                .neighborhood()
+                .all()
+                .0
+                .iter()
+                .any(|it| spec.labels.get(NAMESPACE_LABEL) == Some(&it.stack.name));
+    if is_in_files || holders.iter().any(|it| it.spec.name != spec.name) {
+        return None;
+    }
+
+    let removal = SuggestedAction::Remove(spec, deployment.all).help_with_caveats(format!(
+        "run `{}` before the deploy",
+        SuggestedCommand::remove_service(&context.swarm_selection(), &spec.name, None)
+    ));
+    let condition = format!("this service replaces {}", backticked(&spec.name));
+    Some(
+        removal
+            .provided(&condition)
+            .or(Help::from("publish a different port").provided("you need both")),
+    )
+}
