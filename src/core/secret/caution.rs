@@ -114,7 +114,7 @@ pub fn shapes(text: &str) -> Vec<Range<usize>> {
 }
 
 /// Sorts ranges, and joins those that overlap.
-fn joined(mut ranges: Vec<Range<usize>>) -> Vec<Range<usize>> {
+pub(super) fn joined(mut ranges: Vec<Range<usize>>) -> Vec<Range<usize>> {
     ranges.sort_unstable_by_key(|it| it.start);
     ranges.dedup_by(|next, last| {
         let overlap = next.start < last.end;

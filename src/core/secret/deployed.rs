@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use crate::secret::caution::joined;
 use crate::secret::text::Text;
 use crate::secret::{find, find_in_words, login};
 
@@ -25,7 +26,18 @@ pub fn in_deployed_words(words: &[&str]) -> Vec<Vec<Range<usize>>> {
     for (at, leak) in find_in_words(&escaped) {
         found[at].push(unescaped(words[at], &leak.range));
     }
-    found
+
+    // The password of a directive is in another argument than its keyword.
+    let mut logins = joined(login::in_text(&words.join(" "))).into_iter().peekable();
+    let mut start = 0;
+    for (word, ranges) in words.iter().zip(&mut found) {
+        let end = start + word.len();
+        while let Some(login) = logins.next_if(|it| it.start <= end) {
+            ranges.push(login.start - start..login.end.min(end) - start);
+        }
+        start = end + " ".len();
+    }
+    found.into_iter().map(joined).collect()
 }
 
 /// Converts a range in a copy of `value` with doubled dollar signs to the range in `value`.

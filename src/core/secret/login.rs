@@ -4,8 +4,9 @@ use std::ops::Range;
 
 use memchr::memmem;
 
+use crate::secret::directives;
 use crate::secret::header::split_scheme;
-use crate::secret::url_key::LoneUser;
+use crate::secret::url_key::{LoneUser, in_paths_and_queries};
 
 /// The minimum length in bytes of the credential in a header.
 const MIN_CREDENTIAL: usize = 4;
@@ -13,11 +14,14 @@ const MIN_CREDENTIAL: usize = 4;
 /// The most bytes of a credential that are examined.
 const MAX_CREDENTIAL: usize = 4096;
 
-/// Returns the byte ranges of the keys in URLs and of the credentials in `Authorization` headers.
+/// Returns the byte ranges of the keys in URLs, the passwords in directives, and the credentials in `Authorization`
+/// headers.
 pub(super) fn in_text(text: &str) -> Vec<Range<usize>> {
     let bytes = text.as_bytes();
     let users = memchr::memchr_iter(b'@', bytes).filter_map(|at| LoneUser::before(text, at));
     let mut found: Vec<_> = users.filter(LoneUser::might_be_key).map(|it| it.range).collect();
+    found.extend(in_paths_and_queries(text));
+    found.extend(directives::passwords(text));
 
     for name in ["uthorization", "UTHORIZATION"] {
         for at in memmem::find_iter(bytes, name) {

@@ -9,7 +9,7 @@
 //! - `named` checks a variable or label, `command` a command line, and `lines` a whole file.
 //! - The detectors ask `name` whether a name suggests a credential, and `value` whether the value really is
 //!   one, and not a `placeholder`, `path` or `reference`.
-//! - `caution`, `login` and `repeated` find further text that output must mask, although it causes no
+//! - `caution`, `login`, `directives` and `repeated` find further text that output must mask, although it causes no
 //!   finding.
 
 mod arguments;
@@ -18,6 +18,7 @@ mod checksum;
 mod collector;
 mod command;
 mod deployed;
+mod directives;
 mod dollar;
 mod encoded;
 mod encrypted;

@@ -1,8 +1,11 @@
-//! Keys that take the place of the user in a URL, as in `redis://KEY@cache`.
+//! Keys in URLs that have no name: in place of the user, as in `redis://KEY@cache`, or in the path or the query.
 
 use std::ops::Range;
 
+use memchr::memmem;
+
 use crate::secret::strength::looks_random;
+use crate::secret::userinfo::rest_of_url;
 
 /// The minimum length in bytes of a key that is masked.
 const MIN_MASKED: usize = 12;
@@ -15,6 +18,9 @@ const MIN_TOKEN: usize = 20;
 
 /// The characters between the words of a user name, or between the parts of a key.
 const SEPARATORS: [char; 4] = ['-', '_', '.', '%'];
+
+/// The schemes of Azure's storage, whose user is the name of a container or the ID of a workspace.
+const WITH_CONTAINER: [&str; 4] = ["abfs", "abfss", "wasb", "wasbs"];
 
 /// A user name that has no password after it, and so might be a key.
 pub(super) struct LoneUser<'a> {
@@ -33,6 +39,9 @@ impl<'a> LoneUser<'a> {
         });
         let mut words = start.strip_suffix("://")?.rsplit(|it: char| !it.is_ascii_alphanumeric());
         let scheme = words.next()?.to_ascii_lowercase();
+        if WITH_CONTAINER.contains(&scheme.as_str()) {
+            return None;
+        }
         Some(Self { range: start.len()..login.len(), name: &login[start.len()..], scheme })
     }
 
@@ -59,6 +68,51 @@ impl<'a> LoneUser<'a> {
     fn is_http(&self) -> bool {
         matches!(&*self.scheme, "http" | "https")
     }
+}
+
+/// Returns the byte ranges of the generated words in the paths and queries of URLs, as in `https://HOST/push/KEY`.
+/// Many are only IDs, so they are masked, but not reported.
+pub(super) fn in_paths_and_queries(text: &str) -> Vec<Range<usize>> {
+    let is_separator =
+        |it: char| it.is_ascii() && !it.is_ascii_alphanumeric() && !"-_%+".contains(it);
+    let mut found = Vec::new();
+    for sign in memmem::find_iter(text.as_bytes(), "://") {
+        let host = sign + "://".len();
+        let url = rest_of_url(text, host);
+        let Some(mut start) = url.find(['/', '?']) else { continue };
+        for word in url[start..].split(is_separator) {
+            if might_be_key_in_url(word) && !is_content_hash(word, &url[..start]) {
+                found.push(host + start..host + start + word.len());
+            }
+            start += word.len() + 1;
+        }
+    }
+    found
+}
+
+fn might_be_key_in_url(word: &str) -> bool {
+    if word.len() < MIN_REPORTED {
+        return false;
+    }
+    // A key in Base64 has `+`, or escapes such as `%2F`. Escaped prose has many short words instead.
+    let joined = word.replace("%20", "-").replace(['%', '+'], "");
+    // A key without digits changes its letter case far more often than a name in camel case does.
+    let case_changes = word
+        .as_bytes()
+        .windows(2)
+        .filter(|pair| pair[0].is_ascii_lowercase() && pair[1].is_ascii_uppercase());
+    is_generated_key(&joined) || word.len() >= MIN_TOKEN && case_changes.count() * 5 > word.len()
+}
+
+/// Whether a word is a commit or a digest, given the part of its URL `before` it. A reviewer needs to see those.
+fn is_content_hash(word: &str, before: &str) -> bool {
+    const LEADS: [&str; 8] =
+        ["/archive/", "/blob/", "/commit/", "/raw/", "/tree/", ".git#", "ref=", "sha256:"];
+
+    let is_hash = matches!(word.len(), 40 | 64) && word.bytes().all(|it| it.is_ascii_hexdigit());
+    is_hash
+        && (LEADS.iter().any(|it| before.ends_with(it))
+            || before.starts_with("raw.githubusercontent.com/"))
 }
 
 /// Whether a segment of a path or the value of a header is a random key, unlike `order-created-v2` or a number.
