@@ -1,6 +1,7 @@
 //! The `JUnit` XML format: a suite for each file and a test case for each finding. Errors and
 //! warnings fail, milder findings pass with a message, and suppressed ones are skipped.
 
+use std::collections::BTreeMap;
 use std::io;
 
 use indexmap::IndexMap;
@@ -18,6 +19,23 @@ use crate::rules::framework::suppression::Silenced;
 struct Suite<'a> {
     reported: FileFindings<'a>,
     silenced: Vec<(&'a StackDiagnostics<'a>, &'a Silenced)>,
+}
+
+/// Names the test cases of a suite. GitLab keeps only one of several cases with the same name.
+#[derive(Default)]
+struct CaseNames {
+    counts: BTreeMap<String, usize>,
+}
+
+impl CaseNames {
+    /// Returns `RULE:LINE`, or `RULE:LINE (2)` for the rule's second finding on that line.
+    fn assign(&mut self, stack: &StackDiagnostics, finding: &Diagnostic) -> String {
+        let (line, _) = place(stack.sources, finding.span, finding.span.start());
+        let name = format!("{}:{line}", finding.rule);
+        let count = self.counts.entry(name.clone()).or_default();
+        *count += 1;
+        if *count == 1 { name } else { format!("{name} ({count})") }
+    }
 }
 
 pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
@@ -90,11 +108,18 @@ fn suite<W: io::Write>(writer: &mut Writer<W>, name: &str, suite: &Suite) -> io:
             let case = writer.create_element("testcase");
             case.with_attributes([("name", "no findings"), ("classname", name)]).write_empty()?;
         }
+        let mut case_names = CaseNames::default();
         for (stack, finding) in &suite.reported {
-            write_finding_case(writer, name, stack, finding)?;
+            write_finding_case(writer, name, &case_names.assign(stack, finding), stack, finding)?;
         }
         for (stack, silenced) in &suite.silenced {
-            skipped(writer, name, stack, silenced)?;
+            skipped(
+                writer,
+                name,
+                &case_names.assign(stack, &silenced.diagnostic),
+                stack,
+                silenced,
+            )?;
         }
         Ok(())
     })?;
@@ -107,13 +132,13 @@ fn suite<W: io::Write>(writer: &mut Writer<W>, name: &str, suite: &Suite) -> io:
 fn write_finding_case<W: io::Write>(
     writer: &mut Writer<W>,
     file: &str,
+    name: &str,
     stack: &StackDiagnostics,
     finding: &Diagnostic,
 ) -> io::Result<()> {
     let (line, column) = place(stack.sources, finding.span, finding.span.start());
-    let case = writer
-        .create_element("testcase")
-        .with_attributes([("name", &*format!("{}:{line}", finding.rule)), ("classname", file)]);
+    let case =
+        writer.create_element("testcase").with_attributes([("name", name), ("classname", file)]);
 
     let mut text =
         format!("{file}:{line}:{column}: {}: {}", finding.severity, fit(finding.message()));
@@ -141,14 +166,12 @@ fn write_finding_case<W: io::Write>(
 fn skipped<W: io::Write>(
     writer: &mut Writer<W>,
     file: &str,
+    name: &str,
     stack: &StackDiagnostics,
     silenced: &Silenced,
 ) -> io::Result<()> {
-    let (line, _) =
-        place(stack.sources, silenced.diagnostic.span, silenced.diagnostic.span.start());
-    let name = format!("{}:{line}", silenced.diagnostic.rule);
     let case = writer.create_element("testcase");
-    let case = case.with_attributes([("name", &*name), ("classname", file)]);
+    let case = case.with_attributes([("name", name), ("classname", file)]);
     let reason = stack.reason(silenced).map_or("silenced by a comment".into(), fit);
 
     case.write_inner_content(|writer| {

@@ -2,7 +2,7 @@
 
 use std::io;
 
-use indexmap::{IndexMap, IndexSet};
+use indexmap::IndexMap;
 use serde_json::{Map, Value, json};
 use swarm_plan_core::source::{Columns, SourceId, Span};
 use termcolor::WriteColor;
@@ -22,12 +22,14 @@ const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 /// Ignored findings are left out. GitHub does not read `suppressions`, and would open an alert for each of them.
 pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
     let stacks = report.masked_stacks();
-    let mut rules = IndexSet::new();
+    let mut rules: IndexMap<&str, Vec<Severity>> = IndexMap::new();
     let mut results = Vec::new();
     for (stack, prints) in stacks.iter().zip(report.fingerprints()) {
         let mut locator = Locator { report, stack, outlines: Outlines::of(stack) };
         for (finding, print) in stack.diagnostics.iter().zip(prints.diagnostics) {
-            let (rule_index, _) = rules.insert_full(finding.rule);
+            let rule_entry = rules.entry(finding.rule);
+            let rule_index = rule_entry.index();
+            rule_entry.or_default().push(finding.severity);
             results.push(Value::Object(result(&mut locator, finding, rule_index, &print)));
         }
     }
@@ -42,7 +44,7 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
                     "name": "swarm-plan",
                     "version": version,
                     "semanticVersion": version,
-                    "rules": rules.into_iter().map(rule).collect::<Vec<_>>(),
+                    "rules": rules.iter().map(|(id, levels)| rule(id, levels)).collect::<Vec<_>>(),
                 }
             },
             "invocations": [{ "executionSuccessful": true }],
@@ -64,11 +66,14 @@ const ROOT: &str = "%SRCROOT%";
 /// The tag that marks a rule as a security rule in code scanning.
 const SECURITY: &str = "security";
 
-/// Returns SARIF's description of a rule, with its page of the manual as the help.
+/// Returns SARIF's description of a rule, with its page of the manual as the help. `levels` are those of its results.
 ///
 /// GitHub ranks a security alert by the `security-severity` of its rule, and shows 8.0 as high and 5.0 as medium. Rules
 /// about secrets and security get that score, and the tag that it requires.
-fn rule(id: &str) -> Value {
+///
+/// The score overrides the level of every result, so a sample password that is only info would fail a pull request.
+/// A rule therefore has no score if one of its results has another level than the usual one.
+fn rule(id: &str, levels: &[Severity]) -> Value {
     let Some(rule) = rules::lookup(id) else { return json!({ "id": id }) };
 
     let page = rule.readable_page();
@@ -85,8 +90,10 @@ fn rule(id: &str) -> Value {
         },
     });
     if matches!(rule.group, Group::Secrets | Group::Security) {
-        let score = if rule.severity == Severity::Error { "8.0" } else { "5.0" };
-        properties["security-severity"] = json!(score);
+        if levels.iter().all(|it| *it == rule.severity) {
+            let score = if rule.severity == Severity::Error { "8.0" } else { "5.0" };
+            properties["security-severity"] = json!(score);
+        }
         let group = rule.group.word();
         properties["tags"] =
             if group == SECURITY { json!([SECURITY]) } else { json!([SECURITY, group]) };
