@@ -110,6 +110,9 @@ pub(super) enum CliCommand {
         /// For editors that add it; the server always uses standard input and output
         #[arg(long, hide = true)]
         stdio: bool,
+        /// For editors that add it; the server exits when its input is closed
+        #[arg(long = "clientProcessId", value_name = "PID", hide = true)]
+        client_process_id: Option<String>,
     },
     /// Print the completion script for a shell
     Completions(completions::Arguments),

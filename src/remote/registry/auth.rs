@@ -39,9 +39,17 @@ fn token_of(response: &RegistryResponse, has_login: bool) -> Result<String, Regi
 }
 
 impl Challenge {
-    /// Parses a header that `registry` sent. Returns `None` for other schemes.
-    pub(super) fn parse(header: &str, registry: &Uri) -> Option<Self> {
-        let (scheme, rest) = header.trim().split_once(' ').unwrap_or((header, ""));
+    /// Returns the challenge to answer among the `headers` that `registry` sent. Like Docker, it prefers a token, which
+    /// needs no login for a public image.
+    pub(super) fn choose(headers: &[String], registry: &Uri) -> Option<Self> {
+        let offered = headers.iter().flat_map(|it| split_challenges(it));
+        let known = offered.filter_map(|it| Self::parse(it, registry));
+        known.min_by_key(|it| matches!(it, Self::Basic))
+    }
+
+    /// Parses one challenge. Returns `None` for other schemes.
+    fn parse(challenge: &str, registry: &Uri) -> Option<Self> {
+        let (scheme, rest) = challenge.split_once(' ').unwrap_or((challenge, ""));
         if scheme.eq_ignore_ascii_case("basic") {
             return Some(Self::Basic);
         }
@@ -109,6 +117,27 @@ impl Challenge {
     }
 }
 
+/// Splits a header such as `Basic realm="a", Bearer realm="b",service="c"` into its challenges. Commas also separate the
+/// parameters of one challenge, but those start with a name and `=`.
+fn split_challenges(header: &str) -> Vec<&str> {
+    let mut challenges = Vec::new();
+    let mut start = 0;
+    let mut is_quoted = false;
+    for (at, character) in header.char_indices() {
+        is_quoted ^= character == '"';
+        if character != ',' || is_quoted {
+            continue;
+        }
+        let after_word = header[at + 1..].trim_start().trim_start_matches(|it| !" =,".contains(it));
+        if !after_word.trim_start().starts_with('=') {
+            challenges.push(header[start..at].trim());
+            start = at + 1;
+        }
+    }
+    challenges.push(header[start..].trim());
+    challenges
+}
+
 /// Parses `name="value",name=value`. The names are returned in lower case.
 fn parameters(mut text: &str) -> BTreeMap<String, String> {
     let mut parameters = BTreeMap::new();
@@ -128,4 +157,27 @@ fn parameters(mut text: &str) -> BTreeMap<String, String> {
 fn encode(fields: &[(&str, &str)]) -> String {
     let pairs = fields.iter().map(|(name, value)| format!("{name}={}", percent_encoded(value)));
     pairs.collect::<Vec<_>>().join("&")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Challenge, Uri};
+
+    #[test]
+    fn a_header_can_have_several_challenges() {
+        let registry = Uri::from_static("https://registry.example.org/v2/");
+        let bearer = r#"Bearer realm="/token", scope="repository:shop:pull,push""#;
+        for header in [
+            bearer.to_owned(),
+            format!(r#"Basic realm="a, b", {bearer}"#),
+            format!("{bearer},Basic"),
+        ] {
+            let challenge = Challenge::choose(std::slice::from_ref(&header), &registry);
+            assert_eq!(
+                challenge.as_ref().and_then(Challenge::repository),
+                Some("shop"),
+                "{header}"
+            );
+        }
+    }
 }

@@ -236,7 +236,7 @@ fn challenge(response: &RegistryResponse) -> Option<Challenge> {
     if response.status != 401 {
         return None;
     }
-    response.challenges.iter().find_map(|it| Challenge::parse(it, &response.url))
+    Challenge::choose(&response.challenges, &response.url)
 }
 
 /// Returns the meaning of a 404. Without the code of a registry, it comes from a web server or a proxy.

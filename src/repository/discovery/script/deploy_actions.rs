@@ -1,10 +1,11 @@
 //! What GitHub actions for deploying a stack do without being told, and how their inputs are named.
 
+use swarm_plan_core::image::parse_tag_version;
+
 use crate::deploy_tools::{DeployFlags, ResolveImage};
 
 /// The facts from the definition and the script of one action.
 pub(super) struct DeployAction {
-    repository: &'static str,
     /// The input that names the stack files.
     pub(super) files_input: &'static str,
     pub(super) default_files: &'static str,
@@ -21,42 +22,52 @@ pub(super) struct DeployAction {
     pub(super) password_inputs: &'static [&'static str],
 }
 
-const ACTIONS: [DeployAction; 2] = [
-    // From `action.yml`.
-    DeployAction {
-        repository: "serversideup/github-action-docker-swarm-deploy",
-        files_input: "docker_compose_file_path",
-        default_files: "docker-compose.yml docker-compose.prod.yml",
-        mode_input: None,
-        flags: DeployFlags {
-            prune: Some(true),
-            resolve_image: Some(ResolveImage::Always),
-            with_registry_auth: Some(true),
-        },
-        forwarding_input: None,
-        waits_for_tasks: true,
-        registry_input: "registry",
-        user_input: "registry-username",
-        password_inputs: &["registry-password", "registry-token"],
+/// From `action.yml`, at the tags `v2` to `v4`.
+const SERVERSIDEUP: DeployAction = DeployAction {
+    files_input: "docker_compose_file_path",
+    default_files: "docker-compose.yml docker-compose.prod.yml",
+    mode_input: None,
+    flags: DeployFlags {
+        prune: Some(true),
+        resolve_image: Some(ResolveImage::Always),
+        with_registry_auth: Some(true),
     },
-    // From `action.yaml` and `src/main.sh`, at the tag `v1`.
-    DeployAction {
-        repository: "cssnr/stack-deploy-action",
-        files_input: "file",
-        default_files: "docker-compose.yaml",
-        mode_input: Some("mode"),
-        flags: DeployFlags::DOCKER,
-        forwarding_input: Some("registry_auth"),
-        waits_for_tasks: false,
-        registry_input: "registry_host",
-        user_input: "registry_user",
-        password_inputs: &["registry_pass"],
-    },
-];
+    forwarding_input: None,
+    waits_for_tasks: true,
+    registry_input: "registry",
+    user_input: "registry-username",
+    password_inputs: &["registry-password", "registry-token"],
+};
+
+/// From `action.yaml` and `src/main.sh`, at the tag `v1.4.0`.
+const CSSNR: DeployAction = DeployAction {
+    files_input: "file",
+    default_files: "docker-compose.yaml",
+    mode_input: Some("mode"),
+    flags: DeployFlags::DOCKER,
+    forwarding_input: Some("registry_auth"),
+    waits_for_tasks: false,
+    registry_input: "registry_host",
+    user_input: "registry_user",
+    password_inputs: &["registry_pass"],
+};
 
 impl DeployAction {
     /// Returns the action that a step `uses`, which must be in lower case.
-    pub(super) fn of(uses: &str) -> Option<&'static Self> {
-        ACTIONS.iter().find(|it| uses.split('@').next() == Some(it.repository))
+    pub(super) fn of(uses: &str) -> Option<Self> {
+        let (repository, reference) = uses.split_once('@').unwrap_or((uses, ""));
+        let version = parse_tag_version(reference);
+        match repository {
+            "serversideup/github-action-docker-swarm-deploy" => {
+                Some(Self { waits_for_tasks: version.first() != Some(&1), ..SERVERSIDEUP })
+            }
+            // After 1.4.0, `registry_auth` has the default `false`, which turns the flag on like any other value.
+            "cssnr/stack-deploy-action" if reference == "master" || version[..] > [1, 4, 0][..] => {
+                let flags = DeployFlags { with_registry_auth: Some(true), ..CSSNR.flags };
+                Some(Self { flags, ..CSSNR })
+            }
+            "cssnr/stack-deploy-action" => Some(CSSNR),
+            _ => None,
+        }
     }
 }

@@ -585,7 +585,7 @@ impl<'r, 't> Reader<'r, 't> {
         self.record_builds(action, inputs, scope);
 
         if let Some(known) = DeployAction::of(action) {
-            self.read_known_action(known, inputs, scope);
+            self.read_known_action(&known, inputs, scope);
             return true;
         }
 
@@ -632,7 +632,9 @@ impl<'r, 't> Reader<'r, 't> {
         let files =
             input(inputs, &[action.files_input]).unwrap_or_else(|| action.default_files.to_owned());
         let mode = input(inputs, action.mode_input.as_slice());
-        if mode.is_some_and(|it| placeholder::is_known(&it) && it != "swarm") {
+        if mode.is_some_and(|it| {
+            placeholder::is_known(&it) && !it.trim().eq_ignore_ascii_case("swarm")
+        }) {
             let started = files.split_whitespace().map(|it| scope.state.source(it));
             self.facts.started.extend(started.map(|it| (it, DeployEvidence::Deployed)));
             return;

@@ -102,7 +102,7 @@ impl ShellInterpreter<'_, '_> {
         Some(self.for_each(state, &items, command, mark))
     }
 
-    fn enter(&mut self, state: &mut ShellState, wanted: &str) {
+    pub(super) fn enter(&mut self, state: &mut ShellState, wanted: &str) {
         if wanted.is_empty() || wanted == "-" || wanted.len() > MAX_PATH {
             return;
         }

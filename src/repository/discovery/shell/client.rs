@@ -163,6 +163,26 @@ pub(super) fn unknown_client(words: &[String]) -> Option<String> {
     (is_name && action(&program) == ProgramAction::Unknown).then(|| program.into_owned())
 }
 
+/// Returns the index of the first argument of `docker login`, which can follow options such as `--context NAME`.
+pub(super) fn login_arguments(words: &[String]) -> Option<usize> {
+    let is_login = |at: &usize| words[*at] == "login" && !is_part_of_option(words, *at);
+    let login = (0..words.len()).find(is_login)?;
+    let program = (0..login).rfind(|at| path::name(&words[*at]) == "docker")?;
+    (program + 1..login).all(|at| is_part_of_option(words, at)).then_some(login + 1)
+}
+
+/// Returns `--env-file` and its value, if they are among the `words` between `docker` and `stack deploy`. Compose takes
+/// the option in that place, but Docker rejects it there too.
+pub(super) fn misplaced_env_file(words: &[String]) -> &[String] {
+    let client = &words[program_index(words).unwrap_or(words.len())..];
+    let option =
+        client.iter().enumerate().find_map(|(at, word)| match word.strip_prefix("--env-file")? {
+            "" => client.get(at..=at + 1),
+            _ => client.get(at..=at),
+        });
+    option.unwrap_or_default()
+}
+
 /// Whether the word with the index `at` is an option of the client, or the value of one.
 fn is_part_of_option(words: &[String], at: usize) -> bool {
     const WITH_VALUE: [&str; 10] = [

@@ -14,7 +14,9 @@ use crate::repository::discovery::placeholder::{self, StringPart};
 use crate::repository::discovery::programs::ProgramAction;
 use crate::repository::discovery::script::budget::SEARCH;
 use crate::repository::discovery::script_facts::StackFileArgument;
-use crate::repository::discovery::shell::client::{DockerCall, limit_logins, unknown_client};
+use crate::repository::discovery::shell::client::{
+    DockerCall, limit_logins, login_arguments, misplaced_env_file, unknown_client,
+};
 use crate::repository::discovery::shell::exported::Renderer;
 use crate::repository::discovery::shell::output::{ProgramOutput, ScriptPath};
 use crate::repository::discovery::shell::run::ShellInterpreter;
@@ -78,7 +80,7 @@ impl ShellInterpreter<'_, '_> {
         if let Some(at) = subcommand(words, &["stack"], &["config"]) {
             return Some(self.stack_config(state, words, at));
         }
-        if let Some(at) = subcommand(words, &["docker"], &["login"]) {
+        if let Some(at) = login_arguments(words) {
             let machine = DockerCall::read(state, &words[..at]).machine();
             self.facts.logins.push(DockerLogin { machine, ..login(&words[at..], &state.input) });
             return Some(state.clone());
@@ -124,10 +126,13 @@ impl ShellInterpreter<'_, '_> {
         state
     }
 
-    /// Records a login with a temporary password of AWS or Azure.
+    /// Records a login with a temporary password of AWS, Google or Azure.
     fn record_cloud_login(&mut self, state: &ShellState, words: &[String]) {
         let expiry = if subcommand(words, &["ecr"], &["get-login"]).is_some() {
             Expiry::Ecr
+        } else if subcommand(words, &["auth"], &["configure-docker"]).is_some() {
+            // The credential helper of gcloud gives Docker an access token.
+            Expiry::Google
         } else if let Some(at) = subcommand(words, &["acr"], &["login"])
             && options(&words[at..], &["-p", "--password"]).is_empty()
         {
@@ -152,7 +157,8 @@ impl ShellInterpreter<'_, '_> {
             !word.starts_with('-')
                 && placeholder::settled(word).is_some_and(|it| it.starts_with('-'))
         };
-        let arguments = DeployArguments::read(argument_words.iter().map(String::as_str));
+        let all_arguments = misplaced_env_file(command_words).iter().chain(argument_words);
+        let arguments = DeployArguments::read(all_arguments.map(String::as_str));
         // The reason why Docker would refuse these arguments, such as an unknown option. It counts only if they
         // certainly reach Docker, since an unknown wrapper might accept them.
         let refusal =

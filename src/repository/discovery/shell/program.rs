@@ -139,6 +139,10 @@ impl ShellInterpreter<'_, '_> {
                     outcome.restore_variable(name, state);
                 }
             } else if has_own_environment {
+                // The directory of `env -C` is for its command alone.
+                if command.len() < words.len() {
+                    outcome.folders = state.folders.clone();
+                }
                 outcome.restore_environment(state);
             }
             outcome.input.clone_from(&state.input);
@@ -186,6 +190,14 @@ impl ShellInterpreter<'_, '_> {
                     state.clear_environment();
                     rest
                 }
+                [option, directory, rest @ ..] if option == "-C" || option == "--chdir" => {
+                    self.enter_for_env(&mut state, directory);
+                    rest
+                }
+                [option, rest @ ..] if option.starts_with("--chdir=") => {
+                    self.enter_for_env(&mut state, &option["--chdir=".len()..]);
+                    rest
+                }
                 _ => break,
             };
         }
@@ -199,6 +211,12 @@ impl ShellInterpreter<'_, '_> {
         };
         let (settings, command) = rest.split_at(rest.iter().take_while(is_setting).count());
         (self.export(state, settings), command)
+    }
+
+    /// Changes to the unexpanded `directory` of `env -C`.
+    fn enter_for_env(&mut self, state: &mut ShellState, directory: &str) {
+        let directory = self.fields_of_all(state, &[directory.to_owned()]).concat();
+        self.enter(state, &directory);
     }
 
     /// Interprets the expanded `words` of a command. Returns a state for each possible path through it, with what it
