@@ -14,8 +14,13 @@ pub struct Subnet {
 
 impl Subnet {
     /// Parses a subnet such as `10.1.0.0/24`. Host bits are ignored.
+    ///
+    /// Returns `None` for one such as `0.0.0.0/22`, which since Engine 29.0 asks for any free subnet of that size.
     pub fn read(text: &str) -> Option<Self> {
         let Address::Network(address, length) = Address::read(text)? else { return None };
+        if address.is_unspecified() && length > 0 {
+            return None;
+        }
         let (first, last) = CidrBlock { address, bits: length }.bounds();
         Some(Self { is_v6: address.is_ipv6(), first, last })
     }

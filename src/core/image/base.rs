@@ -2,7 +2,7 @@
 
 use crate::image::recognize_image;
 
-/// Returns which of `curl` and `wget` an image is known not to have.
+/// Returns which of `curl`, `wget` and `sh` an image is known not to have.
 pub fn absent_programs(image: &str) -> Vec<&'static str> {
     // An unknown part of the tag may name a variant that has them.
     if image.contains('$') {
@@ -10,7 +10,10 @@ pub fn absent_programs(image: &str) -> Vec<&'static str> {
     }
 
     let known = recognize_image(image);
-    ["curl", "wget"].into_iter().filter(|tool| known.is_some_and(|it| it.lacks(tool))).collect()
+    ["curl", "wget", "sh"]
+        .into_iter()
+        .filter(|tool| known.is_some_and(|it| it.lacks(tool)))
+        .collect()
 }
 
 #[cfg(test)]

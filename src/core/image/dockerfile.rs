@@ -85,7 +85,8 @@ impl Stage {
         }
 
         let config = ImageConfig {
-            absent_programs: absent_programs(&base),
+            // A shell can come with any `COPY`, under another name.
+            absent_programs: absent_programs(&base).into_iter().filter(|it| *it != "sh").collect(),
             base: (base != "scratch").then_some(base),
             ..Default::default()
         };

@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use rustc_hash::FxHashMap;
 
 use crate::image::mirror::{is_release, possible_originals};
-use crate::image::program::{Program, Role, is_before};
+use crate::image::program::{Program, Role, Start, is_before};
 use crate::image::table::{self, ImageRow, ImageVariants};
 use crate::image::{parse_tag_version, tag, upstream};
 use crate::value::day::Day;
@@ -284,6 +284,14 @@ impl RecognizedImage<'_> {
         }
     }
 
+    /// Returns how the image starts, unless a copy or an unknown tag may start in another way.
+    #[doc(hidden)]
+    pub fn start(&self) -> Option<&'static Start> {
+        let may_differ =
+            self.is_copy || self.open_variants.is_some_and(ImageVariants::has_variants);
+        self.program.start.as_ref().filter(|_| !may_differ)
+    }
+
     /// Whether the variant is built on Alpine.
     pub fn is_alpine(&self) -> bool {
         self.tag.is_some_and(|it| it.contains("alpine"))
@@ -298,6 +306,7 @@ impl RecognizedImage<'_> {
             _ if self.open_variants.is_some_and(|it| it.differ_in(|it| (it.curl, it.wget))) => {
                 Tool::Unknown
             }
+            "sh" if self.start().is_some_and(|it| !it.has_shell) => Tool::Absent,
             "curl" if has_curl => Tool::Present,
             "curl" => self.product.curl,
             "wget" => self.product.wget,

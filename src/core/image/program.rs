@@ -94,6 +94,8 @@ pub struct Program {
     /// Whether its images have `wget`.
     #[serde(default = "unknown_tool", with = "ToolName")]
     pub wget: Tool,
+    /// How its images start.
+    pub start: Option<Start>,
     /// The typical duration of the first start in seconds, or 0 if it is short.
     #[serde(default)]
     pub boot: u32,
@@ -153,6 +155,22 @@ enum ToolName {
     Absent,
     OnAlpine,
     Present,
+}
+
+/// How an image starts. A service's `command` replaces the `arguments`, and its `entrypoint` replaces both fields.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub struct Start {
+    /// The words of `ENTRYPOINT`.
+    pub entrypoint: Vec<String>,
+    /// The words of `CMD`.
+    pub arguments: Vec<String>,
+    /// Whether the image has `sh`.
+    pub has_shell: bool,
+    /// The commands for which its entrypoint sets up a server. It runs any other command as it is. Empty if the
+    /// entrypoint treats all commands alike.
+    #[serde(default)]
+    pub servers: Vec<String>,
 }
 
 /// A job or a trait that several programs share.
@@ -317,6 +335,8 @@ pub struct Data {
     /// Whether the image declares no `VOLUME` there, so that a mount at a parent directory holds the data.
     #[serde(default)]
     pub is_plain: bool,
+    /// The path in it that has the data, if a mount elsewhere in it keeps none. `{major}` is the major version.
+    pub holder: Option<String>,
     /// Whether it is used only if the settings ask for that.
     #[serde(default)]
     pub is_optional: bool,
@@ -326,10 +346,20 @@ pub struct Data {
 #[derive(Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct OtherStorage {
-    /// Prefixes of the variables that do, in the form `NAME=value`.
-    pub variables: Vec<String>,
+    /// The variable that selects the storage.
+    pub variable: String,
+    /// Its values for another storage. The settings of `s3` start with the variable and `_S3_`.
+    pub values: Vec<String>,
     /// The config files that might do so.
     pub files: Vec<String>,
+}
+
+impl OtherStorage {
+    /// Returns the storage that a variable is a setting of, such as `s3` for `REGISTRY_STORAGE_S3_BUCKET`.
+    pub fn configured_by(&self, variable: &str) -> Option<&str> {
+        let word = variable.strip_prefix(&self.variable)?.strip_prefix('_')?.split('_').next()?;
+        self.values.iter().map(String::as_str).find(|it| it.eq_ignore_ascii_case(word))
+    }
 }
 
 /// How a database gets its first password.

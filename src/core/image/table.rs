@@ -8,7 +8,7 @@ use toml::{Table, Value};
 
 use crate::image::parse_tag_version;
 use crate::image::product::Product;
-use crate::image::program::{Program, Protocol};
+use crate::image::program::{Program, Protocol, is_before};
 
 /// The fields that `like` does not take, because they are about the names and tags of one image.
 const OF_NAMES: [&str; 4] = ["moved", "newest", "variant", "without-latest"];
@@ -32,7 +32,7 @@ pub(super) struct ImageVariants {
 
 /// The tags that a variant is for. All conditions must hold.
 #[derive(Debug, Default, Deserialize)]
-#[serde(default, deny_unknown_fields)]
+#[serde(default, deny_unknown_fields, rename_all = "kebab-case")]
 struct When {
     /// The words that the tag contains. Bars separate alternatives.
     tag: Vec<String>,
@@ -40,6 +40,8 @@ struct When {
     since: Option<u32>,
     /// The first major version that it is no longer for.
     before: Option<u32>,
+    /// The first release that it is no longer for, such as `3.6`.
+    before_release: Option<String>,
 }
 
 impl When {
@@ -48,6 +50,7 @@ impl When {
         self.tag.iter().all(|words| words.split('|').any(|it| tag.contains(it)))
             && self.since.is_none_or(|since| major().is_some_and(|it| it >= since))
             && self.before.is_none_or(|before| major().is_some_and(|it| it < before))
+            && self.before_release.as_deref().is_none_or(|it| is_before(Some(tag), it))
     }
 }
 
@@ -56,6 +59,10 @@ impl ImageVariants {
     pub(super) fn for_tag(&self, tag: Option<&str>) -> ImageRow {
         let variant = tag.and_then(|tag| self.variants.iter().find(|(when, _)| when.fits(tag)));
         variant.map_or(self.usual, |(_, row)| *row)
+    }
+
+    pub(super) fn has_variants(&self) -> bool {
+        !self.variants.is_empty()
     }
 
     /// Whether a fact differs between the variants.

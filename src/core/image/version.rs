@@ -11,8 +11,9 @@ pub fn parse_tag_version(tag: &str) -> Vec<u32> {
     let text = of_server.unwrap_or(tag);
     let text = text.strip_prefix(['v', 'V']).unwrap_or(text);
     let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
-    // A commit hash such as `3ab7f` is not a version.
-    if text[end..].starts_with(|c: char| c.is_ascii_alphanumeric()) {
+    // A commit hash such as `3ab7f` is not a version, but `19beta3` is.
+    let is_preview = ["alpha", "beta", "rc"].iter().any(|it| text[end..].starts_with(it));
+    if !is_preview && text[end..].starts_with(|c: char| c.is_ascii_alphanumeric()) {
         return Vec::new();
     }
     let numbers = text[..end].split('.').map(str::parse);
@@ -25,13 +26,14 @@ mod tests {
 
     #[test]
     fn tags_name_versions() {
-        let cases: [(&str, &[u32]); 10] = [
+        let cases: [(&str, &[u32]); 11] = [
             ("16", &[16]),
             ("16.3-alpine", &[16, 3]),
             ("v2.11", &[2, 11]),
             ("pg17", &[17]),
             ("2.14.2-pg16", &[16]),
             ("latest-pg15", &[15]),
+            ("19beta3-alpine", &[19]),
             ("latest", &[]),
             ("3ab7f", &[]),
             ("alpine3.20", &[]),

@@ -30,8 +30,8 @@
 //!
 //! ## Details
 //!
-//! The rule knows which common images lack `curl` or `wget`. For an image that you build, it looks at the last
-//! stage of the Dockerfile.
+//! The rule knows which common images lack `curl`, `wget` or a shell. For an image that you build, it looks at the
+//! last stage of the Dockerfile.
 //!
 //! ## Source
 //!
@@ -65,9 +65,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(command) = HealthCommand::for_service(service, stack) else { return };
     let Some(program) = command.program() else { return };
-    // The check may have a fallback such as `|| wget …`, or the service may install or mount the program.
-    let may_pass = command.has_fallback() || may_add(service, program);
-    if may_pass || service.healthcheck.iter().any(may_be_disabled) {
+    if service.healthcheck.iter().any(may_be_disabled) {
         return;
     }
 
@@ -83,7 +81,15 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         let Some(image) = resolved_image_text(service) else { return };
         (absent_programs(image), image.as_str())
     };
-    if !absent.contains(&program) {
+    // The check may have a fallback such as `|| wget …`, or the service may install or mount the program.
+    if !absent.contains(&program) || command.has_fallback() || may_add(service, program) {
+        if absent.contains(&"sh") && command.needs_shell() && !may_add(service, "/sh") {
+            let message =
+                format!("the health check needs a shell, which is not in {}", backticked(image));
+            context.report(command.place_of(program), message).help(
+                "run a program of the image without a shell: `test: [CMD, PROGRAM, ARGUMENT]`",
+            );
+        }
         return;
     }
 

@@ -29,6 +29,11 @@ impl<'a> HealthCommand<'a> {
         Some(Self { service, line: words.join(" "), parsed: CommandLine::of(&items) })
     }
 
+    /// Returns whether the check needs `sh`, as a string and `CMD-SHELL` do.
+    pub(crate) fn needs_shell(&self) -> bool {
+        self.parsed.script.is_some()
+    }
+
     /// Returns whether the command comes from the image.
     pub(crate) fn is_inherited(&self) -> bool {
         self.service.healthcheck.as_ref().is_none_or(|it| it.test.is_empty())

@@ -47,6 +47,7 @@
 //! The `VOLUME` lines of the images. A volume at a parent directory does not contain the data,
 //! because Docker creates a separate volume for the path in the image.
 
+use swarm_plan_core::image::program::Data;
 use swarm_plan_core::image::{Kind, RecognizedImage};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Text, text};
@@ -147,10 +148,11 @@ fn may_keep_data_elsewhere(service: &Service, known: &RecognizedImage, path: &st
 
 /// Whether a variable replaces the data directory with a storage such as a bucket.
 fn uses_other_storage(service: &Service, known: &RecognizedImage) -> bool {
-    known.program().other_storage.variables.iter().any(|prefix| {
-        let mut variables = service.environment.iter();
-        variables
-            .any(|it| format!("{}={}", it.name.value, text(it.value.as_ref())).starts_with(prefix))
+    let storage = &known.program().other_storage;
+    service.environment.iter().any(|it| {
+        let selects_it = it.name.value == storage.variable
+            && storage.values.iter().any(|value| value == text(it.value.as_ref()));
+        selects_it || storage.configured_by(&it.name).is_some()
     })
 }
 
@@ -207,8 +209,8 @@ fn check_directories(
     let is_kept = |path: &str| {
         // A mount at a parent directory only helps if the image declares no `VOLUME` at the path (`is_plain`).
         let is_in_mount = data.is_plain && mount_above(service, path).is_some();
-        // A mount under the data directory may hold the part that matters.
-        let has_mount_below = mount_targets(service).any(|target| path_contains(path, target));
+        let has_mount_below = mount_targets(service)
+            .any(|target| path_contains(path, target) && may_hold_data(target, data, known));
         is_in_mount || has_mount_below || could_mount(service, path)
     };
 
@@ -230,6 +232,18 @@ fn check_directories(
         SuggestedAction::AddVolume(service, stack)
             .help_with_caveats(format!("mount a named volume at {}", places.join(", and one at "))),
     );
+}
+
+/// Whether a mount in the directory of the `data` may hold the part that matters. For PostgreSQL 18, one at
+/// `/var/lib/postgresql/backups` does not.
+fn may_hold_data(target: &str, data: &Data, known: &RecognizedImage) -> bool {
+    let Some(holder) = &data.holder else { return true };
+    // The directory of the data is not known without the version, if it depends on that.
+    let major = known.major().or(known.newest()).unwrap_or_default();
+    let holder = format!("{}/{}", data.path, holder.replace("{major}", &major.to_string()));
+    // `image-data-path-moved` reports a mount at the directory of an earlier version.
+    let is_former = known.program().data.iter().any(|it| it.path == target.trim_end_matches('/'));
+    is_former || path_contains(target, &holder)
 }
 
 fn mount_targets(service: &Service) -> impl Iterator<Item = &Text> {

@@ -29,6 +29,11 @@
 //!     external: true
 //! ```
 //!
+//! ## Details
+//!
+//! The rule also reports a Docker registry with variables such as `REGISTRY_STORAGE_S3_BUCKET`, but without
+//! `REGISTRY_STORAGE=s3`. It then has two kinds of storage, and exits.
+//!
 //! ## Source
 //!
 //! The images' pages on Docker Hub, "Environment Variables".
@@ -40,9 +45,11 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Text, Variable};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked_snippet;
+use crate::models::files::may_exist;
+use crate::models::message_format::{backticked, backticked_snippet};
 use crate::models::services::{
-    has_unknown_variable, recognized_image, resolved_image_text, service_report_location,
+    command_line, has_unknown_variable, recognized_image, resolved_image_text,
+    service_report_location,
 };
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
@@ -53,9 +60,9 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Storage,
     severity: Severity::Warning,
     impact: RuleImpact::StopsTasks,
-    check: Check::Service(check),
+    check: Check::Several(&[Check::Service(check), Check::Service(check_storage)]),
     absence: Absence::Common,
-    in_table: Some("the database needs a password"),
+    in_table: Some("it lacks a password or another setting"),
     ..Rule::DEFAULT
 };
 
@@ -104,6 +111,31 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
             "add a Docker secret to the service, and set {}",
             backticked_snippet(&format!("{variable}: /run/secrets/{secret}"))
         ));
+}
+
+/// Reports the settings of a bucket that is not selected. They add to the storage in the image's own config file.
+fn check_storage(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
+    let Some(known) = recognized_image(service).filter(|it| !it.is_copy()) else { return };
+    let storage = &known.program().other_storage;
+    let mut variables = service.environment.iter();
+    let setting = variables.clone().find_map(|it| Some((it, storage.configured_by(&it.name)?)));
+    let Some((setting, kind)) = setting else { return };
+
+    let may_be_selected = variables
+        .any(|it| it.name.value == storage.variable || it.name.contains("CONFIGURATION"))
+        || has_unknown_variable(service)
+        || command_line(service).next().is_some()
+        || storage.files.iter().any(|it| may_exist(service, it));
+    if !may_be_selected {
+        let message =
+            format!("the registry will not start without {}", backticked(&storage.variable));
+        context
+            .report(setting.name.place, message)
+            .note(
+                "Its default storage is a directory, and it rejects the settings of a second one.",
+            )
+            .help(format!("set {}", backticked(&format!("{}={kind}", storage.variable))));
+    }
 }
 
 /// Whether a variable may match a pattern, which is `NAME=VALUE` or a part of a name.

@@ -9,6 +9,7 @@ use crate::models::constraints::parsed_constraints;
 use crate::models::message_format::backticked;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
+use crate::rules::placement::constraint_unsatisfiable::report_value;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for parsed in parsed_constraints(service) {
@@ -24,8 +25,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
             backticked(&value.text)
         );
         let patch = Patch::part(parsed.text.place, &value.range, reported);
-        context
-            .report(parsed.part(value), message)
+        report_value(&parsed, message, context)
             .help(format!("use {}", backticked(reported)))
             .fix(Patch::risky(patch, format!("replace it with {}", backticked(reported))));
     }

@@ -86,7 +86,8 @@
 //! - Using the wildcards `*` or `?`. Swarm compares the whole value, ignoring only case.
 //! - Comparing `node.ip` with anything other than an IP address or a subnet such as `10.0.0.0/24`.
 //!
-//! With `!=`, a label name in the wrong case has the opposite effect: the constraint matches every node.
+//! With `!=`, a wrong role or architecture, a wildcard or a label name in the wrong case has the opposite effect: the
+//! constraint matches every node. That is a warning.
 //!
 //! ## Source
 //!
@@ -104,11 +105,12 @@ mod role;
 mod unknown_value;
 
 use swarm_plan_core::cluster::inventory::reported_architecture;
-use swarm_plan_core::value::constraint::Key;
+use swarm_plan_core::value::constraint::{Key, Operator};
 
 use crate::models::constraints::ParsedConstraint;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::rule::{Check, FailureScope, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "constraint-unsatisfiable",
@@ -143,15 +145,40 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Whether a constraint has `!=`, and so matches every node if none has its value. An invalid address matches no node.
+fn excludes_only_value(parsed: &ParsedConstraint) -> bool {
+    parsed.constraint.operator == Operator::NotEqual && !parsed.constraint.is_hopeless()
+}
+
+/// Reports a constraint whose value no node can have. With `!=`, the tasks still run, but on any node.
+fn report_value<'f>(
+    parsed: &ParsedConstraint,
+    message: String,
+    context: &'f mut RuleContext,
+) -> &'f mut Finding {
+    let place = parsed.part(&parsed.constraint.value);
+    if !excludes_only_value(parsed) {
+        return context.report(place, message);
+    }
+    context
+        .draft()
+        .downgrade_to(Severity::Warning)
+        .with_failure_scope(FailureScope::Nothing)
+        .report(place, format!("{message}, so the constraint excludes no node"))
+}
+
 /// Returns whether one of the checks that need no inventory reports these constraints.
 pub(super) fn has_static_error(constraints: &[ParsedConstraint]) -> bool {
     constraints.iter().enumerate().any(|(index, parsed)| {
         let value = &parsed.constraint.value.text;
-        let is_invalid = match parsed.constraint.key {
-            Key::Role => !role::is_role(value),
-            Key::Arch => reported_architecture(value).is_some() || pattern::has_wildcard(value),
-            _ => parsed.constraint.is_hopeless() || pattern::has_wildcard(value),
-        };
+        let is_no_value = pattern::has_wildcard(value)
+            || match parsed.constraint.key {
+                Key::Role => !role::is_role(value),
+                Key::Arch => reported_architecture(value).is_some(),
+                _ => false,
+            };
+        let is_invalid =
+            parsed.constraint.is_hopeless() || is_no_value && !excludes_only_value(parsed);
         is_invalid || constraints[..index].iter().any(|it| contradiction::contradict(it, parsed))
     })
 }

@@ -7,6 +7,7 @@ use swarm_plan_core::value::constraint::Key;
 use crate::models::constraints::parsed_constraints;
 use crate::models::message_format::backticked;
 use crate::rules::framework::rule::RuleContext;
+use crate::rules::placement::constraint_unsatisfiable::report_value;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for parsed in parsed_constraints(service) {
@@ -14,9 +15,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
         if has_wildcard(&value.text) {
             let message =
                 format!("Swarm does not support the wildcard in {}", backticked(&value.text));
-            context
-                .report(parsed.part(value), message)
-                .help(help(&parsed.constraint.key, &value.text));
+            report_value(&parsed, message, context).help(help(&parsed.constraint.key, &value.text));
         }
     }
 }

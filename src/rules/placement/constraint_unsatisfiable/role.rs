@@ -2,17 +2,28 @@
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
-use swarm_plan_core::value::constraint::Key;
+use swarm_plan_core::value::constraint::{Key, Operator};
 
 use crate::models::constraints::parsed_constraints;
 use crate::models::message_format::backticked;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
+use crate::rules::placement::constraint_unsatisfiable::report_value;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for parsed in parsed_constraints(service) {
         let value = &parsed.constraint.value;
         if parsed.constraint.key != Key::Role || is_role(&value.text) {
+            continue;
+        }
+
+        let message = format!("no node has the role {}", backticked(&value.text));
+        // `!= manager` would exclude more nodes than the leader, and all of a swarm without workers.
+        if parsed.constraint.operator == Operator::NotEqual
+            && value.text.eq_ignore_ascii_case("leader")
+        {
+            report_value(&parsed, message, context)
+                .help("remove the constraint; any manager can become the leader, so Swarm cannot avoid it");
             continue;
         }
 
@@ -25,8 +36,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
             _ => None,
         };
 
-        context
-            .report(parsed.part(value), format!("no node has the role {}", backticked(&value.text)))
+        report_value(&parsed, message, context)
             .fix(Patch::risky(patch, "correct the role"))
             .help(if means_manager { "use `manager`" } else { "use `manager` or `worker`" });
     }
