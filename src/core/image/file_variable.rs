@@ -5,7 +5,8 @@ use std::sync::OnceLock;
 
 use rustc_hash::FxHashMap;
 
-use crate::image::{parse_tag_version, program_for_image, recognize_image, tag, upstream};
+use crate::image::program::is_before;
+use crate::image::{program_for_image, recognize_image, tag, upstream};
 
 /// An image's support for reading one variable from a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,44 +45,47 @@ struct Row {
     modes: Vec<&'static str>,
     uid: Option<u32>,
     not: Option<&'static str>,
-    /// The first image version to which the row applies.
-    since: Vec<u32>,
+    /// The first image version to which the row applies. Empty for all versions.
+    since: &'static str,
+}
+
+impl Row {
+    fn is_later_than(&self, image: &str) -> bool {
+        is_before(tag(image), self.since)
+    }
+
+    /// Returns the variable that takes a file in place of `variable`, or `None` if the image is known to have none.
+    fn file_variable(&self, variable: &str) -> Option<String> {
+        // With `GF_*__FILE` for `GF_*`, `GF_SMTP_PASSWORD` becomes `GF_SMTP_PASSWORD__FILE`.
+        let start = self.variable.trim_end_matches('*');
+        let name = self.file.replace('*', variable.strip_prefix(start).unwrap_or(variable));
+        Some(name).filter(|it| !it.is_empty())
+    }
 }
 
 /// Looks up how an image reads `variable` from a file, such as `POSTGRES_PASSWORD_FILE` for
 /// `POSTGRES_PASSWORD` in `postgres:17`. The image may be written with registry, tag and digest.
 ///
-/// Returns `None` if the table has no row for the variable, or if the tag is older than the row's first
-/// version.
+/// Returns `None` if the table has no row for the variable and this version. A service's own command can still keep
+/// the image from reading the file.
 pub fn file_variable(image: &str, variable: &str) -> Option<FileVariable> {
-    let tag = tag(image).unwrap_or_default();
-
-    // A row for the exact name wins over one with a wildcard.
-    let mut rows = rows_of(image);
-    let exact = rows.clone().find(|it| it.variable == variable);
-    let matches_wildcard = |it: &&Row| {
-        it.variable.strip_suffix('*').is_some_and(|prefix| variable.starts_with(prefix))
-    };
-    let row = exact.or_else(|| rows.find(matches_wildcard))?;
-
-    if is_before(&parse_tag_version(tag), &row.since) {
-        return None;
+    let rows = rows_for(image, variable);
+    let current = rows.iter().rfind(|it| !it.is_later_than(image));
+    let row = current.or_else(|| rows.first().filter(|it| !it.file.is_empty()))?;
+    if current.is_none() || lacks_file_variables(image) {
+        let (both, not) = (Both::Unknown, Some(row.file));
+        return Some(FileVariable {
+            name: None,
+            verified: row.verified,
+            both,
+            modes: &[],
+            uid: None,
+            not,
+        });
     }
 
-    let name = match row.file.split_once('*') {
-        // Insert what the wildcard matched: with `GF_*__FILE` for `GF_*`, `GF_SMTP_PASSWORD` becomes
-        // `GF_SMTP_PASSWORD__FILE`.
-        Some((before, after)) => {
-            let start = row.variable.trim_end_matches('*');
-            let rest = variable.strip_prefix(start).unwrap_or(variable);
-            Some(format!("{before}{rest}{after}"))
-        }
-        // An empty `file` says that the image is known to have no such variable.
-        None => Some(row.file.to_owned()).filter(|it| !it.is_empty()),
-    };
-
     Some(FileVariable {
-        name,
+        name: row.file_variable(variable),
         verified: row.verified,
         both: row.both,
         modes: &row.modes,
@@ -90,14 +94,43 @@ pub fn file_variable(image: &str, variable: &str) -> Option<FileVariable> {
     })
 }
 
-/// Whether an image is known to read the file that a variable names, such as `POSTGRES_PASSWORD_FILE`.
-pub fn reads_file(image: &str, variable: &str) -> bool {
-    let version = parse_tag_version(tag(image).unwrap_or_default());
-    rows_of(image).filter(|it| !is_before(&version, &it.since)).any(|row| {
-        match row.file.split_once('*') {
-            Some((start, end)) => variable.strip_prefix(start).is_some_and(|it| it.ends_with(end)),
-            None => row.file == variable,
+/// Returns the rows of an image for a variable, the oldest version first. Those for the exact name win over one with a
+/// wildcard.
+fn rows_for(image: &str, variable: &str) -> Vec<&'static Row> {
+    let exact: Vec<_> = rows_of(image).filter(|it| it.variable == variable).collect();
+    if !exact.is_empty() {
+        return exact;
+    }
+    let matches_wildcard = |it: &&Row| {
+        it.variable.strip_suffix('*').is_some_and(|prefix| variable.starts_with(prefix))
+    };
+    rows_of(image).find(matches_wildcard).into_iter().collect()
+}
+
+/// Returns the first version that can read `variable` from a file, if the image is older.
+pub(super) fn later_version(image: &str, variable: &str) -> Option<&'static str> {
+    let first = *rows_for(image, variable).first()?;
+    (first.is_later_than(image) && !first.file.is_empty()).then_some(first.since)
+}
+
+fn lacks_file_variables(image: &str) -> bool {
+    program_for_image(image).is_some_and(|it| it.lacks_file_variables)
+}
+
+/// Returns the rows that hold for the version and the variant of an image.
+fn current_rows(image: &str) -> impl Iterator<Item = &'static Row> {
+    rows_of(image).filter(|it| !it.is_later_than(image) && !lacks_file_variables(image))
+}
+
+/// Returns the variable whose value an image reads from the file in `file_variable`, such as `POSTGRES_PASSWORD` for
+/// `POSTGRES_PASSWORD_FILE`.
+pub(super) fn plain_variable(image: &str, file_variable: &str) -> Option<String> {
+    current_rows(image).find_map(|row| match row.file.split_once('*') {
+        Some((start, end)) => {
+            let rest = file_variable.strip_prefix(start)?.strip_suffix(end)?;
+            Some(format!("{}{rest}", row.variable.trim_end_matches('*')))
         }
+        None => (row.file == file_variable).then(|| row.variable.to_owned()),
     })
 }
 
@@ -114,20 +147,17 @@ pub fn secret_format(image: &str, variable: &str) -> Option<&'static str> {
 /// Returns the value with which a variable such as `POSTGRES_PASSWORD_FILE` names a secret.
 pub fn secret_reference(image: &str, variable: &str, secret: &str) -> String {
     let directory = if takes_secret_name(image, variable) { "" } else { "/run/secrets/" };
-    format!("{directory}{secret}")
-}
-
-/// Whether `version` is certainly older than `other`. The tag `3` follows the newest 3.x, so it is
-/// not older than `3.9`.
-fn is_before(version: &[u32], other: &[u32]) -> bool {
-    let differs = version.iter().zip(other).find(|(here, there)| here != there);
-    differs.is_some_and(|(here, there)| here < there)
+    let prefix = program_for_image(image).map_or("", |it| &it.secret_prefix);
+    format!("{prefix}{directory}{secret}")
 }
 
 /// Returns the image's variables that have a `_FILE` variant, each paired with that variant.
 pub fn file_variables(image: &str) -> Vec<(&'static str, &'static str)> {
-    let named = rows_of(image).filter(|it| !it.file.is_empty() && !it.file.contains('*'));
-    named.map(|it| (it.variable, it.file)).collect()
+    let named = current_rows(image).filter(|it| !it.file.is_empty() && !it.file.contains('*'));
+    let mut pairs: Vec<_> = named.map(|it| (it.variable, it.file)).collect();
+    // A variable can have a row for each version.
+    pairs.dedup();
+    pairs
 }
 
 /// The rows by image.
@@ -198,7 +228,7 @@ fn row(line: &'static str) -> Option<Row> {
         modes: next()?.split('|').filter(|it| !it.is_empty()).collect(),
         uid: next()?.parse().ok(),
         not: next().filter(|it| !it.is_empty()),
-        since: next().map(parse_tag_version).unwrap_or_default(),
+        since: next().unwrap_or_default(),
     })
 }
 

@@ -18,6 +18,7 @@ pub mod dockerfile;
 mod end_of_life;
 #[doc(hidden)]
 pub mod facts;
+mod file_support;
 mod file_variable;
 mod mirror;
 mod official;
@@ -44,9 +45,11 @@ pub use end_of_life::{checked, ended_by};
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::ended;
 pub use completions::{names, variables, versions};
+#[doc(hidden)]
+pub use file_support::{FileReader, FileSupport, file_reader, file_support};
 pub use file_variable::{Both, FileVariable, file_variable, file_variables};
 #[doc(hidden)]
-pub use file_variable::{reads_file, secret_format, secret_reference, takes_secret_name};
+pub use file_variable::{secret_format, secret_reference, takes_secret_name};
 #[doc(hidden)]
 pub use mirror::upstream;
 pub use official::is_official;

@@ -289,7 +289,9 @@ impl RecognizedImage<'_> {
     pub fn start(&self) -> Option<&'static Start> {
         let may_differ =
             self.is_copy || self.open_variants.is_some_and(ImageVariants::has_variants);
-        self.program.start.as_ref().filter(|_| !may_differ)
+        // Projects add such a variant to their usual image.
+        let is_distroless = self.tag.is_some_and(|it| it.contains("distroless"));
+        self.program.start.as_ref().filter(|it| !(may_differ || is_distroless && it.has_shell))
     }
 
     /// Whether the variant is built on Alpine.

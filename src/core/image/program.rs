@@ -40,11 +40,22 @@ pub struct Program {
     /// use it.
     #[serde(default)]
     pub usual_port: BTreeMap<String, u32>,
-    /// The variables that replace the first of its `ports`.
+    /// Further TCP ports that it can open without a setting that names them, such as those for its cluster.
     #[serde(default)]
-    pub port_variables: Vec<String>,
-    /// What can make it serve another port. `None` if `ports` may be incomplete.
+    pub more_ports: Vec<u32>,
+    /// All variables that replace the first of its `ports`. `None` if they are not known.
+    pub port_variables: Option<Vec<String>>,
+    /// Prefixes of the other variables that can open a port.
+    #[serde(default)]
+    pub more_port_variables: Vec<String>,
+    /// What can make it serve another port. `None` if `ports` and `more_ports` may be incomplete.
     pub other_ports: Option<Settings>,
+    /// The files and directories that it reads unasked, and that can open a port.
+    #[serde(default)]
+    pub port_files: Vec<String>,
+    /// Parts of the arguments that start it in a mode with other ports, such as `sentinel`.
+    #[serde(default)]
+    pub port_modes: Vec<String>,
     /// The directories of persistent data, the oldest first. Of those with the same `since`, any will do.
     #[serde(default)]
     pub data: Vec<Data>,
@@ -80,6 +91,12 @@ pub struct Program {
     /// The variables that take the name of a file in `/run/secrets`, and not its path.
     #[serde(default)]
     pub secret_names: Vec<String>,
+    /// The text before the path in a value that names a file, such as `file://`.
+    #[serde(default)]
+    pub secret_prefix: String,
+    /// Whether this variant reads none of the `_FILE` variables of the image.
+    #[serde(default)]
+    pub lacks_file_variables: bool,
     /// The variables whose file must not have the plain value, each with a description of its content.
     #[serde(default)]
     pub secret_formats: std::collections::BTreeMap<String, String>,
@@ -322,6 +339,8 @@ pub enum Settings {
     Options,
     /// Those, and files outside its data directory.
     Config,
+    /// Those, and files that turn on plugins without naming their ports.
+    Plugins,
 }
 
 /// A directory of persistent data.
@@ -414,6 +433,12 @@ impl Program {
     /// Returns what it speaks on one of its default ports.
     pub fn protocol(&self, port: u32) -> Option<Protocol> {
         self.ports.iter().find(|it| it.number == port).map(|it| it.speaks)
+    }
+
+    /// Whether a variable is known to open no port, as `POSTGRES_PORT` is for PostgreSQL.
+    pub fn ignores_port_in(&self, variable: &str) -> bool {
+        self.port_variables.as_ref().is_some_and(|own| !own.iter().any(|it| it == variable))
+            && !self.more_port_variables.iter().any(|it| variable.starts_with(it))
     }
 
     /// Whether it is a data store that serves its data on a port, in any protocol. A web interface doesn't count.

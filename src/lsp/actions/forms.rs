@@ -252,15 +252,15 @@ fn to_secret(
             && (holds(entry.key.span, offset) || holds(written(&entry.node), offset))
     })?;
 
-    let image = service.node.get("image")?.as_text()?;
-    let file_variable = image::file_variable(image, &entry.key.text)?.name?;
-    // The title could not say how to write the secret.
-    if image::secret_format(image, &file_variable).is_some() {
-        return None;
-    }
+    let loaded = context.snapshot.analysis.stack.service(&service.key.text)?;
+    // The title could not say how to write the secret, or which mode it needs.
+    let reader = image::file_support(loaded, &entry.key.text)
+        .reader()
+        .filter(image::FileReader::takes_plain_secret)?;
+    let file_variable = &reader.variable;
     // A quick fix may already offer the same change.
     let mut offered_edits = fixes.iter().flat_map(|it| &it.edits);
-    if offered_edits.any(|it| it.replacement.contains(&*file_variable)) {
+    if offered_edits.any(|it| it.replacement.contains(file_variable)) {
         return None;
     }
 
@@ -268,10 +268,10 @@ fn to_secret(
     let top = YamlCursor::top(context.source, context.text(), root);
     let service_site = top.find(service.key.span)?;
     let variable = service_site.child("environment")?.child(&entry.key.text)?;
-    let reference = image::secret_reference(image, &file_variable, &name);
+    let reference = reader.reference(&name);
     let secret_patch = add_secret(&top, &service_site, &name)?;
     let patch =
-        variable.rename(&file_variable)?.and(variable.replace(&reference)?)?.and(secret_patch)?;
+        variable.rename(file_variable)?.and(variable.replace(&reference)?)?.and(secret_patch)?;
 
     // Other services can share this text through an anchor, so try the edits on a copy of the stack first.
     let after = context.after(&patch.edits);

@@ -48,7 +48,7 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::image::{reads_file, recognize_image};
+use swarm_plan_core::image::{file_reader, recognize_image};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::{FieldValue, has_unknown, known_items};
 use swarm_plan_core::stack::model::{Text, Variable, text};
@@ -172,7 +172,7 @@ fn report(
 
     let may_be_unread =
         !is_secret_path(path) || !variable.name.value.to_lowercase().ends_with("file");
-    let is_needed = resolved_image_text(service).is_some_and(|it| reads_file(it, &variable.name));
+    let is_needed = file_reader(service, &variable.name).is_some();
     let draft = match (may_be_unread, is_needed) {
         (true, _) => context.draft().assuming(Assumption::Likely),
         (false, true) => context.draft(),
@@ -339,7 +339,9 @@ const BUILT_IN: &[&str] = &["/dev/", "/etc/hostname", "/etc/ssl/", "/proc/"];
 
 /// Whether a public image reads the file that a variable names, and has no other way to get it.
 fn is_unmounted(variable: &str, path: &str, service: &Service, stack: &Stack) -> bool {
-    let Some(image) = resolved_image_text(service).filter(|it| reads_file(it, variable)) else {
+    let Some(image) =
+        resolved_image_text(service).filter(|_| file_reader(service, variable).is_some())
+    else {
         return false;
     };
     let name = path.rsplit('/').next().unwrap_or(path);

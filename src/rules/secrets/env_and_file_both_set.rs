@@ -33,13 +33,12 @@
 //! The entrypoints of the official images: `both … are set (but are exclusive)`. The message is
 //! quoted in tuxgasy/docker-dolibarr#46.
 
-use swarm_plan_core::image::{Both, file_variable};
+use swarm_plan_core::image::{Both, file_support};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Variable;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::message_format::backticked;
-use crate::models::services::resolved_image_text;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -57,12 +56,10 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    let Some(image) = resolved_image_text(service) else { return };
     for variable in set_variables(service) {
-        let Some(row) = file_variable(&image.value, &variable.name.value) else { continue };
-        if row.both == Both::Fails
-            && let Some(file) =
-                set_variables(service).find(|it| Some(&it.name.value) == row.name.as_ref())
+        let Some(reader) = file_support(service, &variable.name).reader() else { continue };
+        if reader.both == Both::Fails
+            && let Some(file) = set_variables(service).find(|it| it.name.value == reader.variable)
         {
             report(service, variable, file, context);
         }

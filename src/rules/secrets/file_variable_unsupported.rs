@@ -42,20 +42,23 @@
 //! The entrypoints of the images.
 
 use swarm_plan_core::image::{
-    Both, FileVariable, file_variable, file_variables, takes_secret_name,
+    FileReader, FileSupport, file_support, file_variable, file_variables, takes_secret_name,
 };
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Variable;
 use swarm_plan_core::stack::placeholder;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::services::resolved_image_text;
+use crate::models::message_format::{backticked, backticked_snippet};
+use crate::models::services::{command_line, resolved_image_text};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::secrets::leak::secret_steps;
 use crate::rules::shared::built::unmodified_image_assumption;
 use crate::rules::shared::fixes::rename_variable;
+use crate::rules::shared::start::lacks_shell;
 
 pub(crate) const RULE: Rule = Rule {
     id: "file-variable-unsupported",
@@ -75,66 +78,82 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         let Some(plain) = name.strip_suffix("_FILE").map(|it| it.trim_end_matches('_')) else {
             continue;
         };
-        let Some(row) = file_variable(&image.value, plain).filter(|it| it.verified) else {
-            continue;
+        let support = file_support(service, plain);
+        let is_doubtful = || {
+            // A script that wraps the entrypoint can read the variable itself.
+            command_line(service).any(|it| it.contains(name))
+                || stack.is_unknown(image.span()) && depends_on_version(image, plain)
         };
-        if stack.is_unknown(image.span()) && depends_on_version(image, plain, &row) {
-            continue;
-        }
-
-        if is_unsupported(image, name, &row) {
-            report(service, image, variable, &row, context);
+        if is_unsupported(image, name, &support) && !is_doubtful() {
+            report(service, image, variable, support, context);
         }
     }
 }
 
-/// Whether an old or a new version of the image has another `_FILE` variant of `plain` than `row`.
-fn depends_on_version(image: &str, plain: &str, row: &FileVariable) -> bool {
-    ["0", "999"].into_iter().any(|version| {
-        let image = placeholder::replace(image, version);
-        file_variable(&image, plain).is_none_or(|other| other.name != row.name)
-    })
+/// Whether an old and a new version of the image have different `_FILE` variants of `plain`.
+fn depends_on_version(image: &str, plain: &str) -> bool {
+    let [old, new] = ["0", "9999"].map(|version| {
+        file_variable(&placeholder::replace(image, version), plain).map(|it| it.name)
+    });
+    old.is_none() || old != new
 }
 
-/// Whether the image does not read a file from the variable `name`.
-fn is_unsupported(image: &str, name: &str, row: &FileVariable) -> bool {
-    let Some(known) = &row.name else { return row.not.is_none_or(|it| it == name) };
-
-    // Report only a wrong number of underscores or a known mistake, because a name pattern
-    // also matches unrelated file settings.
-    let is_near = known.replace("__", "_") == name.replace("__", "_")
-        && file_variables(image).iter().any(|(_, file)| *file == known);
-    known != name && (is_near || row.not == Some(name))
+/// Whether the image is known not to read a file from the variable `name`.
+fn is_unsupported(image: &str, name: &str, support: &FileSupport) -> bool {
+    match support {
+        FileSupport::Lacks { is_verified, mistaken_name, .. } => {
+            *is_verified && mistaken_name.is_none_or(|it| it == name)
+        }
+        FileSupport::Reads(FileReader {
+            variable: known,
+            is_verified: true,
+            mistaken_name,
+            ..
+        }) => {
+            // Report only a wrong number of underscores or a known mistake, because a name pattern
+            // also matches unrelated file settings.
+            let is_near = known.replace("__", "_") == name.replace("__", "_")
+                && file_variables(image).iter().any(|(_, file)| file == known);
+            known != name && (is_near || *mistaken_name == Some(name))
+        }
+        FileSupport::Reads(_) | FileSupport::Bypassed(_) | FileSupport::Unknown => false,
+    }
 }
 
 /// Reports a `_FILE` variable that the image doesn't support. Such variables are a convention of each image, and Docker
 /// itself doesn't read them.
 ///
-/// `row` is what our table of images has for the plain variable. `row.name` is the variable that the image reads a file
-/// from instead, if it has one. It is only a warning unless the image fails to start.
+/// `support` is how the service can read the plain variable from a file. It is only a warning unless the image fails to
+/// start.
 fn report(
     service: &Named<Service>,
     image: &str,
     variable: &Variable,
-    row: &FileVariable,
+    support: FileSupport,
     context: &mut RuleContext,
 ) {
     let name = variable.name.as_str();
-    let fails_to_start = row.name.is_none() && row.both == Both::Fails;
+    let fails_to_start = matches!(support, FileSupport::Lacks { rejects_it: true, .. });
     let what = if fails_to_start { "will not start with" } else { "ignores" };
 
-    let help = match &row.name {
-        Some(supported_name) => format!("rename the variable to {}", backticked(supported_name)),
-        None => "replace the variable with a setting in the application's config file, and store \
-             that file as a Docker secret\n\
-            or export the plain variable from the file, in a shell that wraps the entrypoint (see `swarm-plan rules \
-            secret-in-environment`)"
-            .to_owned(),
+    let (help, patch) = match support {
+        FileSupport::Reads(reader) if name.starts_with(&reader.variable) => {
+            let setting = format!("{}: {}", reader.variable, reader.reference("NAME"));
+            (format!("replace the variable with {}", backticked_snippet(&setting)).into(), None)
+        }
+        FileSupport::Reads(reader) => (
+            format!(
+                "rename the variable to {}{}",
+                backticked(&reader.variable),
+                secret_steps(&reader)
+            )
+            .into(),
+            rename_variable(context, service, name, &reader.variable)
+                .filter(|_| reader.takes_plain_secret()),
+        ),
+        FileSupport::Lacks { since, .. } => (help_without_variable(service, since), None),
+        FileSupport::Bypassed(_) | FileSupport::Unknown => return,
     };
-    let patch = row
-        .name
-        .as_ref()
-        .and_then(|supported_name| rename_variable(context, service, name, supported_name));
 
     context
         .draft()
@@ -143,6 +162,15 @@ fn report(
         .report(variable.name.place, format!("{} {what} {}", backticked(image), backticked(name)))
         .help(help)
         .fix(Patch::risky(patch, "rename the variable"));
+}
+
+/// Returns the ways to pass a secret to an image without a `_FILE` variable. `since` is the version that adds one.
+fn help_without_variable(service: &Service, since: Option<&str>) -> Help {
+    let wrap = "export the plain variable from the file, in a shell that wraps the entrypoint (see `swarm-plan rules \
+        secret-in-environment`)";
+    Help::from("replace the variable with a setting in the application's config file, and store that file as a Docker secret")
+        .or_maybe((!lacks_shell(service)).then_some(wrap))
+        .or_maybe(since.map(|it| format!("upgrade to version {it}, which reads the variable")))
 }
 
 /// Reports a path in a variable to which the image itself adds `/run/secrets/`.

@@ -1,6 +1,8 @@
 //! How findings describe a secret in plain text: by name, kind and length, never by its value.
 
-use swarm_plan_core::image::{file_variable, secret_format, secret_reference};
+use swarm_plan_core::image::{
+    FileReader, FileSupport, file_reader, file_support, secret_reference,
+};
 use swarm_plan_core::secret::{Confidence, LeakKind, LeakSeverity};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
@@ -15,6 +17,7 @@ use crate::rules::framework::finding::{Finding, Help};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::secrets::rotation::with_rotation;
 use crate::rules::secrets::variable_names::variable_for;
+use crate::rules::shared::start::lacks_shell;
 
 /// The help message for images whose support for secrets is unknown.
 pub(super) const GENERAL: &str =
@@ -198,9 +201,10 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
     // The variable already takes a path, but was given the secret itself.
     if name.ends_with("_FILE") {
         let value = backticked_snippet(&secret_reference(image, name, "NAME"));
-        let format_hint = format_step(image, name);
+        let reader = service.and_then(|it| file_reader(it, name));
+        let steps = reader.as_ref().map(secret_steps).unwrap_or_default();
         return format!(
-            "{CREATE_SECRET}{format_hint}\nset {} to {value}; it takes a file",
+            "{CREATE_SECRET}{steps}\nset {} to {value}; it takes a file",
             backticked(name)
         );
     }
@@ -209,25 +213,49 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
     let line = source.get(..exposure.span.start()).and_then(|it| it.lines().next_back());
     let separator =
         if line.is_some_and(|it| it.contains(&format!("{name}="))) { "=" } else { ": " };
-    // `Some(None)` means that the image is known to have no such variable, and `None` that we don't know.
-    let help = match file_variable(image, name).map(|it| it.name) {
-        Some(Some(file)) => format!(
+    let secret = name.to_lowercase();
+    let help = match service.map_or(FileSupport::Unknown, |it| file_support(it, name)) {
+        FileSupport::Reads(reader) => format!(
             "{CREATE_SECRET}{}\nreplace {} with {}",
-            format_step(image, &file),
+            secret_steps(&reader),
             backticked(name),
             backticked_snippet(&format!(
-                "{file}{separator}{}",
-                secret_reference(image, &file, &name.to_lowercase())
+                "{}{separator}{}",
+                reader.variable,
+                reader.reference(&secret)
             )),
         ),
-        Some(None) => format!(
-            "create a Docker secret, and set {} from it (see `swarm-plan rules \
-             secret-in-environment`); {} cannot read a file\n{}",
+        FileSupport::Bypassed(file) => format!(
+            "{CREATE_SECRET}\nmake its command set {} from {}; with a command or an entrypoint of its own, the \
+             service might not read {}\n{}",
             backticked(name),
-            backticked(image),
+            backticked(&format!("/run/secrets/{secret}")),
+            backticked(&file),
             out_of_git(exposure, stack, context),
         ),
-        None => general(),
+        FileSupport::Lacks { since, .. } => {
+            let action = if service.is_some_and(|it| lacks_shell(it)) {
+                format!(
+                    "move the value to the application's config file, and store that as a Docker secret; {} has no shell, and",
+                    backticked(image)
+                )
+            } else {
+                format!(
+                    "create a Docker secret, and set {} from it (see `swarm-plan rules secret-in-environment`); {}",
+                    backticked(name),
+                    backticked(image),
+                )
+            };
+            let upgrade = since.map(|it| {
+                format!("\nor upgrade to version {it}, which can read this value from a file")
+            });
+            format!(
+                "{action} cannot read a file{}\n{}",
+                upgrade.unwrap_or_default(),
+                out_of_git(exposure, stack, context)
+            )
+        }
+        FileSupport::Unknown => general(),
     };
 
     // Two more things can need changing: other services that get this line, as through an anchor, and a health check or
@@ -241,10 +269,20 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
     format!("{help}{reader}{shared}")
 }
 
-/// Returns another line for a help, if the file that a `variable` names must have more than the plain value.
-pub(super) fn format_step(image: &str, variable: &str) -> String {
-    let format = secret_format(image, variable);
-    format.map(|it| format!("\nwrite the secret as {it}")).unwrap_or_default()
+/// Returns further lines for a help, if a secret with the plain value and the default mode is not enough.
+pub(super) fn secret_steps(reader: &FileReader) -> String {
+    let format = reader.format.map(|it| format!("\nwrite the secret as {it}"));
+    let access = access_keys(reader).map(|it| {
+        format!("\ngive the secret {it} in the service's `secrets`, or the container will exit")
+    });
+    format.into_iter().chain(access).collect()
+}
+
+/// Returns the keys that the secret of a service needs, such as `mode: 0400`, if the default ones won't do.
+pub(super) fn access_keys(reader: &FileReader) -> Option<String> {
+    let mode = reader.modes.first()?;
+    let owner = reader.owner.map(|it| format!(" and `uid: \"{it}\"`"));
+    Some(format!("`mode: {mode}`{}", owner.unwrap_or_default()))
 }
 
 /// Returns the choice that works with every image. It protects the secret only from the readers of the repository.

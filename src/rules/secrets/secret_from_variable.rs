@@ -38,7 +38,7 @@
 //!
 //! Docker manual, "Manage sensitive data with Docker secrets".
 
-use swarm_plan_core::image::{file_variable, secret_reference};
+use swarm_plan_core::image::file_support;
 use swarm_plan_core::secret::{self, Context, LeakKind, is_secret_name};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::exposure::Section;
@@ -50,7 +50,7 @@ use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
-use crate::rules::secrets::leak::{GENERAL, format_step, other_reader};
+use crate::rules::secrets::leak::{GENERAL, other_reader, secret_steps};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-from-variable",
@@ -91,16 +91,15 @@ fn report(service: &Service, variable: &Variable, context: &mut RuleContext) {
 
 /// Says how to replace the variable `name`, with the image's `_FILE` variable if it has one.
 fn help(service: &Service, name: &str) -> String {
-    let image = text(service.image.as_ref());
-    let Some(file) = file_variable(image, name).and_then(|it| it.name) else {
+    let Some(reader) = file_support(service, name).reader() else {
         return GENERAL.to_owned();
     };
 
-    let value = secret_reference(image, &file, &name.to_lowercase());
+    let value = reader.reference(&name.to_lowercase());
     format!(
         "create a Docker secret, and replace the variable with {}{}",
-        backticked_snippet(&format!("{file}: {value}")),
-        format_step(image, &file)
+        backticked_snippet(&format!("{}: {value}", reader.variable)),
+        secret_steps(&reader)
     )
 }
 

@@ -37,14 +37,15 @@
 //!
 //! [Manage sensitive data with Docker secrets](https://docs.docker.com/engine/swarm/secrets/).
 
-use swarm_plan_core::image::image_repository_name;
+use swarm_plan_core::image::file_variables;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
+use swarm_plan_core::stack::model::text;
 
-use crate::models::services::resolved_image_text;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::{CREATE_SECRET, report};
+use crate::rules::shared::start::{image_entrypoint, lacks_shell};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-in-command",
@@ -58,9 +59,6 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Images whose entrypoint is `docker-entrypoint.sh`.
-const WITH_USUAL_ENTRYPOINT: &[&str] = &["mariadb", "mongo", "mysql", "postgres", "redis"];
-
 fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     if exposure.section != Section::Command {
         return;
@@ -71,15 +69,25 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
 /// Returns the help that lets a shell read the secret. The shell has to call the entrypoint that it replaces.
 fn help(exposure: &Exposure, stack: &Stack) -> String {
     let service = exposure.service.as_ref().and_then(|it| stack.service(it));
-    let name =
-        service.and_then(|it| resolved_image_text(it)).map(|it| image_repository_name(&it.value));
-    let name = name.map(|it| it.trim_start_matches("docker.io/").trim_start_matches("library/"));
-    let (entrypoint, lookup) = if name.is_some_and(|it| WITH_USUAL_ENTRYPOINT.contains(&it)) {
-        ("docker-entrypoint.sh", "")
-    } else {
-        ("ENTRYPOINT", "; `docker image inspect` shows the entrypoint")
-    };
+    if let Some(service) = service.filter(|it| lacks_shell(it)) {
+        let example = match file_variables(text(service.image.as_ref()))[..] {
+            [(_, only)] => format!(", such as `{only}`"),
+            _ => String::new(),
+        };
+        return format!(
+            "{CREATE_SECRET}\n\
+             pass its path to an option or a variable that takes a file{example}; the image has no shell"
+        );
+    }
 
+    let (entrypoint, lookup) = match service.and_then(|it| image_entrypoint(it)) {
+        Some(entrypoint) => (entrypoint, ""),
+        None if service.is_some_and(|it| it.entrypoint.is_some()) => ("ENTRYPOINT".to_owned(), ""),
+        None => (
+            "ENTRYPOINT".to_owned(),
+            " if the image has a shell; `docker image inspect` shows the entrypoint",
+        ),
+    };
     format!(
         "{CREATE_SECRET}\n\
          replace `command` with `entrypoint: [sh, -c, 'exec {entrypoint} COMMAND']`{lookup}\n\

@@ -67,13 +67,12 @@
 //!
 //! [Manage sensitive data with Docker secrets](https://docs.docker.com/engine/swarm/secrets/).
 
-use swarm_plan_core::image::{file_variable, secret_reference};
+use swarm_plan_core::image::file_support;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 use swarm_plan_core::stack::model::Variable;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::resolved_image_text;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
@@ -116,8 +115,10 @@ fn as_secret(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Optio
         return None;
     }
 
-    let image = resolved_image_text(service)?;
-    let file = usable_file_variable(image, name)?;
+    let reader = file_support(service, name)
+        .reader()
+        .filter(|it| it.is_verified && it.takes_plain_secret())?;
+    let file = reader.variable.clone();
     let secret = secret_name(stack, service, name)?;
     let is_taken = service.environment.iter().any(|it| it.name.value == file)
         || stack.secrets.iter().any(|it| it.name.value == secret);
@@ -126,17 +127,10 @@ fn as_secret(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Optio
     }
 
     let variable = literal_variable(service, name, exposure)?;
-    let path = secret_reference(image, &file, &secret);
+    let path = reader.reference(&secret);
     replace_variable(variable, &file, &path, context)?
         .and(list_secret(service, &secret, context)?)?
         .and(declare(context, exposure.span.source, "secrets", &secret)?)
-}
-
-/// Returns the `_FILE` variant of `name`, if the image is known to read a secret with the default mode and owner.
-fn usable_file_variable(image: &str, name: &str) -> Option<String> {
-    let row = file_variable(image, name)?;
-    let is_usable = row.verified && row.modes.is_empty() && row.uid.is_none();
-    if is_usable { row.name } else { None }
 }
 
 /// Returns a name for the secret that replaces `variable`, or `None` if Swarm would refuse it.

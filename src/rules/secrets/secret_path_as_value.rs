@@ -51,7 +51,7 @@
 //!
 //! The entrypoints of the images: `file_env` in those of Docker's own images.
 
-use swarm_plan_core::image::file_variable;
+use swarm_plan_core::image::{FileReader, file_support};
 use swarm_plan_core::secret::takes_value;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
@@ -59,12 +59,12 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::files::secret_path;
 use crate::models::message_format::backticked;
-use crate::models::services::{recognized_image, resolved_image_text};
+use crate::models::services::recognized_image;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
-use crate::rules::secrets::leak::format_step;
+use crate::rules::secrets::leak::secret_steps;
 use crate::rules::shared::built::{is_built, unmodified_image_assumption};
 use crate::rules::shared::fixes::rename_variable;
 
@@ -80,36 +80,33 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let image = resolved_image_text(service).map_or("", |it| it.value.as_str());
     for (name, value) in secret_paths(service) {
-        let support = file_variable(image, name);
-        let is_verified = support.as_ref().is_some_and(|it| it.verified);
-        let variable_for_path = support.and_then(|it| it.name);
-        if variable_for_path.as_deref() == Some(name) {
+        let reader = file_support(service, name).reader();
+        // Some images take a path in the variable itself.
+        let takes_path = |it: &FileReader| it.variable == name && it.reference("").starts_with('/');
+        if reader.as_ref().is_some_and(takes_path) {
             continue;
         }
 
-        if is_verified
+        if let Some(reader) = reader.as_ref().filter(|it| it.is_verified)
             && !name.to_uppercase().contains("FILE")
-            && let Some(file) = &variable_for_path
         {
-            report_known_image(service, name, value, file, context);
+            report_known_image(service, name, value, reader, context);
         } else if takes_value(name)
             && !is_read_by_command(name, service)
             && let Some(doubt) = doubt(service, stack)
         {
-            let file = variable_for_path.unwrap_or_else(|| format!("{name}_FILE"));
-            report_other_image(image, name, value, &file, doubt, context);
+            report_other_image(name, value, reader.as_ref(), doubt, context);
         }
     }
 }
 
-/// Reports a path in the variable `name`, although the image is known to expect it in `file`.
+/// Reports a path in the variable `name`, although the image is known to expect it as the `reader` says.
 fn report_known_image(
     service: &Named<Service>,
     name: &str,
     value: &Text,
-    file: &str,
+    reader: &FileReader,
     context: &mut RuleContext,
 ) {
     let product = recognized_image(service).map_or("", |it| it.product.speaks);
@@ -117,33 +114,46 @@ fn report_known_image(
     let what = kind_of_value(name);
     let message =
         format!("{} is set to a path, and {product} uses the path as the {what}", backticked(name));
-    let patch = rename_variable(context, service, name, file);
+    let (help, patch) = if reader.variable == name {
+        let secret = value.rsplit('/').next().unwrap_or_default();
+        (format!("write the path as {}", backticked(&reader.reference(secret))), None)
+    } else {
+        let patch = rename_variable(context, service, name, &reader.variable)
+            .filter(|_| reader.takes_plain_secret());
+        (
+            format!(
+                "rename the variable to {}{}",
+                backticked(&reader.variable),
+                secret_steps(reader)
+            ),
+            patch,
+        )
+    };
 
     context
         .draft()
         .assuming(unmodified_image_assumption(service))
         .report(value, message)
-        .help(format!("rename the variable to {}", backticked(file)))
+        .help(help)
         .fix(Patch::risky(patch, "rename the variable"));
 }
 
-/// Reports a path in the variable `name`, for an image that may support the variable `file`.
+/// Reports a path in the variable `name`, for an image that may have a `_FILE` variable for it.
 fn report_other_image(
-    image: &str,
     name: &str,
     value: &Text,
-    file: &str,
+    reader: Option<&FileReader>,
     doubt: Assumption,
     context: &mut RuleContext,
 ) {
-    let format_hint = format_step(image, file);
-    let file = backticked(file);
+    let steps = reader.map(secret_steps).unwrap_or_default();
+    let file = backticked(&reader.map_or_else(|| format!("{name}_FILE"), |it| it.variable.clone()));
     let what = kind_of_value(name);
     let message =
         format!("{} is set to a path, which most applications use as the {what}", backticked(name));
 
     context.draft().assuming(doubt).report(value, message).help(format!(
-        "use {file} if the image supports it{format_hint}\nor read the file in an entrypoint script"
+        "use {file} if the image supports it{steps}\nor read the file in an entrypoint script"
     ));
 }
 

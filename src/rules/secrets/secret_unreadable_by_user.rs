@@ -32,19 +32,27 @@
 //!   key: {external: true}
 //! ```
 //!
+//! ## Details
+//!
+//! Elasticsearch also exits if everyone can read the secret in `ELASTIC_PASSWORD_FILE`, as Swarm's default mode allows.
+//!
 //! ## Source
 //!
 //! Docker CLI 28.2.2, `cli/compose/convert/service.go`: `uid` and `gid` are `0` by default.
 
+use swarm_plan_core::image::file_reader;
 use swarm_plan_core::source::{Named, Spanned};
 use swarm_plan_core::stack::model::{FileReference, Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::files::secret_path;
 use crate::models::message_format::backticked;
+use crate::models::services::backticked_name;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::secrets::leak::access_keys;
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-unreadable-by-user",
@@ -52,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Secrets,
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
-    check: Check::Service(check),
+    check: Check::Several(&[Check::Service(check), Check::Service(check_file_variables)]),
     needs_registry: true,
     ..Rule::DEFAULT
 };
@@ -61,6 +69,9 @@ pub(crate) const RULE: Rule = Rule {
 const OWNER_READS: u32 = 0o400;
 const GROUP_READS: u32 = 0o040;
 const OTHERS_READ: u32 = 0o004;
+
+/// The mode of a secret without `mode`.
+const DEFAULT_MODE: u32 = 0o444;
 
 /// The user that runs a container.
 struct User<'a> {
@@ -82,6 +93,40 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         if service.user.is_none() {
             finding.note("The `USER` of the image sets this user.");
         }
+    }
+}
+
+/// Reports the secrets that `_FILE` variables name, if the image insists on another mode, or its user cannot read them.
+fn check_file_variables(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    for variable in &service.environment {
+        let path = text(variable.value.as_ref());
+        let Some(file) = service.secrets.iter().find(|it| secret_path(it) == path) else {
+            continue;
+        };
+        let Some(reader) = file_reader(service, &variable.name) else { continue };
+        let Some(keys) = access_keys(&reader) else { continue };
+        if file.mode.as_ref().is_some_and(|it| it.place.is_unset()) {
+            continue;
+        }
+
+        let mode = file.mode.as_ref().map_or(DEFAULT_MODE, |it| it.value);
+        let source = backticked(text(file.source.as_ref()));
+        let name = backticked_name(service);
+        // `check` reports the owner if the service or the registry names the user.
+        let owner = reader.owner.filter(|_| unprivileged_user(service, stack).is_none());
+        let cannot_read = |owner: &String| {
+            !may_read(&User { name: owner, group: None, is_number: true }, file, mode)
+        };
+        let message = if !reader.modes.contains(&format!("{mode:04o}").as_str()) {
+            format!("{name} will not start, because the secret {source} has the mode {mode:04o}")
+        } else if let Some(owner) = owner.map(|it| it.to_string()).filter(cannot_read) {
+            format!("{name} will not start, because its user {owner} cannot read {source}")
+        } else {
+            continue;
+        };
+        context
+            .report(file.place, message)
+            .help(format!("give the secret {keys} in the service's `secrets`"));
     }
 }
 

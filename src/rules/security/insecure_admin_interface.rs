@@ -52,6 +52,7 @@ use swarm_plan_core::image::{
 };
 use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::field::FieldValue;
+use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::message_format::backticked;
@@ -64,9 +65,10 @@ use crate::models::traefik::{
 };
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, Help};
+use crate::rules::framework::finding::{CostRole, Finding, Help};
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::security::routed_without_login::has_no_login;
+use crate::rules::shared::start::default_arguments_step;
 use crate::rules::shared::texts;
 
 const ON: &[&str] = &["1", "on", "true", "yes"];
@@ -173,11 +175,8 @@ fn check_apis(service: &Named<Service>, context: &mut RuleContext) {
         }
 
         if let Some(port) = ports.iter().find(|it| is_published(service, **it))
-            && let Some(published) =
-                service.ports.iter().find(|entry| FieldValue::of(&entry.target).is(|it| it == port))
+            && let Some(help) = closing_help(service, *port, context)
         {
-            let help = SuggestedAction::ClosePort(published, context)
-                .help_with_caveats(format!("remove port {port} from `ports`"));
             context
                 .report(address, format!("anyone can use the admin API on port {port}"))
                 .help(help)
@@ -210,13 +209,24 @@ fn check_options(service: &Named<Service>, stack: &Stack, context: &mut RuleCont
         // lists for this image. `opening` returns one of the last only if the port that it opens is published.
         let is_dashboard = name == "api.insecure";
         let (what, help) = if is_dashboard {
-            ("opens the Traefik dashboard without a password", dashboard_help(service, stack))
+            (
+                "opens the Traefik dashboard without a password",
+                dashboard_help(service, stack, context),
+            )
         } else if name == "no-auth" {
-            ("disables authentication", format!("remove {setting}, and set a password"))
+            (
+                "disables authentication",
+                SuggestedAction::RequireLogin
+                    .help_with_caveats(format!("remove {setting}, and set a password")),
+            )
         } else if let Some(opened) = opening(service, name) {
             (
                 opened.effect.as_str(),
-                format!("remove {setting}, or do not publish port {}", opened.port),
+                Help::from(format!("remove {setting}")).or_maybe(closing_help(
+                    service,
+                    opened.port,
+                    context,
+                )),
             )
         } else {
             continue;
@@ -237,7 +247,7 @@ fn check_options(service: &Named<Service>, stack: &Stack, context: &mut RuleCont
 }
 
 /// Returns the steps that put the dashboard of Traefik behind a login.
-fn dashboard_help(service: &Named<Service>, stack: &Stack) -> String {
+fn dashboard_help(service: &Named<Service>, stack: &Stack, context: &RuleContext) -> Help {
     let form = proxy_of(service, stack).map(|it| it.form).unwrap_or_default();
     let mut help = format!(
         "replace {} with {}\n",
@@ -245,10 +255,15 @@ fn dashboard_help(service: &Named<Service>, stack: &Stack) -> String {
         form.option("api.dashboard", "true")
     );
     if let Some(router) = dashboard_router(service, stack) {
-        return format!(
+        let help = Help::from(format!(
             "{help}open the dashboard through the existing router {router}, which should require \
              authentication"
-        );
+        ));
+        // Without the option, the dashboard is no longer on its port.
+        return match closing_help(service, TRAEFIK, context) {
+            Some(closing) => help.then(closing.to_string()),
+            None => help,
+        };
     }
     help.push_str(
         "replace its port with a router to `api@internal`\n\
@@ -262,7 +277,14 @@ fn dashboard_help(service: &Named<Service>, stack: &Stack) -> String {
              `traefik.http.services.dashboard.loadbalancer.server.port=8080`",
         );
     }
-    help
+    help.into()
+}
+
+/// Returns the option to stop publishing a `port` of the container, with its costs.
+fn closing_help(service: &Service, port: u32, context: &RuleContext) -> Option<Help> {
+    let published = published_entry(service, port)?;
+    let action = SuggestedAction::ClosePort(published, context);
+    Some(action.help_with_caveats(format!("remove port {port} from `ports`")))
 }
 
 /// Returns the quoted name of a router that already serves the dashboard.
@@ -311,9 +333,7 @@ fn check_published_page(service: &Named<Service>, stack: &Stack, context: &mut R
     }
     let Some(image) = resolved_image_text(service) else { return };
     let Some(page) = page_port(&image.value) else { return };
-    let port =
-        service.ports.iter().find(|port| port.target.as_ref().is_some_and(|it| it.value == page));
-    let Some(port) = port else { return };
+    let Some(port) = published_entry(service, page) else { return };
 
     // `check_options` already reports a service with an option that opens an admin API.
     let has_own_finding =
@@ -333,10 +353,13 @@ fn check_published_page(service: &Named<Service>, stack: &Stack, context: &mut R
     } else {
         ""
     };
-    let help = SuggestedAction::ClosePort(port, context).help_with_caveats(match login_steps(image) {
-        Some(steps) => format!("{steps}; all its clients then need credentials\nor remove the port{route}"),
-        None => format!("remove the port{route}\nif you need access from outside, use a proxy that requires authentication"),
-    });
+    let closing = SuggestedAction::ClosePort(port, context)
+        .help_with_caveats(format!("remove the port{route}"));
+    let help = match login_help(service, image) {
+        Some(login) => login.or(closing),
+        None => closing.or(Help::from("use a proxy that requires authentication")
+            .provided("you need access from outside")),
+    };
     let message = format!(
         "anyone who can reach a node can use {} without authentication",
         backticked_name(service)
@@ -350,18 +373,29 @@ fn check_published_page(service: &Named<Service>, stack: &Stack, context: &mut R
 }
 
 /// Says how to turn on the login of an `image`, if it has one.
-fn login_steps(image: &str) -> Option<String> {
+fn login_help(service: &Service, image: &str) -> Option<Help> {
     let login = program_for_image(image)?.open.as_ref()?;
     let setting = login.variables.first().or(login.options.first())?;
-    Some(match LOGINS.iter().find(|(known, _)| known == setting) {
+    let steps = match LOGINS.iter().find(|(known, _)| known == setting) {
         Some((_, steps)) => (*steps).to_owned(),
         None => format!("require authentication with its {} settings", backticked(setting)),
+    };
+
+    let help =
+        Help::from(steps).with_cost(CostRole::Consequence, "all its clients then need credentials");
+    Some(match default_arguments_step(service).filter(|_| login.variables.is_empty()) {
+        Some(step) => help.with_cost(CostRole::Step, &step),
+        None => help,
     })
 }
 
 /// Whether a port of the container is published.
 fn is_published(service: &Service, port: u32) -> bool {
-    service.ports.iter().filter_map(|it| it.target.as_ref()).any(|it| it.value == port)
+    published_entry(service, port).is_some()
+}
+
+fn published_entry(service: &Service, port: u32) -> Option<&Port> {
+    service.ports.iter().find(|entry| entry.target.as_ref().is_some_and(|it| it.value == port))
 }
 
 /// Returns the entry for an option if the port that it opens is published and unprotected.

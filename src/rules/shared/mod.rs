@@ -22,6 +22,7 @@ pub(crate) mod node_agent;
 pub(crate) mod order;
 pub(crate) mod overwritten;
 pub(crate) mod running_twin;
+pub(crate) mod start;
 mod store_users;
 pub(crate) mod texts;
 pub(super) mod tmpfs;

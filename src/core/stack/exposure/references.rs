@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use rustc_hash::FxHashSet;
 
 use super::{Exposure, Section, has_shape, in_document};
-use crate::image::{file_variable, reads_file, takes_secret_name};
+use crate::image::{file_reader, file_variable, takes_secret_name};
 use crate::secret::{self, Confidence, LeakKind};
 use crate::source::{Files, Sources};
 use crate::stack::Stack;
@@ -143,7 +143,8 @@ fn may_be_file(exposure: &Exposure, value: &str, stack: &Stack) -> bool {
     let name = exposure.leak.name.as_deref().unwrap_or_default();
     let service = exposure.service.as_ref().and_then(|it| stack.service(it));
     let image = service.map_or("", |it| text(it.image.as_ref()));
-    let needs_path = reads_file(image, name) && !takes_secret_name(image, name);
+    let needs_path = service.is_some_and(|it| file_reader(it, name).is_some())
+        && !takes_secret_name(image, name);
     !needs_path && value.bytes().all(|it| it.is_ascii_alphabetic() || b"_-".contains(&it))
 }
 

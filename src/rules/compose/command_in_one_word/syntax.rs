@@ -6,7 +6,10 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::message_format::backticked;
+use crate::models::services::{is_official, resolved_image_text};
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{FailureScope, RuleContext};
+use crate::rules::shared::start::{image_entrypoint, lacks_shell};
 
 const OPERATORS: &[&str] = &["&&", "||", "|", ">", ">>", "2>&1"];
 
@@ -45,8 +48,44 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
                 .draft()
                 .with_failure_scope(FailureScope::Nothing)
                 .report(word, message)
-                .help("run the command with a shell: `[sh, -c, \"COMMAND\"]`");
+                .help(shell_help(service, sign));
         }
+    }
+}
+
+/// Says how to let a shell read the `sign`. A `command` of `sh -c` would only be more arguments for an entrypoint that is
+/// the application itself, so that has to move into the script.
+fn shell_help(service: &Service, sign: &str) -> Help {
+    if lacks_shell(service) {
+        return format!(
+            "remove {}, and use the application's own options; the image has no shell",
+            backticked(sign)
+        )
+        .into();
+    }
+
+    // After `exec`, the rest of a script does not run.
+    let exec = if OPERATORS.contains(&sign) { "" } else { "exec " };
+    let in_entrypoint = |entrypoint: &str| {
+        Help::from(format!(
+            "run the command with a shell: remove `command`, and set `entrypoint: [sh, -c, \"{exec}{entrypoint} COMMAND\"]`"
+        ))
+    };
+    let in_place = Help::from("run the command with a shell: `[sh, -c, \"COMMAND\"]`");
+
+    if service.command.is_none() {
+        in_place
+    } else if service.entrypoint.as_ref().is_some_and(|it| !it.is_empty()) {
+        in_entrypoint("ENTRYPOINT")
+    } else if let Some(entrypoint) = image_entrypoint(service) {
+        in_entrypoint(&entrypoint)
+    } else if resolved_image_text(service).is_some_and(is_official) {
+        // The entrypoint of an official image runs any command that it gets.
+        in_place
+    } else {
+        let with_entrypoint =
+            in_entrypoint("ENTRYPOINT").provided("`docker image inspect` shows one");
+        in_place.provided("the image has no entrypoint").or(with_entrypoint)
     }
 }
 

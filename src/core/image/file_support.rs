@@ -1,0 +1,139 @@
+//! Whether a service reads a value from the file that a `_FILE` variable names.
+//!
+//! The table in `file_variable` knows the images, with their versions and variants. But it is usually a start script
+//! that reads the file, and a service can replace that script or make it run something else. So rules, helps and fixes
+//! ask [`file_support`].
+
+use crate::image::file_variable::{later_version, plain_variable};
+use crate::image::{Both, file_variable, program_for_image, secret_format, secret_reference};
+use crate::shell::program_name;
+use crate::stack::Service;
+use crate::stack::model::text;
+use crate::value::shell::is_shell;
+
+/// The name of the entrypoint in most official images.
+const USUAL_ENTRYPOINT: &str = "docker-entrypoint.sh";
+
+/// Whether a service can get the value of a variable from a file.
+#[derive(Debug)]
+pub enum FileSupport {
+    Reads(FileReader),
+    /// The image would read this variable, but the service has a start of its own.
+    Bypassed(String),
+    /// This version or variant of the image has no such variable.
+    Lacks {
+        is_verified: bool,
+        /// The name that people try. `None` stands for any.
+        mistaken_name: Option<&'static str>,
+        /// Whether the container exits if that variable is set.
+        rejects_it: bool,
+        /// The first version that has the variable.
+        since: Option<&'static str>,
+    },
+    Unknown,
+}
+
+/// How a service reads a value from a file.
+#[derive(Debug)]
+pub struct FileReader {
+    image: String,
+    /// The variable that names the file. For some images, it is the same one that takes the value.
+    pub variable: String,
+    /// A plausible name for that variable, which the image ignores.
+    pub mistaken_name: Option<&'static str>,
+    /// Whether this was confirmed in the image's start script or source code.
+    pub is_verified: bool,
+    /// What happens if the plain variable is set too.
+    pub both: Both,
+    /// The modes without which the container exits, such as `0400`. Empty if any will do.
+    pub modes: &'static [&'static str],
+    /// The user who must own a file with such a mode, unless that is root.
+    pub owner: Option<u32>,
+    /// A description of the file's content, if that is not the plain value.
+    pub format: Option<&'static str>,
+}
+
+impl FileSupport {
+    /// Returns how the service reads the file, if it does.
+    pub fn reader(self) -> Option<FileReader> {
+        match self {
+            Self::Reads(reader) => Some(reader),
+            Self::Bypassed(_) | Self::Lacks { .. } | Self::Unknown => None,
+        }
+    }
+}
+
+impl FileReader {
+    /// Returns the value with which the variable names a secret.
+    pub fn reference(&self, secret: &str) -> String {
+        secret_reference(&self.image, &self.variable, secret)
+    }
+
+    /// Whether it is enough to put the value into a secret with the default mode, so that a fix can do it.
+    pub fn takes_plain_secret(&self) -> bool {
+        self.modes.is_empty() && self.format.is_none()
+    }
+}
+
+/// Returns whether and how a service can read the value of `variable` from a file.
+pub fn file_support(service: &Service, variable: &str) -> FileSupport {
+    let image = text(service.image.as_ref());
+    let Some(row) = file_variable(image, variable) else { return FileSupport::Unknown };
+    let Some(name) = row.name else {
+        return FileSupport::Lacks {
+            is_verified: row.verified,
+            mistaken_name: row.not,
+            rejects_it: row.both == Both::Fails,
+            since: later_version(image, variable),
+        };
+    };
+    if !starts_as_usual(service) {
+        return FileSupport::Bypassed(name);
+    }
+
+    let user = text(service.user.as_ref()).split(':').next().and_then(|it| it.parse().ok());
+    FileSupport::Reads(FileReader {
+        image: image.to_owned(),
+        format: secret_format(image, &name),
+        variable: name,
+        mistaken_name: row.not,
+        is_verified: row.verified,
+        both: row.both,
+        modes: row.modes,
+        owner: user.or(row.uid).filter(|it| *it != 0 && !row.modes.is_empty()),
+    })
+}
+
+/// Returns how a service reads the file that a variable such as `POSTGRES_PASSWORD_FILE` names, if it is known to.
+pub fn file_reader(service: &Service, file_variable: &str) -> Option<FileReader> {
+    let plain = plain_variable(text(service.image.as_ref()), file_variable)?;
+    file_support(service, &plain).reader()
+}
+
+/// Whether the entrypoint of the image runs, and starts the image's own program.
+///
+/// That holds for `command: [postgres, -c, fsync=off]`, and for a shell that calls `docker-entrypoint.sh postgres`. With
+/// `command: /backup.sh`, the entrypoint of PostgreSQL only runs that script.
+fn starts_as_usual(service: &Service) -> bool {
+    let start = program_for_image(text(service.image.as_ref())).and_then(|it| it.start.as_ref());
+    let entrypoint =
+        start.and_then(|it| it.entrypoint.first()).map_or(USUAL_ENTRYPOINT, |it| program_name(it));
+
+    let items = service.entrypoint.iter().chain(&service.command).flatten();
+    let pieces =
+        items.flat_map(|it| it.split(|it: char| it.is_whitespace() || "\"';".contains(it)));
+    let words: Vec<&str> = pieces.filter(|it| !it.is_empty()).collect();
+    let arguments = match words.iter().rposition(|it| program_name(it) == entrypoint) {
+        Some(at) => &words[at + 1..],
+        None if service.entrypoint.is_some() => return false,
+        None => &words[..],
+    };
+
+    let Some(first) = arguments.first().filter(|it| !it.starts_with('-') && **it != "$@") else {
+        return true;
+    };
+    match start.map_or(&[][..], |it| &it.servers) {
+        [] => !is_shell(first) && first.rsplit('.').next() != Some("sh"),
+        servers => servers.iter().any(|it| it == first),
+    }
+}
