@@ -6,6 +6,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::ConfiguredProgram;
 use crate::models::calls::config::ProxyConfigFile;
+use crate::models::listening::StockServer;
 use crate::models::listening::uses::{PortUse, UseKind, parse_port};
 use crate::models::program_settings::{ProgramSetting, name_words};
 use crate::models::services::{
@@ -107,8 +108,8 @@ impl Listeners {
             listeners.read_file(file, service);
         }
 
-        let replaces_default = listeners.read_settings(service, image.as_ref(), stack)
-            || files.iter().any(replaces_default_site);
+        let replaces_default =
+            listeners.read_settings(service, stack) || files.iter().any(replaces_default_site);
         // A setting replaces only the first of several default ports.
         let defaults = image.as_ref().map(default_ports).unwrap_or_default();
         for (index, port) in defaults.into_iter().enumerate().skip(replaces_default.into()) {
@@ -138,21 +139,29 @@ impl Listeners {
         }
     }
 
-    /// Adds the ports in variables and options. Returns whether one replaces the default port of the `image`.
-    fn read_settings(
-        &mut self,
-        service: &Named<Service>,
-        image: Option<&RecognizedImage>,
-        stack: &Stack,
-    ) -> bool {
+    /// Adds the ports in variables and options. Returns whether one replaces the default port of the image.
+    fn read_settings(&mut self, service: &Named<Service>, stack: &Stack) -> bool {
         let mut settings = ProgramSetting::all(service);
         self.is_incomplete |= settings.len() > MAX_SETTINGS;
         settings.truncate(MAX_SETTINGS);
         let mut own_words = name_words(&service.name);
         own_words.extend(name_words(image_basename(service).unwrap_or_default()));
 
+        // PostgreSQL takes any of its settings as `-c NAME=VALUE`.
+        for setting in settings.iter_mut().filter(|it| it.name == "-c") {
+            if let Some(port) = setting.value.strip_prefix("port=") {
+                (setting.name, setting.value) = ("--port".to_owned(), port.to_owned());
+            }
+        }
+
+        let stock = StockServer::of(service, stack);
+        let own_variables = stock.as_ref().and_then(|it| it.program.port_variables.as_deref());
         let mut replaces_default = false;
         for setting in &settings {
+            if !setting.is_argument() && stock.as_ref().is_some_and(|it| it.ignores(&setting.name))
+            {
+                continue;
+            }
             let mut words = name_words(&setting.name);
             let takes_number = takes_port_number(&words);
             let ports = ports_in(&setting.value, takes_number);
@@ -161,18 +170,17 @@ impl Listeners {
             }
 
             words.retain(|it| !own_words.contains(it));
-            let is_of_image =
-                image.is_some_and(|it| it.program().port_variables.contains(&setting.name));
+            let is_of_image = own_variables.is_some_and(|it| it.contains(&setting.name));
             let is_main = is_of_image || is_main_name(&words);
             // An env file often has the ports of all services, and those that the stack file publishes.
-            if describes_other_service(setting, &words, &settings, stack)
+            if !is_of_image && describes_other_service(setting, &words, &settings, stack)
                 || setting.is_from_env_file && !is_main
             {
                 continue;
             }
 
             self.is_incomplete |= is_main && (!setting.is_known() || ports.contains(&None));
-            // A well-known image ignores a variable such as `POSTGRES_PORT`, unless its manual has it.
+            // If the variables of an image are not known, its default port may stay open.
             replaces_default |= is_of_image || is_main && setting.is_argument();
             self.known.extend(ports.into_iter().flatten().map(|port| Listener {
                 port,

@@ -7,6 +7,7 @@ use swarm_plan_core::stack::field::{FieldValue, has_unknown};
 use swarm_plan_core::stack::model::text;
 
 use crate::models::listening::published_targets;
+use crate::models::listening::stock::may_open_unnamed;
 use crate::models::mounts::path_contains;
 use crate::models::services::{command_line, has_unknown_variable};
 
@@ -20,7 +21,13 @@ pub(crate) fn has_number(text: &str, number: u32) -> bool {
 
 /// Whether the command or a variable may tell the program to listen on a port.
 pub(crate) fn may_name_port(service: &Service, port: u32) -> bool {
-    let in_variable = service.environment.iter().any(|it| match FieldValue::of(&it.value) {
+    may_name_port_in(service, port, |_| true)
+}
+
+/// Like [`may_name_port`], but only the variables for which `counts` holds are considered.
+fn may_name_port_in(service: &Service, port: u32, counts: impl Fn(&str) -> bool) -> bool {
+    let mut variables = service.environment.iter().filter(|it| counts(&it.name));
+    let in_variable = variables.any(|it| match FieldValue::of(&it.value) {
         FieldValue::Known(value) => has_number(value, port),
         FieldValue::Absent | FieldValue::Unknown(_) => {
             OF_PORTS.iter().any(|part| it.name.contains(part))
@@ -37,15 +44,18 @@ pub(crate) fn lacks_port(service: &Service, program: &Program, port: u32) -> boo
     let has_all_settings = match program.other_ports {
         None => false,
         Some(Settings::Options) => service.entrypoint.is_none(),
-        Some(Settings::Config) => service.entrypoint.is_none() && !has_files(service, program),
+        Some(Settings::Config | Settings::Plugins) => {
+            service.entrypoint.is_none() && !has_files(service, program)
+        }
     };
     let mut test = service.healthcheck.iter().flat_map(|it| &it.test);
     // A script, or a variable that a shell expands, can set anything.
-    let is_script = |it: &str| it.contains('$') || it.ends_with("sh") || it.contains("sentinel");
+    let is_script = |it: &str| it.contains('$') || it.ends_with("sh");
 
     has_all_settings
         && program.protocol(port).is_none()
-        && !may_name_port(service, port)
+        && !may_open_unnamed(service, program, port)
+        && !may_name_port_in(service, port, |it| !program.ignores_port_in(it))
         && !command_line(service).any(|it| is_script(it))
         && !test.any(|it| has_number(it, port))
 }

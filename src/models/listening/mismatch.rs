@@ -54,7 +54,12 @@ impl PortChange {
             let old_port = port_use.predecessor(before, after)?.port;
             let matched = self.before.listeners.on(old_port)?;
             let listener = self.after.listeners.on(old_port).or_else(|| self.successor(matched))?;
-            let is_evidence = [matched, listener].iter().all(|it| can_judge(it, port_use));
+            // A passing health check shows where the program listened until a first `PORT` moved it.
+            let gets_first_setting = matched.source
+                == ListenerSource::StandIn(UseKind::HealthCheck)
+                && matches!(listener.source, ListenerSource::Setting(_));
+            let is_evidence =
+                gets_first_setting || [matched, listener].iter().all(|it| can_judge(it, port_use));
             is_evidence.then(|| PortMismatch {
                 port_use: port_use.clone(),
                 old_port,
@@ -83,7 +88,16 @@ impl PortChange {
             return added().chain(listeners()).find(is_in_file);
         }
         let same_source = added().find(|it| it.source == lost.source && it.is_main == lost.is_main);
-        same_source.or_else(|| added().find(is_new_main))
+        same_source
+            .filter(|it| !self.is_lone_health_check(it))
+            .or_else(|| added().find(is_new_main))
+    }
+
+    /// Whether only the health check uses the port of a listener. Many programs answer it on a port of its own.
+    fn is_lone_health_check(&self, listener: &Listener) -> bool {
+        let mut uses = self.after.uses.iter().filter(|it| it.port == listener.port);
+        listener.source == ListenerSource::StandIn(UseKind::HealthCheck)
+            && uses.all(|it| it.kind == UseKind::HealthCheck)
     }
 }
 

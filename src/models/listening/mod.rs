@@ -3,16 +3,18 @@
 //! A *listener* is a port that the program opens, as with `PORT=3000`. A *use* is a port to which something connects,
 //! such as the target in `80:3000`. Programs have ports that no file names, so a use without a listener proves
 //! nothing. It is only evidence if it had one before a change, which `mismatch` looks for. `mentions` has the
-//! cautious questions for rules that see only one version.
+//! cautious questions for rules that see only one version, and `stock` says when the facts about an image apply.
 
 mod listeners;
 mod mentions;
 mod mismatch;
+mod stock;
 mod uses;
 
 pub(crate) use listeners::{Listener, ListenerSource, listen_port, may_set_port};
 pub(crate) use mentions::{has_files, has_number, lacks_port, may_name_port, mentions_port};
 pub(crate) use mismatch::{MovedSide, PortChange, PortMismatch};
+pub(crate) use stock::{StockServer, ignored_port_variable};
 pub(crate) use uses::{PortUse, UseKind, declared_ports, published_targets, routed_ports};
 
 use swarm_plan_core::source::Named;

@@ -44,7 +44,8 @@
 //!
 //! A change also gets a warning if a published port, a Traefik or Caddy label, a health check or a caller matched the
 //! application's port, and no longer does. That port comes from a variable such as `PORT`, an option, `listen` in a
-//! mounted nginx config, or the image's default. If there is none, the health check stands in for it.
+//! mounted nginx config, or the image's default. If there is none, the health check stands in for it. For a
+//! well-known image, only the variables that it reads count, and there is no warning if it may have further ports.
 //!
 //! ## Source
 //!

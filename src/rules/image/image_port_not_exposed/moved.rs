@@ -11,7 +11,8 @@ use crate::models::calls::config::mounts::ContainerMounts;
 use crate::models::calls::hide::HiddenPlaces;
 use crate::models::calls::{self, ServiceCall, ServiceId, incoming};
 use crate::models::listening::{
-    ListenerSource, MovedSide, PortChange, PortMismatch, PortUse, ServicePorts, UseKind, has_number,
+    ListenerSource, MovedSide, PortChange, PortMismatch, PortUse, ServicePorts, StockServer,
+    UseKind, has_number,
 };
 use crate::models::program_settings::ProgramSetting;
 use crate::models::service_update::ServiceUpdate;
@@ -183,15 +184,32 @@ impl<'a> StackComparison<'a> {
         let PortMismatch { port_use, listener, old_port } = mismatch;
         let is_stated =
             matches!(listener.source, ListenerSource::Setting(_) | ListenerSource::Config { .. });
+        let stock = StockServer::of(server, self.stack);
+        let is_in_settings = settings_mention(server, stock.as_ref(), port_use.port);
+        // A setting that moves closes its old port. Any other port is closed only if all of the image's are known.
+        let has_left_port = mismatch.moved_side() == MovedSide::Listener
+            && matches!(listener.source, ListenerSource::Setting(_));
+        let are_files_read = update.is_some()
+            && (matches!(listener.source, ListenerSource::Config { .. })
+                || self
+                    .facts
+                    .mounted_files
+                    .get(&server.name.value)
+                    .is_some_and(|it| !it.is_empty()));
+        if !has_left_port
+            && stock.is_some_and(|it| !it.opens_only_by_name(port_use.port, are_files_read))
+        {
+            return true;
+        }
+
         let Some(update) = update else {
             // The files of another stack are not read.
             let has_mounts = !server.configs.is_empty() || !server.volumes.is_empty();
-            return settings_mention(server, port_use.port) || has_mounts && !is_stated;
+            return is_in_settings || has_mounts && !is_stated;
         };
 
         let mut files = self.facts.mounted_files.get(&server.name.value).into_iter().flatten();
-        let is_mentioned = settings_mention(server, port_use.port)
-            || files.any(|it| has_number(it, port_use.port));
+        let is_mentioned = is_in_settings || files.any(|it| has_number(it, port_use.port));
         let exposes = |port: u32| {
             self.stack.images.config(server).is_some_and(|it| it.tcp_ports().any(|it| it == port))
         };
@@ -230,8 +248,11 @@ fn changes_files(update: ServiceUpdate) -> bool {
 }
 
 /// Whether a variable or the command has a number. A URL is the address of something else.
-fn settings_mention(service: &Service, port: u32) -> bool {
-    let settings = ProgramSetting::all(service);
+fn settings_mention(service: &Service, stock: Option<&StockServer>, port: u32) -> bool {
+    let mut settings = ProgramSetting::all(service);
+    settings.retain(|setting| {
+        setting.is_argument() || !stock.is_some_and(|it| it.ignores(&setting.name))
+    });
     settings.iter().any(|it| !it.value.contains("://") && has_number(&it.value, port))
 }
 

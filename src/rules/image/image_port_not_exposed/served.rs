@@ -8,8 +8,10 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::listening::{
-    PortUse, UseKind, lacks_port, may_name_port, published_targets, routed_ports,
+    PortUse, UseKind, ignored_port_variable, lacks_port, may_name_port, published_targets,
+    routed_ports,
 };
+use crate::models::message_format::backticked;
 use crate::models::services::{backticked_name, recognized_image};
 use crate::models::traefik::{TraefikSection, proxy_of, traefik_routing_table};
 use crate::rules::advice::with_file_edit_caveat;
@@ -27,11 +29,16 @@ fn stock<'a>(service: &'a Service, stack: &Stack) -> Option<RecognizedImage<'a>>
         .filter(|it| !it.is_copy() && !it.program().ports.is_empty() && !is_built(service, stack))
 }
 
-fn advice(program: &Program) -> String {
+/// Returns the help for a use of a closed `port` of a server.
+fn advice(server: &Service, program: &Program, port: u32) -> String {
     let usual = program.ports.first().map_or(0, |it| it.number);
-    format!(
+    let advice = format!(
         "use the port on which the application listens inside its container, by default {usual}"
-    )
+    );
+    let Some(ignored) = ignored_port_variable(server, program, port) else { return advice };
+    let own = program.port_variables.iter().flatten().next();
+    let own = own.map(|it| format!(", and takes its port from {}", backticked(it)));
+    format!("{advice}; the image ignores {}{}", backticked(&ignored.name), own.unwrap_or_default())
 }
 
 /// Checks the routes and the published ports of a service.
@@ -44,7 +51,7 @@ pub(super) fn check_own(service: &Named<Service>, stack: &Stack, context: &mut R
     {
         context
             .report(*label, format!("Traefik uses port {port}, on which {name} does not listen"))
-            .help(advice(program))
+            .help(advice(service, program, *port))
             .at_least(Severity::Warning);
     }
 
@@ -54,7 +61,10 @@ pub(super) fn check_own(service: &Named<Service>, stack: &Stack, context: &mut R
         let port = target.value;
         let message =
             format!("the published port leads to port {port}, on which {name} does not listen");
-        context.report(target.place, message).help(advice(program)).at_least(Severity::Warning);
+        context
+            .report(target.place, message)
+            .help(advice(service, program, port))
+            .at_least(Severity::Warning);
     }
 }
 
@@ -108,7 +118,7 @@ pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, context: &mut
                 (format!("port {port} of {name} speaks plain HTTP"), "use `http://`".to_owned())
             }
             _ if lacks_port(server, program, port) => {
-                (format!("{name} does not listen on port {port}"), advice(program))
+                (format!("{name} does not listen on port {port}"), advice(server, program, port))
             }
             _ => continue,
         };
