@@ -100,6 +100,10 @@ fn of_words(
             push_new(&mut deploys, deploy);
         }
     }
+
+    if words.len() > 1 {
+        deploys.iter_mut().for_each(|it| it.options.is_named_with_others = true);
+    }
     Ok(deploys)
 }
 
@@ -208,8 +212,9 @@ fn of_name_or_directory(
 
 /// Returns the stacks below an absolute directory, for the option `-s` with this `name`.
 ///
-/// The option chooses the stacks of that name. If there are none, it chooses those whose names are only
-/// guessed, and names them. Fails if there are neither, although the directory has stacks.
+/// The option chooses the stacks of that name. If there are none, it names stacks whose names are only guessed: those
+/// in a folder of that name, or else those that are named after their folders. Fails if it chooses none, although the
+/// directory has stacks.
 pub(super) fn below_directory(
     directory: &Path,
     name: Option<&str>,
@@ -222,13 +227,21 @@ pub(super) fn below_directory(
     if !indexes.is_empty()
         && let Some(name) = name
     {
-        let has_name = |at: &usize| name_of(&root, &project.stacks[*at]).as_deref() == Some(name);
-        let is_known = indexes.iter().any(has_name);
-        indexes
-            .retain(|at| if is_known { has_name(at) } else { project.stacks[*at].name.is_none() });
-        if indexes.is_empty() {
+        let project = &*project;
+        let has_name = |at: usize| name_of(&root, &project.stacks[at]).as_deref() == Some(name);
+        // A stack loses the name of its folder as soon as a second one is found there, but scripts still pass it.
+        let is_in_folder_of_name = |at: usize| {
+            let first_file = project.stacks[at].files.first().map(|it| project.path(it));
+            let folder = first_file.as_deref().and_then(Path::parent);
+            project.has_guessed_name(at) && folder.is_some_and(|it| disk::stack_name(it) == name)
+        };
+        let is_unnamed = |at: usize| project.stacks[at].name.is_none();
+
+        let tests: [&dyn Fn(usize) -> bool; 3] = [&has_name, &is_in_folder_of_name, &is_unnamed];
+        let Some(test) = tests.into_iter().find(|test| indexes.iter().any(|it| test(*it))) else {
             return Err(unknown(name, projects));
-        }
+        };
+        indexes.retain(|it| test(*it));
     }
 
     indexes.into_iter().map(|it| projects.deploy_at(&root, it)).collect()
@@ -427,7 +440,12 @@ pub(super) fn advice_for_unknown_name(
 
 /// The error for stacks of one name, such as staging and production, of which only one runs.
 fn ambiguous(name: &str, alternatives: &[&StackDeploy]) -> Error {
-    let choice = |deploy: &&StackDeploy| format!("`{}`", shell::word(&deploy.label()));
+    let choice = |deploy: &&StackDeploy| {
+        // Stacks that got their name from `-s` have no label of their own.
+        let file = deploy.source.files.last().filter(|_| deploy.source.qualifier.is_none());
+        let word = file.map_or_else(|| deploy.label(), |it| it.display().to_string());
+        format!("`{}`", shell::word(&word))
+    };
     let choices: Vec<_> = alternatives.iter().map(choice).collect();
     Error::usage(format!(
         "found {} stacks called `{name}`; choose one with {}",

@@ -17,6 +17,7 @@ use crate::cli::init;
 use crate::cli::nodes;
 use crate::cli::plan;
 use crate::cli::ports;
+use crate::cli::remove;
 use crate::cli::rules;
 use crate::cli::schema;
 use crate::cli::snapshot;
@@ -103,6 +104,8 @@ pub(super) enum CliCommand {
     Init(init::Arguments),
     /// List a stack in `swarm-plan.toml`, with the settings it needs
     Add(add::Arguments),
+    /// Delete a stack from `swarm-plan.toml`, or exclude a file
+    Remove(remove::Arguments),
     /// Convert a Docker Compose project to a stack file
     Convert(convert::Arguments),
     /// Start the language server for editors

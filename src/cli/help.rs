@@ -127,6 +127,13 @@ const EXAMPLES: &[(&str, &[Example])] = &[
     ("init", &[("Create the files in the current directory", "init")]),
     ("add", &[("Pass the arguments of your `docker stack deploy`", "add -c stack.yml shop")]),
     (
+        "remove",
+        &[
+            ("Delete the entry of a stack", "remove shop"),
+            ("Stop checking a file that you don't deploy", "remove tools/compose.yml"),
+        ],
+    ),
+    (
         "convert",
         &[
             ("Write `stack.yml` for the project in this directory", "convert"),

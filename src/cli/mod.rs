@@ -37,11 +37,13 @@ mod plan;
 mod ports;
 mod project;
 mod refusal;
+mod remove;
 mod rule_groups;
 mod rule_selection;
 mod rules;
 mod running_stacks;
 mod schema;
+mod settings_edit;
 mod snapshot;
 mod specs;
 mod statistics;
@@ -131,6 +133,7 @@ fn dispatch(arguments: Arguments, terminal: &mut Terminal) -> Result<Outcome, Er
         CliCommand::Lsp { .. } => lsp::run(global),
         CliCommand::Init(args) => init::run(&args, global, terminal),
         CliCommand::Add(args) => add::run(&args, global, terminal),
+        CliCommand::Remove(args) => remove::run(&args, global, terminal),
         CliCommand::Convert(args) => convert::run(&args, global, terminal),
         CliCommand::Completions(args) => completions::run(&args, &Arguments::command(), terminal),
         CliCommand::Man(args) => completions::manual(&args, Arguments::command(), terminal),

@@ -251,6 +251,10 @@ impl Published {
         SwarmSection {
             name: self.name.clone(),
             file: self.file.clone(),
+            inventory: match &self.source {
+                NodeSource::File { path, .. } => Some(error::path_for_display(path)),
+                NodeSource::Live | NodeSource::Assumed(_) => None,
+            },
             content: (!is_rejected).then_some(ports),
             rejections: self.rejections.clone(),
         }

@@ -13,15 +13,17 @@ use swarm_plan_core::source::{Files, SourceId, Sources};
 use swarm_plan_core::value::day::Day;
 
 use crate::analysis::not_checked::{GapKind, NotChecked, UnreadFilePart};
-use crate::analysis::settings::{Mistake, WILDCARD};
+use crate::analysis::settings::Mistake;
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
+use crate::cli::settings_edit::SettingsEntry;
 use crate::cli::terminal;
 use crate::deploy::{self, StackDeploy};
 use crate::output::{CheckOptions, CheckReport, ReportFormat, ReportedStack, StackDiagnostics};
 use crate::repository::discovery::{
     self, DeployId, Failure, Inventories, Origin, Project, ProjectSettings, SettingsCache,
-    SettingsFile, SkippedFile, SkippedInventory, StackDefinition, Tree, is_repository,
+    SettingsFile, SkippedFile, SkippedInventory, StackDeclarations, StackDefinition, Tree,
+    is_repository,
 };
 use crate::repository::disk::{Checkout, Disk, ReadAhead, Remembered};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -59,6 +61,8 @@ pub(super) struct OpenProjects<'a> {
     /// The settings by directory. They are cached separately, so that directories outside a
     /// repository share one search.
     settings: SettingsCache,
+    /// If these are the files of a commit, what the settings of the work tree say about the stacks.
+    work_tree_declarations: Option<StackDeclarations>,
     inventories: Inventories,
     /// A message for each file or directory that could not be read.
     pub unreadable: Vec<String>,
@@ -87,6 +91,7 @@ impl<'a> OpenProjects<'a> {
             texts: Arc::new(ReadAhead::new(checkout.clone())),
             disk: Remembered::new(checkout),
             settings,
+            work_tree_declarations: None,
             inventories: Inventories::default(),
             unreadable: Vec::new(),
             is_muted: false,
@@ -96,6 +101,25 @@ impl<'a> OpenProjects<'a> {
     /// Stops printing the mistakes in settings. They still cause [`Error::Told`].
     pub(super) fn muted(self) -> Self {
         Self { is_muted: true, ..self }
+    }
+
+    /// Applies the entries and the `exclude` of the work tree to these projects, which are those of a commit.
+    pub(super) fn described_by(self, work_tree: StackDeclarations) -> Self {
+        Self { work_tree_declarations: Some(work_tree), ..self }
+    }
+
+    /// Returns what the settings of the repository at `root` say about its stacks, without searching for them.
+    pub(super) fn declarations(&mut self, root: &Path) -> StackDeclarations {
+        if let Some(project) = self.by_root.get(root.as_os_str()) {
+            return project.declarations.clone();
+        }
+
+        let (files, _) = self.texts.checkout.files(root);
+        let tree = Tree::new(root.to_owned(), files, &*self.texts);
+        StackDeclarations::read(&tree, &mut self.settings, None).unwrap_or_else(|(path, _)| {
+            log::debug!("cannot read {}, so it does not apply to commits", path.display());
+            StackDeclarations::default()
+        })
     }
 
     /// Like [`Self::new`], but takes `text` for the settings of the absolute `folder`, and prints no mistakes.
@@ -179,8 +203,12 @@ impl<'a> OpenProjects<'a> {
 
         let asked = asked.iter().map(|it| it.display().to_string().replace('\\', "/")).collect();
         let tree = Tree { root: root.to_owned(), files, texts: &*self.texts, asked };
-        let settings = self.settings.for_folder(root, &self.disk);
-        settings.and_then(|it| Project::open_with(&tree, it)).map_err(unreadable_settings)
+        let settings = self.settings.for_folder(root, &self.disk).map_err(unreadable_settings)?;
+        match &self.work_tree_declarations {
+            Some(work_tree) => Project::open_commit(&tree, settings, work_tree),
+            None => Project::open_with(&tree, settings),
+        }
+        .map_err(unreadable_settings)
     }
 
     /// Returns the files under `folder` that the search for stacks skipped, with paths relative to the
@@ -263,10 +291,10 @@ impl<'a> OpenProjects<'a> {
         let directory = deploy::directory_of(first.as_deref())?;
         let configuration = self.configuration(&directory)?;
         if let Some(ProjectSettings { file, .. }) = configuration.as_deref()
-            && let Origin::Settings { path, .. } = &stack.from
+            && let Origin::Settings { path, line } = &stack.from
             && file.path == root.join(path)
         {
-            self.check_listed_files(file, root, stack)?;
+            self.check_listed_files(file, *line, root, stack)?;
         }
 
         let project = self.by_root.entry(root.into()).or_default();
@@ -393,19 +421,26 @@ impl<'a> OpenProjects<'a> {
         if self.is_muted { Ok(()) } else { report_mistakes(sources, mistakes, self.global) }
     }
 
-    /// Fails with a message if the settings list a file of the stack that does not exist.
+    /// Fails with a message if the entry of a stack, whose name is on this `line`, lists a file that does not exist.
     fn check_listed_files(
         &self,
         settings: &SettingsFile,
+        line: usize,
         root: &Path,
         stack: &StackDefinition,
     ) -> Result<(), Error> {
-        let stacks = settings.settings.stacks.iter();
-        let entries = stacks
-            .filter(|it| Some(&it.name.value) == stack.name.as_ref() || it.name.contains(WILDCARD));
+        let entries = SettingsEntry::all(settings).filter(|it| {
+            (Some(it.name()) == stack.name.as_deref() || it.is_pattern()) && it.line() == line
+        });
         let is_in_stack = |path: &Path| stack.files.iter().any(|it| root.join(it) == path);
-        let mistakes: Vec<_> =
-            entries.flat_map(|it| settings.missing_files(it, &self.disk, is_in_stack)).collect();
+        let mut mistakes = Vec::new();
+        for entry in entries {
+            for mut mistake in settings.missing_files(entry.setting(), &self.disk, is_in_stack) {
+                let removal = format!("or delete the entry with `{}`", entry.remove_command());
+                mistake.help = mistake.help.map(|it| format!("{it}\n{removal}"));
+                mistakes.push(mistake);
+            }
+        }
         if mistakes.is_empty() {
             return Ok(());
         }

@@ -66,6 +66,7 @@ pub(super) fn group(
             // swarm.
             deploy.swarm.nodes = Some(PathBuf::new());
             deploy.swarm.skipped_nodes = None;
+            deploy.options.is_for_running_swarm = true;
         }
     }
 

@@ -6,6 +6,7 @@ use clap::ValueEnum;
 use swarm_plan_core::value::shell;
 
 use crate::cli::ports::FirewallArg;
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::repository::disk;
 use crate::rules;
 
@@ -17,6 +18,7 @@ const SYNONYMS: &[(&[&str], &str)] = &[
     (&["verify", "fix"], "check"),
     (&["deploy", "apply", "dry-run"], "diff"),
     (&["status"], "watch"),
+    (&["rm", "delete", "exclude"], "remove"),
     (&["server", "language-server"], "lsp"),
 ];
 
@@ -51,7 +53,7 @@ const NODE_FAILURE_OPTIONS: &[&str] = &[
 /// Our commands, options of other tools that they lack, and what to do instead. The first row that fits applies.
 const FOR_OPTIONS: &[(&[&str], &[&str], &str)] = &[
     (ANY, &["-o", "--output"], "to write the output to a file, add `> FILE`"),
-    (ANY, &["--exclude"], "list the files under `exclude` in swarm-plan.toml"),
+    (ANY, &["--exclude"], "`swarm-plan remove FILE` excludes a file in swarm-plan.toml"),
     (ANY, &["--config"], "pass a stack file with `-c`, or a swarm-plan.toml with `--settings`"),
     (ANY, &["-e", "--env"], "set the variable in your shell, or pass a file with `--env-file`"),
     (&["check", "diff", "plan", "ports"], &["-i"], "pass the inventory with `--nodes FILE`"),
@@ -190,6 +192,21 @@ pub(super) fn for_argument(command: &str, typed: &str) -> Option<String> {
         (*commands == ANY || commands.contains(&command)) && options.contains(&typed)
     });
     row.map(|&(.., tip)| tip.to_owned())
+}
+
+/// Returns the tip for an `add` that has too many arguments. `words` are those after `add`.
+pub(super) fn for_add(words: &[String]) -> Option<String> {
+    let own = words.iter().position(|it| it == "deploy").map(|at| &words[at + 1..]);
+    if let Some(own) = own.filter(|_| words.iter().any(|it| it == "stack")) {
+        let command = SuggestedCommand::local("swarm-plan add").words(own);
+        return Some(format!("pass only the arguments of the deploy command: `{command}`"));
+    }
+
+    let follows_option = |at: usize| at > 0 && words[at - 1].starts_with('-');
+    let is_bare_file = |at: &usize| disk::is_yaml(Path::new(&words[*at])) && !follows_option(*at);
+    let file =
+        &words[(0..words.len()).find(|at| is_bare_file(at) && !words[*at].starts_with('-'))?];
+    Some(format!("pass each stack file with its own `-c`, as in `-c {}`", shell::word(file)))
 }
 
 /// Returns the tip for a value that an option of `command` does not take. A missing value is empty.

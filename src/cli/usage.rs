@@ -183,7 +183,11 @@ fn with_tips(mut error: clap::Error, words: &[OsString], command: &clap::Command
         error.insert(ContextKind::InvalidArg, ContextValue::String(word.to_owned()));
         Some(format!("write `-{word}`, with two hyphens"))
     } else {
-        tips::for_argument(subcommand_name.unwrap_or_default(), &mistyped)
+        let command = subcommand_name.unwrap_or_default();
+        let own = words.iter().skip_while(|it| *it != command).skip(1);
+        let own: Vec<_> = own.map(|it| it.to_string_lossy().into_owned()).collect();
+        let for_add = || if command == "add" { tips::for_add(&own) } else { None };
+        tips::for_argument(command, &mistyped).or_else(for_add)
     };
     if let Some(tip) = tip {
         error.remove(ContextKind::SuggestedArg);

@@ -45,6 +45,7 @@ pub(crate) mod supplied;
 mod swarm;
 mod swarm_context;
 pub(crate) mod variables;
+mod working_directory;
 
 pub(crate) use error::InputError;
 pub(crate) use inputs::{DeployInputs, SharedFiles};

@@ -245,7 +245,14 @@ fn describe_candidates(
             // No command or setting names the stack.
             _ => None,
         };
+        let relative = |path: &PathBuf| {
+            let path = super::full_path(path);
+            path.strip_prefix(&deploy.source.root).unwrap_or(&path).to_string_lossy().into_owned()
+        };
         candidates.push(NeighborCandidate {
+            relative_files: home.files.iter().map(relative).collect(),
+            env_files: deploy.all_env_files().map(relative).collect(),
+            is_named_with_others: deploy.options.is_named_with_others,
             home,
             // The ways in which scripts deploy the stack.
             routes: deploy.site().routes.to_vec(),

@@ -31,12 +31,16 @@ pub(crate) struct RunOptions {
     pub strict: bool,
     /// The day of the deploy, if it is in the past.
     pub day: Option<Day>,
+    /// Whether it is for a running swarm, even if the deploy does not carry a copy of that.
+    pub is_for_running_swarm: bool,
     /// Whether images are looked up; `None` leaves that to the command.
     pub images: Option<bool>,
     /// The lookups of images that reading the deploy makes.
     pub lookups: ImageLookups,
     /// Whether the user names its file, and nothing deploys it. Such stacks probably share a swarm.
     pub is_named: bool,
+    /// Whether the command line has several arguments that select stacks, and this is one of those stacks.
+    pub is_named_with_others: bool,
     /// Whether [`with_known_inputs`](super::StackDeploy::with_known_inputs) was applied.
     pub has_known_inputs: bool,
     /// Whether `-c` names files that are not a stack of their repository. Nothing then says that the

@@ -19,6 +19,7 @@ use crate::deploy::footprint::CreatedObjects;
 use crate::deploy::parse_cache::ParseCache;
 use crate::deploy::swarm::{ParsedNodes, ReplacedInventory};
 use crate::deploy::swarm_context::NodeSource;
+use crate::deploy::working_directory::WorkingDirectory;
 use crate::deploy::{DeployInputs, InputError, StackDeploy, variables};
 use crate::masking::mask::stream;
 use crate::remote::engine::may_hide_objects;
@@ -120,7 +121,7 @@ impl StackDeploy {
     ) -> Result<DeployInputs, InputError> {
         self.options.levels.client = Some(self.client(Some(cluster), workspace));
         self.swarm.nodes = None;
-        self.swarm.live = None;
+        self.options.is_for_running_swarm |= self.swarm.live.take().is_some();
         let inputs = self.read_from(workspace)?;
         Ok(DeployInputs { existing: inputs.deploy.existing_in(Some(cluster)), ..inputs })
     }
@@ -176,6 +177,14 @@ impl StackDeploy {
 
         let mut sources = Sources::default();
         let files = self.read_stack_files(workspace, &mut sources)?;
+
+        let uses_directory =
+            sources.all().any(|(_, file)| WorkingDirectory::is_mentioned_in(&file.text));
+        let environment = if uses_directory {
+            WorkingDirectory::of(&self).apply_to(environment)
+        } else {
+            environment
+        };
 
         // Text such as `{{ tag }}` or `__TAG__` is replaced before Docker sees it, so it is recorded as unknown.
         // A file's name, the settings or Jinja statements can show that the file has such placeholders.

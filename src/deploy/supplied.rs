@@ -2,18 +2,20 @@
 //!
 //! Reports suggest `swarm-plan add` for these findings, and that command tries a setting for each kind.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use swarm_plan_core::source::{Files, Sources};
 
 use crate::deploy::StackDeploy;
 use crate::deploy_tools::command::SuggestedCommand;
+use crate::models::message_format::is_misspelling;
 use crate::repository::discovery::{
-    DeployEvidence, Origin, likely_base, looks_like_mark, path, suspected_marks,
+    Completeness, DeployEvidence, Origin, looks_like_mark, path, suspected_marks, with_base,
 };
 use crate::repository::disk::Disk;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::rule::{FailureScope, Group};
 use crate::rules::{self, id};
 
 /// What a deploy can add to the files that we check.
@@ -38,7 +40,7 @@ impl SuppliedInput {
             return None;
         }
         if [id::UNSET_VARIABLE, id::REQUIRED_VARIABLE_MISSING].contains(&rule) {
-            return Some(Self::Variable);
+            return (!finding.cause.is_typo).then_some(Self::Variable);
         }
         if !placeholder_patterns(finding, sources).is_empty() {
             return Some(Self::Placeholder);
@@ -51,7 +53,7 @@ impl SuppliedInput {
             _ if id::UNDECLARED_IN_SECTION.iter().any(|(it, _)| *it == rule) => {
                 Some(Self::StackFile)
             }
-            _ => id::ABSENT_FILES.contains(&rule).then_some(Self::File),
+            _ => (id::ABSENT_FILES.contains(&rule) && !finding.cause.is_typo).then_some(Self::File),
         }
     }
 
@@ -62,30 +64,36 @@ impl SuppliedInput {
             return source.evidence != DeployEvidence::Deployed && self != Self::Variable;
         }
 
-        // The command adds only the keys that an entry lacks.
+        // The command extends the lists of an entry, but keeps its other values.
         match self {
-            Self::Placeholder => true,
+            Self::Placeholder | Self::File => true,
             Self::ComposeMerge => source.method.tool.is_none(),
             Self::Variable => source.listed_strict.is_none() && !source.unknown.variables,
-            Self::File => source.unknown.files.given.is_empty(),
             Self::StackFile => false,
         }
     }
 
-    /// Returns that command. A file that lacks a part of its stack comes after the base that its name suggests.
+    /// Returns that command. An override comes after its base.
     pub(crate) fn add_command(self, deploy: &StackDeploy) -> SuggestedCommand {
         let source = &deploy.source;
-        let base = match (self, &source.files[..]) {
-            (Self::StackFile, [file]) => {
-                likely_base(&file.to_string_lossy(), |it| Disk.size(it.as_ref()).is_ok())
+        let name = source.name.as_deref().filter(|_| !deploy.is_name_inferred());
+        match &source.files[..] {
+            // Its env files tell an entry from that of another environment.
+            files if matches!(source.origin, Some(Origin::Settings { .. })) => {
+                let command = SuggestedCommand::local("swarm-plan add").stack_files(files);
+                command.env_files(&source.env_files).arguments(name)
             }
-            _ => None,
-        };
-        let files = base.into_iter().map(PathBuf::from).chain(source.files.iter().cloned());
-        SuggestedCommand::add_stack(
-            files,
-            source.name.as_deref().filter(|_| !deploy.is_name_inferred()),
-        )
+            // With placeholders, a file cannot be parsed, and only seems to lack images.
+            [file] if self != Self::Placeholder => {
+                let known = if self == Self::StackFile {
+                    Completeness::LacksPart
+                } else {
+                    Completeness::Unknown
+                };
+                SuggestedCommand::add_stack(with_base(&file.to_string_lossy(), known, &Disk), name)
+            }
+            files => SuggestedCommand::add_stack(files, name),
+        }
     }
 }
 
@@ -121,6 +129,53 @@ pub(crate) fn placeholder_patterns(finding: &TrackedFinding, sources: &Sources) 
         patterns.extend(names.filter(|it| !it.contains(['$', '{', ' '])).map(str::to_owned));
     }
     patterns
+}
+
+/// Returns the words in upper case that an error touches, such as `ADMIN_LOGIN_HERE`, for a stack that a program is known
+/// to rewrite. A word that resembles a valid value, as `START_FIRST` does, is more likely a mistake.
+pub(crate) fn uppercase_markers(finding: &TrackedFinding, sources: &Sources) -> Vec<String> {
+    // With `rewritten-by`, the errors with which Docker rejects a stack have become warnings.
+    let is_error = finding.severity == Severity::Error
+        || finding.stops == FailureScope::Deploy
+        || rules::is_refusal(finding.rule, Severity::Error);
+    // A password can be in upper case too, and must not be copied to the settings.
+    let is_about_secret = rules::definition(finding.rule).group == Group::Secrets;
+    let text = &sources.get(finding.span.source).text;
+    let touched = text.get(finding.span.range()).unwrap_or_default();
+    if !is_error || is_about_secret || finding.cause.is_typo || touched.contains('\n') {
+        return Vec::new();
+    }
+
+    let before = &text[..finding.span.start()];
+    let line_start = before.rsplit('\n').next().unwrap_or_default();
+    if line_start.contains("cap_") {
+        return Vec::new();
+    }
+
+    let mut markers = Vec::new();
+    let mut start = 0;
+    for word in touched.split(|it: char| !it.is_ascii_alphanumeric() && it != '_') {
+        let (before, after) = (&touched[..start], &touched[start + word.len()..]);
+        start += word.len() + after.chars().next().map_or(0, char::len_utf8);
+
+        let is_variable = before.ends_with('$') || before.ends_with("${") || after.starts_with('=');
+        if looks_like_mark(word) && !is_variable && !resembles_valid_value(word) {
+            markers.push(word.to_owned());
+        }
+    }
+    markers
+}
+
+/// Whether a word in upper case is a number, a signal, or a keyword of a stack file or a part of one.
+fn resembles_valid_value(word: &str) -> bool {
+    const KEYWORDS: &str = "always any bind cluster cmd continue dnsrr failure false first global global_job host \
+        ingress job manager none npipe on_failure overlay pause replicated replicated_job rollback sctp shell start \
+        start_first stop stop_first tmpfs true unless_stopped volume worker";
+
+    let lowercase = word.to_lowercase();
+    word.starts_with(char::is_numeric)
+        || word.starts_with("SIG") && !word.contains('_')
+        || KEYWORDS.split_whitespace().any(|it| it == lowercase || is_misspelling(it, &lowercase))
 }
 
 /// A value of the wrong type can also be `cap_add: NET_ADMIN`, which needs a list.

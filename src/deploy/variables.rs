@@ -21,6 +21,7 @@ use crate::analysis::settings::RenderingSettings;
 use crate::analysis::value_origin::{EnvFileLocation, VariableOrigins};
 use crate::deploy::DeployInputs;
 use crate::deploy::env_placeholders::with_env_placeholders;
+use crate::deploy::working_directory::WorkingDirectory;
 use crate::deploy::{InputError, StackDeploy, Workspace, relativize_path};
 use crate::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
 use crate::deploy_tools::shell_file::UnexpandedValue;
@@ -328,6 +329,13 @@ fn merge_variables(
     if sourced.is_empty() && deploy.source.env_files.is_empty() && git_ignored.is_empty() {
         return Ok(workspace.variables.clone());
     }
+
+    // An env file can refer to the directory of the deploy, as in `DATA=$PWD/data`.
+    let mut workspace = workspace.clone();
+    if let directory @ WorkingDirectory::Known(_) = WorkingDirectory::of(deploy) {
+        workspace.variables = directory.apply_to(workspace.variables);
+    }
+    let workspace = &workspace;
 
     let mut reader = Reader { deploy, workspace, variables: BTreeMap::new() };
     for path in &git_ignored {

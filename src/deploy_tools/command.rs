@@ -254,6 +254,11 @@ impl SuggestedCommand {
         Self::local("swarm-plan add").stack_files(&files).argument(name.unwrap_or("NAME"))
     }
 
+    /// Returns the command that excludes a file in the settings.
+    pub(crate) fn remove_file(path: &Path) -> Self {
+        Self::local("swarm-plan remove").argument(&as_value(path))
+    }
+
     /// Adds `-c` for each stack file. Its value is a line of CSV.
     pub(crate) fn stack_files(mut self, paths: &[PathBuf]) -> Self {
         for path in paths {

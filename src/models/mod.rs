@@ -13,6 +13,7 @@ pub(crate) mod files;
 pub(crate) mod listening;
 pub(crate) mod manual_change;
 pub(crate) mod message_format;
+pub(crate) mod misspelled_file;
 pub(crate) mod mounts;
 pub(crate) mod program_settings;
 pub(crate) mod proxy_networks;

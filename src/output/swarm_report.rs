@@ -36,6 +36,8 @@ pub(crate) struct SwarmSection<T> {
     pub name: String,
     /// The stack file, if the swarm has one stack and another stack has the same name.
     pub file: Option<String>,
+    /// The path of its inventory.
+    pub inventory: Option<String>,
     /// `None` if Docker rejects all of its stacks.
     pub content: Option<T>,
     pub rejections: Vec<Rejection>,
@@ -82,6 +84,7 @@ impl<T> Swarms<T> {
         let section = SwarmSection {
             name: String::new(),
             file: None,
+            inventory: None,
             content: Some(content),
             rejections: Vec::new(),
         };
@@ -93,6 +96,7 @@ impl<T> Swarms<T> {
         let sections = self.0.iter().map(|it| SwarmSection {
             name: it.name.clone(),
             file: it.file.clone(),
+            inventory: it.inventory.clone(),
             content: it.content.as_ref().map(&convert),
             rejections: it.rejections.clone(),
         });
@@ -115,12 +119,20 @@ impl<T> Swarms<T> {
     /// Returns the content of each swarm, after the end of its heading if there are several.
     fn headed(&self) -> impl Iterator<Item = (Option<String>, &T)> {
         let are_several = self.are_several();
+        let noun = self.noun();
         self.0.iter().filter_map(move |SwarmSection { name, file, content, .. }| {
             let source =
                 file.as_ref().map(|it| format!(", deployed from {it}")).unwrap_or_default();
-            let heading = are_several.then(|| format!("swarm that runs {name}{source}"));
+            let heading = are_several.then(|| format!("{noun} that runs {name}{source}"));
             Some((heading, content.as_ref()?))
         })
+    }
+
+    /// Returns what the report calls a section. If all have one inventory, they are alternatives for the same nodes.
+    pub(super) fn noun(&self) -> &'static str {
+        let first = self.0.first().and_then(|it| it.inventory.as_ref());
+        let share_nodes = first.is_some() && self.0.iter().all(|it| it.inventory.as_ref() == first);
+        if share_nodes { "alternative" } else { "swarm" }
     }
 
     /// Whether the report has the sections of several swarms.
@@ -286,14 +298,15 @@ pub(super) struct SwarmResult {
 }
 
 impl SwarmResult {
-    /// Returns the first of the results with the worst status, and counts the other swarms that have problems.
-    pub(super) fn worst(results: Vec<(DeployStatus, Self)>) -> Option<Self> {
+    /// Returns the first of the results with the worst status, and counts the other swarms that have problems. `noun`
+    /// is the word for one of them.
+    pub(super) fn worst(results: Vec<(DeployStatus, Self)>, noun: &str) -> Option<Self> {
         let worst = results.iter().map(|(status, _)| *status).max()?;
         let troubled = results.iter().filter(|(status, _)| *status > DeployStatus::Works).count();
         let (_, mut first) = results.into_iter().find(|(status, _)| *status == worst)?;
         if troubled > 1 {
             let verb = if troubled == 2 { "needs" } else { "need" };
-            let others = format_count(troubled - 1, "other swarm");
+            let others = format_count(troubled - 1, &format!("other {noun}"));
             first.text = format!("{}; {others} also {verb} attention", first.text);
         }
         Some(first)

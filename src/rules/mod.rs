@@ -127,6 +127,7 @@ pub(crate) mod id {
             refusals::UNDEFINED_VOLUME.id,
         ],
     ];
+    pub(crate) const NOT_A_STACK_FILE: &str = compose::not_a_stack_file::RULE.id;
     pub(crate) const IMAGE_MISSING: &str = refusals::IMAGE_MISSING.id;
     pub(crate) const EMPTY_STACK: &str = compose::empty_stack::RULE.id;
     pub(crate) const REQUIRED_PORT_CLOSED: &str = inventory::required_port_closed::RULE.id;

@@ -50,7 +50,7 @@ fn unread_files_are_kept_apart_from_the_limits() {
     let expected = [
         "Could not read: the skipped file live.yml (an override file, but no deploy command shows its base file).",
         "Not checked: your swarm's external secrets (use --live) and 50 variables (--env-file).",
-        "If you deploy live.yml, run `swarm-plan add -c live.yml NAME`. If not, add it to `exclude` in swarm-plan.toml.",
+        "If you deploy live.yml, run `swarm-plan add -c stack.yml -c live.yml NAME`. If not, run `swarm-plan remove live.yml`.",
         "✓ no problems found in stack.yml",
     ];
     assert_eq!(report.lines().collect::<Vec<_>>(), expected);

@@ -8,22 +8,31 @@ use indexmap::IndexSet;
 use swarm_plan_core::plural::format_count;
 
 use crate::cli::add::draft::Draft;
-use crate::cli::add::trial::{ListedStack, Trial, vanished_findings};
+use crate::cli::add::not_a_stack_file;
+use crate::cli::add::trial::{Trial, check_others, try_with, vanished_findings};
+use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::deploy::full_path;
-use crate::deploy::supplied::{SuppliedInput, is_misplaced, placeholder_patterns};
+use crate::deploy::supplied::{
+    SuppliedInput, is_misplaced, placeholder_patterns, uppercase_markers,
+};
 use crate::deploy_tools::Tool;
 use crate::deploy_tools::compose::DEFAULT_FILES;
+use crate::masking::mask::stream;
 use crate::repository::discovery::{has_merge_tags, mentions_deploy};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::framework::rule::FailureScope;
+use crate::rules::id;
 
 /// How often all candidates are tried. One error can hide the next, as invalid YAML hides everything.
 const MAX_ROUNDS: usize = 6;
 
+/// The most errors whose markers are tried in one round. Each trial checks the stack again.
+const MAX_MARKER_GROUPS: usize = 16;
+
 /// Adds a setting to a draft, if the trial shows a reason for it.
-type Candidate = fn(&Trial, &ListedStack, &mut Draft);
+type Candidate = fn(&Trial, &mut Draft);
 
 /// The settings after all trials.
 pub(super) struct Completed {
@@ -32,6 +41,8 @@ pub(super) struct Completed {
     pub hidden_elsewhere: Vec<String>,
     /// Why Docker still rejects the stack, if it does.
     pub rejection: Option<Rejection>,
+    /// The absolute path of the last file of each guessed stack that has the same name.
+    pub guessed_namesakes: Vec<PathBuf>,
 }
 
 /// The errors that no setting has removed.
@@ -43,50 +54,100 @@ pub(super) enum Rejection {
 }
 
 /// Adds the settings without which `check` would report false errors for the stack.
-pub(super) fn complete(plain: &Draft, stack: &ListedStack) -> Result<Completed, Error> {
+pub(super) fn complete(plain: &Draft, global: &GlobalArgs) -> Result<Completed, Error> {
     const CANDIDATES: [Candidate; 4] = [placeholders, compose, lenience, given_files];
 
-    let mut trial = stack.try_with(plain)?;
-    let known_placeholders = trial.deploy.source.rendering.placeholders.len();
-    let mut draft = plain.clone();
+    let mut best = Attempt { draft: plain.clone(), trial: try_with(plain, global)? };
+    refuse_other_formats(&best.trial)?;
+    let known_placeholders = best.trial.deploy.source.rendering.placeholders.len();
     for _ in 0..MAX_ROUNDS {
-        let start = draft.text();
+        let start = best.draft.document.text();
         for candidate in CANDIDATES {
-            let mut next = draft.clone();
-            candidate(&trial, stack, &mut next);
-            if next.text() == draft.text() {
-                continue;
-            }
-
-            let result = stack.try_with(&next)?;
-            if !vanished_findings(slice::from_ref(&trial.report), slice::from_ref(&result.report))
-                .is_empty()
-            {
-                draft = next;
-                trial = result;
-            }
+            best.keep_if_useful(candidate, global)?;
         }
-        if draft.text() == start {
+        // A word in upper case is weak evidence, so the words of each error must prove themselves.
+        for markers in best.marker_groups() {
+            best.keep_if_useful(|_, draft| draft.add_placeholders(markers), global)?;
+        }
+        if best.draft.document.text() == start {
             break;
         }
     }
 
+    let Attempt { draft, trial } = best;
     let mut hidden_elsewhere = Vec::new();
     if trial.deploy.source.rendering.placeholders.len() > known_placeholders {
         hidden_elsewhere =
-            vanished_findings(&stack.check_others(plain)?, &stack.check_others(&draft)?);
+            vanished_findings(&check_others(plain, global)?, &check_others(&draft, global)?);
     }
-    Ok(Completed { draft, hidden_elsewhere, rejection: trial.rejection() })
+    let rejection = trial.rejection();
+    Ok(Completed { draft, hidden_elsewhere, rejection, guessed_namesakes: trial.guessed_namesakes })
 }
 
-fn placeholders(trial: &Trial, _: &ListedStack, draft: &mut Draft) {
+/// Fails if a file is for another program, such as Kubernetes.
+fn refuse_other_formats(trial: &Trial) -> Result<(), Error> {
+    let mut findings = trial.report.tracked_findings();
+    match findings.find(|it| it.rule == id::NOT_A_STACK_FILE && it.severity == Severity::Error) {
+        Some(finding) => {
+            Err(not_a_stack_file(trial.report.sources.get(finding.span.source).name.as_ref()))
+        }
+        None => Ok(()),
+    }
+}
+
+/// A draft, and the result of checking its stack.
+struct Attempt {
+    draft: Draft,
+    trial: Trial,
+}
+
+impl Attempt {
+    /// Applies an `edit` to the draft, if that makes a finding disappear.
+    fn keep_if_useful(
+        &mut self,
+        edit: impl FnOnce(&Trial, &mut Draft),
+        global: &GlobalArgs,
+    ) -> Result<(), Error> {
+        let mut draft = self.draft.clone();
+        edit(&self.trial, &mut draft);
+        if draft.document.text() == self.draft.document.text() {
+            return Ok(());
+        }
+
+        let trial = try_with(&draft, global)?;
+        let [before, after] = [&self.trial, &trial].map(|it| slice::from_ref(&it.report));
+        if !vanished_findings(before, after).is_empty() {
+            *self = Self { draft, trial };
+        }
+        Ok(())
+    }
+
+    /// Returns the words in upper case that each error touches, if a program rewrites the stack.
+    fn marker_groups(&self) -> Vec<Vec<String>> {
+        if !self.draft.has_key("rewritten-by") {
+            return Vec::new();
+        }
+
+        let report = &self.trial.report;
+        let groups = report.tracked_findings().map(|it| uppercase_markers(it, &report.sources));
+        let groups: IndexSet<_> = groups.map(without_secrets).filter(|it| !it.is_empty()).collect();
+        groups.into_iter().take(MAX_MARKER_GROUPS).collect()
+    }
+}
+
+/// Leaves out the repetitions among `texts`, and those that a report would mask.
+fn without_secrets(texts: Vec<String>) -> Vec<String> {
+    let public: IndexSet<_> = texts.into_iter().filter(|it| !stream::would_hide(it)).collect();
+    Vec::from_iter(public)
+}
+
+fn placeholders(trial: &Trial, draft: &mut Draft) {
     let findings = trial.findings_about(SuppliedInput::Placeholder);
-    let patterns: IndexSet<_> =
-        findings.flat_map(|it| placeholder_patterns(it, &trial.report.sources)).collect();
-    draft.add_placeholders(patterns.into_iter().collect());
+    let patterns = findings.flat_map(|it| placeholder_patterns(it, &trial.report.sources));
+    draft.add_placeholders(without_secrets(patterns.collect()));
 }
 
-fn compose(trial: &Trial, stack: &ListedStack, draft: &mut Draft) {
+fn compose(trial: &Trial, draft: &mut Draft) {
     let source = &trial.deploy.source;
     if source.method.tool() != Tool::Docker || source.is_given_to_docker() {
         return;
@@ -98,7 +159,7 @@ fn compose(trial: &Trial, stack: &ListedStack, draft: &mut Draft) {
     let reason = if has_tags {
         "Compose merges the files, because one has `!reset` or `!override`.".to_owned()
     } else if let Some((path, _)) =
-        scripts.find(|(_, text)| renders_with_compose(text, &stack.files))
+        scripts.find(|(_, text)| renders_with_compose(text, &source.files))
     {
         format!("{} runs `compose config` on the files.", path.escape_debug())
     } else {
@@ -123,7 +184,7 @@ fn renders_with_compose(script: &str, files: &[PathBuf]) -> bool {
         && script.replace("\\\n", " ").lines().any(prints_config)
 }
 
-fn lenience(trial: &Trial, _: &ListedStack, draft: &mut Draft) {
+fn lenience(trial: &Trial, draft: &mut Draft) {
     let unset = trial.stack.variables.iter().filter(|it| !it.is_set && !it.has_default);
     let names: IndexSet<_> = unset.map(|it| it.name.as_str()).collect();
     let has_outside_file =
@@ -148,18 +209,30 @@ fn lenience(trial: &Trial, _: &ListedStack, draft: &mut Draft) {
     draft.add_key("strict", false.into(), Some(reason));
 }
 
-fn given_files(trial: &Trial, stack: &ListedStack, draft: &mut Draft) {
+fn given_files(trial: &Trial, draft: &mut Draft) {
     let root = &trial.deploy.source.root;
     let mut files = trial.absent_files();
     files.retain(|it| it.starts_with(root) && !is_misplaced(it, root, &trial.overview.files));
-    if !files.is_empty() {
-        let paths = files.iter().map(|it| stack.written_path(it)).collect();
-        let reason = "The deploy supplies these files, which are missing or empty here.";
-        draft.add_key("given-files", paths, Some(reason.to_owned()));
-    }
+
+    let paths = files.iter().map(|it| draft.document.written_path(it)).collect();
+    let reason = "The deploy supplies these files, which are missing or empty here.";
+    draft.extend_key("given-files", paths, reason);
 }
 
 impl Trial {
+    /// Whether Docker rejects this stack for lacking something that the files of the `fuller` one supply.
+    pub(super) fn lacks_part_of(&self, fuller: &Self) -> bool {
+        let lacking = |trial: &Self| -> BTreeSet<_> {
+            let findings = trial.findings_about(SuppliedInput::StackFile);
+            let errors = findings.filter(|it| it.severity == Severity::Error);
+            let place = |it: &TrackedFinding| {
+                (it.rule, trial.report.sources.get(it.span.source).name.clone(), it.span.start())
+            };
+            errors.map(place).collect()
+        };
+        !lacking(self).is_subset(&lacking(fuller))
+    }
+
     fn rejection(&self) -> Option<Rejection> {
         let findings = self.report.tracked_findings();
         let errors = findings
@@ -178,18 +251,27 @@ impl Trial {
     }
 
     /// Returns the absolute paths of the env files, configs and secrets that are missing, or that Swarm rejects as empty.
+    /// Leaves out misspelled paths, and those with a secret, as in `file: ${DB_PASSWORD}`.
     fn absent_files(&self) -> BTreeSet<PathBuf> {
         let stack = &self.stack;
         let objects = stack.configs.iter().chain(&stack.secrets).filter_map(|it| it.file.as_ref());
         let env_files = stack.services.iter().flat_map(|it| &it.env_file);
         let files = objects.map(|it| (it, 1)).chain(env_files.map(|it| (it, 0)));
 
-        let known = files.filter(|(file, _)| !file.place.is_unset());
-        let absent = known.filter_map(|(file, least_size)| {
+        let typos = self.report.tracked_findings().filter(|it| it.cause.is_typo);
+        let typos: BTreeSet<_> = typos.map(|it| it.span).collect();
+        let mut misspelled = BTreeSet::new();
+        let mut absent = BTreeSet::new();
+        for (file, least_size) in files.filter(|(it, _)| !it.place.is_unset()) {
             let path = full_path(&Path::new(&stack.working_dir).join(&file.value));
             let is_usable = path.metadata().is_ok_and(|it| it.len() >= least_size);
-            (!is_usable && !stack.files_elsewhere.contains(path.to_str()?)).then_some(path)
-        });
-        absent.collect()
+            let is_elsewhere = path.to_str().is_none_or(|it| stack.files_elsewhere.contains(it));
+            if typos.contains(&file.span()) {
+                misspelled.insert(path);
+            } else if !is_usable && !is_elsewhere && !stream::would_hide(&file.value) {
+                absent.insert(path);
+            }
+        }
+        &absent - &misspelled
     }
 }

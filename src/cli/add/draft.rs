@@ -1,17 +1,15 @@
-//! A settings file in memory, to which one entry and its keys are added. Its comments and layout stay.
+//! The settings in memory, with the entry that `add` creates or completes.
 
 use std::fmt::Write;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
-use toml_edit::{Array, ArrayOfTables, DocumentMut, InlineTable, Item, Table, TableLike, Value};
+use toml_edit::{Item, TableLike, Value};
 
 use crate::analysis::settings::WILDCARD;
+use crate::cli::error::Error;
+use crate::cli::settings_edit::layout::{self, append_inline, wrapped};
+use crate::cli::settings_edit::{SettingsDocument, texts};
 use crate::repository::disk::normalize_path;
-
-const BYTE_ORDER_MARK: &str = "\u{feff}";
-
-/// The length above which a list gets a line for each item.
-const MAX_LIST_WIDTH: usize = 64;
 
 const PLACEHOLDERS_COMMENT: &str =
     "# The deploy replaces this text. The setting applies to all stacks.\n";
@@ -19,10 +17,11 @@ const PLACEHOLDERS_COMMENT: &str =
 /// The settings, with the entry of one stack.
 #[derive(Clone)]
 pub(super) struct Draft {
-    original: String,
-    document: DocumentMut,
+    pub document: SettingsDocument,
     /// The position of the entry in `stacks`.
-    index: usize,
+    pub index: usize,
+    /// The entry as it was, if it had other files.
+    pub replaced: Option<String>,
     new_keys: Vec<NewKey>,
     new_placeholders: Vec<String>,
 }
@@ -36,41 +35,72 @@ struct NewKey {
 }
 
 impl Draft {
-    /// Finds the entry with this name and these files in the settings `text`, or else adds one.
-    pub(super) fn new(text: &str, name: &str, files: &[String]) -> Option<Self> {
-        let plain = text.trim_start_matches(BYTE_ORDER_MARK).replace("\r\n", "\n");
-        let document: DocumentMut = plain.parse().ok()?;
-        let all = entries(&document);
-        let existing = all.iter().position(|it| describes(*it, name, files, ""));
-        let inherited = all.iter().find_map(|it| keys_of_pattern(*it, name, files));
-        let index = existing.unwrap_or(all.len());
+    /// Starts with the entry at this index.
+    pub(super) fn of_entry(document: SettingsDocument, index: usize) -> Self {
+        Self { document, index, replaced: None, new_keys: Vec::new(), new_placeholders: Vec::new() }
+    }
 
-        let mut draft = Self {
-            original: text.to_owned(),
-            document,
-            index,
-            new_keys: Vec::new(),
-            new_placeholders: Vec::new(),
-        };
-        if existing.is_none() {
-            append_entry(&mut draft.document)?;
-            draft.add_key("name", name.into(), None);
-            draft.add_key("files", files.iter().collect(), None);
-            // The new entry takes the stack away from one with a `*`.
-            for (key, value) in inherited.unwrap_or_default() {
-                draft.add_key(&key, value, None);
-            }
+    /// Starts with a new entry.
+    pub(super) fn new(
+        mut document: SettingsDocument,
+        name: &str,
+        files: &[String],
+    ) -> Result<Self, Error> {
+        let inherited = document.entries().find_map(|it| keys_of_pattern(it, name, files));
+        let index = document.append_entry()?;
+
+        let mut draft = Self::of_entry(document, index);
+        draft.add_key("name", name.into(), None);
+        draft.add_key("files", files.iter().collect(), None);
+        // The new entry takes the stack away from one with a `*`.
+        for (key, value) in inherited.unwrap_or_default() {
+            draft.add_key(&key, value, None);
         }
-        Some(draft)
+        Ok(draft)
+    }
+
+    /// Gives a key of the entry other `paths`, because the entry cannot be right.
+    pub(super) fn replace_paths(&mut self, key: &str, paths: &[String]) -> Result<(), Error> {
+        if self.replaced.is_none() {
+            self.replaced = Some(self.document.clone().remove_entry(self.index)?);
+        }
+
+        let value = wrapped(paths.iter().collect());
+        if let Some(own) = self.value_mut(key) {
+            let comments = own.decor().clone();
+            own.clone_from(&value);
+            *own.decor_mut() = comments;
+        }
+        self.new_keys.push(NewKey { name: key.to_owned(), value, assumption: None });
+        Ok(())
+    }
+
+    fn value(&self, key: &str) -> Option<&Value> {
+        self.document.toml["stacks"][self.index].get(key)?.as_value()
+    }
+
+    fn value_mut(&mut self, key: &str) -> Option<&mut Value> {
+        self.document.toml["stacks"][self.index].as_table_like_mut()?.get_mut(key)?.as_value_mut()
+    }
+
+    /// Returns the absolute paths under a key of the entry.
+    pub(super) fn paths(&self, key: &str) -> Vec<PathBuf> {
+        let written = self.value(key).map(texts).unwrap_or_default();
+        written.iter().map(|it| normalize_path(&self.document.folder().join(it))).collect()
+    }
+
+    /// Returns the name of the stack.
+    pub(super) fn name(&self) -> &str {
+        self.value("name").and_then(Value::as_str).unwrap_or_default()
     }
 
     pub(super) fn has_key(&self, key: &str) -> bool {
-        self.document["stacks"][self.index].get(key).is_some()
+        self.document.toml["stacks"][self.index].get(key).is_some()
     }
 
     pub(super) fn has_other_value(&self, key: &str, value: &Value) -> bool {
-        let own = self.document["stacks"][self.index].get(key).and_then(Item::as_value);
-        own.is_some_and(|it| it.as_bool() != value.as_bool() || texts(it) != texts(value))
+        self.value(key)
+            .is_some_and(|it| it.as_bool() != value.as_bool() || texts(it) != texts(value))
     }
 
     /// Adds a key to the entry, unless it has that key. An `assumption` becomes a comment.
@@ -80,7 +110,7 @@ impl Draft {
         }
 
         value.decor_mut().clear();
-        match &mut self.document["stacks"][self.index] {
+        match &mut self.document.toml["stacks"][self.index] {
             Item::Table(entry) => {
                 value = wrapped(value);
                 entry.insert(key, value.clone().into());
@@ -94,32 +124,32 @@ impl Draft {
         self.new_keys.push(NewKey { name: key.to_owned(), value, assumption });
     }
 
-    /// Adds patterns to the top-level `placeholders`.
-    pub(super) fn add_placeholders(&mut self, mut patterns: Vec<String>) {
-        const KEY: &str = "placeholders";
-
-        let known = self.document.get(KEY).and_then(Item::as_value).map(texts).unwrap_or_default();
-        patterns.retain(|it| !known.contains(&it.as_str()));
-        if patterns.is_empty() {
+    /// Like [`Self::add_key`] for a list. If the entry has that list, it gains the `items` that it lacks.
+    pub(super) fn extend_key(&mut self, key: &str, mut items: Vec<String>, assumption: &str) {
+        let known = self.value(key).map(texts).unwrap_or_default();
+        items.retain(|it| !known.contains(&it.as_str()));
+        if items.is_empty() {
             return;
         }
 
-        if let Some(list) = self.document.get_mut(KEY).and_then(Item::as_array_mut) {
-            for pattern in &patterns {
-                append_item(list, pattern.into());
-            }
-        } else {
-            let mut list = wrapped(patterns.iter().collect());
-            // Set it apart from a table that would follow without a blank line.
-            if !self.document.iter().any(|(_, it)| it.is_value()) {
-                list.decor_mut().set_suffix("\n");
-            }
-            self.document.insert(KEY, list.into());
-            if let Some(mut key) = self.document.key_mut(KEY) {
-                key.leaf_decor_mut().set_prefix(PLACEHOLDERS_COMMENT);
+        let assumption = Some(assumption.to_owned());
+        let Some(list) = self.value_mut(key) else {
+            return self.add_key(key, items.iter().collect(), assumption);
+        };
+        layout::extend_list(list, &items);
+        match self.new_keys.iter_mut().find(|it| it.name == key) {
+            Some(new) => layout::extend_list(&mut new.value, &items),
+            None => {
+                let value = wrapped(items.iter().collect());
+                self.new_keys.push(NewKey { name: key.to_owned(), value, assumption });
             }
         }
-        self.new_placeholders.append(&mut patterns);
+    }
+
+    /// Adds patterns to the top-level `placeholders`.
+    pub(super) fn add_placeholders(&mut self, patterns: Vec<String>) {
+        let added = self.document.extend_list("placeholders", patterns, PLACEHOLDERS_COMMENT);
+        self.new_placeholders.extend(added);
     }
 
     pub(super) fn is_new(&self) -> bool {
@@ -132,13 +162,6 @@ impl Draft {
 
     pub(super) fn has_assumptions(&self) -> bool {
         !self.new_placeholders.is_empty() || self.new_keys.iter().any(|it| it.assumption.is_some())
-    }
-
-    /// Returns the whole file, with the line breaks and the byte order mark of the original.
-    pub(super) fn text(&self) -> String {
-        let mark = if self.original.starts_with(BYTE_ORDER_MARK) { BYTE_ORDER_MARK } else { "" };
-        let text = format!("{mark}{}", self.document);
-        if self.original.contains("\r\n") { text.replace('\n', "\r\n") } else { text }
     }
 
     /// Returns only the new settings, as TOML.
@@ -157,17 +180,6 @@ impl Draft {
         }
         text.trim_end().to_owned()
     }
-}
-
-/// Returns the entries of `stacks`, whether they are written as `[[stacks]]` or as an inline array.
-fn entries(document: &DocumentMut) -> Vec<&dyn TableLike> {
-    (0..usize::MAX).map_while(|index| document.get("stacks")?.get(index)?.as_table_like()).collect()
-}
-
-/// Returns a string, or the strings of a list.
-fn texts(value: &Value) -> Vec<&str> {
-    let items = value.as_array().into_iter().flatten();
-    items.chain([value]).filter_map(Value::as_str).collect()
 }
 
 /// Whether an entry has this name and these files once its `*` stands for `matched`.
@@ -200,65 +212,4 @@ fn keys_of_pattern(
         Some((key.to_owned(), value))
     };
     describes(entry, name, files, matched).then(|| entry.iter().filter_map(filled).collect())
-}
-
-/// Adds an empty entry at the end of `stacks`.
-fn append_entry(document: &mut DocumentMut) -> Option<()> {
-    if let Some(list) = document.get_mut("stacks").and_then(Item::as_array_mut) {
-        append_item(list, InlineTable::new().into());
-        return Some(());
-    }
-
-    // The comments at the end stay above the entry. They can be top-level keys that the user might uncomment.
-    let comments = document.trailing().as_str().unwrap_or_default().trim_end().to_owned();
-    document.set_trailing("");
-    let mut entry = Table::new();
-    entry.set_position(Some(isize::MAX));
-    entry.decor_mut().set_prefix(match (comments.is_empty(), document.is_empty()) {
-        (false, _) => comments + "\n\n",
-        (true, false) => "\n".to_owned(),
-        (true, true) => String::new(),
-    });
-    let stacks = document.entry("stacks").or_insert(ArrayOfTables::new().into());
-    stacks.as_array_of_tables_mut()?.push(entry);
-    Some(())
-}
-
-/// Appends to a list, on a new line if the last item has its own.
-fn append_item(list: &mut Array, item: Value) {
-    let prefix = list.iter().last().and_then(|it| it.decor().prefix()?.as_str()?.rsplit_once('\n'));
-    let Some(indentation) = prefix.map(|(_, it)| it.to_owned()) else { return list.push(item) };
-
-    // A comment after the last item stays on its line.
-    let mut end = list.trailing().as_str().unwrap_or_default().to_owned();
-    if let Some(last) = list.iter_mut().last() {
-        end.insert_str(0, last.decor().suffix().and_then(|it| it.as_str()).unwrap_or_default());
-        last.decor_mut().set_suffix("");
-    }
-    let (comment, before_bracket) = end.split_at(end.rfind('\n').unwrap_or(0));
-    list.push_formatted(item.decorated(format!("{comment}\n{indentation}"), ""));
-    list.set_trailing(before_bracket);
-}
-
-/// Appends to an inline table, and moves the space before its closing brace.
-fn append_inline(table: &mut InlineTable, key: &str, mut value: Value) {
-    if let Some((_, last)) = table.iter_mut().last()
-        && let Some(space) = last.decor().suffix().cloned()
-    {
-        last.decor_mut().set_suffix("");
-        value.decor_mut().set_suffix(space);
-    }
-    table.insert(key, value);
-}
-
-/// Puts each item of a long list on its own line.
-fn wrapped(mut value: Value) -> Value {
-    if value.to_string().len() > MAX_LIST_WIDTH
-        && let Some(list) = value.as_array_mut()
-    {
-        list.iter_mut().for_each(|it| it.decor_mut().set_prefix("\n  "));
-        list.set_trailing_comma(true);
-        list.set_trailing("\n");
-    }
-    value
 }

@@ -1,35 +1,38 @@
 //! `swarm-plan add`: lists a stack in `swarm-plan.toml`, from the arguments of its `docker stack deploy`.
 //!
-//! `draft` edits the settings, `trial` checks the stack with them, and `candidates` chooses the further settings that
-//! the stack needs.
+//! `existing` chooses the entry, `draft` edits it, `trial` checks the stack with it, and `candidates` chooses the further
+//! settings that the stack needs.
 
 mod candidates;
 mod draft;
+mod existing;
 mod trial;
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use clap::Args;
+use swarm_plan_core::source::SourceId;
 use swarm_plan_core::swarm::convert::check_name;
+use swarm_plan_core::yaml;
 use toml_edit::Value;
 
+use crate::change::settings::SECTIONS;
 use crate::cli::add::candidates::{Completed, Rejection};
 use crate::cli::add::draft::Draft;
-use crate::cli::add::trial::ListedStack;
+use crate::cli::add::existing::WantedStack;
 use crate::cli::args::GlobalArgs;
 use crate::cli::choose::with_quoted_commas;
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::outcome::Outcome;
 use crate::cli::project::OpenProjects;
+use crate::cli::settings_edit::{SettingsDocument, SettingsEntry, print_excerpt, print_sentences};
 use crate::cli::terminal::Terminal;
-use crate::cli::write;
 use crate::deploy::{self, full_path, relativize_path};
 use crate::deploy_tools::Tool;
-use crate::deploy_tools::command::SuggestedCommand;
-use crate::output::{escape_control_chars, wrap_to};
-use crate::repository::discovery::{NAME, is_repository, root_of};
-use crate::repository::disk::Disk;
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use crate::repository::discovery::UNKNOWN_BASE;
+use crate::repository::disk;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -91,35 +94,30 @@ pub(super) fn run(
     let files = with_quoted_commas(&args.files);
     check_arguments(args, &files)?;
 
-    let path = settings_path(&files[0], global)?;
-    let shown_path = relativize_path(path.clone());
-    let cannot_write = |source| Error::Create { path: shown_path.clone(), source };
-    let old_text = if path.exists() { Some(deploy::read_text(&path)?) } else { None };
-    let stack = ListedStack {
-        name: args.stack.clone(),
-        files: files.iter().map(|it| full_path(it)).collect(),
-        folder: path.parent().unwrap_or(&path).to_owned(),
-        global: GlobalArgs { strict: false, ..global.clone() },
+    let global = &GlobalArgs { strict: false, ..global.clone() };
+    let absolute = |paths: &[PathBuf]| paths.iter().map(|it| full_path(it)).collect();
+    let stack = WantedStack {
+        name: &args.stack,
+        files: absolute(&files),
+        env_files: absolute(&args.env_files),
     };
 
-    let written: Vec<_> = files.iter().map(|it| stack.written_path(it)).collect();
-    let mut draft = Draft::new(old_text.as_deref().unwrap_or_default(), &args.stack, &written)
-        .ok_or_else(|| cannot_write(io::Error::other("its list of stacks cannot be edited")))?;
-    let overruled = add_options(args, &stack, &mut draft);
-    let completed = candidates::complete(&draft, &stack)?;
+    let mut projects = OpenProjects::new(global)?;
+    let directory = deploy::directory_of(Some(&stack.files[0]))?;
+    let document = SettingsDocument::applying_to(&directory, &mut projects)?;
+    let settings = projects.settings(&directory)?;
+    let entries: Vec<_> = settings.iter().flat_map(|it| SettingsEntry::all(it)).collect();
 
+    let mut draft = stack.draft(document, &entries, global)?;
+    let overruled = add_options(args, &mut draft);
+    let completed = candidates::complete(&draft, global)?;
     if completed.draft.is_changed() && !args.dry_run {
-        let text = completed.draft.text();
-        match &old_text {
-            Some(old) => {
-                write::check_inside(&path).and_then(|()| write::replace(&path, old, &text))
-            }
-            None => write::create(&path, &text),
-        }
-        .map_err(cannot_write)?;
+        completed.draft.document.save()?;
     }
+
     if !global.quiet {
-        print(&completed, &overruled, &path_for_display(&shown_path), args, terminal)?;
+        print_changes(&completed.draft, args, terminal)?;
+        print_sentences(&advice(&completed, &overruled, &stack, args, global)?, terminal)?;
     }
     Ok(Outcome::Clean)
 }
@@ -127,6 +125,17 @@ pub(super) fn run(
 fn check_arguments(args: &Arguments, files: &[PathBuf]) -> Result<(), Error> {
     if args.stack == "NAME" {
         return Err(Error::usage("replace NAME with the name under which you deploy the stack"));
+    }
+    if disk::is_yaml(Path::new(&args.stack)) {
+        return Err(Error::usage(format!(
+            "the last argument is the name of the stack; if {0} is a stack file, write `-c {0}`",
+            path_for_display(Path::new(&args.stack))
+        )));
+    }
+    if files.iter().any(|it| it == Path::new(UNKNOWN_BASE) && !it.exists()) {
+        return Err(Error::usage(format!(
+            "replace {UNKNOWN_BASE} with the stack file that your deploy passes first"
+        )));
     }
     let is_allowed = |it: char| it.is_ascii_alphanumeric() || "-_.".contains(it);
     if check_name(&args.stack).is_some() || !args.stack.chars().all(is_allowed) {
@@ -144,28 +153,42 @@ fn check_arguments(args: &Arguments, files: &[PathBuf]) -> Result<(), Error> {
             return Err(cannot_read(io::Error::other("it is not a regular file")));
         }
     }
+
+    // A program can make a stack from any kind of file.
+    for path in files.iter().filter(|_| args.rewritten_by.is_none()) {
+        if !may_be_stack_file(&deploy::read_text(path)?) {
+            return Err(not_a_stack_file(path));
+        }
+    }
     Ok(())
 }
 
-/// Returns the absolute path of the settings that apply to a stack file, or else of a new file in the repository's root.
-fn settings_path(file: &Path, global: &GlobalArgs) -> Result<PathBuf, Error> {
-    let mut projects = OpenProjects::new(global)?;
-    let directory = deploy::directory_of(Some(&full_path(file)))?;
-    if let Some(settings) = projects.settings(&directory)? {
-        return Ok(settings.path.clone());
+/// Whether a text has a top-level key of a stack file. In a template that cannot be parsed, the key can be anywhere.
+fn may_be_stack_file(text: &str) -> bool {
+    let document = yaml::parse(SourceId::default(), text);
+    let mut keys = SECTIONS.iter().chain(&["include", "version"]);
+    if document.errors.is_empty() {
+        let mut entries = document.root.as_map().into_iter().flat_map(|it| &it.entries);
+        keys.any(|it| document.root.get(it).is_some())
+            || entries.any(|it| it.key.text.starts_with("x-"))
+    } else {
+        keys.any(|it| text.contains(&format!("{it}:")))
     }
+}
 
-    let root = root_of(&directory, &Disk);
-    let is_below_here = !is_repository(&root, &Disk) && root.starts_with(&projects.current_dir);
-    Ok(if is_below_here { projects.current_dir.join(NAME) } else { root.join(NAME) })
+fn not_a_stack_file(path: &Path) -> Error {
+    Error::usage(format!(
+        "{} is not a stack file; if a program makes your stack from it, name that with `--rewritten-by`",
+        path_for_display(path)
+    ))
 }
 
 /// Adds the keys that the command line asks for. Returns those for which the entry already has another value.
-fn add_options(args: &Arguments, stack: &ListedStack, draft: &mut Draft) -> Vec<&'static str> {
-    let env_files = args.env_files.iter().map(|it| stack.written_path(it));
+fn add_options(args: &Arguments, draft: &mut Draft) -> Vec<&'static str> {
+    let env_files = args.env_files.iter().map(|it| draft.document.written_path(it));
     let options: [(_, Option<Value>); 7] = [
         ("env-files", (!args.env_files.is_empty()).then(|| env_files.collect())),
-        ("nodes", args.nodes.as_ref().map(|it| stack.written_path(it).into())),
+        ("nodes", args.nodes.as_ref().map(|it| draft.document.written_path(it).into())),
         ("prune", args.prune.map(Value::from)),
         ("with-registry-auth", args.with_registry_auth.map(Value::from)),
         ("resolve-image", args.resolve_image.as_ref().map(Value::from)),
@@ -184,60 +207,96 @@ fn add_options(args: &Arguments, stack: &ListedStack, draft: &mut Draft) -> Vec<
     overruled
 }
 
-/// Prints what was added to the settings `file`, and what to do next.
-fn print(
-    completed: &Completed,
-    overruled: &[&str],
-    file: &str,
-    args: &Arguments,
-    terminal: &mut Terminal,
-) -> Result<(), Error> {
-    let Completed { draft, hidden_elsewhere, rejection } = completed;
-    let name = &args.stack;
-    if draft.is_changed() {
-        let verb = if args.dry_run { "Would add" } else { "Added" };
-        let entry = if draft.is_new() { String::new() } else { format!(", for the stack {name}") };
-        writeln!(terminal.text(), "{verb} to {file}{entry}:\n")?;
-        for line in draft.additions().lines().chain([""]) {
-            writeln!(
-                terminal.text(),
-                "{}",
-                format!("  {}", escape_control_chars(line)).trim_end()
-            )?;
-        }
-    } else {
-        writeln!(terminal.text(), "{file} already lists {name}.")?;
+/// Prints what the settings have lost and gained.
+fn print_changes(draft: &Draft, args: &Arguments, terminal: &mut Terminal) -> Result<(), Error> {
+    let (file, name) = (draft.document.shown_path(), &args.stack);
+    if !draft.is_changed() {
+        return print_sentences(&[format!("{file} already lists {name}.")], terminal);
     }
 
-    let mut sentences: Vec<_> = overruled
-        .iter()
-        .map(|it| format!("The entry keeps its own `{it}`. To change that, edit the file."))
-        .collect();
+    let heading = if let Some(old) = &draft.replaced {
+        let verb = if args.dry_run { "Would replace" } else { "Replaced" };
+        print_excerpt(
+            &format!("{verb} this entry of {file}, which cannot be deployed"),
+            old,
+            terminal,
+        )?;
+        "The new entry keeps the other keys, and has".to_owned()
+    } else {
+        let verb = if args.dry_run { "Would add" } else { "Added" };
+        let entry = if draft.is_new() { String::new() } else { format!(", for the stack {name}") };
+        format!("{verb} to {file}{entry}")
+    };
+    print_excerpt(&heading, &draft.additions(), terminal)
+}
+
+/// Returns the sentences about what is left to do. `overruled` are the keys whose options had no effect.
+fn advice(
+    completed: &Completed,
+    overruled: &[&str],
+    stack: &WantedStack,
+    args: &Arguments,
+    global: &GlobalArgs,
+) -> Result<Vec<String>, Error> {
+    let Completed { draft, hidden_elsewhere, rejection, guessed_namesakes } = completed;
+    let name = stack.name;
+
+    // The commands must select their entries in the new settings, where a name can have become ambiguous.
+    let folder = draft.document.folder();
+    let settings =
+        OpenProjects::with_settings(&draft.document.text(), folder, global)?.settings(folder)?;
+    let entries: Vec<_> = settings.iter().flat_map(|it| SettingsEntry::all(it)).collect();
+    let removal =
+        entries.get(draft.index).map(|it| it.remove_command().to_string()).unwrap_or_default();
+
+    let keeps =
+        |key| format!("The entry keeps its own `{key}`. To change that, run `{removal}` first.");
+    let mut sentences: Vec<_> = overruled.iter().map(keeps).collect();
     sentences.extend(hidden_elsewhere.iter().map(|it| format!("The placeholders also hide {it}.")));
+    sentences.extend(stack.remaining(&entries, draft));
+    sentences.extend(guessed_namesakes.iter().map(|file| {
+        let file = relativize_path(file.clone());
+        format!(
+            "{} is still checked, also as {name}. If you don't deploy it, run `{}`.",
+            path_for_display(&file),
+            SuggestedCommand::remove_file(&file)
+        )
+    }));
+
     if let Some(rejection) = rejection {
         sentences.push(format!("Docker will still reject {name}."));
         if *rejection == Rejection::Incomplete {
-            sentences.push("If your deploy merges more files, remove this entry, and pass a `-c` for each of them.".to_owned());
+            sentences.push("If your deploy merges more files, run this command again with a `-c` for each of them.".to_owned());
         }
         if !draft.has_key("rewritten-by") {
             sentences.push("If a program edits its files first, run this command again with `--rewritten-by PROGRAM`.".to_owned());
         }
     }
-    let check = SuggestedCommand::local("swarm-plan check");
-    // `check shop` would take the name for the directory `shop`.
-    let check =
-        if Path::new(name).exists() { check.option("-s", name) } else { check.argument(name) };
-    if args.dry_run {
-        sentences.push("Nothing was written, because of `--dry-run`.".to_owned());
-    } else if draft.has_assumptions() {
-        sentences.push(format!("Remove any setting that isn't true, then run `{check}`."));
-    } else {
-        sentences.push(format!("To check the stack, run `{check}`."));
-    }
 
-    for sentence in sentences {
-        let line = wrap_to(&escape_control_chars(&sentence), 0, 0, terminal.width());
-        writeln!(terminal.text(), "{line}")?;
+    let check = check_command(stack);
+    sentences.push(if args.dry_run {
+        "Nothing was written, because of `--dry-run`.".to_owned()
+    } else if draft.has_assumptions() {
+        format!("Remove any setting that isn't true, then run `{check}`.")
+    } else {
+        format!("To check the stack, run `{check}`.")
+    });
+    Ok(sentences)
+}
+
+/// Returns the command that checks the stack from the current directory.
+fn check_command(stack: &WantedStack) -> SuggestedCommand {
+    let check = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "check");
+    let here = full_path(Path::new("."));
+    match stack.files.last() {
+        // A name selects only the stacks below the current directory.
+        Some(last) if !stack.files.iter().any(|it| it.starts_with(&here)) => {
+            check.argument(&relativize_path(last.clone()).to_string_lossy())
+        }
+        // `check shop` would take the name for the directory `shop`, and `check shop.eu` for a file.
+        _ if Path::new(stack.name).exists() || stack.name.contains('.') => {
+            check.option("-s", stack.name)
+        }
+        _ => check.argument(stack.name),
     }
-    Ok(())
 }

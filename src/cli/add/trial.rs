@@ -1,8 +1,7 @@
 //! Checks the stack of `add` with settings that exist only in memory.
 
 use std::collections::BTreeSet;
-use std::iter;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use swarm_plan_core::source::Sources;
@@ -14,18 +13,13 @@ use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::project::{OpenProjects, SearchDepth, indexes_below};
 use crate::deploy::report::{ReportOptions, StackReport, StacksToCheck};
-use crate::deploy::{StackDeploy, Workspace, full_path};
-use crate::repository::discovery::{Project, RepositoryOverview};
+use crate::deploy::{StackDeploy, Workspace};
+use crate::masking::mask::stream;
+use crate::repository::discovery::{Origin, Project, RepositoryOverview, name_of};
 use crate::rules::framework::diagnostic::Severity;
 
-/// The stack that is being added. Its paths are absolute.
-pub(super) struct ListedStack {
-    pub name: String,
-    pub files: Vec<PathBuf>,
-    /// The directory of the settings file.
-    pub folder: PathBuf,
-    pub global: GlobalArgs,
-}
+/// The names of the folders whose files are unlikely to be deployed.
+const SAMPLE_FOLDERS: [&str; 4] = ["example", "examples", "sample", "samples"];
 
 /// The stack under one version of the settings.
 pub(super) struct Trial {
@@ -35,52 +29,73 @@ pub(super) struct Trial {
     /// The files of `stack`.
     pub sources: Sources,
     pub overview: Arc<RepositoryOverview>,
+    /// The absolute path of the last file of each guessed stack that has the same name.
+    pub guessed_namesakes: Vec<PathBuf>,
 }
 
-impl ListedStack {
-    /// Returns a path as the settings write it: from their directory, with `/`.
-    pub(super) fn written_path(&self, path: &Path) -> String {
-        let path = full_path(path);
-        let common = path.iter().zip(&self.folder).take_while(|(one, other)| one == other).count();
-        let up = iter::repeat_n("..".into(), self.folder.iter().count() - common);
-        up.chain(path.iter().skip(common).map(|it| it.to_string_lossy()))
-            .collect::<Vec<_>>()
-            .join("/")
-    }
+/// Checks the stack of a `draft` with its settings.
+pub(super) fn try_with(draft: &Draft, global: &GlobalArgs) -> Result<Trial, Error> {
+    let unchecked = || Error::usage("the stack cannot be checked; see `swarm-plan check`");
+    let folder = draft.document.folder();
+    let mut projects = OpenProjects::with_settings(&draft.document.text(), folder, global)?;
+    let project = projects.project_containing(folder, SearchDepth::Whole)?;
+    let overview = Arc::clone(&project.overview);
+    let root = project.root.clone();
+    let is_own = entry_matcher(draft);
+    let index = (0..project.stacks.len()).find(|it| is_own(*it, project)).ok_or_else(unchecked)?;
+    let guessed_namesakes = guessed_files(draft.name(), project);
+    let deploy = projects.deploy_at(&root, index).map_err(|_| unchecked())?;
 
-    /// Checks the stack with the settings of a `draft`.
-    pub(super) fn try_with(&self, draft: &Draft) -> Result<Trial, Error> {
-        let unchecked = || Error::usage("the stack cannot be checked; see `swarm-plan check`");
-        let mut projects = OpenProjects::with_settings(&draft.text(), &self.folder, &self.global)?;
-        let project = projects.project_containing(&self.folder, SearchDepth::Whole)?;
-        let overview = Arc::clone(&project.overview);
-        let root = project.root.clone();
-        let index =
-            (0..project.stacks.len()).find(|it| self.is_at(*it, project)).ok_or_else(unchecked)?;
-        let deploy = projects.deploy_at(&root, index).map_err(|_| unchecked())?;
+    let mut inputs = deploy.clone().read_from(&workspace(&projects))?;
+    let stack = inputs.load();
+    let report = check(vec![deploy.clone()], &projects).pop().ok_or_else(unchecked)?;
+    // The settings get committed, so they must not have a value that a report would mask.
+    stream::add_located(&report.sources, report.hidden());
+    Ok(Trial { deploy, report, stack, sources: inputs.sources, overview, guessed_namesakes })
+}
 
-        let mut inputs = deploy.clone().read_from(&workspace(&projects))?;
-        let stack = inputs.load();
-        let report = check(vec![deploy.clone()], &projects).pop().ok_or_else(unchecked)?;
-        Ok(Trial { deploy, report, stack, sources: inputs.sources, overview })
-    }
+/// Checks all other stacks to which the settings of a `draft` apply.
+pub(super) fn check_others(draft: &Draft, global: &GlobalArgs) -> Result<Vec<StackReport>, Error> {
+    let folder = draft.document.folder();
+    let mut projects = OpenProjects::with_settings(&draft.document.text(), folder, global)?;
+    let project = projects.project_containing(folder, SearchDepth::Whole)?;
+    let root = project.root.clone();
+    let is_own = entry_matcher(draft);
+    let mut indexes = indexes_below(project, folder);
+    indexes.retain(|it| !is_own(*it, project));
+    let deploys = projects.readable_deploys(&root, indexes);
+    Ok(check(deploys, &projects))
+}
 
-    /// Checks all other stacks to which the settings of a `draft` apply.
-    pub(super) fn check_others(&self, draft: &Draft) -> Result<Vec<StackReport>, Error> {
-        let mut projects = OpenProjects::with_settings(&draft.text(), &self.folder, &self.global)?;
-        let project = projects.project_containing(&self.folder, SearchDepth::Whole)?;
-        let root = project.root.clone();
-        let mut indexes = indexes_below(project, &self.folder);
-        indexes.retain(|it| !self.is_at(*it, project));
-        let deploys = projects.readable_deploys(&root, indexes);
-        Ok(check(deploys, &projects))
-    }
-
-    fn is_at(&self, index: usize, project: &Project) -> bool {
+/// Returns a test for whether the stack at an index of a project is that of a `draft`.
+fn entry_matcher(draft: &Draft) -> impl Fn(usize, &Project) -> bool {
+    let (files, env_files) = (draft.paths("files"), draft.paths("env-files"));
+    move |index, project| {
         let stack = &project.stacks[index];
-        stack.name.as_ref() == Some(&self.name)
-            && stack.files.iter().map(|it| project.path(it)).eq(self.files.iter().cloned())
+        let absolute =
+            |paths: &[String]| paths.iter().map(|it| project.path(it)).collect::<Vec<_>>();
+        stack.name.as_deref() == Some(draft.name())
+            && absolute(&stack.files) == files
+            && absolute(&stack.env_files) == env_files
     }
+}
+
+/// Returns the absolute path of the last file of each guessed stack with this name.
+///
+/// A sample counts too. If a script generates `traefik/compose.yml`, discovery can take `examples/compose.yml` for it.
+fn guessed_files(name: &str, project: &Project) -> Vec<PathBuf> {
+    let namesakes =
+        project.stacks.iter().filter(|it| name_of(&project.root, it).as_deref() == Some(name));
+    let guessed = namesakes.filter_map(|stack| {
+        let file = stack.files.last()?;
+        let is_guess = match stack.from {
+            Origin::Look => true,
+            Origin::Deployed { .. } => file.split('/').any(|it| SAMPLE_FOLDERS.contains(&it)),
+            Origin::Settings { .. } => false,
+        };
+        is_guess.then(|| project.path(file))
+    });
+    guessed.collect()
 }
 
 /// The settings must also hold for others, and in CI, so the variables of this shell don't count.

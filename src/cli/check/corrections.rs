@@ -2,12 +2,16 @@
 
 use std::cell::LazyCell;
 use std::cmp::Reverse;
+use std::path::PathBuf;
+
+use swarm_plan_core::stack::unknown::Doubt;
 
 use crate::cli::args::GlobalArgs;
 use crate::cli::check::arguments::{Arguments, CheckSection};
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::deploy::full_path;
 use crate::deploy::supplied::{SuppliedInput, is_misplaced};
+use crate::masking::mask::stream;
 use crate::output::Corrections;
 use crate::repository::discovery::DeployEvidence;
 use crate::repository::disk::regular_files;
@@ -18,7 +22,7 @@ use crate::rules::{self, id};
 /// Decides which hints about the settings the report should end with, in case we have misunderstood how the `checked`
 /// stacks are deployed.
 ///
-/// The main *correction* is `swarm-plan add` (`listing`), and there are three others.
+/// The main *correction* is `swarm-plan add` (`listing`). Its counterpart is `swarm-plan remove` (`guessed_file`).
 /// Discovery may have guessed the wrong files (`guessed`). A missing file may exist
 /// only where the deploy runs (`suggests_ignoring`). A line that Docker rejects may be a template, such as
 /// `replicas: <count>` (`suggests_rendering`).
@@ -39,7 +43,8 @@ pub(super) fn suggest(
     let listings = checked.iter().filter_map(|it| listing(it, args));
     let worst = listings.min_by_key(|(severity, ..)| Reverse(*severity));
     let listing = worst.map(|(_, input, command)| (input, command));
-    let mut corrections = Corrections { listing, ..Corrections::default() };
+    let guessed_file = guessed_file(checked, args);
+    let mut corrections = Corrections { listing, guessed_file, ..Corrections::default() };
     for stack in checked {
         let questions = stack.open_questions;
         if shows_guesses && questions.is_guessed && !is_lone_file {
@@ -66,16 +71,40 @@ pub(super) fn suggest(
     corrections
 }
 
+/// Returns the findings that a setting may answer. A change that adds an error needs a repair instead.
+fn older_findings<'s>(
+    stack: &'s CheckedStack,
+    args: &Arguments,
+) -> impl Iterator<Item = &'s TrackedFinding> {
+    let is_change = args.new.is_some() || args.changed;
+    stack.marks.iter().map(|it| &it.facts).filter(move |it| !(is_change && it.is_new()))
+}
+
+/// Returns the last file of the stack with the worst findings among those that only a guess takes for deployed.
+fn guessed_file(checked: &[CheckedStack], args: &Arguments) -> Option<PathBuf> {
+    let candidates = checked.iter().filter_map(|stack| {
+        let deploy = stack.correctable.as_ref().filter(|it| it.is_guessed())?;
+        let unknown = &deploy.source.unknown;
+        let feeds_script =
+            !unknown.steps.is_empty() || matches!(unknown.doubt, Some(Doubt::GeneratedCopy(_)));
+        let file = deploy.source.files.last().filter(|_| !feeds_script)?;
+        let severity = older_findings(stack, args).map(|it| it.severity).max()?;
+
+        // A file that is named for Swarm is less likely to be a wrong guess.
+        let name = file.file_name()?.to_string_lossy();
+        let is_named_for_swarm = name.contains("stack") || name.contains("swarm");
+        (severity >= Severity::Warning).then_some(((Reverse(severity), is_named_for_swarm), file))
+    });
+    candidates.min_by_key(|(rank, _)| *rank).map(|(_, file)| file.clone())
+}
+
 /// Returns the severity of the worst finding that `swarm-plan add` might resolve, what it lacks, and that command.
 fn listing(stack: &CheckedStack, args: &Arguments) -> Option<(Severity, SuppliedInput, String)> {
     let deploy = stack.correctable.as_ref()?;
     let sources = &stack.report.sources;
     let files = LazyCell::new(|| regular_files(&deploy.source.root));
 
-    // A change that adds an error needs a repair, and not a setting.
-    let is_added = |it: &TrackedFinding| (args.new.is_some() || args.changed) && it.is_new();
-    let findings = stack.marks.iter().map(|it| &it.facts).filter(|it| !is_added(it));
-    let resolvable = findings.filter_map(|finding| {
+    let resolvable = older_findings(stack, args).filter_map(|finding| {
         let input =
             SuppliedInput::that_resolves(finding, sources).filter(|it| it.is_open_for(deploy))?;
         let has_wrong_path = || {
@@ -85,7 +114,14 @@ fn listing(stack: &CheckedStack, args: &Arguments) -> Option<(Severity, Supplied
                 deploy.directory().unwrap_or_default().join(written.trim_matches(['"', '\'']));
             is_misplaced(&full_path(&path), &deploy.source.root, &files)
         };
-        (input != SuppliedInput::File || !has_wrong_path()).then_some((finding.severity, input))
+        // `add` writes no path that has a secret.
+        let has_secret_path = || {
+            let mut shown = stack.diagnostics.iter().filter(|it| it.span == finding.span);
+            shown.any(|it| stream::would_hide(&it.message))
+        };
+        let is_refused_by_add =
+            input == SuppliedInput::File && (has_wrong_path() || has_secret_path());
+        (!is_refused_by_add).then_some((finding.severity, input))
     });
     let (severity, input) = resolvable.min_by_key(|(severity, _)| Reverse(*severity))?;
     Some((severity, input, input.add_command(deploy).to_string()))

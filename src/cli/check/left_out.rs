@@ -14,7 +14,10 @@ use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{choose, terminal};
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::{StackDescription, escape_control_chars, join_abbreviated};
-use crate::repository::discovery::{Reason, SkippedFile, is_retired, likely_base, resembles_stack};
+use crate::repository::discovery::{
+    Completeness, Reason, SkippedFile, UNKNOWN_BASE, is_retired, resembles_stack, with_base,
+};
+use crate::repository::disk::Disk;
 
 /// The maximum number of skipped files listed in the error "no stack files found".
 const MAX_LISTED_FILES: usize = 5;
@@ -48,12 +51,18 @@ fn gap(file: &SkippedFile) -> Gap {
 
 /// Returns the command that lists a skipped file as a stack, after its base if it looks incomplete.
 fn add_command(file: &SkippedFile) -> SuggestedCommand {
-    SuggestedCommand::add_stack(base_of(file).iter().chain([&file.path]), None)
+    SuggestedCommand::add_stack(stack_files(file), None)
 }
 
-fn base_of(file: &SkippedFile) -> Option<String> {
-    let is_incomplete = matches!(file.reason, Reason::Override | Reason::MadeBase(_));
-    likely_base(&file.path, |it| is_incomplete && Path::new(it).is_file())
+fn stack_files(file: &SkippedFile) -> Vec<String> {
+    match file.reason {
+        Reason::Override | Reason::MadeBase(_) => {
+            with_base(&file.path, Completeness::Override, &Disk)
+        }
+        // It cannot be parsed, so its services only seem to lack images.
+        Reason::Template | Reason::Unreadable => vec![file.path.clone()],
+        _ => with_base(&file.path, Completeness::Unknown, &Disk),
+    }
 }
 
 /// Whether a skipped file is unlikely to be deployed to a swarm.
@@ -131,9 +140,10 @@ pub(super) fn no_stacks_message(
         let files = left_out
             .iter()
             .filter(|it| !matches!(it.reason, Reason::Excluded | Reason::NoServices));
-        // The command for an override has its base too.
-        let likeliest =
-            files.min_by_key(|it| (it.weight, !it.has_swarm_keys, base_of(it).is_none()));
+        // The command for an override has its base too, and so says more.
+        let lacks_known_base =
+            |file: &SkippedFile| !matches!(&stack_files(file)[..], [base, _] if base != UNKNOWN_BASE);
+        let likeliest = files.min_by_key(|it| (it.weight, !it.has_swarm_keys, lacks_known_base(it)));
         let command =
             likeliest.map_or_else(|| SuggestedCommand::add_stack(["FILE"], None), add_command);
         format!(

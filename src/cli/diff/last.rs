@@ -21,7 +21,7 @@ use crate::deploy::SharedFileSource;
 use crate::masking::mask::Mask;
 use crate::output::{CommitVerdict, ComparedChange, LastCommits, PlanFormat, ReportOptions};
 use crate::remote::progress::TransientProgressBar;
-use crate::repository::discovery::root_of;
+use crate::repository::discovery::{StackDeclarations, root_of};
 use crate::repository::disk::Disk;
 use crate::repository::disk::history::{self, CommitChanges};
 use crate::repository::disk::revision::Revision;
@@ -38,6 +38,8 @@ struct HistoryReview<'a> {
     args: Arguments,
     global: &'a GlobalArgs,
     search: StackCommits,
+    /// What today's settings say about the stacks, which also applies to older commits.
+    declarations: StackDeclarations,
 }
 
 /// Runs `diff --last N`, which shows what `diff` would have said about each of the last `wanted` commits that changed a
@@ -65,7 +67,9 @@ pub(super) fn run(
     args.changed = true;
     args.format = PlanFormatArg::Human;
 
-    let mut review = HistoryReview { search: StackCommits::new(&root, head), root, args, global };
+    let search = StackCommits::new(&root, head);
+    let declarations = projects.declarations(&root);
+    let mut review = HistoryReview { root, args, global, search, declarations };
     review.start_with_current_stacks(&mut projects)?;
     let report = review.last_commits(wanted);
 
@@ -160,7 +164,8 @@ impl HistoryReview<'_> {
     fn compare_commit(&mut self, step: &CommitChanges) -> Result<ComparedChange, Error> {
         log::debug!("comparing commit {:.8}", step.commit);
         let revision = self.search.open(&step.commit)?;
-        let mut projects = operands::show(revision, &self.args, self.global)?.muted();
+        let projects = operands::show(revision, &self.args, self.global)?;
+        let mut projects = projects.described_by(self.declarations.clone()).muted();
         // Judge the commit as of its date. In December 2023, for example, `postgres:latest` was version 16.
         projects.deploy_day = Some(step.day);
         let compared = self.compare_with(&step.parent, &mut projects);

@@ -61,6 +61,9 @@ pub(super) fn resolve<'a>(
 
     // A range such as `v1..v2` names the new side too.
     match new_tree.or_else(|| end_of_range(&root, args.git.as_ref()?)) {
+        Some(source @ TreeSource::Commit(_)) => {
+            Ok(open(&root, &source, args, global)?.described_by(projects.declarations(&root)))
+        }
         Some(source) => open(&root, &source, args, global),
         None => Ok(projects),
     }

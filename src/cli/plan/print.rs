@@ -106,6 +106,7 @@ fn section<T>(swarm: &PreparedSwarm, content: Option<T>) -> SwarmSection<T> {
     SwarmSection {
         name: swarm.name.clone(),
         file: swarm.file.clone(),
+        inventory: swarm.inventory.clone(),
         content,
         rejections: swarm.rejections.clone(),
     }

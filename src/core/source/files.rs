@@ -25,6 +25,19 @@ pub trait Files {
         Vec::new()
     }
 
+    /// Returns the names of the tracked files beside a missing one that are about as long as its own. Like
+    /// [`Self::read_hint`], they can only explain a finding.
+    #[doc(hidden)]
+    fn names_of_similar_length(&self, missing: &Path) -> Vec<String> {
+        let Some((directory, own)) = missing.parent().zip(missing.file_name()) else {
+            return Vec::new();
+        };
+        let mut names = self.file_names(directory);
+        names.retain(|it| it.len().abs_diff(own.len()) <= 2 && !it.ends_with('/'));
+        names.retain(|it| self.is_tracked(&directory.join(it)));
+        names
+    }
+
     /// If these are the files of a commit, returns the absolute paths of all at or below `path`.
     #[doc(hidden)]
     fn committed(&self, _path: &Path) -> Vec<PathBuf> {

@@ -109,6 +109,8 @@ pub struct StackContext {
     pub existing_undeclared_networks: Vec<String>,
     /// A relative path that works, for the location of each missing file that exists further up in the repository.
     pub files_in_parents: BTreeMap<Span, String>,
+    /// The names of the tracked files that might be meant, for the location of each missing file that Git does not ignore.
+    pub files_beside_missing: BTreeMap<Span, Vec<String>>,
 }
 
 impl StackContext {
@@ -120,6 +122,7 @@ impl StackContext {
             secrets_with_newline: secrets_with_newline(stack, disk),
             missing_mount_points: missing_mount_points(stack, disk),
             files_in_parents: files_in_parents(stack, disk),
+            files_beside_missing: files_beside_missing(stack, disk),
             ..Self::default()
         }
     }
@@ -215,15 +218,32 @@ fn missing_mount_points(stack: &Stack, disk: &dyn Files) -> Vec<PathBuf> {
     missing.map(|(_, _, point)| point).collect()
 }
 
-fn files_in_parents(stack: &Stack, disk: &dyn Files) -> BTreeMap<Span, String> {
-    let found = stack.problems.iter().filter_map(|problem| match &problem.fact {
+/// Returns the location and the path of each env file, config and secret that does not exist.
+fn missing_files(stack: &Stack) -> impl Iterator<Item = (Span, &str)> {
+    stack.problems.iter().filter_map(|problem| match &problem.fact {
         StackProblemDetails::EnvFileMissing { path, reason: Unreadable::Missing, .. }
         | StackProblemDetails::FileUnreadable { path, reason: Unreadable::Missing, .. } => {
-            Some((problem.span, find_in_parents(path, stack, disk)?))
+            Some((problem.span, path.as_str()))
         }
         _ => None,
-    });
-    found.collect()
+    })
+}
+
+fn files_in_parents(stack: &Stack, disk: &dyn Files) -> BTreeMap<Span, String> {
+    let found = |(span, path)| Some((span, find_in_parents(path, stack, disk)?));
+    missing_files(stack).filter_map(found).collect()
+}
+
+fn files_beside_missing(stack: &Stack, disk: &dyn Files) -> BTreeMap<Span, Vec<String>> {
+    /// Each file needs a listing of its directory.
+    const MAX_FILES: usize = 100;
+
+    let found = |(span, path): (Span, &str)| {
+        let path = normalize_path(&Path::new(&stack.working_dir).join(path));
+        let names = disk.names_of_similar_length(&path);
+        (!names.is_empty() && !disk.is_ignored(&path)).then_some((span, names))
+    };
+    missing_files(stack).take(MAX_FILES).filter_map(found).collect()
 }
 
 /// Returns `../conf/site.conf` for a missing `./conf/site.conf`, if that file exists. People often write a path from

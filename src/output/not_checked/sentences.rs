@@ -3,6 +3,7 @@
 use swarm_plan_core::plural::{NAMED, format_count};
 
 use crate::analysis::not_checked::{GapKind, GapWeight, NotChecked};
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::escape_control_chars;
 use crate::output::not_checked::topic::{Coverage, UncheckedTopic, topics};
 use crate::output::text::{join_at_most, join_with_and};
@@ -99,9 +100,10 @@ pub(in crate::output) fn advice_for_files(gaps: &NotChecked, least: GapWeight) -
         gaps.each().map(|(_, it)| it).filter(|it| it.weight <= least && it.command.is_some());
     let file = files.min_by_key(|it| it.weight)?;
     let advice = format!(
-        "If you deploy {}, run `{}`. If not, add it to `exclude` in swarm-plan.toml.",
+        "If you deploy {}, run `{}`. If not, run `{}`.",
         file.name,
-        file.command.as_ref()?
+        file.command.as_ref()?,
+        SuggestedCommand::remove_file(file.name.as_ref())
     );
     Some(escape_control_chars(&advice).to_string())
 }

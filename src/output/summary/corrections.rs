@@ -1,6 +1,9 @@
 //! The sentences about what the owner of a repository might know better than a report does.
 
+use std::path::PathBuf;
+
 use crate::deploy::supplied::SuppliedInput;
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::escape_control_chars;
 use crate::output::text::join_abbreviated;
 
@@ -11,6 +14,8 @@ pub(crate) struct Corrections {
     pub guessed: Vec<String>,
     /// What the deploy of a stack with errors might supply, and the `swarm-plan add` that says so.
     pub listing: Option<(SuppliedInput, String)>,
+    /// A file with errors or warnings that is only guessed to be deployed.
+    pub guessed_file: Option<PathBuf>,
     /// Whether Docker refuses a stack whose deploy was not read, and so might render it.
     pub suggests_rendering: bool,
     /// Whether a file is missing that would be unknown if Git ignored it.
@@ -27,7 +32,16 @@ impl Corrections {
         let doubts = [(self.suggests_rendering, RENDERING), (self.suggests_ignoring, IGNORING)];
         let doubts = doubts.iter().filter(|(applies, _)| *applies).map(|(_, it)| (*it).to_owned());
         let doubts = doubts.reduce(|all, it| format!("{all} {it}"));
-        self.inferred_names().into_iter().chain(self.advice_to_list().or(doubts)).collect()
+        let sentences =
+            [self.inferred_names(), self.advice_to_list().or(doubts), self.advice_to_remove()];
+        sentences.into_iter().flatten().collect()
+    }
+
+    fn advice_to_remove(&self) -> Option<String> {
+        let file = self.guessed_file.as_ref()?;
+        let command = SuggestedCommand::remove_file(file);
+        let advice = format!("If you don't deploy {} to a swarm, run `{command}`.", file.display());
+        Some(escape_control_chars(&advice).into_owned())
     }
 
     fn advice_to_list(&self) -> Option<String> {

@@ -20,6 +20,9 @@ pub(crate) struct StackDeclarations {
     /// The settings of the later state that the tree is compared with. Settings only describe a deploy, so what
     /// these add was true before.
     later: Option<Vec<Scope>>,
+    /// The settings of the work tree, if two commits are compared. What they say about the deploys fills the gaps in
+    /// the settings of both.
+    current: Vec<Scope>,
 }
 
 /// A settings file, and the part of a tree that it applies to.
@@ -34,7 +37,7 @@ struct Scope {
 
 impl StackDeclarations {
     /// Reads the settings files of a tree. Fails if one exists, but cannot be read.
-    pub(super) fn read(
+    pub(crate) fn read(
         tree: &Tree,
         cache: &mut SettingsCache,
         later: Option<&Self>,
@@ -50,7 +53,13 @@ impl StackDeclarations {
                 own.push(Scope { root: tree.root.clone(), configuration, is_top });
             }
         }
-        Ok(Self { own, later: later.map(|it| it.own.clone()) })
+        let current = later.map(|it| it.current.clone()).unwrap_or_default();
+        Ok(Self { own, later: later.map(|it| it.own.clone()), current })
+    }
+
+    /// Lets the settings of the work tree complete these, which are those of a commit.
+    pub(super) fn completed_by(self, work_tree: &Self) -> Self {
+        Self { current: work_tree.own.clone(), ..self }
     }
 
     /// Whether these were read for a comparison with exactly the settings of `later`.
@@ -73,7 +82,8 @@ impl StackDeclarations {
 
     /// Whether `exclude` matches a file.
     pub(crate) fn exclude(&self, file: &str) -> bool {
-        self.all().any(|it| it.matches(&it.configuration.file.settings.exclude, file))
+        let mut scopes = self.all().chain(&self.current);
+        scopes.any(|it| it.matches(&it.configuration.file.settings.exclude, file))
     }
 
     /// Whether `include` matches a file.
@@ -81,17 +91,20 @@ impl StackDeclarations {
         self.all().any(|it| it.matches(&it.configuration.file.settings.include, file))
     }
 
-    /// Returns the placeholders that the later settings have for a file.
+    /// Returns the placeholders that the later settings and those of the work tree have for a file.
     pub(crate) fn later_placeholders(&self, file: &str) -> Vec<PlaceholderPattern> {
-        let scopes = self.later.iter().flatten().filter(|it| it.covers(file));
-        let nearest = scopes.max_by_key(|it| it.configuration.file.folder.as_os_str().len());
-        nearest.map(|it| it.configuration.deploys.placeholders.clone()).unwrap_or_default()
+        let versions = self.later.iter().chain([&self.current]);
+        let nearest = versions.filter_map(|scopes| {
+            let covering = scopes.iter().filter(|it| it.covers(file));
+            covering.max_by_key(|it| it.configuration.file.folder.as_os_str().len())
+        });
+        nearest.flat_map(|it| it.configuration.deploys.placeholders.clone()).collect()
     }
 
     /// Returns the paths that the words of all `rewritten-by` can stand for.
     pub(crate) fn rewriters(&self) -> FxHashSet<String> {
         let mut paths = FxHashSet::default();
-        for scope in &self.own {
+        for scope in self.own.iter().chain(&self.current) {
             let entries = scope.configuration.deploys.stacks.iter();
             for program in entries.filter_map(|it| it.rewritten_by.as_deref()) {
                 paths.extend(program.split(' ').chain([program]).map(|it| scope.path(it)));
@@ -106,7 +119,38 @@ impl StackDeclarations {
         if let Some(later) = &self.later {
             self.apply_later_entries(&mut entries, self.expand(later, tree), tree);
         }
+        self.add_current_entries(&mut entries, tree);
         entries
+    }
+
+    /// Adds the entries of the work tree whose stack files the commit `tree` has, and does not list itself.
+    fn add_current_entries(&self, entries: &mut Vec<DiscoveredStack>, tree: &Tree) {
+        // Environments can share their first file, so the last one identifies a stack.
+        let listed: FxHashSet<String> =
+            entries.iter().flat_map(|it| &it.stack.files).cloned().collect();
+        let exists = |it: &String| tree.has(it) || tree.texts.size(&tree.path(it)).is_ok();
+
+        for mut entry in self.expand(&self.current, tree) {
+            let StackDefinition { files, env_files, .. } = &mut entry.stack;
+            let Some(last) = files.last() else { continue };
+            if listed.contains(last) || !files.iter().all(exists) {
+                continue;
+            }
+
+            // If the commit lacks an env file, its variables are unknown. So they are with `discover = false`, which
+            // does not apply to the commit.
+            let has_unknown_variables = !env_files.iter().all(exists)
+                || self.current.iter().any(|it| it.is_complete_at(last));
+            env_files.retain(exists);
+            if let Some(ListedEntry { folder, deploy }) = &mut entry.facts.entry {
+                if has_unknown_variables {
+                    deploy.strict = Some(false);
+                }
+                let is_absent = |it: &String| tree.texts.size(&folder.join(it)).is_err();
+                deploy.nodes.take_if(|it| !it.is_empty() && is_absent(it));
+            }
+            entries.push(entry);
+        }
     }
 
     /// Returns the entries of some settings, with one for each file that a pattern matches.
@@ -240,8 +284,9 @@ impl Scope {
                 ..StackDefinition::default()
             });
             entry.facts.evidence = DeployEvidence::Deployed;
-            entry.facts.entry =
-                Some(ListedEntry { folder: file.folder.clone(), deploy: deploy.clone() });
+            let mut deploy = deploy.clone();
+            deploy.tool = deploy.tool.or(deploys.tool);
+            entry.facts.entry = Some(ListedEntry { folder: file.folder.clone(), deploy });
             entry
         })
     }

@@ -1,9 +1,11 @@
 //! Decides for which stacks it is not known what Docker really gets.
 
+use rustc_hash::FxHashMap;
 use swarm_plan_core::stack::unknown::Doubt;
 
 use crate::analysis::not_checked::{GapWeight, UnreadFilePart};
 use crate::repository::discovery::facts::DiscoveredStack;
+use crate::repository::discovery::file_matching::is_match;
 use crate::repository::discovery::resolve::is_arbitrary;
 use crate::repository::discovery::script_facts::{DeployCommand, StackFileArgument};
 use crate::repository::discovery::{
@@ -15,14 +17,53 @@ use crate::repository::discovery::{
 const PROGRAMS: [&str; 12] =
     ["cjs", "cs", "exs", "go", "js", "mjs", "php", "pl", "py", "rake", "rb", "ts"];
 
+/// The deploy commands that led to no stack, and the entries of the settings that limit which stacks they can deploy.
+pub(super) struct UnfollowedCommands<'a> {
+    commands: &'a [&'a DeployCommand],
+    entries_by_files: FxHashMap<&'a [String], Vec<&'a DiscoveredStack>>,
+}
+
+impl<'a> UnfollowedCommands<'a> {
+    pub(super) fn new(commands: &'a [&'a DeployCommand], entries: &'a [DiscoveredStack]) -> Self {
+        let mut entries_by_files: FxHashMap<&[String], Vec<_>> = FxHashMap::default();
+        for entry in entries {
+            entries_by_files.entry(&entry.stack.files).or_default().push(entry);
+        }
+        Self { commands, entries_by_files }
+    }
+
+    /// Returns the commands that might deploy the stack of these `files`.
+    ///
+    /// If the owner has listed it as `shop`, a command that deploys `forum` does not. With `deployed-with`, the owner
+    /// has said how it is deployed, so none does.
+    pub(super) fn that_might_deploy(
+        &self,
+        files: &[String],
+    ) -> impl Iterator<Item = &'a DeployCommand> + use<'_, 'a> {
+        let entries = self.entries_by_files.get(files);
+        self.commands.iter().copied().filter(move |command| {
+            let fits = |entry: &&DiscoveredStack| !entry.states_tool() && may_name(command, entry);
+            entries.is_none_or(|it| it.iter().any(fits))
+        })
+    }
+}
+
+/// Whether the stack name in a command can be that of an entry. `$STACK` can be any name, but `forum-$STAGE` cannot.
+fn may_name(command: &DeployCommand, entry: &DiscoveredStack) -> bool {
+    let Some((written, listed)) = command.name.as_ref().zip(entry.stack.name.as_ref()) else {
+        return true;
+    };
+    is_match(written, listed)
+}
+
 /// Records for each stack why Docker might get something other than the files that are checked. For example, if
 /// `deploy.sh` deploys an `out.yml` of unknown origin, that may be an edited version of a guessed `stack.yml`. If
 /// the command clearly belongs to that stack, its `--prune` applies too.
 ///
-/// `unresolved` are the deploy commands that led to no stack, and `gaps` say which files they read. A command can be
-/// reached in several ways, and is in `given_up` only if none leads to a file.
+/// `gaps` say which files the `unfollowed` commands read. A command can be reached in several ways, and is in
+/// `given_up` only if none leads to a file.
 pub(super) fn record(
-    unresolved: &[&DeployCommand],
+    unfollowed: &UnfollowedCommands,
     gaps: &[DeployGap],
     given_up: &[UnreadFilePart],
     stacks: &mut [DiscoveredStack],
@@ -38,14 +79,21 @@ pub(super) fn record(
     };
     // A command that deploys a file of unknown origin might deploy a processed version of any guessed stack. That
     // is not so for `-c "$1"`, which passes a file on as it is.
-    let unfollowed = unresolved.iter().find(|it| !passes_any_file(it) && lacks_source(it));
+    let mut without_source = unfollowed.commands.to_vec();
+    without_source.retain(|it| !passes_any_file(it) && lacks_source(it));
+    let without_source = UnfollowedCommands {
+        commands: &without_source,
+        entries_by_files: unfollowed.entries_by_files.clone(),
+    };
 
     // Other commands seem to name a stack's file, but deploy something else: the `ready/shop.yml` that a program makes
     // from `stacks/shop.yml`, or a `stack.yml` that is first generated again from `stack.yml.in`.
-    let command_near = |file: &String| {
+    let command_near = |files: &[String]| {
+        let file = files.first()?;
         let gap = gaps.iter().find(|it| it.reads.contains(file))?;
-        let mut commands =
-            unresolved.iter().filter(|it| it.path == gap.script && it.line == gap.line);
+        let mut commands = unfollowed
+            .that_might_deploy(files)
+            .filter(|it| it.path == gap.script && it.line == gap.line);
         commands.find(|it| it.paths().any(|deployed| path::name(deployed) == path::name(file)))
     };
 
@@ -58,14 +106,17 @@ pub(super) fn record(
             }
             // A single guessed file is in doubt only if there is such a command.
             (Origin::Look, DeployEvidence::Resembles) => {
-                let near = stack.files.first().and_then(command_near);
+                let near = command_near(&stack.files);
                 // With `--prune`, a renamed service can take over the ports of the old one.
                 if near.is_some_and(|it| it.method.flags().prune == Some(true)) {
                     facts.method.flags.prune = Some(true);
                 }
                 match near {
                     Some(command) => Some(Doubt::GeneratedCopy(command.path.clone())),
-                    None => unfollowed.map(|it| Doubt::UnfollowedDeploy(it.path.clone())),
+                    None => without_source
+                        .that_might_deploy(&stack.files)
+                        .next()
+                        .map(|it| Doubt::UnfollowedDeploy(it.path.clone())),
                 }
             }
             // Of a program such as `deploy.py`, only the deploy command is read, so the rest might edit the files.
@@ -82,11 +133,12 @@ pub(super) fn record(
 }
 
 /// Marks the commands among `given_up` that deploy a stack which is not checked. The others probably deploy one of the
-/// `stacks`, in a way that could not be followed.
+/// `stacks` or of the `entries` in the settings, in a way that could not be followed.
 pub(super) fn weigh_lost_commands(
     unresolved: &[&DeployCommand],
     gaps: &[DeployGap],
     stacks: &[DiscoveredStack],
+    entries: &[DiscoveredStack],
     given_up: &mut [UnreadFilePart],
 ) {
     for part in given_up {
@@ -99,7 +151,7 @@ pub(super) fn weigh_lost_commands(
         let is_covered = |command: &DeployCommand| {
             stacks.iter().any(|it| {
                 it.stack.files.iter().any(|file| reads.contains(&file)) || might_deploy(command, it)
-            })
+            }) || entries.iter().any(|it| may_name(command, it))
         };
 
         let commands: Vec<_> = unresolved.iter().filter(|it| is_here(&it.path, it.line)).collect();

@@ -68,6 +68,13 @@ pub(super) struct DiscoveredStack {
     pub(super) commands: Vec<CommandVariables>,
 }
 
+impl DiscoveredStack {
+    /// Whether it is an entry of the settings to which `deployed-with` applies.
+    pub(super) fn states_tool(&self) -> bool {
+        self.facts.entry.as_ref().is_some_and(|it| it.deploy.tool.is_some())
+    }
+}
+
 impl From<StackDefinition> for DiscoveredStack {
     fn from(stack: StackDefinition) -> Self {
         Self { stack, ..Self::default() }

@@ -303,6 +303,11 @@ fn with_command(entry: &DiscoveredStack, command: &DiscoveredStack) -> Discovere
         deploy.facts.sourced.clone_from(&command.stack.env_files);
     }
 
+    if entry.states_tool() {
+        // The owner has said what gets the files, so it doesn't matter that a script could not be followed.
+        unknown.doubt.take_if(|it| it.script().is_some());
+    }
+
     // With `rewritten-by`, the settings say how the stack is deployed, even if only a document has its command.
     let has_rewriter =
         entry.facts.entry.as_ref().is_some_and(|it| it.deploy.rewritten_by.is_some());

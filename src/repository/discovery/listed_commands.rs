@@ -48,8 +48,15 @@ impl KnownCommands<'_, '_> {
             }
 
             let lost = self.unresolved.iter().filter(|it| self.is_command_of(entry, it));
-            let lost =
-                lost.map(|it| resolve::with_files(self.world, self.facts, self.steps, it, files));
+            let lost = lost.map(|command| {
+                let mut deploy =
+                    resolve::with_files(self.world, self.facts, self.steps, command, files);
+                // The owner has said what gets the files. That the steps of this command do is only a guess.
+                if entry.states_tool() {
+                    deploy.facts.unknown.steps.clear();
+                }
+                deploy
+            });
             let deployed =
                 related.into_iter().filter(|it| it.facts.evidence == DeployEvidence::Deployed);
             let found =

@@ -19,6 +19,7 @@
 //! `DiscoveryFiles`. A *run* is one execution of a script, CI job or Make target, and a `placeholder` is an unknown
 //! part of a string.
 
+mod bases;
 mod builds;
 mod command_names;
 mod compose_only_files;
@@ -80,6 +81,8 @@ mod words;
 mod writes;
 
 pub use crate::compat::WithMade;
+pub(crate) use bases::{Completeness, UNKNOWN_BASE, with_base};
+pub(crate) use declared::StackDeclarations;
 pub(crate) use default_name::default_stack_name;
 pub(crate) use deployed_names::DeployedNames;
 pub use deployment::{ExcludedStackFile, Found, Origin, Reason, StackDefinition};
@@ -106,7 +109,6 @@ pub(crate) use script::make::MakeRule;
 pub(crate) use script::{mentions_deploy, mentions_rollout, recipes};
 pub(crate) use settings::ProjectSettings;
 pub use settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
-pub(crate) use siblings::likely_base;
 pub(crate) use skipped::{SkippedFile, is_stack_template};
 pub(crate) use stack_file::{has_merge_tags, resembles_stack};
 pub use tree::Tree;
@@ -120,7 +122,7 @@ use rustc_hash::FxHashSet;
 use crate::analysis::not_checked::{GapWeight, UnreadFilePart};
 use crate::deploy_tools::{SourceCode, Tool};
 use crate::repository::discovery::command_names::CommandNames;
-use crate::repository::discovery::declared::StackDeclarations;
+use crate::repository::discovery::doubt::UnfollowedCommands;
 use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::file_matching::{DiscoveryFiles, SearchAmong};
 use crate::repository::discovery::heuristics::RepositoryContext;
@@ -197,7 +199,8 @@ fn discover(
     // Choose among the commands' candidates, and guess stacks from the files that no command names.
     let Choice { mut stacks, mut left_out, context } =
         choose_stacks(&mut world, &facts, &all_scripts, candidates, &missing_bases, set_aside);
-    steps.add_to_guesses(&unresolved, &mut stacks);
+    let unfollowed = UnfollowedCommands::new(&unresolved, entries);
+    steps.add_to_guesses(&unfollowed, &mut stacks);
     left_out.extend(compose_only_files::take(&world, &context, &mut stacks));
     let local_twins =
         local_twins::take(&world, &all_scripts, &unresolved, &mut stacks, &mut left_out);
@@ -228,8 +231,8 @@ fn discover(
     forgotten_variables::record_commands(&world, &mut stacks);
     unknown::record(&world, &all_scripts, &facts, &left_out, &mut stacks);
     env_templates::record(&world, &all_scripts, &mut stacks);
-    doubt::record(&unresolved, &gaps, &given_up, &mut stacks);
-    doubt::weigh_lost_commands(&unresolved, &gaps, &stacks, &mut given_up);
+    doubt::record(&unfollowed, &gaps, &given_up, &mut stacks);
+    doubt::weigh_lost_commands(&unresolved, &gaps, &stacks, entries, &mut given_up);
 
     // Reports must tell the skipped files that might be deployed from those that don't matter.
     let unreadable = facts.unreadable.iter().cloned();
@@ -378,7 +381,7 @@ fn resolve_deploys<'f>(
     let mut candidates = Vec::new();
     let mut missing_bases = MissingBases::new();
     let mut unresolved = Vec::new();
-    let mut is_lost_by_line = BTreeMap::new();
+    let mut lines_with_file = BTreeSet::new();
 
     for deploy in &facts.deploys {
         let resolved = resolve::resolve(world, facts, steps, deploy);
@@ -390,8 +393,9 @@ fn resolve_deploys<'f>(
 
         // A command can be reached in several ways. It is lost only if none leads to a file.
         let has_no_file = resolved.incomplete.iter().all(|(files, _)| files.is_empty());
-        *is_lost_by_line.entry((&deploy.path, deploy.line)).or_insert(true) &=
-            is_unresolved && has_no_file;
+        if !resolved.deployments.is_empty() || !has_no_file {
+            lines_with_file.insert((&deploy.path, deploy.line));
+        }
 
         candidates.extend(resolved.deployments);
         for (files, missing) in resolved.incomplete {
@@ -399,8 +403,8 @@ fn resolve_deploys<'f>(
         }
     }
 
-    is_lost_by_line.retain(|_, is_lost| *is_lost);
-    let lost = is_lost_by_line.into_keys().map(|(path, line)| UnreadFilePart {
+    let unresolved_lines: BTreeSet<_> = unresolved.iter().map(|it| (&it.path, it.line)).collect();
+    let lost = unresolved_lines.difference(&lines_with_file).map(|&(path, line)| UnreadFilePart {
         weight: GapWeight::Usual,
         path: path.clone(),
         line: Some(line),

@@ -103,10 +103,26 @@ impl Project {
         mut settings: SettingsCache,
         later: Option<&Self>,
     ) -> Result<Self, Failure> {
-        let _phase = Phase::start("discovery");
-
         let declarations =
             StackDeclarations::read(tree, &mut settings, later.map(|it| &it.declarations))?;
+        Ok(Self::discover(tree, settings, declarations))
+    }
+
+    /// Like [`Self::open_with`], for a commit. What the settings of the `work_tree` say about the deploys applies to it
+    /// too, and to the commits that it is compared with.
+    pub(crate) fn open_commit(
+        tree: &Tree,
+        mut settings: SettingsCache,
+        work_tree: &StackDeclarations,
+    ) -> Result<Self, Failure> {
+        let declarations = StackDeclarations::read(tree, &mut settings, None)?;
+        Ok(Self::discover(tree, settings, declarations.completed_by(work_tree)))
+    }
+
+    /// Discovers the stacks of `tree`, and combines them with those of the `declarations`.
+    fn discover(tree: &Tree, settings: SettingsCache, declarations: StackDeclarations) -> Self {
+        let _phase = Phase::start("discovery");
+
         // With `discover = false`, the entries are a complete list and replace discovery. Other entries only describe
         // stacks that it finds.
         let (declared, entries): (Vec<_>, Vec<_>) = declarations
@@ -153,7 +169,7 @@ impl Project {
         }
 
         debug_log::decisions(tree, &project, &project.facts);
-        Ok(project)
+        project
     }
 
     /// Adds the `found` stacks to the project, except those that the settings already list or exclude. The files of an
@@ -275,6 +291,11 @@ impl Project {
     /// Whether `other` has the same stacks, deployed in the same way.
     pub(crate) fn has_deploys_of(&self, other: &Self) -> bool {
         (&self.stacks, &self.facts, &self.nodes) == (&other.stacks, &other.facts, &other.nodes)
+    }
+
+    /// Whether the name of the stack at this index only comes from a path.
+    pub(crate) fn has_guessed_name(&self, index: usize) -> bool {
+        self.stacks[index].name.is_none() || self.facts[index].unknown.name
     }
 
     /// Returns the identity of the stack at this index.

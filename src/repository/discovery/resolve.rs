@@ -758,7 +758,30 @@ impl Resolver<'_, '_> {
             has_variable_name: self.deploy.has_variable_name,
             has_remote_client: self.deploy.has_remote_client,
             branches: trail.branches.iter().map(|it| (**it).clone()).collect(),
+            directory: self.directory(reading),
         }
+    }
+
+    /// Returns the directory of the repository in which the command runs, if that is certain.
+    ///
+    /// `web/deploy.sh` can be started in `web` or at the root. Only in `web` does its `-c stack.yml` find the file.
+    fn directory(&self, reading: &Reading) -> Option<String> {
+        let source = match self.deploy.files.first()? {
+            StackFileArgument::File(source) => source,
+            StackFileArgument::Printed(output) => output.sources.first()?,
+            StackFileArgument::Exact(_) => return None,
+        };
+        // Behind `ssh`, the command runs in a copy of the repository.
+        if self.deploy.run_state.host.is_some() {
+            return None;
+        }
+
+        let written = placeholder::bind(&source.path, &reading.values);
+        let written = placeholder::settled(&written)?;
+        let finds_file = |folder: &&String| reading.files.contains(&path::join(folder, &written));
+        let mut possible = source.folders.iter().filter(finds_file);
+        let folder = possible.next().filter(|it| it.is_empty() || self.world.has_folder(it))?;
+        possible.all(|it| it == folder).then(|| folder.clone())
     }
 
     /// Returns the name in the command, if it is known and valid, and the evidence is strong enough.

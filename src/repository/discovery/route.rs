@@ -27,6 +27,8 @@ pub(crate) struct DeployRoute {
     pub(super) has_variable_name: bool,
     /// Whether the Docker client runs on a machine outside the swarm.
     pub(super) has_remote_client: bool,
+    /// The directory of the repository in which the command runs, if that is certain.
+    pub(crate) directory: Option<String>,
 }
 
 /// Where a deploy goes. The default is wherever the Docker client points. An unknown part of a name is

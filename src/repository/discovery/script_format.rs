@@ -96,6 +96,7 @@ pub(crate) fn detect_script_format(path: &str) -> Option<ScriptFormat> {
             ScriptFormat::Document
         }
         "json" if name == "package.json" || name == "composer.json" => ScriptFormat::Code,
+        _ if is_jenkinsfile(name) => ScriptFormat::Code,
         // A program is read only if its name or directory suggests a deploy, as in `scripts/release.py`.
         ending if CODE.contains(&ending) && may_deploy(path, name) => ScriptFormat::Code,
         // These can be the configuration of a deploy tool, such as Komodo or Portainer.
@@ -105,7 +106,7 @@ pub(crate) fn detect_script_format(path: &str) -> Option<ScriptFormat> {
             "makefile" | "gnumakefile" => ScriptFormat::Make,
             "justfile" | ".justfile" => ScriptFormat::Just,
             "readme" => ScriptFormat::Document,
-            "jenkinsfile" | "rakefile" | "earthfile" | "capfile" | "procfile" => ScriptFormat::Code,
+            "rakefile" | "earthfile" | "capfile" | "procfile" => ScriptFormat::Code,
             "license" | "licence" | "dockerfile" | "copying" | "notice" | "authors"
             | "codeowners" | "changelog" | "version" | "vagrantfile" | "gemfile" | "pipfile"
             | "caddyfile" => return None,
@@ -120,6 +121,15 @@ pub(crate) fn detect_script_format(path: &str) -> Option<ScriptFormat> {
     let is_stack_file = kind == ScriptFormat::Yaml
         && ["compose", "stack", "swarm"].iter().any(|it| name.contains(it));
     (is_stack_file || !is_vendored(path)).then_some(kind)
+}
+
+/// Whether a name is that of a Jenkins pipeline, such as `Jenkinsfile`, `Jenkinsfile.prod` or `prod.Jenkinsfile`.
+fn is_jenkinsfile(name: &str) -> bool {
+    const COPIES: [&str; 8] =
+        ["backup", "bak", "disabled", "example", "old", "orig", "sample", "swp"];
+
+    let has = |wanted: &str| name.split(['.', '-', '_']).any(|it| it.eq_ignore_ascii_case(wanted));
+    has("jenkinsfile") && !COPIES.into_iter().any(has)
 }
 
 /// Returns whether a document is a changelog or similar, whose commands may be outdated.

@@ -47,11 +47,11 @@ pub(super) fn is_override(world: &DiscoveryFiles, file: &str) -> bool {
     })
 }
 
-fn has_image(service: &Node) -> bool {
+pub(super) fn has_image(service: &Node) -> bool {
     ["image", "build", "extends"].iter().any(|key| service.get(key).is_some())
 }
 
-fn services_where(text: &str, is_wanted: fn(&Node) -> bool) -> BTreeSet<String> {
+pub(super) fn services_where(text: &str, is_wanted: fn(&Node) -> bool) -> BTreeSet<String> {
     let root = yaml::parse(SourceId::default(), text).root;
     let wanted = script::entries(root.get("services")).iter().filter(|it| is_wanted(&it.node));
     wanted.map(|it| it.key.text.clone()).collect()

@@ -80,16 +80,6 @@ fn subject(file: &str) -> Vec<String> {
     words
 }
 
-/// Returns the base that the name of an incomplete `file` suggests, for a command that its owner confirms. That can also
-/// be in the folder above, as `compose.yml` is for `deploy/compose.prod.yml`.
-pub(crate) fn likely_base(file: &str, exists: impl Fn(&str) -> bool) -> Option<String> {
-    prefix_neighbor(file, &exists).or_else(|| {
-        let (folder, name) = file.rsplit_once('/').filter(|(folder, _)| !folder.ends_with(".."))?;
-        let above = folder.trim_end_matches(|it| it != '/');
-        prefix_neighbor(&format!("{above}{name}"), &exists)
-    })
-}
-
 /// Returns the file beside `file` whose name is a prefix of its own, as `docker-compose.yml` is for
 /// `docker-compose.prod.yml`. If several exist, it is the longest.
 pub(super) fn prefix_neighbor(file: &str, exists: impl Fn(&str) -> bool) -> Option<String> {

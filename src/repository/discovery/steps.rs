@@ -2,6 +2,7 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
+use crate::repository::discovery::doubt::UnfollowedCommands;
 use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::file_matching::{DiscoveryFiles, is_specific};
 use crate::repository::discovery::programs::ProgramAction;
@@ -151,11 +152,16 @@ impl<'f> UnreadSteps<'f> {
     }
 
     /// Gives the stacks without a command the steps of the deploys that have no stack, which may be made from them.
-    pub(super) fn add_to_guesses(&self, gaps: &[&DeployCommand], stacks: &mut [DiscoveredStack]) {
+    pub(super) fn add_to_guesses(
+        &self,
+        unfollowed: &UnfollowedCommands,
+        stacks: &mut [DiscoveredStack],
+    ) {
         for DiscoveredStack { stack, facts, processing, .. } in
             stacks.iter_mut().filter(|it| it.facts.routes.is_empty())
         {
-            let all = gaps.iter().map(|it| self.before(it, &stack.files, processing));
+            let commands = unfollowed.that_might_deploy(&stack.files);
+            let all = commands.map(|it| self.before(it, &stack.files, processing));
             facts.unknown.steps = all.take(MAX_GAPS).find(|it| !it.is_empty()).unwrap_or_default();
         }
     }

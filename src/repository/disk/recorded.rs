@@ -144,6 +144,10 @@ impl<F: Deref<Target: Files>> Files for RecordingFiles<F> {
         }
     }
 
+    fn names_of_similar_length(&self, missing: &Path) -> Vec<String> {
+        self.files.names_of_similar_length(missing)
+    }
+
     fn committed(&self, path: &Path) -> Vec<PathBuf> {
         self.files.committed(path)
     }

@@ -1,5 +1,6 @@
 //! Messages for unreadable files, and for objects that are missing from the stack or the swarm.
 
+use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{Span, Unreadable};
 use swarm_plan_core::stack::problem::Object;
 use swarm_plan_core::yaml::{Node, Value};
@@ -10,7 +11,9 @@ use crate::models::message_format::{
     self as word, backticked, did_you_mean_help, did_you_mean_of_swarm, nearest_object,
     spelling_fix_title, unreadable,
 };
+use crate::models::misspelled_file::meant_name;
 use crate::rules::advice::SuggestedAction;
+use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
@@ -31,6 +34,9 @@ pub(super) fn env_file(
     }
 
     let message = format!("env file {} {}", word::backticked_path(path), unreadable(reason));
+    if let Some((help, fix)) = spelling_correction(span, path, context) {
+        return words(message, help).spelling_fix(fix);
+    }
     let words =
         words(message, help_for_missing_file(span, reason, is_ignored, context)).mild(is_ignored);
     if path.trim_start_matches(['.', '/']) == "stack.env" {
@@ -40,6 +46,25 @@ pub(super) fn env_file(
         );
     }
     words
+}
+
+/// Returns the help and the fix for a missing file at `span`, if a tracked file beside it has nearly its name.
+fn spelling_correction(
+    span: Span,
+    path: &str,
+    context: &RuleContext,
+) -> Option<(Sentence, Option<Fix>)> {
+    let stack = context.stack().filter(|it| !it.context.files_in_parents.contains_key(&span))?;
+    let meant = meant_name(path, span, stack)?;
+
+    // A variable in the name can have another value in the next deploy, so that name gets no fix.
+    let written = context.text(span).trim_matches(['"', '\'']);
+    let name = path.rsplit('/').next().unwrap_or(path);
+    let corrected = written.strip_suffix(name).map(|folder| format!("{folder}{meant}"));
+    let patch = corrected.as_ref().and_then(|it| context.corrected(span, written, it));
+
+    let shown = corrected.as_deref().unwrap_or(meant);
+    Some((did_you_mean_help(shown), Patch::risky(patch, spelling_fix_title(Some(shown)))))
 }
 
 /// Returns the advice for the missing file whose path is at `span`. `is_ignored` is true if Git ignores the path.
@@ -144,6 +169,9 @@ pub(super) fn content(
     let written = site.as_ref().and_then(|it| it.node().as_text());
     let path = written.filter(|it| !it.contains('$')).unwrap_or(path);
     let message = format!("{object} file {} {}", word::backticked_path(path), unreadable(reason));
+    if let Some((help, fix)) = spelling_correction(span, path, context) {
+        return Some(words(message, help).spelling_fix(fix));
+    }
     let help = help_for_missing_file(span, reason, is_ignored, context);
     // Whoever creates a secret's file might commit it. That needs no warning if Git ignores the file, or if git-crypt
     // encrypts it (`is_locked`).

@@ -123,17 +123,31 @@ pub(super) fn folded<'a>(
 ///
 /// The help names the files of its stack, so it is added after grouping. Otherwise, no two stacks could share a block.
 pub(super) fn suggest_listing(blocks: &mut [FindingBlock], stacks: &[ComparedStack]) {
+    /// The most stacks of one block that get a command.
+    const MAX_COMMANDS: usize = 3;
+
+    let mut commands_by_block: BTreeMap<usize, Vec<String>> = BTreeMap::new();
     for stack in stacks.iter().filter(|it| it.is_still_rejected()) {
+        // A block has the locations of its first stack only.
         let might_be_completed = |block: &FindingBlock| {
+            let is_first = block.stacks.first() == Some(&stack.label);
             let mut problems = stack.problems.iter().filter(|it| it.might_be_completed());
-            problems.any(|it| it.block.rule == block.rule && it.block.locations == block.locations)
+            block.stacks.contains(&stack.label)
+                && problems.any(|it| {
+                    it.block.rule == block.rule
+                        && (!is_first || it.block.locations == block.locations)
+                })
         };
-        let mut own = blocks.iter_mut().filter(|it| it.stacks.first() == Some(&stack.label));
-        if let Some(block) = own.find(|it| might_be_completed(it)) {
+        if let Some(index) = blocks.iter().position(might_be_completed) {
             let command = SuggestedCommand::add_stack(&stack.about.files, None);
-            block.help.push(HelpLine::new(format!(
-                "if your deploy adds or edits files, run `{command}` with another `-c` or with `--rewritten-by`"
-            )));
+            commands_by_block.entry(index).or_default().push(format!("`{command}`"));
         }
+    }
+
+    for (index, commands) in commands_by_block {
+        let commands = crate::output::join_at_most(&commands, MAX_COMMANDS, "or");
+        blocks[index].help.push(HelpLine::new(format!(
+            "if your deploy adds or edits files, run {commands} with another `-c` or with `--rewritten-by`"
+        )));
     }
 }

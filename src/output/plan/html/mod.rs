@@ -82,7 +82,9 @@ pub(super) fn write(
             let title = only.content.as_ref().map_or(only.name.as_str(), |it| it.planned.title());
             (title.to_owned(), documents.into_iter().next().unwrap_or_else(|| "[]".to_owned()))
         }
-        several => (format_count(several.len(), "swarm"), format!("[{}]", documents.join(","))),
+        several => {
+            (format_count(several.len(), swarms.noun()), format!("[{}]", documents.join(",")))
+        }
     };
 
     let mut gaps = String::new();

@@ -73,7 +73,7 @@ impl MaintenanceReport<'_> {
             gaps,
             highlights: Vec::new(),
             status: self.status,
-            verdict: self.swarms.verdict(SwarmResult::worst(results.collect())),
+            verdict: self.swarms.verdict(SwarmResult::worst(results.collect(), self.swarms.noun())),
         }
     }
 }

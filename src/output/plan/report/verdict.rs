@@ -40,7 +40,7 @@ pub(super) fn result(
     let mut result = if all_work && all.len() > 1 {
         SwarmResult {
             // This branch only has rejections if the user asked about a failure. The swarms are not counted then.
-            subject: (!has_rejections).then(|| format_count(all.len(), "swarm")),
+            subject: (!has_rejections).then(|| format_count(all.len(), swarms.noun())),
             text: success(&all),
         }
     } else {
@@ -65,7 +65,7 @@ fn worst_result(swarms: &Swarms<SwarmSummary>) -> Option<SwarmResult> {
         let subject = subject.map(str::to_owned);
         (planned.status, SwarmResult { subject, text: swarm_result(planned) })
     });
-    SwarmResult::worst(results.collect())
+    SwarmResult::worst(results.collect(), swarms.noun())
 }
 
 /// Adds the worst risk that leaves the status alone: data that `check` only mentions at the info level, or else updates

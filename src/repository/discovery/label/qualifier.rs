@@ -28,15 +28,22 @@ pub(super) fn add_to(namesakes: &[usize], stacks: &[StackDefinition], facts: &mu
         }
     }
 
-    let mut repetitions: FxHashMap<&String, usize> = FxHashMap::default();
+    let mut repetitions: FxHashMap<String, usize> = FxHashMap::default();
     for (index, texts) in namesakes.iter().zip(&candidates) {
         let unique = texts.iter().find(|it| users[spelled_out(&it.text)] == 1).cloned();
         facts[*index].qualifier = unique.or_else(|| {
             // One command deploys the same files several times, with values that we don't know.
-            let command = texts.last()?;
-            let count = repetitions.entry(&command.text).or_default();
+            let stack = &stacks[*index];
+            let place = match &stack.from {
+                Origin::Deployed { path, line } | Origin::Settings { path, line } => {
+                    format!("{path}:{line}")
+                }
+                Origin::Look => stack.files.last()?.clone(),
+            };
+            let count = repetitions.entry(place.clone()).or_default();
             *count += 1;
-            Some(Qualifier { text: format!("run {count} of {}", command.text), ..*command })
+            let names_command = stack.from != Origin::Look;
+            Some(Qualifier { text: format!("run {count} of {place}"), names_command })
         });
     }
 }
@@ -63,6 +70,8 @@ fn candidates(stack: &StackDefinition, facts: &DeployFacts) -> Vec<Qualifier> {
     }
     descriptions.extend((stack.files.len() > 1).then(|| stack.files.join(" + ")));
     descriptions.extend(stack.env_files.last().cloned());
+    // Every ending of `proxy.yml` is also one of `annex/proxy.yml`.
+    descriptions.extend(stack.files.last().map(|it| format!("./{it}")));
 
     // Mark the texts that come only from the name of the script, and so identify a command, not an environment.
     let [.., script_words, _] = &name_lists;
@@ -77,7 +86,7 @@ fn candidates(stack: &StackDefinition, facts: &DeployFacts) -> Vec<Qualifier> {
         .collect();
     if let Origin::Deployed { path, line } | Origin::Settings { path, line } = &stack.from {
         descriptions.extend(
-            path_endings(path).map(|it| Qualifier {
+            path_endings(path).chain([format!("./{path}")]).map(|it| Qualifier {
                 text: format!("deployed by {it}:{line}"),
                 names_command: true,
             }),

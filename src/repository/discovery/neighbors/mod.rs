@@ -2,7 +2,8 @@
 //!
 //! | two deploys are | if | [`SameSwarmEvidence`] |
 //! |---|---|---|
-//! | apart | they have different known targets, inventories or environments, or the same name | none |
+//! | apart | they have different known targets, inventories or environments | none |
+//! | one stack | they have the same name, and the same files or no common service | none |
 //! | together | they have the same inventory | `Nodes` |
 //! | together | one run of a script, job or Make target reaches both | `Deployed` |
 //! | probably together | they share a destination or an external network, or one file lists both | `Named` |
@@ -23,11 +24,11 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::stack::neighborhood::{NeighborRelation, Neighborhood, StackDirectory};
 use swarm_plan_core::stack::neighbors::{NeighborStack, Neighbors, SameSwarmEvidence};
 
-use crate::repository::discovery::DeployEvidence;
 use crate::repository::discovery::deployment::Origin;
 use crate::repository::discovery::neighbors::variants::{Numbering, StackTraits, common_folder};
 use crate::repository::discovery::route::{DeployRoute, DeploySite, DeployTarget};
 use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
+use crate::repository::discovery::{DeployEvidence, EnvironmentSet};
 
 /// The facts that determine which swarm a stack runs in.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -71,6 +72,11 @@ pub(crate) struct NeighborCandidate {
     pub(crate) is_declared: bool,
     /// Whether the settings have an entry for it.
     pub(crate) is_listed: bool,
+    /// Whether the user has selected it together with other stacks.
+    pub(crate) is_named_with_others: bool,
+    /// The paths of its stack files and of its env files, from the root of its repository.
+    pub(crate) relative_files: Vec<String>,
+    pub(crate) env_files: Vec<String>,
     /// Whether it runs on a developer's machine.
     pub(crate) is_for_development: bool,
     /// The file and the line of the evidence.
@@ -113,6 +119,9 @@ pub fn neighbors(
         evidence: DeployEvidence::Deployed,
         is_declared: false,
         is_listed: false,
+        is_named_with_others: false,
+        relative_files: Vec::new(),
+        env_files: Vec::new(),
         is_for_development: false,
         place: None,
         later_images: BTreeMap::new(),
@@ -166,7 +175,8 @@ pub(crate) fn related_stacks(
         .collect();
 
     let is_grouped = needs_swarms || members.iter().any(|it| it.home.nodes.is_some());
-    let mut relations = Ties::new(members, traits, bonds);
+    let named_networks = networks_of_named(&members, &stacks);
+    let mut relations = Ties::new(members, traits, bonds, named_networks);
     let swarms = if is_grouped { relations.assign_swarms() } else { Vec::new() };
 
     // `left_out` marks the members that have weaker evidence than most, such as a guessed file among deployed stacks.
@@ -229,6 +239,24 @@ fn number_bonds<'a>(mut groups: Groups<'a>, stacks: &'a [Arc<NeighborStack>]) ->
     bonds
 }
 
+/// Returns for each member that the user has named with others the numbers of the external networks that it shares
+/// with those.
+fn networks_of_named(
+    members: &[NeighborCandidate],
+    stacks: &[Arc<NeighborStack>],
+) -> Vec<BTreeSet<usize>> {
+    let named: Vec<_> = (0..members.len()).filter(|it| members[*it].is_named_with_others).collect();
+    let shared = by_network(&named, stacks).filter(|(_, users)| users.len() > 1);
+
+    let mut networks = vec![BTreeSet::new(); members.len()];
+    for (number, (_, users)) in shared.enumerate() {
+        for user in users {
+            networks[user].insert(number);
+        }
+    }
+    networks
+}
+
 /// Returns for each member whether the commands that deploy most stacks leave it out.
 fn left_out(members: &[NeighborCandidate]) -> Vec<bool> {
     let is_usual = |least: &DeployEvidence| {
@@ -248,6 +276,8 @@ struct Ties {
     traits: Vec<Option<StackTraits>>,
     /// The numbers of its bonds, sorted.
     bonds: Vec<Vec<usize>>,
+    /// The result of [`networks_of_named`].
+    named_networks: Vec<BTreeSet<usize>>,
     /// The number of its swarm.
     swarm_of: Vec<usize>,
     strongest: DeployEvidence,
@@ -259,19 +289,22 @@ impl Ties {
         members: Arc<[NeighborCandidate]>,
         traits: Vec<Option<StackTraits>>,
         bonds: Vec<Vec<usize>>,
+        named_networks: Vec<BTreeSet<usize>>,
     ) -> Self {
         let strongest = members.iter().map(|it| it.evidence).max().unwrap_or_default();
         let swarm_of = vec![0; members.len()];
-        Self { members, traits, bonds, swarm_of, strongest }
+        Self { members, traits, bonds, named_networks, swarm_of, strongest }
     }
 
     /// Divides the members into swarms, and returns the members of each.
     fn assign_swarms(&mut self) -> Vec<Vec<usize>> {
-        let swarms = swarms(&self.members, |own, at| self.can_meet(own, at));
-        for (number, swarm) in swarms.iter().enumerate() {
-            for at in swarm {
+        let goes_first = |index: usize| !self.named_networks[index].is_empty();
+        let mut swarms = swarms(&self.members, goes_first, |own, at| self.can_meet(own, at));
+        for (number, swarm) in swarms.iter_mut().enumerate() {
+            for at in &*swarm {
                 self.swarm_of[*at] = number;
             }
+            drop_repeated_deploys(swarm, &self.members);
         }
         swarms
     }
@@ -345,8 +378,13 @@ impl Ties {
         let compete_for_nodes = one.home.nodes.is_some() && weaker_evidence == self.strongest;
         let are_alternatives = || compete_for_nodes || is_other_environment() || replaces();
 
+        let are_named_together =
+            !self.named_networks[index].is_disjoint(&self.named_networks[other_index]);
+
         // `tie` is `None` if the stacks have the same name, or are apart. The `Some` arms are for all other pairs.
         match one.tie(other) {
+            // The user asks about both, and they share an external network.
+            Some(_) if are_named_together && !is_other_environment() => true,
             // They look like versions of one stack, such as `traefik.yml` and `traefik-old.yml`.
             Some(tie) if self.are_variants(index, other_index, tie) => !are_alternatives(),
             // Both are really deployed, but they have no *bond*, such as a common script, inventory or network. If both
@@ -365,8 +403,11 @@ impl Ties {
             // With `discover = false`, settings that list one name twice describe parts of one stack, unless those have
             // a service in common, or are apart.
             None if one.is_declared && other.is_declared => !(replaces() || are_apart()),
-            // Otherwise they meet only if one run deploys different files under one name, and so adds to one stack.
-            None => one.adds_to(other),
+            None if one.adds_to(other) => true,
+            None if are_apart() || one.is_for_other_environment(other) => false,
+            // What remains are deploys of one name. With the same files, they deploy the same stack. With other services,
+            // each deploys a part of it, unless they need the same port.
+            None => one.repeats(other) || !(replaces() || shares_port()),
         }
     }
 }
@@ -395,9 +436,11 @@ fn by_network<'a>(
 /// Divides stacks into groups that can run on one swarm together, and returns the indexes of each group's `members`.
 ///
 /// Each goes into the first group in which it has the same inventory as all others and `can_meet` them. They are sorted
-/// first, so the result is the same whichever stacks the user chooses.
+/// first, so the result is the same whichever stacks the user chooses. The exception is a stack that `goes_first`, so
+/// that its unchosen alternative cannot take its place.
 fn swarms(
     members: &[NeighborCandidate],
+    goes_first: impl Fn(usize) -> bool,
     can_meet: impl Fn(usize, usize) -> bool,
 ) -> Vec<Vec<usize>> {
     let mut order: Vec<usize> = (0..members.len()).collect();
@@ -413,7 +456,8 @@ fn swarms(
     let mut swarms = Vec::<Vec<usize>>::new();
     // Stacks with the same number are always deployed together by one script, and need no comparison.
     let runs = plain_runs(members);
-    for newcomer in order {
+    let (first, rest): (Vec<usize>, Vec<usize>) = order.iter().partition(|it| goes_first(**it));
+    for newcomer in first.into_iter().chain(rest) {
         let can_run_beside = |index: &usize| {
             runs[newcomer] == runs[*index]
                 || members[newcomer].home.nodes == members[*index].home.nodes
@@ -424,7 +468,24 @@ fn swarms(
             None => swarms.push(vec![newcomer]),
         }
     }
+
+    let positions: FxHashMap<usize, usize> = order.into_iter().zip(0..).collect();
+    for swarm in &mut swarms {
+        swarm.sort_by_key(|it| positions[it]);
+    }
     swarms
+}
+
+/// Keeps one of the deploys in a `swarm` that have the same name and files, because their services run only once. It
+/// has the lowest index, so that a chosen stack stays.
+fn drop_repeated_deploys(swarm: &mut Vec<usize>, members: &[NeighborCandidate]) {
+    let key = |index: usize| (&members[index].home.name, &members[index].home.files);
+    let mut kept = FxHashMap::default();
+    for &index in &*swarm {
+        let lowest = kept.entry(key(index)).or_insert(index);
+        *lowest = index.min(*lowest);
+    }
+    swarm.retain(|it| members[*it].home.name.is_empty() || kept[&key(*it)] == *it);
 }
 
 /// Returns a number for each member. Members have the same if one run always deploys them to the same target and
@@ -475,7 +536,37 @@ impl NeighborCandidate {
             || self.site().meetings(other.site()).any(|(own, other)| own.target == other.target)
     }
 
-    /// Whether both add their services to one stack. Otherwise, stacks of one name are alternatives.
+    /// Whether both deploy the same files under the same name.
+    fn repeats(&self, other: &Self) -> bool {
+        self.home.name == other.home.name && self.home.files == other.home.files
+    }
+
+    /// Whether two deploys of one name are known to be for different environments.
+    fn is_for_other_environment(&self, other: &Self) -> bool {
+        let [own_jobs, other_jobs] = [self, other].map(|it| {
+            it.routes.iter().filter_map(|route| route.environment.as_ref()).collect::<BTreeSet<_>>()
+        });
+        let have_other_jobs =
+            !own_jobs.is_empty() && !other_jobs.is_empty() && own_jobs.is_disjoint(&other_jobs);
+        // Each part of a stack can have its own env file. For the same files, `eu.env` and `us.env` are environments.
+        let have_other_values = self.repeats(other) && self.env_files != other.env_files;
+
+        self.home.nodes != other.home.nodes
+            || have_other_jobs
+            || have_other_values
+            || self.environments().differs_from(other.environments())
+    }
+
+    /// Returns the environments that the names of its files, scripts, jobs and arguments mention.
+    fn environments(&self) -> EnvironmentSet {
+        let of_routes = self.routes.iter().flat_map(|route| {
+            let arms = route.branches.iter().map(|it| &it.arm);
+            arms.chain([&route.run]).chain(route.target.name())
+        });
+        EnvironmentSet::named_in(self.relative_files.iter().chain(&self.env_files).chain(of_routes))
+    }
+
+    /// Whether one run deploys both, and so adds the services of both to one stack.
     fn adds_to(&self, other: &Self) -> bool {
         self.home.name == other.home.name
             && self.home.files != other.home.files

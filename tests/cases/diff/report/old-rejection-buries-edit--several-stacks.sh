@@ -1,4 +1,4 @@
-# Stacks with the same old error share a block, and the command that lists a stack is printed once.
+# Stacks with the same old error share a block, and one help has the command that lists each of them.
 . "$LIB/lib.sh"
 for name in shop blog wiki; do
   put "$name.yml" <<END
@@ -12,4 +12,5 @@ END
 done
 commit
 sed -i 's/web:1.4/web:1.5/' shop.yml blog.yml wiki.yml
-run diff HEAD; exits 1; once 'error:'; once 'swarm-plan add'; says 'also:'
+run diff HEAD; exits 1; once 'error:'; once 'if your deploy adds'; says 'also:'
+for name in shop blog wiki; do once "-c $name.yml NAME"; done

@@ -1,0 +1,150 @@
+//! Adds and removes parts of a TOML document, so that the comments and the layout of the rest stay.
+
+use toml_edit::{Array, ArrayOfTables, DocumentMut, InlineTable, Item, RawString, Table, Value};
+
+/// The length above which a list gets a line for each item.
+const MAX_LIST_WIDTH: usize = 64;
+
+/// Adds an empty entry at the end of `stacks`.
+pub(super) fn append_entry(document: &mut DocumentMut) -> Option<()> {
+    if let Some(list) = document.get_mut("stacks").and_then(Item::as_array_mut) {
+        append_item(list, InlineTable::new().into());
+        return Some(());
+    }
+
+    // The comments at the end stay above the entry. They can be top-level keys that the user might uncomment.
+    let comments = document.trailing().as_str().unwrap_or_default().trim_end().to_owned();
+    document.set_trailing("");
+    let mut entry = Table::new();
+    entry.set_position(Some(isize::MAX));
+    entry.decor_mut().set_prefix(match (comments.is_empty(), document.is_empty()) {
+        (false, _) => comments + "\n\n",
+        (true, false) => "\n".to_owned(),
+        (true, true) => String::new(),
+    });
+    let stacks = document.entry("stacks").or_insert(ArrayOfTables::new().into());
+    stacks.as_array_of_tables_mut()?.push(entry);
+    Some(())
+}
+
+/// Appends `items` to a list. A single string becomes a list first.
+pub(in crate::cli) fn extend_list(value: &mut Value, items: &[String]) {
+    if let Some(only) = value.as_str() {
+        let mut list: Value = [only].into_iter().collect();
+        value.decor().clone_into(list.decor_mut());
+        *value = list;
+    }
+    if let Some(list) = value.as_array_mut() {
+        for item in items {
+            append_item(list, item.into());
+        }
+    }
+}
+
+/// Appends to a list, on a new line if the last item has its own.
+fn append_item(list: &mut Array, item: Value) {
+    let prefix = list.iter().last().and_then(|it| it.decor().prefix()?.as_str()?.rsplit_once('\n'));
+    let Some(indentation) = prefix.map(|(_, it)| it.to_owned()) else { return list.push(item) };
+
+    // A comment after the last item stays on its line.
+    let mut end = list.trailing().as_str().unwrap_or_default().to_owned();
+    if let Some(last) = list.iter_mut().last() {
+        end.insert_str(0, last.decor().suffix().and_then(|it| it.as_str()).unwrap_or_default());
+        last.decor_mut().set_suffix("");
+    }
+    let (comment, before_bracket) = end.split_at(end.rfind('\n').unwrap_or(0));
+    list.push_formatted(item.decorated(format!("{comment}\n{indentation}"), ""));
+    list.set_trailing(before_bracket);
+}
+
+/// Appends to an inline table, and moves the space before its closing brace.
+pub(in crate::cli) fn append_inline(table: &mut InlineTable, key: &str, mut value: Value) {
+    if let Some((_, last)) = table.iter_mut().last()
+        && let Some(space) = last.decor().suffix().cloned()
+    {
+        last.decor_mut().set_suffix("");
+        value.decor_mut().set_suffix(space);
+    }
+    table.insert(key, value);
+}
+
+/// Puts each item of a long list on its own line.
+pub(in crate::cli) fn wrapped(mut value: Value) -> Value {
+    if value.to_string().len() > MAX_LIST_WIDTH
+        && let Some(list) = value.as_array_mut()
+    {
+        list.iter_mut().for_each(|it| it.decor_mut().set_prefix("\n  "));
+        list.set_trailing_comma(true);
+        list.set_trailing("\n");
+    }
+    value
+}
+
+/// Removes an entry of `stacks`, and returns it as TOML.
+pub(super) fn remove_entry(document: &mut DocumentMut, index: usize) -> Option<String> {
+    match document.get_mut("stacks")? {
+        Item::Value(Value::Array(list)) => remove_item(list, index),
+        _ => remove_table(document, index),
+    }
+}
+
+fn raw_text(raw: Option<&RawString>) -> String {
+    raw.and_then(RawString::as_str).unwrap_or_default().to_owned()
+}
+
+/// Removes a `[[stacks]]` table with the comment directly above it. Comments that a blank line sets apart stay.
+fn remove_table(document: &mut DocumentMut, index: usize) -> Option<String> {
+    /// Marks the place of the table in the text. TOML allows this character nowhere.
+    const PLACE: &str = "#\0\n";
+
+    let table = document["stacks"].as_array_of_tables_mut()?.get_mut(index)?;
+    let above = raw_text(table.decor().prefix());
+    let is_own = |line: &&str| line.trim_start().starts_with('#') && !line.starts_with("#:");
+    let own_length: usize =
+        above.split_inclusive('\n').rev().take_while(is_own).map(str::len).sum();
+    let (kept, own_comment) = above.split_at(above.len() - own_length);
+
+    let mut removed = table.clone();
+    removed.decor_mut().set_prefix(own_comment);
+    table.decor_mut().set_prefix(PLACE);
+    let place = document.to_string().find(PLACE)?;
+    document["stacks"].as_array_of_tables_mut()?.remove(index);
+
+    let text = document.to_string();
+    let (before, after) = text.split_at_checked(place)?;
+    let before = format!("{before}{kept}");
+    let text = match (before.trim_end(), after.trim_start()) {
+        ("", after) => after.to_owned(),
+        (before, "") => format!("{before}\n"),
+        (before, after) => format!("{before}\n\n{after}"),
+    };
+    *document = text.parse().ok()?;
+
+    let mut alone = DocumentMut::new();
+    alone.insert("stacks", ArrayOfTables::from_iter([removed]).into());
+    Some(alone.to_string())
+}
+
+/// Removes an item of an inline list. The comment at the end of a line belongs to the next item in the document.
+fn remove_item(list: &mut Array, index: usize) -> Option<String> {
+    let item = list.get(index)?.clone();
+    list.remove(index);
+
+    let before = raw_text(item.decor().prefix());
+    let after = match list.get(index) {
+        Some(next) => raw_text(next.decor().prefix()),
+        None => raw_text(item.decor().suffix()) + &raw_text(Some(list.trailing())),
+    };
+    // What follows the item on its line goes with it.
+    let joined = match (before.rfind('\n'), after.find('\n')) {
+        (Some(end), Some(start)) => format!("{}{}", &before[..end], &after[start..]),
+        (None, None) if index < list.len() => before,
+        (None, _) => after,
+        (Some(_), None) => before,
+    };
+    match list.get_mut(index) {
+        Some(next) => next.decor_mut().set_prefix(joined),
+        None => list.set_trailing(joined),
+    }
+    Some(item.decorated("", "").to_string())
+}
