@@ -33,6 +33,6 @@ PLACEHOLDERS["NODE"] = re.search(r"^nodes:\n  ([\w-]+):", Path("nodes.yml").read
 commit()
 for command in sorted(commands):
     run(" ".join(PLACEHOLDERS.get(it, it) for it in command.split())).exits(0, 1)
-    if command.startswith("add "):
-        # The later commands expect one stack, and not one for each entry.
+    if command.startswith(("add ", "remove ")):
+        # The later commands expect exactly one stack.
         Path("swarm-plan.toml").unlink()
