@@ -44,6 +44,7 @@ mod rules;
 mod running_stacks;
 mod schema;
 mod settings_edit;
+mod settings_entry;
 mod snapshot;
 mod specs;
 mod statistics;

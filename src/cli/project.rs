@@ -16,7 +16,7 @@ use crate::analysis::not_checked::{GapKind, NotChecked, UnreadFilePart};
 use crate::analysis::settings::Mistake;
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
-use crate::cli::settings_edit::SettingsEntry;
+use crate::cli::settings_entry::SettingsEntry;
 use crate::cli::terminal;
 use crate::deploy::{self, StackDeploy};
 use crate::output::{CheckOptions, CheckReport, ReportFormat, ReportedStack, StackDiagnostics};

@@ -11,9 +11,8 @@ use crate::cli::choose::{self, with_quoted_commas};
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::outcome::Outcome;
 use crate::cli::project::{OpenProjects, SearchDepth};
-use crate::cli::settings_edit::{
-    SettingsDocument, SettingsEntry, layout, print_excerpt, print_sentences,
-};
+use crate::cli::settings_edit::{SettingsDocument, layout, print_excerpt, print_sentences};
+use crate::cli::settings_entry::SettingsEntry;
 use crate::cli::terminal::Terminal;
 use crate::deploy::{self, full_path, relativize_path};
 use crate::deploy_tools::command::SuggestedCommand;

@@ -4,7 +4,6 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
 
 use crate::models::message_format::edit_distance_within;
-use crate::repository::discovery::{EnvironmentSet, path};
 
 /// The length up to which one letter makes another word, as in `api` and `app`.
 const SHORT_WORD: usize = 3;
@@ -12,15 +11,19 @@ const SHORT_WORD: usize = 3;
 /// The length from which a word can have two slips and still be recognized.
 const LONG_WORD: usize = 9;
 
+/// The spellings of each environment whose name is one letter away from that of another.
+const ENVIRONMENTS: [&[&str]; 5] =
+    [&["prd", "pro", "prod"], &["pprd", "pprod", "ppd", "pre"], &["fat"], &["sat"], &["uat"]];
+
 /// Returns the name of the tracked file that the missing `file` at `span` is probably a misspelling of.
 pub(crate) fn meant_name<'s>(file: &str, span: Span, stack: &'s Stack) -> Option<&'s str> {
     let is_used = |name: &str| {
         let objects = stack.configs.iter().chain(&stack.secrets).flat_map(|it| &it.value.file);
         let env_files = stack.services.iter().flat_map(|it| &it.env_file);
-        objects.chain(env_files).any(|it| path::name(&it.value) == name)
+        objects.chain(env_files).any(|it| file_name(&it.value) == name)
     };
 
-    let written = path::name(file);
+    let written = file_name(file);
     let mut neighbors = stack.context.files_beside_missing.get(&span)?.iter().map(String::as_str);
     neighbors.find(|name| match likeness(written, name) {
         Likeness::Slip => true,
@@ -30,7 +33,10 @@ pub(crate) fn meant_name<'s>(file: &str, span: Span, stack: &'s Stack) -> Option
     })
 }
 
-#[derive(Debug, PartialEq, Eq)]
+fn file_name(path: &str) -> &str {
+    path.rsplit('/').next().unwrap_or(path)
+}
+
 enum Likeness {
     Slip,
     SlipOrOtherWord,
@@ -41,27 +47,25 @@ enum Likeness {
 fn likeness(written: &str, existing: &str) -> Likeness {
     let [written, existing] = [written, existing].map(|it| it.to_lowercase().replace('-', "_"));
     let digits = |name: &str| name.replace(|it: char| !it.is_ascii_digit(), "");
-    let environments = |name: &str| EnvironmentSet::named_in([name]);
-    if digits(&written) != digits(&existing)
-        || environments(&written).differs_from(environments(&existing))
+    let is_separator = |it: char| !it.is_alphanumeric();
+    let mut pairs = written.split(is_separator).zip(existing.split(is_separator));
+    let (one, other) = pairs.find(|(one, other)| one != other).unwrap_or_default();
+
+    let environment = |word: &str| ENVIRONMENTS.iter().position(|it| it.contains(&word));
+    let is_other_environment =
+        environment(one).zip(environment(other)).is_some_and(|(a, b)| a != b);
+    // A single letter numbers the files too, as in `node-a.env` and `node-b.env`.
+    let has_other_number =
+        digits(&written) != digits(&existing) || one.len() == 1 && other.len() == 1;
+    let limit = if one.len().min(other.len()) >= LONG_WORD { 2 } else { 1 };
+    if is_other_environment
+        || has_other_number
+        || edit_distance_within(&written, &existing, limit).is_none()
     {
         return Likeness::OtherFile;
     }
 
-    let is_separator = |it: char| !it.is_alphanumeric();
-    let mut pairs = written.split(is_separator).zip(existing.split(is_separator));
-    let (one, other) = pairs.find(|(one, other)| one != other).unwrap_or_default();
-    let limit = if one.len().min(other.len()) >= LONG_WORD { 2 } else { 1 };
-    let is_swapped = || one.chars().all(|it| other.contains(it));
-
-    if edit_distance_within(&written, &existing, limit).is_none() {
-        Likeness::OtherFile
-    } else if one.len() == 1 && other.len() == 1 {
-        // A single letter numbers the files, as in `node-a.env` and `node-b.env`.
-        Likeness::OtherFile
-    } else if one.len() == other.len() && one.len() <= SHORT_WORD && !is_swapped() {
-        Likeness::SlipOrOtherWord
-    } else {
-        Likeness::Slip
-    }
+    let is_swapped = one.chars().all(|it| other.contains(it));
+    let is_short = one.len() == other.len() && one.len() <= SHORT_WORD;
+    if is_short && !is_swapped { Likeness::SlipOrOtherWord } else { Likeness::Slip }
 }

@@ -8,7 +8,7 @@ use indexmap::IndexSet;
 use swarm_plan_core::plural::format_count;
 
 use crate::cli::add::draft::Draft;
-use crate::cli::add::not_a_stack_file;
+use crate::cli::add::stack_file::not_a_stack_file;
 use crate::cli::add::trial::{Trial, check_others, try_with, vanished_findings};
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;

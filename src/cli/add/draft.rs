@@ -137,12 +137,11 @@ impl Draft {
             return self.add_key(key, items.iter().collect(), assumption);
         };
         layout::extend_list(list, &items);
-        match self.new_keys.iter_mut().find(|it| it.name == key) {
-            Some(new) => layout::extend_list(&mut new.value, &items),
-            None => {
-                let value = wrapped(items.iter().collect());
-                self.new_keys.push(NewKey { name: key.to_owned(), value, assumption });
-            }
+        if let Some(new) = self.new_keys.iter_mut().find(|it| it.name == key) {
+            layout::extend_list(&mut new.value, &items);
+        } else {
+            let value = wrapped(items.iter().collect());
+            self.new_keys.push(NewKey { name: key.to_owned(), value, assumption });
         }
     }
 

@@ -8,7 +8,8 @@ use crate::cli::add::draft::Draft;
 use crate::cli::add::trial::try_with;
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
-use crate::cli::settings_edit::{SettingsDocument, SettingsEntry};
+use crate::cli::settings_edit::SettingsDocument;
+use crate::cli::settings_entry::SettingsEntry;
 
 /// The stack that the command line describes. Its paths are absolute.
 pub(super) struct WantedStack<'a> {

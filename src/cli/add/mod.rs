@@ -6,27 +6,27 @@
 mod candidates;
 mod draft;
 mod existing;
+mod stack_file;
 mod trial;
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use clap::Args;
-use swarm_plan_core::source::SourceId;
 use swarm_plan_core::swarm::convert::check_name;
-use swarm_plan_core::yaml;
 use toml_edit::Value;
 
-use crate::change::settings::SECTIONS;
 use crate::cli::add::candidates::{Completed, Rejection};
 use crate::cli::add::draft::Draft;
 use crate::cli::add::existing::WantedStack;
+use crate::cli::add::stack_file::{may_be_stack_file, not_a_stack_file};
 use crate::cli::args::GlobalArgs;
 use crate::cli::choose::with_quoted_commas;
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::outcome::Outcome;
 use crate::cli::project::OpenProjects;
-use crate::cli::settings_edit::{SettingsDocument, SettingsEntry, print_excerpt, print_sentences};
+use crate::cli::settings_edit::{SettingsDocument, print_excerpt, print_sentences};
+use crate::cli::settings_entry::SettingsEntry;
 use crate::cli::terminal::Terminal;
 use crate::deploy::{self, full_path, relativize_path};
 use crate::deploy_tools::Tool;
@@ -161,26 +161,6 @@ fn check_arguments(args: &Arguments, files: &[PathBuf]) -> Result<(), Error> {
         }
     }
     Ok(())
-}
-
-/// Whether a text has a top-level key of a stack file. In a template that cannot be parsed, the key can be anywhere.
-fn may_be_stack_file(text: &str) -> bool {
-    let document = yaml::parse(SourceId::default(), text);
-    let mut keys = SECTIONS.iter().chain(&["include", "version"]);
-    if document.errors.is_empty() {
-        let mut entries = document.root.as_map().into_iter().flat_map(|it| &it.entries);
-        keys.any(|it| document.root.get(it).is_some())
-            || entries.any(|it| it.key.text.starts_with("x-"))
-    } else {
-        keys.any(|it| text.contains(&format!("{it}:")))
-    }
-}
-
-fn not_a_stack_file(path: &Path) -> Error {
-    Error::usage(format!(
-        "{} is not a stack file; if a program makes your stack from it, name that with `--rewritten-by`",
-        path_for_display(path)
-    ))
 }
 
 /// Adds the keys that the command line asks for. Returns those for which the entry already has another value.

@@ -1,11 +1,6 @@
 //! Edits `swarm-plan.toml` for `add` and `remove`. Its comments and layout stay.
-//!
-//! A [`SettingsDocument`] is the file in memory, and a [`SettingsEntry`] describes one of its `[[stacks]]`.
 
-mod entry;
 pub(super) mod layout;
-
-pub(super) use entry::SettingsEntry;
 
 use std::path::{Path, PathBuf};
 use std::{io, iter};

@@ -11,41 +11,41 @@ use crate::repository::discovery::SettingsFile;
 
 /// An entry in settings that have no mistakes. Its paths are absolute.
 #[derive(Clone, Copy)]
-pub(in crate::cli) struct SettingsEntry<'s> {
+pub(super) struct SettingsEntry<'s> {
     pub settings: &'s SettingsFile,
     /// Its position in `stacks`.
     pub index: usize,
 }
 
 impl<'s> SettingsEntry<'s> {
-    pub(in crate::cli) fn all(settings: &'s SettingsFile) -> impl Iterator<Item = Self> {
+    pub(super) fn all(settings: &'s SettingsFile) -> impl Iterator<Item = Self> {
         (0..settings.settings.stacks.len()).map(move |index| Self { settings, index })
     }
 
-    pub(in crate::cli) fn setting(self) -> &'s StackSetting {
+    pub(super) fn setting(self) -> &'s StackSetting {
         &self.settings.settings.stacks[self.index]
     }
 
-    pub(in crate::cli) fn name(self) -> &'s str {
+    pub(super) fn name(self) -> &'s str {
         &self.setting().name.value
     }
 
     /// Whether it stands for one stack for each file that its `*` matches.
-    pub(in crate::cli) fn is_pattern(self) -> bool {
+    pub(super) fn is_pattern(self) -> bool {
         self.name().contains(WILDCARD)
     }
 
     /// Returns the one-based line of its name.
-    pub(in crate::cli) fn line(self) -> usize {
+    pub(super) fn line(self) -> usize {
         let span = self.setting().name.span();
         self.settings.sources.get(span.source).line_of(span.start()) + 1
     }
 
-    pub(in crate::cli) fn files(self) -> Vec<PathBuf> {
+    pub(super) fn files(self) -> Vec<PathBuf> {
         self.absolute(&self.setting().files)
     }
 
-    pub(in crate::cli) fn env_files(self) -> Vec<PathBuf> {
+    pub(super) fn env_files(self) -> Vec<PathBuf> {
         self.absolute(&self.setting().env_files)
     }
 
@@ -54,14 +54,14 @@ impl<'s> SettingsEntry<'s> {
     }
 
     /// Returns the shortest `swarm-plan remove` that selects it.
-    pub(in crate::cli) fn remove_command(self) -> SuggestedCommand {
+    pub(super) fn remove_command(self) -> SuggestedCommand {
         let others = Self::all(self.settings).filter(|it| it.index != self.index);
         let namesakes: Vec<_> = others.filter(|it| it.name() == self.name()).collect();
         self.remove_command_among(&namesakes)
     }
 
     /// Returns the `swarm-plan remove` that tells it from these `namesakes`.
-    pub(in crate::cli) fn remove_command_among(self, namesakes: &[Self]) -> SuggestedCommand {
+    pub(super) fn remove_command_among(self, namesakes: &[Self]) -> SuggestedCommand {
         let shown =
             |paths: Vec<PathBuf>| paths.into_iter().map(relativize_path).collect::<Vec<_>>();
 
