@@ -41,6 +41,8 @@ pub(super) struct Completed {
     pub hidden_elsewhere: Vec<String>,
     /// Why Docker still rejects the stack, if it does.
     pub rejection: Option<Rejection>,
+    /// A word in upper case that an error still touches.
+    pub marker: Option<String>,
     /// The absolute path of the last file of each guessed stack that has the same name.
     pub guessed_namesakes: Vec<PathBuf>,
 }
@@ -66,7 +68,8 @@ pub(super) fn complete(plain: &Draft, global: &GlobalArgs) -> Result<Completed, 
             best.keep_if_useful(candidate, global)?;
         }
         // A word in upper case is weak evidence, so the words of each error must prove themselves.
-        for markers in best.marker_groups() {
+        let is_rewritten = best.draft.has_key("rewritten-by");
+        for markers in if is_rewritten { best.marker_groups() } else { Vec::new() } {
             best.keep_if_useful(|_, draft| draft.add_placeholders(markers), global)?;
         }
         if best.draft.document.text() == start {
@@ -74,6 +77,7 @@ pub(super) fn complete(plain: &Draft, global: &GlobalArgs) -> Result<Completed, 
         }
     }
 
+    let marker = best.marker_groups().into_iter().flatten().next();
     let Attempt { draft, trial } = best;
     let mut hidden_elsewhere = Vec::new();
     if trial.deploy.source.rendering.placeholders.len() > known_placeholders {
@@ -81,7 +85,13 @@ pub(super) fn complete(plain: &Draft, global: &GlobalArgs) -> Result<Completed, 
             vanished_findings(&check_others(plain, global)?, &check_others(&draft, global)?);
     }
     let rejection = trial.rejection();
-    Ok(Completed { draft, hidden_elsewhere, rejection, guessed_namesakes: trial.guessed_namesakes })
+    Ok(Completed {
+        draft,
+        hidden_elsewhere,
+        rejection,
+        marker,
+        guessed_namesakes: trial.guessed_namesakes,
+    })
 }
 
 /// Fails if a file is for another program, such as Kubernetes.
@@ -122,12 +132,8 @@ impl Attempt {
         Ok(())
     }
 
-    /// Returns the words in upper case that each error touches, if a program rewrites the stack.
+    /// Returns the words in upper case that each error touches.
     fn marker_groups(&self) -> Vec<Vec<String>> {
-        if !self.draft.has_key("rewritten-by") {
-            return Vec::new();
-        }
-
         let report = &self.trial.report;
         let groups = report.tracked_findings().map(|it| uppercase_markers(it, &report.sources));
         let groups: IndexSet<_> = groups.map(without_secrets).filter(|it| !it.is_empty()).collect();

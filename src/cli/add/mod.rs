@@ -218,7 +218,7 @@ fn advice(
     args: &Arguments,
     global: &GlobalArgs,
 ) -> Result<Vec<String>, Error> {
-    let Completed { draft, hidden_elsewhere, rejection, guessed_namesakes } = completed;
+    let Completed { draft, hidden_elsewhere, rejection, marker, guessed_namesakes } = completed;
     let name = stack.name;
 
     // The commands must select their entries in the new settings, where a name can have become ambiguous.
@@ -251,6 +251,10 @@ fn advice(
         if !draft.has_key("rewritten-by") {
             sentences.push("If a program edits its files first, run this command again with `--rewritten-by PROGRAM`.".to_owned());
         }
+    } else if let Some(marker) = marker.as_ref().filter(|_| !draft.has_key("rewritten-by")) {
+        sentences.push(format!(
+            "If a program replaces {marker}, run this command again with `--rewritten-by PROGRAM`."
+        ));
     }
 
     let check = check_command(stack);

@@ -8,16 +8,19 @@ use swarm_plan_core::yaml;
 use crate::change::settings::SECTIONS;
 use crate::cli::error::{Error, path_for_display};
 
-/// Whether a text has a top-level key of a stack file. In a template that cannot be parsed, the key can be anywhere.
+/// Whether a text has a top-level key of a stack file. In a template, the key can be anywhere.
 pub(super) fn may_be_stack_file(text: &str) -> bool {
     let document = yaml::parse(SourceId::default(), text);
     let mut keys = SECTIONS.iter().chain(&["include", "version"]);
-    if document.errors.is_empty() {
+    // A template can also be valid YAML of another shape, as one is that starts with `{# comment #}`.
+    let may_be_template = !document.errors.is_empty()
+        || ["{%", "{#", "\nservices:"].iter().any(|it| text.contains(it));
+    if may_be_template {
+        keys.any(|it| text.contains(&format!("{it}:")))
+    } else {
         let mut entries = document.root.as_map().into_iter().flat_map(|it| &it.entries);
         keys.any(|it| document.root.get(it).is_some())
             || entries.any(|it| it.key.text.starts_with("x-"))
-    } else {
-        keys.any(|it| text.contains(&format!("{it}:")))
     }
 }
 

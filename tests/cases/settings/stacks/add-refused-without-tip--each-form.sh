@@ -14,3 +14,7 @@ for file in hosts.yml pod.yml README.md; do
     attempt add -c $file shop; exits 2; says "$file is not a stack file"
 done
 [ ! -e swarm-plan.toml ] || fail "something was listed"
+
+# A template is a stack file, even if it happens to be YAML of another shape.
+{ echo '{# Generated #}'; cat base.yml; } | put stack.yml.j2
+run add -c stack.yml.j2 shop; says 'Added to'
