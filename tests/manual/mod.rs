@@ -79,6 +79,12 @@ fn failure_in_the_shop(command: &str) -> Option<String> {
         let mail = "services: {mail: {image: example/mail:1.0, profiles: [mail]}}";
         fs::write(shop.path().join("prod.yml"), mail).unwrap();
     }
+    if command.contains("swarm-plan remove") {
+        let entry = "[[stacks]]\nname = \"shop\"\nfiles = [\"stack.yml\"]\n";
+        fs::write(shop.path().join("swarm-plan.toml"), entry).unwrap();
+        fs::create_dir_all(shop.path().join("tools")).unwrap();
+        fs::copy(shop.path().join("stack.yml"), shop.path().join("tools/compose.yml")).unwrap();
+    }
     // Firewall rules need the addresses of the nodes.
     if command.contains("ports --as") {
         let nodes = "nodes: {m1: {role: manager, address: 10.0.0.1}}";
