@@ -9,13 +9,16 @@ use serde_json::{Value, json};
 
 use crate::lsp::convert::{ColumnEncoding, LineStarts};
 use crate::lsp::placement::PlacementSummary;
-use crate::lsp::preview::DeployPreview;
+use crate::lsp::preview::{DeployPreview, PreviewBaseline};
 use crate::lsp::preview_requests::PreviewKind;
 use crate::lsp::server::Server;
 use crate::lsp::typing::{ChangedLines, services};
 
 /// The editor command that shows the plan of a file.
 const PLAN: &str = "swarm-plan.plan";
+
+/// The editor command that shows the diff of a file. Its second argument is `commit` or `swarm`.
+const DIFF: &str = "swarm-plan.diff";
 
 /// The maximum number of characters in a lens. Editors do not wrap lenses.
 const MAX_LENS_LENGTH: usize = 100;
@@ -44,7 +47,7 @@ pub(super) fn answer(
         // once.
         let title = preview.summaries.get(&name).map_or(title_if_unknown, Option::as_deref)?;
         Some(
-            json!({ "range": lines.range(text, span), "command": lens_command(server, path, title) }),
+            json!({ "range": lines.range(text, span), "command": lens_command(server, path, title, preview.baseline) }),
         )
     };
 
@@ -64,10 +67,24 @@ pub(super) fn answer(
     }
 }
 
-/// Returns the command of a lens, which shows the plan if the client can, and else does nothing.
-fn lens_command(server: &Server, path: &Path, title: &str) -> Value {
+/// Returns the command of a lens, as far as the client has one. A lens about a change opens `diff`, because `plan` does
+/// not know the last commit, and so would miss an upgrade of a database.
+fn lens_command(
+    server: &Server,
+    path: &Path,
+    title: &str,
+    baseline: Option<PreviewBaseline>,
+) -> Value {
     let title = shortened(title);
-    if server.client.has_command(PLAN) {
+    let old_side = match baseline {
+        Some(PreviewBaseline::LastCommit) => Some("commit"),
+        Some(PreviewBaseline::RunningSwarm) => Some("swarm"),
+        // `plan` compares with the swarm in the inventory by itself.
+        Some(PreviewBaseline::SavedSwarm) | None => None,
+    };
+    if let Some(old_side) = old_side.filter(|_| server.client.has_command(DIFF)) {
+        json!({ "title": title, "command": DIFF, "arguments": [server.client.uri(path), old_side] })
+    } else if server.client.has_command(PLAN) {
         json!({ "title": title, "command": PLAN, "arguments": [server.client.uri(path)] })
     } else {
         json!({ "title": title, "command": "" })

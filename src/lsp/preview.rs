@@ -29,8 +29,26 @@ pub(super) struct DeployPreview {
     pub placements: Vec<PlacementSummary>,
     /// Whether the deploy fails before it creates or updates any service.
     pub is_refused: bool,
-    /// A description of the baseline, such as "the last commit". Empty if nothing was compared.
-    baseline_name: &'static str,
+    /// `None` if nothing was compared.
+    pub baseline: Option<PreviewBaseline>,
+}
+
+/// The state that a preview compares a stack with.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum PreviewBaseline {
+    RunningSwarm,
+    SavedSwarm,
+    LastCommit,
+}
+
+impl PreviewBaseline {
+    fn name(self) -> &'static str {
+        match self {
+            Self::RunningSwarm => "the running swarm",
+            Self::SavedSwarm => "the saved swarm",
+            Self::LastCommit => "the last commit",
+        }
+    }
 }
 
 /// Returns the placements after a deploy. An update that fails has no duration.
@@ -100,11 +118,9 @@ impl DeployPreview {
     /// Returns a Markdown line with the summary of `service` and the name of the baseline, or
     /// `None` if the service has no summary or nothing was compared.
     pub(super) fn hover_text(&self, service: &str) -> Option<String> {
-        if self.baseline_name.is_empty() {
-            return None;
-        }
+        let baseline = self.baseline?.name();
         let summary = self.summaries.get(service)?.as_ref()?;
-        Some(format!("**deploy** (compared with {}): {summary}", self.baseline_name))
+        Some(format!("**deploy** (compared with {baseline}): {summary}"))
     }
 }
 
@@ -124,7 +140,7 @@ fn compare_with_baseline(
             // `is_read` makes suggested `swarm-plan` commands read the running swarm too.
             let swarm = SwarmSelection { is_read: true, ..SwarmSelection::default() };
             live.deploy.swarm.selection = Some(swarm.into());
-            compare_with(snapshot, &live, services, "the running swarm")
+            compare_with(snapshot, &live, services, PreviewBaseline::RunningSwarm)
         }
         // There is no change to summarize, but an inventory still tells where the tasks run.
         (None, SinceLastCommit::Same) => {
@@ -136,23 +152,23 @@ fn compare_with_baseline(
             Some(DeployPreview { placements, ..DeployPreview::default() })
         }
         (None, SinceLastCommit::Different(old, _)) => {
-            compare_with(snapshot, snapshot, old, "the last commit")
+            compare_with(snapshot, snapshot, old, PreviewBaseline::LastCommit)
         }
         // `Unknown` can also mean that there is no readable commit. Without a saved swarm, `?` then returns `None`.
         (None, SinceLastCommit::Unknown) => {
             let saved = OldState::swarm(snapshot.cluster.as_ref()?.running.as_deref()?.clone());
-            compare_with(snapshot, snapshot, &saved, "the saved swarm")
+            compare_with(snapshot, snapshot, &saved, PreviewBaseline::SavedSwarm)
         }
     }
 }
 
-/// Predicts what a deploy of `inputs` over the `old` state does to each service. `baseline_name` names that state for
-/// the user, as in "the last commit". Returns `None` if Docker cannot load the files.
+/// Predicts what a deploy of `inputs` over the `old` state does to each service. `baseline` says what that state is.
+/// Returns `None` if Docker cannot load the files.
 fn compare_with(
     snapshot: &CheckSnapshot,
     inputs: &DeployInputs,
     old: &OldState,
-    baseline_name: &'static str,
+    baseline: PreviewBaseline,
 ) -> Option<DeployPreview> {
     // A brief plan only simulates the deploy itself, which is enough for lenses and hints.
     let simulation = Some(PlanRequest { is_brief: true, ..PlanRequest::default() });
@@ -171,7 +187,7 @@ fn compare_with(
             .map(|(service, summary)| (service, Some(summary)))
             .collect(),
         is_refused: comparison.diff.reach(Stage::Services) == Reach::Not,
-        baseline_name,
+        baseline: Some(baseline),
     });
 
     let mut preview = preview.ok()?;

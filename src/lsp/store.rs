@@ -7,7 +7,8 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use gen_lsp_types::{Code, Diagnostic, DiagnosticSeverity};
-use swarm_plan_core::source::Files;
+use swarm_plan_core::source::{Files, SourceId};
+use swarm_plan_core::yaml;
 
 use crate::lsp::check::{self, CheckSnapshot, SharedSnapshot};
 use crate::lsp::files::{EditorFiles, OpenDocument};
@@ -256,7 +257,7 @@ impl Server {
         let is_needed = self.role(path) == DocumentRole::Draft
             && (discover::reason_to_pass(text, Kind::Compose).is_none()
                 || !is_compose && (document.is_edited || !self.files().is_tracked(path)));
-        is_needed
+        (is_needed && !is_pipeline(text))
             .then(|| diagnostics::not_checked(&name, lines.range(text, start..start + KEY.len())))
     }
 
@@ -319,4 +320,11 @@ fn moved(mut diagnostic: Diagnostic, changed: &ChangedLines) -> Option<Diagnosti
     range.start.line = changed.line(range.start.line as usize)? as u32;
     range.end.line = changed.line(range.end.line as usize)? as u32;
     Some(diagnostic)
+}
+
+/// Whether a YAML file has the `services` of a CI job, as `.gitlab-ci.yml` does, and not those of a stack.
+fn is_pipeline(text: &str) -> bool {
+    let root = yaml::parse(SourceId::default(), text).root;
+    root.get("services").is_some_and(|it| it.as_list().is_some())
+        || ["jobs", "pipeline", "stages", "steps"].iter().any(|it| root.get(it).is_some())
 }

@@ -151,12 +151,12 @@ local function steps()
   end
   expect('the third line is laid out', lines()[3] == '    image: nginx:1.27')
 
-  -- The code lens shows the effect of a deploy on the service, and running it opens the plan.
+  -- The code lens shows the effect of a deploy on the service, and running it opens the diff.
   await('the lens is shown', shows('will restart 2 tasks[^:]*%d+ ?[sm][^:]*: '), screen)
   if vim.lsp.inlay_hint then await('the nodes are shown', shows('web: → m1, w1'), screen) end
   go(2, 2)
   vim.lsp.codelens.run()
-  await('the plan is shown', shows('web +2/2 +every node'), screen)
+  await('the diff is shown', shows('web will restart'), screen)
 
   -- The plan of a shared file is that of the stacks that use it.
   local folder = vim.fn.fnamemodify(vim.api.nvim_buf_get_name(buffer), ':h')
@@ -166,6 +166,10 @@ local function steps()
   write('deploy.sh', 'docker stack deploy -c base.yml -c more.yml blue', 'docker stack deploy -c base.yml -c more.yml green')
   vim.cmd('close')
   vim.cmd('edit ' .. vim.fn.fnameescape(folder .. '/base.yml'))
+  if vim.lsp.completion then
+    local function has_menu() return vim.bo.completeopt:find('noselect') ~= nil end
+    await('a second buffer gets the completion menu too', has_menu, function() return vim.o.completeopt end)
+  end
   vim.cmd('SwarmPlan')
   await('the plan of both stacks is shown', shows('blue_app +4/4.*green_app +4/4'), screen)
   follow_changes(folder)

@@ -117,11 +117,16 @@ fn lenses_show_duration_and_pending_tasks_with_an_inventory() {
 }
 
 #[test]
-fn lenses_open_the_plan_if_the_editor_has_the_command() {
+fn lenses_open_a_report_if_the_editor_has_the_command() {
     let folder = repository(&[("stack.yml", STACK)]);
     let uri = folder.uri("stack.yml");
     for (settings, command, arguments) in [
         (json!({ "commands": ["swarm-plan.plan"] }), "swarm-plan.plan", json!([uri])),
+        (
+            json!({ "commands": ["swarm-plan.plan", "swarm-plan.diff"] }),
+            "swarm-plan.diff",
+            json!([uri, "commit"]),
+        ),
         (Value::Null, "", Value::Null),
     ] {
         let (mut client, _) = Client::with_settings(folder.path(), json!({}), &settings, &[]);

@@ -29,8 +29,8 @@ return {
   cmd = { 'swarm-plan', 'lsp' },
   filetypes = { 'yaml', 'yaml.docker-compose', 'toml.swarm-plan' },
   root_markers = { 'swarm-plan.toml', '.git' },
-  -- The commands that code lenses may run. The plugin implements this one by showing the plan.
-  init_options = { commands = { 'swarm-plan.plan' } },
+  -- The commands that code lenses may run. The plugin implements them by showing the plan or the diff.
+  init_options = { commands = { 'swarm-plan.plan', 'swarm-plan.diff' } },
   handlers = { ['workspace/codeLens/refresh'] = vim.lsp.codelens.enable and refresh_lenses },
   -- Before 0.12, Neovim does not redraw inlay hints that are refreshed for unchanged text. Without refresh
   -- support, the server waits until the hints are final.

@@ -65,7 +65,8 @@ local function on_attach(client, buffer)
   if vim.lsp.completion then
     vim.lsp.completion.enable(true, client.id, buffer)
     -- Neovim only expands a completion fully if it is selected from a menu, so always show one.
-    if not vim.api.nvim_get_option_info2('completeopt', {}).was_set then
+    -- `was_set` cannot tell the user's choice, because the assignment for the first buffer makes it true.
+    if vim.go.completeopt == vim.api.nvim_get_option_info2('completeopt', {}).default then
       vim.bo[buffer].completeopt = 'menuone,noselect,popup'
     end
   end
@@ -82,13 +83,13 @@ local function upward(names, folder)
   end
 end
 
---- Saves all buffers, and shows the plan of a stack file in a new terminal window.
-local function show_plan(file)
+--- Saves all buffers, and runs a subcommand for a stack file in a new terminal window. Further arguments are options.
+local function show_report(subcommand, file, ...)
   local name = program(vim.notify)
   if not name then return end
   local folder = vim.fn.fnamemodify(file, ':p:h')
-  -- Unlike `-c FILE`, this plans each stack that uses the file, with its other files and its variables.
-  local command = { name, 'plan', './' .. vim.fn.fnamemodify(file, ':t') }
+  -- Unlike `-c FILE`, this covers each stack that uses the file, with its other files and its variables.
+  local command = { name, subcommand, './' .. vim.fn.fnamemodify(file, ':t'), ... }
   vim.cmd('silent! wall')
   vim.cmd('botright new')
   vim.bo.bufhidden = 'wipe'
@@ -100,10 +101,14 @@ local function show_plan(file)
   end
 end
 
-vim.api.nvim_create_user_command('SwarmPlan', function() show_plan(vim.api.nvim_buf_get_name(0)) end, {
+vim.api.nvim_create_user_command('SwarmPlan', function() show_report('plan', vim.api.nvim_buf_get_name(0)) end, {
   desc = 'Show where the tasks of this stack run, and what an update does',
 })
-vim.lsp.commands['swarm-plan.plan'] = function(command) show_plan(vim.uri_to_fname(command.arguments[1])) end
+vim.lsp.commands['swarm-plan.plan'] = function(command) show_report('plan', vim.uri_to_fname(command.arguments[1])) end
+vim.lsp.commands['swarm-plan.diff'] = function(command)
+  local old_side = command.arguments[2] == 'swarm' and '--live' or '--git=HEAD'
+  show_report('diff', vim.uri_to_fname(command.arguments[1]), old_side)
+end
 
 -- Neovim 0.11 and later start the server automatically once it is enabled.
 if vim.lsp.enable then

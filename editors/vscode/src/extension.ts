@@ -16,10 +16,10 @@ export async function activate(context: ExtensionContext): Promise<void> {
   const own = new Server(context);
   server = own;
   const panels = new Panels();
-  const add = (name: string, work: (uri?: Uri) => unknown) =>
-    context.subscriptions.push(commands.registerCommand(`swarm-plan.${name}`, (it: unknown) => work(uri(it))));
+  const add = (name: string, work: (uri?: Uri, more?: unknown) => unknown) =>
+    context.subscriptions.push(commands.registerCommand(`swarm-plan.${name}`, (it: unknown, more: unknown) => work(uri(it), more)));
   add("plan", (it) => plan(own, panels, it));
-  add("diff", (it) => diff(own, panels, it));
+  add("diff", (it, baseline) => diff(own, panels, it, otherOfLens(baseline)));
   add("restart", () => own.restart());
   add("output", () => own.reveal());
   add("choose", () => own.choose());
@@ -52,10 +52,16 @@ async function plan(server: Server, panels: Panels, uri: Uri | undefined): Promi
   await panels.show({ title: `Plan of ${name(it)}`, program, args, folder: it.folder });
 }
 
-async function diff(server: Server, panels: Panels, uri: Uri | undefined): Promise<void> {
+/** Returns what a code lens has compared with. A menu passes other arguments, so the user is asked. */
+function otherOfLens(baseline: unknown): Other | undefined {
+  if (baseline === "swarm") return { kind: "swarm" };
+  return baseline === "commit" && workspace.isTrusted ? { kind: "revision", revision: "HEAD" } : undefined;
+}
+
+async function diff(server: Server, panels: Panels, uri: Uri | undefined, known: Other | undefined): Promise<void> {
   const [program, it] = [await server.program(), await subject(uri)];
   if (program === undefined || it === undefined) return;
-  const other = await otherOf(it);
+  const other = known ?? (await otherOf(it));
   if (other === undefined) return;
   const args = diffArguments(it, other);
   await panels.show({ title: `Diff of ${name(it)}`, program, args, folder: it.folder });

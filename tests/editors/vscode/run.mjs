@@ -229,12 +229,12 @@ const tests = {
     writeSettings();
     await lens.first().waitFor();
   },
-  async "clicking a service's lens opens the plan"() {
+  async "clicking a service's lens opens the diff"() {
     const lens = page.locator(".codelens-decoration a", { hasText: /^will restart 2 tasks[^:]*\d+(s| min)[^:]*: / });
     await lens.waitFor();
     await picture("lens");
     await lens.click();
-    await shown(/^shop: 1 warning; all 3 tasks can run/);
+    await shown(/will restart/);
   },
   async "the plan is interactive, and updates on save and on a theme change"() {
     await command("Swarm Plan: Show plan");
