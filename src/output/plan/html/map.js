@@ -185,12 +185,23 @@ function buildMap(view, choose, onNewWidth) {
     // Changing the height inside the observer would trigger it again.
     if (canvasWidth !== canvas.clientWidth) requestAnimationFrame(arrange);
   }).observe(canvas);
+  /** Says which calls the dashed arrows stand for, and why they cannot work. */
+  function brokenCalls() {
+    const MOST = 5;
+    const sentences = arrows.filter((it) => it.is_broken).map((arrow) => {
+      const [from, to] = [boxes[arrow.from], boxes[arrow.to]];
+      const cause = to.kind === "missing" ? "no service has that name" : "they share no network";
+      return `${short(from.name)} calls ${to.kind === "missing" ? to.name : short(to.name)}, but ${cause}.`;
+    });
+    const more = sentences.length > MOST ? [`The map has ${sentences.length - MOST} more.`] : [];
+    return sentences.length ? make("p", { class: "note", id: "broken-calls" }, prose(["A dashed arrow is a call that cannot work:", ...sentences.slice(0, MOST), ...more].join(" "))) : null;
+  }
   const noScenario = make("button", { class: "link", type: "button", onclick: () => reveal(document.getElementById("nodes")) }, "No failure scenario on one assumed node");
   const whole = section({ id: "map", title: "Map", hint: view.isOverview && "the routes, ports and calls of all stacks", isOpen: !view.isOverview },
     make("div", { class: "bar" }, make("span", { class: "soft" }, "Arrows show who calls whom. Select a service for details."),
       isLarge ? make("input", { type: "search", placeholder: "find a service or route", "aria-label": "find a service, route or network", oninput: (event) => find(event.target.value.trim()) }) : null,
       view.whyNoScenario ? noScenario : make("label", null, "Scenario ", menu)),
-    networks.length ? make("div", { class: "bar" }, "Networks", networkButtons, networks.length > NETWORK_BUTTONS ? `and ${networks.length - NETWORK_BUTTONS} more` : null) : null, canvas);
+    networks.length ? make("div", { class: "bar" }, "Networks", networkButtons, networks.length > NETWORK_BUTTONS ? `and ${networks.length - NETWORK_BUTTONS} more` : null) : null, canvas, brokenCalls());
   whole.addEventListener("toggle", arrange);
   return {
     element: whole,

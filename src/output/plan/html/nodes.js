@@ -31,7 +31,7 @@ function buildNodes(view, choose) {
   function chips(tasks, kind, prefix = "") {
     const shown = view.isOverview ? [] : own(tasks);
     const chip = ([name, { length }]) => make("span", { class: `task ${kind}`, style: `--h:${service(name).hue}`, "data-task": name },
-      dot(name), make("span", null, prefix, breakable(short(name)), length > 1 ? ` ×${length}` : ""));
+      dot(name), make("span", null, prefix, breakableName(short(name)), length > 1 ? ` ×${length}` : ""));
     const rest = tasks.length - shown.length;
     return [[...grouped(shown, (it) => it.service)].map(chip),
       rest ? make("span", { class: "rest soft" }, prefix, plural(rest, "task"), view.isOverview ? "" : " of other stacks") : null];
