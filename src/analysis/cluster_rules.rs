@@ -197,12 +197,19 @@ impl Runner<'_> {
             finding.rule == rules::id::PORT_HELD_BY_ANOTHER_SERVICE
                 && deployment.cluster.running.is_some()
         };
+        // Two stack files that publish one port conflict on any nodes. Only pending tasks depend on their number.
+        let is_between_files = |finding: &Finding| {
+            finding.conflict().is_some()
+                && rules::definition(finding.rule).group != Group::Placement
+                && finding.stated_stops != Some(FailureScope::Tasks)
+        };
         // The findings of the group `Inventory` already point into that file.
         let lacks = found.listed.iter_mut().skip(before).filter(|finding| {
             let rule = rules::definition(finding.rule);
             rule.group != Group::Inventory
                 && rule.impact.stops() != FailureScope::Nothing
                 && !is_from_git(finding)
+                && !is_between_files(finding)
         });
         super::inventory::name_file(lacks, &self.prepared.context);
 

@@ -290,13 +290,24 @@ fn find_predecessors(
 ) -> Result<Vec<Predecessor>, InputError> {
     let has_explicit_files = request.directory.is_none();
     let mut predecessors = Vec::new();
-    for (mut old_index, new) in earlier.pair(chosen).into_iter().zip(chosen) {
-        // With `-c draft.yml`, the old version of that file counts even if discovery did not take it for a stack.
+    let pairs = earlier.pair(chosen);
+    let existing = || chosen.iter().zip(&pairs).filter(|(_, old)| old.is_some());
+    let has_existing_twin = |(new, old): (&StackDeploy, &Option<usize>)| {
+        old.is_none() && existing().any(|(other, _)| is_further_command(new, other))
+    };
+    let are_further_commands: Vec<_> = chosen.iter().zip(&pairs).map(has_existing_twin).collect();
+
+    for ((mut old_index, new), is_further) in
+        pairs.into_iter().zip(chosen).zip(are_further_commands)
+    {
+        // With `-c draft.yml`, the old version of that file counts even if discovery did not take it for a stack. So
+        // it does for a second script that deploys an existing stack.
         if old_index.is_none()
-            && (has_explicit_files || earlier.only_guessed_otherwise(new))
-            && !earlier
-                .sharing_a_file(new)
-                .is_some_and(|it| scripts_name_both(&old_deploys[it], new, request))
+            && (has_explicit_files || is_further || earlier.only_guessed_otherwise(new))
+            && (is_further
+                || !earlier
+                    .sharing_a_file(new)
+                    .is_some_and(|it| scripts_name_both(&old_deploys[it], new, request)))
             && let Some(old) = earlier.deploy_of_same_files(new)?
         {
             old_index = Some(old_deploys.len());
@@ -316,6 +327,22 @@ fn find_predecessors(
         }
     }
     Ok(predecessors)
+}
+
+/// Whether `new` is only another command for the stack that `other` deploys. It is unless their environments, targets
+/// or inventories are known to differ.
+fn is_further_command(new: &StackDeploy, other: &StackDeploy) -> bool {
+    let only_names_command =
+        |it: &StackDeploy| it.source.qualifier.as_ref().is_some_and(|it| it.names_command);
+    let has_other_value = |(name, value): (&String, &String)| {
+        other.source.method.variables.get(name).is_some_and(|it| it != value)
+    };
+    only_names_command(new)
+        && only_names_command(other)
+        && (&new.source.name, &new.source.files) == (&other.source.name, &other.source.files)
+        && new.all_env_files().all(|file| other.all_env_files().any(|it| it == file))
+        && !new.source.method.variables.iter().any(has_other_value)
+        && !new.site().is_apart_from(other.site())
 }
 
 /// Prepares the `deploys` of a commit for a report on those with the `wanted` indexes. Applies the options of the

@@ -316,7 +316,11 @@ impl ChangeBase {
         let old_files = &*self.stacks.workspace.files;
         for (old_report, new_report) in self.pairs(&earlier, report) {
             let index = new_report.index;
-            difference.old_gaps.insert(index, old_report.not_checked.clone());
+            // A variable that the deploy computes is nothing new for the user to provide.
+            let mut known_gaps = old_report.not_checked.clone();
+            known_gaps
+                .add(GapKind::Variables, &today.chosen[index].source.method.computed_variables);
+            difference.old_gaps.insert(index, known_gaps);
 
             // A new stack `staging` can be paired with `prod` because both use `stack.yml`, but has no old deploy.
             let Some(old_deploy) = self.version(index) else { continue };

@@ -47,6 +47,8 @@ struct Identity {
 #[derive(Clone, Copy)]
 enum Likeness {
     LabelAndFiles,
+    /// Like [`Self::Inputs`], and the same script or job deploys them.
+    InputsAndRun,
     /// They have the same name, files and env files.
     Inputs,
     NameAndFiles,
@@ -61,8 +63,9 @@ enum Likeness {
 }
 
 impl Likeness {
-    const STRONGEST_FIRST: [Self; 7] = [
+    const STRONGEST_FIRST: [Self; 8] = [
         Self::LabelAndFiles,
+        Self::InputsAndRun,
         Self::Inputs,
         Self::NameAndFiles,
         Self::KnownName,
@@ -75,7 +78,7 @@ impl Likeness {
     fn key(self, stack: &Identity) -> (&str, &[String]) {
         match self {
             Self::LabelAndFiles => (&stack.label, &stack.files),
-            Self::Inputs | Self::NameAndFiles => (&stack.name, &stack.files),
+            Self::InputsAndRun | Self::Inputs | Self::NameAndFiles => (&stack.name, &stack.files),
             Self::KnownName | Self::Name => (&stack.name, &[]),
             Self::FilesAndRun | Self::Files => ("", &stack.files),
         }
@@ -85,6 +88,9 @@ impl Likeness {
         match self {
             Self::LabelAndFiles | Self::NameAndFiles => true,
             Self::Inputs => old.env_files == new.env_files,
+            Self::InputsAndRun => {
+                Self::Inputs.applies(old, new) && !old.runs.is_disjoint(&new.runs)
+            }
             Self::KnownName => !old.is_guess && !new.is_guess,
             Self::FilesAndRun => Self::Files.applies(old, new) && !old.runs.is_disjoint(&new.runs),
             Self::Files => old.is_guess || new.is_guess || old.is_example || new.is_example,

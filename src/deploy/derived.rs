@@ -121,6 +121,7 @@ impl StackDeploy {
         let used = self.own_source();
         used.deploy_time_variables.names.retain(|name| may_use(name));
         used.method.variables.retain(|name, _| may_use(name));
+        used.method.computed_variables.retain(|name| may_use(name));
         used.method.lost_variables.retain(|it| may_use(&it.name));
         used.method.created_objects.retain(|(_, name)| may_use(name));
         used.method.builds.networks.retain(|it| may_use(&it.name));
@@ -129,6 +130,7 @@ impl StackDeploy {
 
         // These describe all scripts of the repository. They can change a stack's findings, but not its specs.
         used.method.builds.all = Arc::default();
+        used.method.builds.pushed = Arc::default();
         used.method.builds.created = Arc::default();
         used.method.builds.network_sizes = Arc::default();
         used.method.builds.rewritten = Arc::default();

@@ -6,10 +6,12 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use rustc_hash::FxHashSet;
-use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::cluster::{BUILT_IN_NETWORKS, Cluster};
+use swarm_plan_core::image::build::may_equal;
 use swarm_plan_core::source::{Named, Sources, Unreadable};
-use swarm_plan_core::stack::model::{FileObject, is_true, text};
-use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::stack::model::{FileObject, FileReference, is_true, text};
+use swarm_plan_core::stack::{Object, Service, Stack, placeholder};
+use swarm_plan_core::swarm::validate::CONFIG_LIMIT;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::not_checked::{Gap, GapKind, GapWeight, NotChecked};
@@ -21,9 +23,6 @@ use crate::models::traefik;
 use crate::repository::discovery::SkippedInventory;
 use crate::rules::inventory::required_port_closed;
 use crate::rules::shared::engines;
-
-/// The networks that every node has.
-const PREDEFINED_NETWORKS: [&str; 3] = ["host", "bridge", "none"];
 
 impl DeployInputs {
     /// Returns the checks that cannot be made for a stack that was loaded from `sources`.
@@ -188,7 +187,14 @@ impl DeployInputs {
         gaps.add(GapKind::UnreadParts, partly_checked_routes);
 
         // A line that we do not understand in a file such as `nginx.conf` might call another service.
-        let unparsed_config_lines = calls::config::given_up(stack).into_iter();
+        // A config that is too large for Docker has a finding instead.
+        let is_too_large = |path: &Path| {
+            self.tree().size(path).is_ok_and(|size| size > CONFIG_LIMIT as u64)
+                && self.object_files(stack).contains(path)
+        };
+        let unparsed_config_lines = calls::config::given_up(stack)
+            .into_iter()
+            .filter(|(path, _)| !is_too_large(Path::new(path)));
         gaps.add(
             GapKind::ConfigCalls,
             unparsed_config_lines
@@ -223,11 +229,14 @@ impl DeployInputs {
     /// Adds a gap for each external network, secret and config whose existence we cannot verify, because the swarm's
     /// list of such objects is unknown (`None` in `self.existing`).
     fn add_external_objects(&self, stack: &Stack, gaps: &mut NotChecked) {
-        // An object exists if a stack that is deployed earlier creates it. Without `name:`, an external object is
-        // named by its key.
-        let may_be_missing = |key: &str, name: &str| {
+        // An object exists if the script or a stack that is deployed earlier creates it. Without `name:`, an external
+        // object is named by its key.
+        let scripted = &self.deploy.source.method.created_objects;
+        let may_be_missing = |object: Object, key: &str, name: &str| {
             let name = if name.is_empty() { key } else { name };
             !self.deploy.swarm.created_earlier.contains(name)
+                && !scripted.contains(&(object, name.to_owned()))
+                && is_used(object, key, stack)
         };
 
         if self.existing.networks.is_none() {
@@ -236,28 +245,38 @@ impl DeployInputs {
                 let name = text(network.value.name.as_ref());
                 // Every node has `host`, `bridge` and `none`.
                 let is_predefined =
-                    PREDEFINED_NETWORKS.iter().any(|predefined| [key, name].contains(predefined));
-                is_true(&network.external) && !is_predefined && may_be_missing(key, name)
+                    BUILT_IN_NETWORKS.iter().any(|predefined| [key, name].contains(predefined));
+                is_true(&network.external)
+                    && !is_predefined
+                    && may_be_missing(Object::Network, key, name)
             });
             gaps.add(GapKind::ExternalNetworks, unverified.map(|network| &network.name.value));
         }
 
-        let is_unverified = |object: &&Named<FileObject>| {
-            is_true(&object.external)
-                && may_be_missing(&object.name.value, text(object.value.name.as_ref()))
-        };
-        for (kind, names_in_swarm, objects) in [
-            (GapKind::ExternalSecrets, &self.existing.secrets, &stack.secrets),
-            (GapKind::ExternalConfigs, &self.existing.configs, &stack.configs),
+        for (kind, object, names_in_swarm, declared) in [
+            (GapKind::ExternalSecrets, Object::Secret, &self.existing.secrets, &stack.secrets),
+            (GapKind::ExternalConfigs, Object::Config, &self.existing.configs, &stack.configs),
         ] {
+            let is_unverified = |it: &&Named<FileObject>| {
+                is_true(&it.external)
+                    && may_be_missing(object, &it.name.value, text(it.value.name.as_ref()))
+            };
             if names_in_swarm.is_none() {
-                gaps.add(
-                    kind,
-                    objects.iter().filter(is_unverified).map(|object| &object.name.value),
-                );
+                gaps.add(kind, declared.iter().filter(is_unverified).map(|it| &it.name.value));
             }
         }
     }
+}
+
+/// Whether a service may use the network, secret or config with this key. Docker looks up no other external object.
+fn is_used(object: Object, key: &str, stack: &Stack) -> bool {
+    let may_be_key = |name: &str| may_equal(&placeholder::replace(name, "*"), key);
+    let may_name_it = |it: &FileReference| may_be_key(text(it.source.as_ref()));
+    stack.services.iter().any(|service| match object {
+        Object::Secret => service.secrets.iter().any(may_name_it),
+        Object::Config => service.configs.iter().any(may_name_it),
+        Object::Network | Object::Volume => service.network_keys().any(may_be_key),
+    })
 }
 
 /// Whether a service's full name exceeds Docker's limit if the stack really has this name.

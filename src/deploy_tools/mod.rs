@@ -157,6 +157,8 @@ pub(crate) struct DeployMethod {
     pub(crate) variables: BTreeMap<String, String>,
     /// The variables that the deploy exports with a new value each time.
     pub(crate) fresh_values: BTreeMap<String, fresh_value::FreshValue>,
+    /// The variables whose values the deploy computes itself, so that the user need not provide them.
+    pub(crate) computed_variables: BTreeSet<String>,
     /// The swarm that the deploy command selects. `None` if no script runs the Docker client on the user's machine
     /// or in CI.
     pub(crate) swarm: Option<Arc<SwarmSelection>>,
@@ -250,6 +252,7 @@ impl DeployMethod {
         self.removal = removals.map(|(own, other)| if own.waits { other } else { own });
         if rank(other.tool) == rank(self.tool) {
             self.fresh_values.retain(|name, _| other.fresh_values.contains_key(name));
+            self.computed_variables.retain(|name| other.computed_variables.contains(name));
             self.merge_settings(other);
         }
     }

@@ -19,6 +19,7 @@ use crate::output::plan::TerminalPage;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::text::join_abbreviated;
 use crate::output::text::join_with_and;
+use crate::rules;
 
 /// A stack that Docker rejects, and that a report therefore leaves out.
 #[derive(Clone, Debug)]
@@ -28,6 +29,28 @@ pub(crate) struct Rejection {
     pub errors: Vec<FindingBlock>,
     /// The command that shows all problems of the stack.
     pub check_command: String,
+}
+
+/// The most characters of a verdict, which then fits in two lines of 80 columns.
+pub(super) const LONGEST_VERDICT: usize = 140;
+
+impl Rejection {
+    /// Returns the reason for the rejection with its service: the message of the error if it fits in `room`
+    /// characters, and otherwise the summary of its rule.
+    fn cause(&self, room: usize) -> Option<String> {
+        let error = self.errors.first()?;
+        let with_service = |cause: &str| match error.services.first() {
+            Some(service) if !cause.contains(&format!("`{service}`")) => {
+                format!("in {service}, {cause}")
+            }
+            _ => cause.to_owned(),
+        };
+        let message = with_service(&error.message);
+        if message.len() <= room && !message.contains('\n') {
+            return Some(message);
+        }
+        Some(with_service(rules::definition(error.rule?).summary))
+    }
 }
 
 /// One swarm of a report.
@@ -273,8 +296,16 @@ impl<T> Swarms<T> {
     /// Returns the text of the verdict. It starts with the rejected stacks, and goes on with the `result` of the others.
     pub(super) fn verdict(&self, result: Option<SwarmResult>) -> String {
         let labels: Vec<_> = self.rejections().map(|it| it.label.as_str()).collect();
-        let rejected = (!labels.is_empty())
-            .then(|| format!("Docker will reject {}", join_abbreviated(&labels)));
+        let rejected = self.rejections().next().map(|first| {
+            let start = format!("Docker will reject {}", join_abbreviated(&labels));
+            let rest =
+                result.as_ref().map_or(0, |it| it.text.len() + "; in the other stacks, ".len());
+            match first.cause(LONGEST_VERDICT.saturating_sub(start.len() + rest)) {
+                Some(cause) if labels.len() == 1 => format!("{start}: {cause}"),
+                Some(cause) => format!("{start} ({}: {cause})", first.label),
+                None => start,
+            }
+        });
 
         match (rejected, result) {
             (rejected, None) => rejected.unwrap_or_default(),

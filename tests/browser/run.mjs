@@ -645,7 +645,7 @@ const tests = {
     const text = spawnSync(program, ["plan", "--format", "html"], { cwd: folder, encoding: "utf8" }).stdout;
     const { page, done } = await open("swarms", text);
     assert.deepEqual(await page.locator("nav button").allInnerTexts(), ["✓ blog", "✗ shop", "✗ wiki: cannot be deployed"]);
-    assert.match(await page.locator("h1").innerText(), /^Docker will reject wiki; in shop, /);
+    assert.match(await page.locator("h1").innerText(), /^Docker will reject wiki: .*; in shop, /);
     assert.match(await page.locator("main > .finding").innerText(), /unknown key replica/);
     assert.match(await page.locator("#result h2").innerText(), /^shop: /);
     await page.locator("nav button").first().click();

@@ -8,10 +8,11 @@ use crate::analysis::outcome::starts_tasks;
 use crate::analysis::{self, DeployAnalysis};
 use crate::change::age::running::SwarmEdits;
 use crate::change::age::{age_in_base, compare_with};
+use crate::change::history::FixedRejection;
 use crate::change::old_state::{OldStack, OldState};
 use crate::deploy::DeployInputs;
 use crate::rules;
-use crate::rules::framework::age::Age;
+use crate::rules::framework::age::{Age, WhyExisting};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
 use crate::rules::framework::suppression::Silenced;
@@ -40,9 +41,15 @@ pub(in crate::change) fn set_ages(
         // `diff` must agree with `check --new`, so start from `decided`: the findings of `check`, already marked as new
         // or existing. If the old side is a revision, `impact` has them. For `diff old.yml new.yml`, they are computed
         // here, and only if there is an inventory.
-        let on_listed_nodes;
+        let (on_listed_nodes, since_deployable);
         let mut decided: Vec<_> = if let Some(impact) = &old.impact {
-            impact.findings.iter().map(|it| &it.tracked).collect()
+            let findings = impact.findings.iter().map(|it| &it.tracked);
+            if matches!(old.fixed_rejection, Some(FixedRejection::ComparedWith(_))) {
+                since_deployable = compared_with_deployable(findings, old_files);
+                since_deployable.iter().collect()
+            } else {
+                findings.collect()
+            }
         } else {
             on_listed_nodes = findings_on_listed_nodes(inputs, old_files);
             on_listed_nodes.iter().collect()
@@ -62,6 +69,24 @@ pub(in crate::change) fn set_ages(
             finding.settle_age(age);
         }
     }
+}
+
+/// Corrects the ages of `findings` if the `deployable` version replaces a base that Docker rejects. A finding that only
+/// the rejected base lacks is not new.
+fn compared_with_deployable<'a>(
+    findings: impl Iterator<Item = &'a TrackedFinding>,
+    deployable: &OldStack,
+) -> Vec<TrackedFinding> {
+    let mut findings: Vec<_> = findings.cloned().collect();
+    if findings.iter().any(TrackedFinding::is_new) {
+        let are_absent = deployable.findings().locate_new(&mut findings);
+        for (finding, is_absent) in findings.iter_mut().zip(are_absent) {
+            if !is_absent && finding.origin == FindingOrigin::State {
+                finding.mark_existing(WhyExisting::PresentInBase);
+            }
+        }
+    }
+    findings
 }
 
 /// Whether a finding of `check` takes the room of a service whose tasks the deploy leaves alone, so that the

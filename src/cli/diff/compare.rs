@@ -100,7 +100,10 @@ impl<'a> Comparer<'a> {
         }
 
         let new = NewSide { inputs: &inputs, workspace: &workspace, assumed: &assumed };
+        let with_edited_source =
+            impact.as_ref().map(|it| it.services_with_edited_source(&inputs, &workspace));
         let mut stack = self.compare_sides(old, new, impact, inspect)?;
+        stack.add_rebuilt_images(with_edited_source.unwrap_or_default());
         // This tells stacks of one name apart, as in `shop (prod)`.
         stack.qualifier.clone_from(&inputs.deploy.source.qualifier);
         stack.all_gaps.extend(&assumed);

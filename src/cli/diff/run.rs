@@ -106,6 +106,8 @@ pub(super) fn compare_all(
         }
     }
 
+    change.join_commands_of_one_stack();
+
     for loose in &rest.findings {
         let findings = status_findings::of_loose(loose).into_iter();
         change.loose.extend(findings.map(|it| (loose.report.label.clone(), Problem::of(it))));

@@ -250,9 +250,12 @@ fn read_swarm_as_old_side(
         // Without `--live`, the user has named no old side, and the swarm is only the default. They may have meant a
         // comparison with Git, so suggest that if the manager cannot be read.
         Err(Error::Engine(error)) if !args.live.live => {
-            return Err(Error::usage(format!(
-                "{error}\nTo compare with the last commit instead, add `--git HEAD`."
-            )));
+            let alternative = if operands::is_outside_git(Path::new(".")) {
+                "To compare two files instead, run `swarm-plan diff OLD.yml NEW.yml`."
+            } else {
+                "To compare with the last commit instead, add `--git HEAD`."
+            };
+            return Err(Error::usage(format!("{error}\n{alternative}")));
         }
         snapshot => snapshot?,
     };

@@ -4,7 +4,7 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use swarm_plan_core::shell::deploy::DeployArguments;
+use swarm_plan_core::shell::deploy::{DeployArguments, GLOBAL_OPTIONS_WITH_VALUE};
 
 use crate::cli::error::Error;
 use crate::cli::swarm_args::EngineArgs;
@@ -91,20 +91,6 @@ impl WatchedCommand {
     }
 }
 
-/// The global options of `docker` that take a value.
-const WITH_VALUE: [&str; 10] = [
-    "-H",
-    "--host",
-    "-c",
-    "--context",
-    "--config",
-    "-l",
-    "--log-level",
-    "--tlscacert",
-    "--tlscert",
-    "--tlskey",
-];
-
 /// Returns the next argument, and its value if it is an option that has one.
 fn option<'w>(words: &mut impl Iterator<Item = &'w str>) -> Option<(&'w str, Option<&'w str>)> {
     let word = words.next()?;
@@ -112,13 +98,13 @@ fn option<'w>(words: &mut impl Iterator<Item = &'w str>) -> Option<(&'w str, Opt
         return Some((word, None));
     }
 
-    if WITH_VALUE.contains(&word) {
+    if GLOBAL_OPTIONS_WITH_VALUE.contains(&word) {
         return Some((word, words.next()));
     }
 
     // A short option can have its value attached, as in `-cstack.yml`.
     if let Some((name, value)) = word.split_at_checked(2)
-        && WITH_VALUE.contains(&name)
+        && GLOBAL_OPTIONS_WITH_VALUE.contains(&name)
     {
         return Some((name, Some(value.strip_prefix('=').unwrap_or(value))));
     }

@@ -42,6 +42,10 @@ use crate::value::client::DockerClient;
 use crate::value::constraint::Role;
 use crate::value::release::{Release, Version};
 
+/// The networks that exist on every Docker host.
+#[doc(hidden)]
+pub const BUILT_IN_NETWORKS: [&str; 3] = ["bridge", "host", "none"];
+
 /// The state of a swarm before a deploy.
 ///
 /// A list is `None` if it is unknown, and empty if the swarm is known to have no such objects.

@@ -13,6 +13,8 @@ pub struct ImageBuild {
     pub image: String,
     /// `None` if the Dockerfile or the stage is unknown.
     pub recipe: Option<Recipe>,
+    /// The absolute path of the build context, if it is known.
+    pub context: Option<PathBuf>,
 }
 
 /// The input of a build.
@@ -30,6 +32,8 @@ pub struct Recipe {
 pub struct Builds {
     /// The builds of all scripts.
     pub all: Arc<Vec<ImageBuild>>,
+    /// The images that any script pushes, without their tags, and with `*` for each unknown part.
+    pub pushed: Arc<Vec<String>>,
     /// The images that the deploy itself builds under a fixed tag, and that nothing pushes.
     pub unpushed: Vec<String>,
     /// The full names of the services that the deploy also updates by command, with `*` for each unknown part.
@@ -93,10 +97,19 @@ impl Builds {
             .filter(|it| is_same(image_repository_name(&it.image), image_repository_name(image)))
     }
 
+    /// Returns the builds that can give an image its tag.
+    pub fn with_tag_of<'a>(&'a self, image: &'a str) -> impl Iterator<Item = &'a ImageBuild> {
+        self.of(image).filter(|it| may_equal(tag_of(&it.image), tag_of(image)))
+    }
+
+    /// Whether a script may push an image, with any tag.
+    pub fn pushes(&self, image: &str) -> bool {
+        self.pushed.iter().any(|it| may_equal(it, image_repository_name(image)))
+    }
+
     /// Returns the recipe of an image, unless the builds that can give it its tag disagree.
     pub fn recipe<'a>(&'a self, image: &'a str) -> Option<&'a Recipe> {
-        let builds = self.of(image).filter(|it| may_equal(tag_of(&it.image), tag_of(image)));
-        let mut recipes = builds.filter_map(|it| it.recipe.as_ref());
+        let mut recipes = self.with_tag_of(image).filter_map(|it| it.recipe.as_ref());
         let first = recipes.next()?;
         recipes
             .all(|it| it.dockerfile == first.dockerfile && it.target == first.target)

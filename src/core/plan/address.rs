@@ -4,6 +4,7 @@
 //! task takes one for its load balancer. During an update, an old task and its replacement briefly
 //! hold one each.
 
+use crate::cluster::BUILT_IN_NETWORKS;
 use crate::cluster::{Cluster, Network};
 use crate::plan::service::{Service, is_running};
 use crate::plan::subnet::{self, SubnetCapacity};
@@ -205,7 +206,7 @@ fn subnet_of(
     let driver = match (existing, declared) {
         (Some(network), _) => network.driver.value.as_str(),
         (None, Some(spec)) => spec.driver.as_str(),
-        (None, None) if ["host", "bridge", "none"].contains(&name) => name,
+        (None, None) if BUILT_IN_NETWORKS.contains(&name) => name,
         (None, None) => "overlay",
     };
     if !matches!(driver, "" | "overlay") {

@@ -73,8 +73,8 @@ mod what_if;
 
 #[doc(hidden)]
 pub use crate::swarm::local_data::{
-    data_mounts, host_directory, is_data_directory, is_scratch, is_system_path, local_volumes,
-    moved_directory, node_local_storage, path_contains,
+    data_mounts, host_directory, is_data_directory, is_scratch, is_system_path, is_transient,
+    local_volumes, moved_directory, network_file_system, node_local_storage, path_contains,
 };
 #[doc(hidden)]
 pub use address::AddressUsage;

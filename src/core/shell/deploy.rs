@@ -2,6 +2,20 @@
 
 use std::iter::Peekable;
 
+/// The global options of `docker` that take a value. They precede the command, as in `docker -H ssh://m1 stack deploy`.
+pub const GLOBAL_OPTIONS_WITH_VALUE: [&str; 10] = [
+    "-H",
+    "--host",
+    "-c",
+    "--context",
+    "--config",
+    "-l",
+    "--log-level",
+    "--tlscacert",
+    "--tlscert",
+    "--tlskey",
+];
+
 /// The options that take a value, each with its short form.
 const WITH_VALUE: [(&str, Option<char>); 3] =
     [("--compose-file", Some('c')), ("--orchestrator", None), ("--resolve-image", None)];

@@ -6,14 +6,11 @@ use std::fmt::Write;
 use crate::stack::field::FieldValue;
 use crate::stack::model::text;
 use crate::stack::{Service, Stack};
+use crate::swarm::local_data::network_file_system;
 use crate::value::constraint::{self, Constraint, Key, Operator};
 
 /// The most nodes that are assumed for one service.
 const MAX_NODES: u64 = 100;
-
-/// Words that show storage on the network, in the driver of a volume or in its `type`.
-const NETWORK_STORAGE: [&str; 8] =
-    ["nfs", "nfs4", "cifs", "smb3", "glusterfs", "ceph", "cephfs", "rexray"];
 
 /// Like [`shows_second_node`] for the text of a stack file, which need not be parsed. `max_replicas_per_node`
 /// is compared with the `replicas` that precede it.
@@ -65,10 +62,11 @@ fn constraint_shows_second_node(text: &str) -> bool {
     signs.iter().any(|it| text.contains(it)) && text.contains('=')
 }
 
+/// Whether the driver of a volume, or its `type`, shows storage on the network.
 fn is_network_storage(name: &str) -> bool {
     name.split(|it: char| !it.is_ascii_alphanumeric())
         .next()
-        .is_some_and(|it| NETWORK_STORAGE.contains(&it))
+        .is_some_and(|it| it == "rexray" || network_file_system(it).is_some())
 }
 
 /// Returns whether a stack shows that its swarm has a second node.

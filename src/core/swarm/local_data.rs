@@ -160,6 +160,23 @@ pub fn is_system_path(path: &str) -> bool {
         || SYSTEM_DIRECTORIES.iter().any(|it| path_contains(it, path))
 }
 
+/// Names the network file system that a volume with this `type` mounts. Returns `None` for a local one, such as `ext4`.
+pub fn network_file_system(kind: &str) -> Option<&'static str> {
+    match kind {
+        "nfs" | "nfs4" => Some("NFS"),
+        "cifs" | "smb3" => Some("CIFS"),
+        "glusterfs" => Some("GlusterFS"),
+        "ceph" | "cephfs" => Some("CephFS"),
+        _ => None,
+    }
+}
+
+/// Whether a path in a container is in a directory whose content a new task does not need, such as `/var/cache`.
+pub fn is_transient(path: &str) -> bool {
+    let directories = ["/run", "/tmp", "/var/cache", "/var/log", "/var/run", "/var/tmp"];
+    directories.iter().any(|it| path_contains(it, path))
+}
+
 /// Whether the files of a mount are on the node, and not on a file server.
 fn is_on_node(mount: &Mount) -> bool {
     if host_directory(mount).is_some() {
@@ -171,8 +188,7 @@ fn is_on_node(mount: &Mount) -> bool {
         && driver.is_none_or(|driver| {
             // The local driver can also mount a network file system.
             let kind = driver.options.get("type").map_or("", String::as_str);
-            matches!(driver.name.as_str(), "" | "local")
-                && !["nfs", "nfs4", "cifs", "glusterfs", "ceph"].contains(&kind)
+            matches!(driver.name.as_str(), "" | "local") && network_file_system(kind).is_none()
         })
 }
 

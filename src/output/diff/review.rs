@@ -20,6 +20,7 @@ use crate::output::diff::{Comparison, EffectsIfAccepted, WrittenVersions};
 use crate::output::reported_finding::DisprovedPart;
 use crate::output::views::order::SafeDeployOrder;
 use crate::output::views::outside_inputs::ExternalObject;
+use crate::output::views::replaced_contents::ReplacedContent;
 use crate::output::{Connections, ReportedFinding};
 use crate::rules::framework::change::UnshownEdit;
 use crate::rules::framework::rule::FailureScope;
@@ -65,6 +66,7 @@ pub(crate) struct DiffReview {
     pub external_objects: BTreeMap<(GapKind, String), ExternalObject>,
     /// The variables that the old files don't need.
     pub new_variables: BTreeSet<String>,
+    pub replaced_contents: Vec<ReplacedContent>,
     pub written: WrittenVersions,
     /// Their secrets are not fully masked yet.
     pub unshown_edits: Vec<UnshownEdit>,

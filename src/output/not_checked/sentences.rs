@@ -118,7 +118,7 @@ pub(in crate::output) fn advice_for_commands(gaps: &NotChecked) -> Option<String
     })
 }
 
-/// Returns a sentence such as "Not checked: your swarm (use --live) and images (--images).", or `None` if it would be
+/// Returns a sentence such as "Not checked: placement (use --live) and images (--images).", or `None` if it would be
 /// empty.
 ///
 /// It covers the `gaps` that an option or a setting would close, but not the files that could not be read. `main_limit`
@@ -160,19 +160,34 @@ pub(in crate::output) fn offline_limits(
     (!parts.is_empty()).then(|| format!("Not checked: {}.", parts.join("; ")))
 }
 
-/// Says what only the running swarm knows. Objects are named by their kinds if nothing else about it is open.
+/// Names what only the running swarm knows, as in "external secrets and placement".
 fn swarm_subject(topics: &[UncheckedTopic], phrasing: Phrasing) -> Option<String> {
-    let of_swarm = topics.iter().filter(|it| place(it.kind) == Place::Swarm);
-    let nouns = of_swarm.map(|topic| match topic.kind {
-        GapKind::ExternalNetworks => Some("networks"),
-        GapKind::ExternalSecrets => Some("secrets"),
-        GapKind::ExternalConfigs => Some("configs"),
-        _ => None,
-    });
-    let owner = if phrasing == Phrasing::Full { "your swarm's " } else { "" };
-    match nouns.collect::<Option<Vec<_>>>() {
-        None => Some("your swarm".to_owned()),
-        Some(nouns) if nouns.is_empty() => None,
-        Some(nouns) => Some(format!("{owner}external {}", join_with_and(&nouns))),
+    let has = |kind: GapKind| topics.iter().any(|it| it.kind == kind);
+    let nouns = |all: &[(GapKind, &'static str)]| -> Vec<&'static str> {
+        all.iter().filter(|(kind, _)| has(*kind)).map(|(_, noun)| *noun).collect()
+    };
+
+    let objects = nouns(&[
+        (GapKind::ExternalNetworks, "networks"),
+        (GapKind::ExternalSecrets, "secrets"),
+        (GapKind::ExternalConfigs, "configs"),
+    ]);
+    let mut others = nouns(&[
+        (GapKind::Placement, "placement"),
+        (GapKind::RunningState, "the running services"),
+        (GapKind::EarlierValues, "the deployed values of variables"),
+    ]);
+    if has(GapKind::AssumedNodes) && !has(GapKind::Placement) {
+        others.insert(0, "your nodes");
     }
+
+    let external = format!("external {}", join_with_and(&objects));
+    Some(match (objects.len(), others.len()) {
+        (0, 0) => return None,
+        (0, _) => join_with_and(&others),
+        (_, 0) if phrasing == Phrasing::Full => format!("your swarm's {external}"),
+        (_, 0) => external,
+        (1, 1) => format!("{external} and {}", others[0]),
+        _ => format!("{external}, and {}", join_with_and(&others)),
+    })
 }

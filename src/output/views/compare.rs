@@ -8,6 +8,7 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
 use crate::analysis::not_checked::GapKind;
+use crate::analysis::verdict::ProblemAssessment;
 use crate::analysis::{DeployAnalysis, JudgmentScope, PlanRequest, PreparedDeploy};
 use crate::change::assess_problems::Scale;
 use crate::change::compare::{compare_valid_parts, judge_after, judge_rejected, judge_unchanged};
@@ -15,19 +16,20 @@ use crate::change::history::FixedRejection;
 use crate::change::not_checked::{hashed_settings, not_checked};
 use crate::change::old_state::{OldStack, OldState};
 use crate::change::settings::WrittenStack;
-use crate::change::swarm_values;
+use crate::change::{first_deploy, swarm_values};
 use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::report::RepositoryFinding;
 use crate::deploy::{DeployInputs, digests, make_names_relative};
 use crate::masking::mask::Mask;
 use crate::output::needs::required_variables;
 use crate::output::views::order::{OrderSections, SafeDeployOrder};
-use crate::output::views::{connections, outside_inputs, status_findings};
+use crate::output::views::{connections, outside_inputs, replaced_contents, status_findings};
 use crate::output::{
     Comparison, DiffReview, EffectsIfAccepted, RejectedComparison, ReviewedComparison,
     StackDiagnostics, WrittenVersions,
 };
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::TrackedFinding;
 
 /// How a comparison is made.
 #[derive(Clone, Copy, Debug, Default)]
@@ -178,6 +180,8 @@ fn review(
     let is_old_refused = old.stack.as_ref().is_some_and(|it| it.is_refused);
     // Decide how much each finding counts in the verdict.
     let weighed = options.scale(inputs, old).weigh(outcome, diff);
+    let findings =
+        with_fitting_help(&weighed.findings, &first_deploy::new_services(diff, old, &change));
     // Loading the files as they are written is only worth it if there are edits to show: the specs differ, only the
     // deploy can evaluate an edit, or an edit has repaired files that Docker rejected. The editor shows none.
     let has_edits =
@@ -207,7 +211,7 @@ fn review(
             BTreeSet::new()
         },
         status_findings: status_findings::weighed(
-            &weighed.findings,
+            &findings.iter().map(|(finding, weight)| (finding, *weight)).collect::<Vec<_>>(),
             sources,
             to_mask,
             !inputs.in_editor,
@@ -230,7 +234,8 @@ fn review(
         asides: status_findings::asides(outcome, display_sources),
         not_checked: gaps,
         external_objects: outside_inputs::external_objects(&prepared.stack, diff),
-        new_variables: new_variables(&prepared.stack, sources, old),
+        new_variables: new_variables(inputs, &prepared.stack, sources, old),
+        replaced_contents: replaced_contents::of_deploy(inputs, &prepared.stack, diff, old),
         written,
         committed_values: change
             .histories
@@ -249,6 +254,24 @@ fn review(
     }
 }
 
+/// Returns copies of the `findings`. Those that are only about `new_services` get the help for a first deploy.
+fn with_fitting_help(
+    findings: &[(&TrackedFinding, ProblemAssessment)],
+    new_services: &BTreeSet<&str>,
+) -> Vec<(TrackedFinding, ProblemAssessment)> {
+    let copies = findings.iter().map(|&(finding, weight)| {
+        let is_new = |service: &String| new_services.contains(service.as_str());
+        let mut copy = finding.clone();
+        if finding.service.as_ref().is_some_and(is_new)
+            && finding.cause.joined_services.iter().all(|(_, it)| is_new(it))
+        {
+            copy.assume_first_deploy();
+        }
+        (copy, weight)
+    });
+    copies.collect()
+}
+
 /// Returns both versions of a stack as they are written.
 fn written_versions(stack: &Stack, sources: &Sources, old: &OldState) -> WrittenVersions {
     let old_inputs = old.stack.as_ref().and_then(OldStack::written_inputs);
@@ -262,14 +285,21 @@ fn written_versions(stack: &Stack, sources: &Sources, old: &OldState) -> Written
     }
 }
 
-/// Returns the variables that a stack uses without a default, and that its old files didn't need. A swarm has no files
-/// to tell.
-fn new_variables(stack: &Stack, sources: &Sources, old: &OldState) -> BTreeSet<String> {
+/// Returns the variables that a stack uses without a default, and that its old files didn't need, unless the deploy
+/// computes them itself. A swarm has no files to tell.
+fn new_variables(
+    inputs: &DeployInputs,
+    stack: &Stack,
+    sources: &Sources,
+    old: &OldState,
+) -> BTreeSet<String> {
     let Some(old) = &old.stack else { return BTreeSet::new() };
     let known = required_variables(&old.sources);
     let required = required_variables(sources);
 
-    let names = stack.variables.iter().map(|it| it.name.as_str());
+    let computed = &inputs.deploy.source.method.computed_variables;
+    let names =
+        stack.variables.iter().map(|it| it.name.as_str()).filter(|it| !computed.contains(*it));
     names.filter(|it| required.contains(it) && !known.contains(it)).map(str::to_owned).collect()
 }
 

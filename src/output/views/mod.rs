@@ -10,6 +10,7 @@ mod connections;
 pub(crate) mod order;
 pub(crate) mod outside_inputs;
 pub(crate) mod planned;
+pub(crate) mod replaced_contents;
 pub(crate) mod status_findings;
 mod step_hazards;
 mod steps;

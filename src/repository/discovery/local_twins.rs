@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::deploy_tools::compose::DEFAULT_FILES;
 use crate::repository::discovery::compose_only_files::guessed_file;
 use crate::repository::discovery::facts::DiscoveredStack;
 use crate::repository::discovery::file_matching::{DiscoveryFiles, is_match};
@@ -11,10 +12,6 @@ use crate::repository::discovery::script_facts::DeployCommand;
 use crate::repository::discovery::script_format::ScriptFormat;
 use crate::repository::discovery::services::{builds_image, has_all_services_of};
 use crate::repository::discovery::{DeployEvidence, ExcludedStackFile, Reason, path, purpose};
-
-/// The names that Compose looks for by default.
-const DEFAULT_NAMES: [&str; 4] =
-    ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
 
 /// Skips the local twins among the guessed `stacks`. Returns their paths, and those of the twins that were skipped before.
 ///
@@ -31,7 +28,7 @@ pub(super) fn take(
         left_out.iter().filter(|it| matches!(it.reason, Reason::Development | Reason::NoSign));
     let twins: BTreeSet<String> = guessed
         .chain(skipped.map(|it| &it.path))
-        .filter(|it| DEFAULT_NAMES.contains(&path::name(it)) && builds_image(world, it))
+        .filter(|it| DEFAULT_FILES.contains(&path::name(it)) && builds_image(world, it))
         .filter(|file| stacks.iter().any(|it| is_deployed_version(world, scripts, it, file)))
         .filter(|it| !is_named_by_pipeline(scripts, it) && !may_be_deployed(unresolved, it))
         .cloned()

@@ -69,6 +69,8 @@ pub(super) struct ScriptFacts {
     pub(super) logins: Vec<DockerLogin>,
     /// The overlay networks, secrets and configs that this file has created so far.
     created: IndexSet<CreatedObject, FxBuildHasher>,
+    /// The variables whose last assignment takes the output of a command, each after its run.
+    pub(super) computed_variables: Vec<(String, String)>,
     /// The files of deploy tools that have a mistake, so that their deploys are unknown.
     pub(super) unreadable: Vec<String>,
     /// The scripts that were not followed to their end.
@@ -539,6 +541,10 @@ impl ScriptFacts {
         // A fresh value, such as `$(date +%s)`, is new in each deploy. The values in a document are only examples.
         if !place.is_document {
             method.fresh_values = state.fresh_values();
+            let computed = self.computed_variables.iter().filter(|(run, _)| *run == self.run);
+            let exported = computed.map(|(_, name)| name).filter(|it| state.given.contains(it));
+            method.computed_variables =
+                exported.chain(method.fresh_values.keys()).cloned().collect();
         }
         method.loaded_env_files = loaded;
         method.absent_env_files = absent_env_files;

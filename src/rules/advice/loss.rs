@@ -115,9 +115,20 @@ impl ActionCost {
 
     /// Adds it to each option of a `help`.
     pub(super) fn added_to(&self, help: Help) -> Help {
-        match self.role() {
-            CostRole::DataCaveat => help.with_caveat(self.sentence()),
-            role => help.with_cost(role, &self.to_string()),
+        let role = self.role();
+        let text = if role == CostRole::DataCaveat { self.sentence() } else { self.to_string() };
+        if self.needs_deployed_service() {
+            help.with_cost_if_deployed(role, &text)
+        } else {
+            help.with_cost(role, &text)
+        }
+    }
+
+    /// Whether it is about the tasks, the data or the clients that a service only has once it is deployed.
+    fn needs_deployed_service(&self) -> bool {
+        match self {
+            Self::Callers(services) => services.is_empty(),
+            _ => matches!(self, Self::FilesOfTask | Self::AnonymousClients | Self::NeedsRestart),
         }
     }
 

@@ -107,7 +107,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         None => context
             .report(written, format!("{shown} has no tag, so Docker uses {}", with_tag("latest")))
             .note("Each deploy might start a different version.")
-            .help(format!("add the version that is currently running: {}", with_tag("VERSION"))),
+            .help(format!("add the version that is currently running: {}", with_tag("VERSION")))
+            .help_before_first_deploy(format!("add a version: {}", with_tag("VERSION"))),
         Some(tag) if tag.text == "latest" => context
             .report(
                 written.place.part(tag.range.start, tag.range.end),
@@ -116,6 +117,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             .note("You might get a new major version without changing the file.")
             .help(format!(
                 "replace `latest` with the version that is currently running: {}",
+                with_tag("VERSION")
+            ))
+            .help_before_first_deploy(format!(
+                "replace `latest` with a version: {}",
                 with_tag("VERSION")
             )),
         Some(_) => return,

@@ -41,6 +41,7 @@
 //! Docker's manual, "Volumes": named and anonymous volumes.
 
 use swarm_plan_core::image::RecognizedImage;
+use swarm_plan_core::plan::is_transient;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Mount, is_true, text};
@@ -75,14 +76,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Directories whose content a new task does not need.
-const TRANSIENT: &[&str] = &["/run", "/tmp", "/var/cache", "/var/log", "/var/run", "/var/tmp"];
-
 /// Reports each `VOLUME` of the image at which the service mounts nothing. Docker creates an anonymous volume there for
 /// each task, so the files don't survive an update.
 ///
 /// It is only info, unless a mount at a parent directory suggests that the user wants to keep them. Paths for temporary
-/// files (`TRANSIENT`) are skipped.
+/// files are skipped.
 fn check_image(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(config) = stack.images.config(service) else { return };
     let targets = || service.volumes.iter().filter_map(|it| it.target.as_ref());
@@ -94,7 +92,7 @@ fn check_image(service: &Named<Service>, stack: &Stack, context: &mut RuleContex
         // A mount at the path or below it may hold the files that matter, and so may one whose target has an unknown
         // variable (`could_mount`). A mount above it doesn't, because Docker mounts the anonymous volume on top.
         let is_mounted = could_mount(service, path) || targets().any(|it| path_contains(path, it));
-        if is_mounted || data == Some(path) || TRANSIENT.iter().any(|it| path_contains(it, path)) {
+        if is_mounted || data == Some(path) || is_transient(path) {
             continue;
         }
 
@@ -143,10 +141,9 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         }
 
         // Two kinds of paths are skipped. Some are always disposable (`is_scratch`), such as `/tmp`. Others probably
-        // are, unless the program is known to keep data there: those below `TRANSIENT`, such as `/var/cache`, and any
+        // are, unless the program is known to keep data there: transient ones, such as `/var/cache`, and any
         // path of a `read_only` service, which needs a volume wherever it writes.
-        let may_be_scratch =
-            is_true(&service.read_only) || TRANSIENT.iter().any(|it| path_contains(it, target));
+        let may_be_scratch = is_true(&service.read_only) || is_transient(target);
         let is_disposable = may_be_scratch && !holds_data(service, target);
         if is_scratch(target) || is_disposable {
             continue;

@@ -112,7 +112,11 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         // One constraint would take the other replicas away from their volumes.
         "split it into one service for each replica, with the name of its volume and a constraint for its node"
     };
-    finding.help(Help::from(help).or_maybe(single_node_choice(stack)));
+    let with_alternative = |help: &str| Help::from(help).or_maybe(single_node_choice(stack));
+    finding.help(with_alternative(help));
+    if known_replica_count(service) == Some(1) {
+        finding.help_before_first_deploy(with_alternative("add a `node.hostname` constraint"));
+    }
 }
 
 /// Returns a volume that stays on its node when a task moves, preferably that of `data`, and what this assumes.

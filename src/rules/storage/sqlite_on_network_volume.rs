@@ -42,6 +42,7 @@
 //!
 //! [SQLite over a network](https://www.sqlite.org/useovernet.html). Reported in Sonarr/Sonarr#1886.
 
+use swarm_plan_core::plan;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::{Service, Stack};
@@ -102,9 +103,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
 /// Names the network file system of a mount, if it has one.
 fn network_file_system(mount: &Mount, stack: &Stack) -> Option<&'static str> {
-    match text(volume_option(mount, stack, "type")) {
-        "nfs" | "nfs4" => Some("NFS"),
-        "cifs" | "smb3" => Some("CIFS"),
+    match plan::network_file_system(text(volume_option(mount, stack, "type"))) {
+        name @ Some("NFS" | "CIFS") => name,
         _ => stack
             .context
             .inventory

@@ -3,13 +3,11 @@
 use rustc_hash::FxHashSet;
 use std::fmt::Write;
 
+use crate::cluster::BUILT_IN_NETWORKS;
 use crate::cluster::export::scalar::{cpus, list, memory, scalar};
 use crate::cluster::{Cluster, Network, Service, Task, TaskState};
 use crate::swarm::spec::{GenericResource, Mode, PortConfig, Reservations};
 use crate::value::keyword::ServiceMode;
-
-/// The networks that exist on every Docker host.
-const BUILT_IN_NETWORKS: [&str; 3] = ["bridge", "host", "none"];
 
 pub(super) fn networks(cluster: &Cluster, out: &mut String) {
     let Some(all) = &cluster.networks else { return out.push_str("# networks: not known\n") };

@@ -329,12 +329,16 @@ fn keys_of_last_update(pair: &ServicePair, previous: &ServiceSpec) -> Vec<String
         ServicePair { old: &previous, new: &pair.old.spec, facts, written: None, ..*pair };
     let (fields, _) = last_update.fields();
 
-    fields
-        .into_iter()
-        .filter(|field| field.path.starts_with("TaskTemplate"))
-        .filter(|field| field.note != Some(FieldNote::Default))
-        .map(|field| field.name)
-        .collect()
+    // Several fields can have one key, as two edited mounts do.
+    let mut keys = Vec::new();
+    for field in fields {
+        let is_edit =
+            field.path.starts_with("TaskTemplate") && field.note != Some(FieldNote::Default);
+        if is_edit && !keys.contains(&field.name) {
+            keys.push(field.name);
+        }
+    }
+    keys
 }
 
 /// Corrects the outcome that the changed fields suggest by looking at the tasks that exist.

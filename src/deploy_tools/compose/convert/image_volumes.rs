@@ -4,6 +4,7 @@ use std::path::Path;
 
 use swarm_plan_core::image::facts::ImageConfig;
 use swarm_plan_core::image::{self, dockerfile};
+use swarm_plan_core::plan::is_transient;
 use swarm_plan_core::swarm::lifetime::Lifetime;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::yaml::Node;
@@ -16,9 +17,6 @@ const IMAGE_VOLUME: ConversionTopic = (
     "the image keeps data outside any named volume, so each task starts without it",
     "mount a named volume there; if the data matters, copy it to that volume before `docker compose down`",
 );
-
-/// Directories whose content a new task does not need.
-const TRANSIENT: [&str; 6] = ["/run", "/tmp", "/var/cache", "/var/log", "/var/run", "/var/tmp"];
 
 /// The size in bytes of the largest Dockerfile that is read.
 const MAX_DOCKERFILE: u64 = 1024 * 1024;
@@ -58,9 +56,7 @@ impl ComposeConverter<'_, '_> {
         paths.dedup_by_key(|(path, _)| *path);
 
         for (path, kind) in paths {
-            if !is_mounted(path, &targets)
-                && !TRANSIENT.iter().any(|it| Path::new(path).starts_with(it))
-            {
+            if !is_mounted(path, &targets) && !is_transient(path) {
                 self.note(kind, "image", image.span(), path, IMAGE_VOLUME);
             }
         }

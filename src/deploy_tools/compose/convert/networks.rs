@@ -1,5 +1,6 @@
 //! Translates networks, and the names under which services reach each other.
 
+use swarm_plan_core::cluster::BUILT_IN_NETWORKS;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::yaml::{Node, Value};
 
@@ -284,7 +285,7 @@ impl ComposeConverter<'_, '_> {
                 let old = nodes::get(network, &["external", "name"]);
                 let name =
                     network.get("name").or(old).and_then(Node::as_text).unwrap_or(&entry.key.text);
-                if !name.contains('$') && !matches!(name, "host" | "bridge" | "none") {
+                if !name.contains('$') && !BUILT_IN_NETWORKS.contains(&name) {
                     self.steps.insert(SetupStep::Network(name.to_owned()));
                 }
             }

@@ -1,11 +1,11 @@
 //! The sentences between the findings and the verdict: what the deploy now needs, and what was not checked.
 
 use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
-use crate::output::diff::report::effect::EffectKind;
 use crate::output::diff::report::problems::Problem;
 use crate::output::diff::report::stack::{ComparedStack, StackState};
 use crate::output::doubts::UnknownEffects;
 use crate::output::needs;
+use crate::output::status_symbols::StatusSymbol;
 use crate::rules::framework::change::ChangeDoubt;
 
 /// Returns the sentence about the external objects and variables that the deploys did not need before.
@@ -42,7 +42,7 @@ pub(super) fn doubts<'a>(
     gaps: &NotChecked,
 ) -> UnknownEffects {
     let mut effects = stacks.iter().flat_map(ComparedStack::service_effects);
-    let has_doubtful_row = effects.any(|it| it == EffectKind::MightRestart);
+    let has_doubtful_row = effects.any(|it| it.symbol() == StatusSymbol::Unknown);
 
     let mut doubts = UnknownEffects::default();
     for Problem { finding, block, .. } in problems {

@@ -6,6 +6,7 @@ use swarm_plan_core::plural::format_count;
 use crate::output::diff::report::effect::EffectKind;
 use crate::output::diff::report::stack::{ComparedStack, StackState};
 use crate::output::diff::report::subject::ObjectKind;
+use crate::output::diff::report::unedited;
 use crate::output::text::{join_abbreviated, join_abbreviated_with_or};
 
 /// The most variables that "no changes" names.
@@ -87,12 +88,22 @@ pub(super) fn without_effect(stacks: &[&ComparedStack]) -> String {
 fn no_changes(stacks: &[&ComparedStack]) -> String {
     let names: IndexSet<_> = stacks.iter().flat_map(|it| &it.assumed_variables).collect();
     let names = Vec::from_iter(names);
-    match names.len() {
-        0 => "no changes".to_owned(),
-        1..=MAX_VARIABLES => {
-            format!("no changes, unless {} has changed", join_abbreviated_with_or(&names))
+    let variables = match names.len() {
+        0 => None,
+        1..=MAX_VARIABLES => Some(format!("{} has changed", join_abbreviated_with_or(&names))),
+        many => Some(format!("one of {many} variables has changed")),
+    };
+    let images = unedited::rebuilt_services(stacks.iter().copied()).map(|(services, count)| {
+        if count == 1 {
+            format!("the image of {services} is rebuilt")
+        } else {
+            format!("the images of {services} are rebuilt")
         }
-        many => format!("no changes, unless one of {many} variables has changed"),
+    });
+    match variables.into_iter().chain(images).reduce(|first, second| format!("{first} or {second}"))
+    {
+        Some(caveat) => format!("no changes, unless {caveat}"),
+        None => "no changes".to_owned(),
     }
 }
 
@@ -100,7 +111,8 @@ fn no_changes(stacks: &[&ComparedStack]) -> String {
 fn distinct_effects(stacks: &[&ComparedStack]) -> Vec<EffectKind> {
     // Such stacks have a `qualifier` in their labels, so the others need no search.
     let distinct = stacks.iter().enumerate().filter(|(at, stack)| {
-        stack.qualifier.is_none() || !stacks[..*at].iter().any(|it| it.is_same_deploy_as(stack))
+        stack.qualifier.is_none()
+            || !stacks[..*at].iter().any(|it| it.is_same_stack_as(stack) && it.rows == stack.rows)
     });
     distinct.flat_map(|(_, it)| it.service_effects()).collect()
 }
@@ -145,6 +157,8 @@ fn service_counts(effects: &[EffectKind], will: &str) -> Option<String> {
         future(Kind::Removed, "be removed"),
         future(Kind::Stops, "stop"),
         counted(Kind::MightRestart, "might restart", "might restart"),
+        counted(Kind::MightScale, "might scale", "might scale"),
+        counted(Kind::MightUpdate, "might be updated", "might be updated"),
         future(Kind::RunsAgain, "run again"),
         future(Kind::Starts, "start"),
         future(Kind::Scales, "scale"),

@@ -10,12 +10,27 @@ use crate::analysis::requests::RequestPath;
 use crate::models::calls::stale::{LostAddress, StaleCall};
 use crate::output::diff::report::subject::ExistsIn;
 use crate::output::diff::restart::{RestartImpact, parallelism};
+use crate::output::diff::words::top_key;
 use crate::output::diff::{ReviewedComparison, words};
 use crate::output::forecast::{Downtime, UpdateEffect, UpdateForecast};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::text::join_abbreviated_with_or;
 use crate::rules;
 use crate::rules::framework::rule::FailureScope;
+
+/// The keys of a service that need not replace its tasks.
+const KEYS_WITHOUT_RESTART: [&str; 5] = [
+    "deploy.labels",
+    "deploy.replicas",
+    "deploy.update_config",
+    "deploy.rollback_config",
+    "deploy.placement",
+];
+
+/// Whether an edit of a key that reaches the swarm always replaces the tasks. This is for edits that no spec shows.
+pub(super) fn replaces_tasks(key: &str) -> bool {
+    !KEYS_WITHOUT_RESTART.contains(&top_key(key))
+}
 
 /// The kinds of effects, in the order of the rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -35,7 +50,10 @@ pub(crate) enum EffectKind {
     /// It has no running task, and gets some.
     Starts,
     Scales,
+    MightScale,
     Updated,
+    /// It might be updated without a restart.
+    MightUpdate,
     Created,
     /// Docker rejected the previous version, so it is not known whether an older one runs.
     Deployed,
@@ -69,7 +87,7 @@ impl EffectKind {
             | Self::Restarts
             | Self::RunsAgain => StatusSymbol::Restart,
             Self::Removed | Self::Dropped => StatusSymbol::Remove,
-            Self::MightRestart => StatusSymbol::Unknown,
+            Self::MightRestart | Self::MightScale | Self::MightUpdate => StatusSymbol::Unknown,
             Self::Stops
             | Self::Starts
             | Self::Scales
@@ -84,6 +102,19 @@ impl EffectKind {
     /// Whether it says what a deploy does, and not only how the files differ.
     pub(super) fn is_prediction(self) -> bool {
         !matches!(self, Self::Changed | Self::New | Self::Dropped | Self::Noted)
+    }
+
+    /// Whether the tasks that run are not replaced.
+    pub(super) fn keeps_tasks(self) -> bool {
+        matches!(
+            self,
+            Self::Scales
+                | Self::MightScale
+                | Self::Updated
+                | Self::MightUpdate
+                | Self::Changed
+                | Self::Noted
+        )
     }
 
     /// Whether the clients of a service notice it.
@@ -107,12 +138,18 @@ impl Effect {
         }
     }
 
-    /// Returns the effect of edits that only matter for some values of these variables.
-    pub(super) fn if_variables(names: &[impl AsRef<str>], condition: &str) -> Self {
-        Self::new(
-            EffectKind::MightRestart,
-            format!("might restart if {} {condition}", join_abbreviated_with_or(names)),
-        )
+    /// Returns the effect of edits that only matter if one of these `variables` is set. `keys` are the edited keys.
+    pub(super) fn if_variables_are_set(variables: &[String], keys: &[&str]) -> Self {
+        // A new constraint can move tasks.
+        let may_restart = |key: &&str| replaces_tasks(key) || top_key(key) == "deploy.placement";
+        let (kind, verb) = if keys.is_empty() || keys.iter().any(may_restart) {
+            (EffectKind::MightRestart, "restart")
+        } else if keys.contains(&"deploy.replicas") {
+            (EffectKind::MightScale, "scale")
+        } else {
+            (EffectKind::MightUpdate, "be updated without a restart")
+        };
+        Self::new(kind, format!("might {verb} if {} is set", join_abbreviated_with_or(variables)))
     }
 
     /// Returns the words that follow the names of this number of objects.

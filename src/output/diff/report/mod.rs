@@ -21,6 +21,7 @@ mod rows;
 mod sections;
 mod stack;
 mod subject;
+mod twins;
 mod undeployed;
 mod unedited;
 mod verdict;
@@ -188,7 +189,7 @@ impl<'a> DiffReport<'a> {
         let notes = stacks.iter().flat_map(|it| &it.notes).chain(&change.notes).cloned();
         // Several stacks can have the same note, which is printed once.
         let mut closing: IndexSet<_> = ending.repair.into_iter().chain(notes).collect();
-        closing.extend(unedited::image_caveat(stacks.iter().flat_map(|it| &it.possible_releases)));
+        closing.extend(unedited::image_caveat(stacks, ending.says_no_changes));
         // The simulation can show that tasks break although there is no finding, as when the rule is turned off. Such a
         // problem gets a sentence instead of a block. It was counted above, so the verdict still has it.
         let (simulated, shown): (Vec<_>, Vec<_>) = shown

@@ -11,7 +11,7 @@ use crate::output::join_abbreviated;
 use crate::output::plan::causes;
 use crate::output::reported_finding::ReportedFinding;
 use crate::rules::framework::diagnostic::docker_note;
-use crate::rules::framework::finding::FindingOrigin;
+use crate::rules::framework::finding::{FindingOrigin, NoteRole};
 use crate::rules::framework::rule::FailureScope;
 use crate::rules::{SEE_STEPS, id};
 
@@ -41,6 +41,25 @@ impl Problem {
         let mut block = FindingBlock::new(weight.severity(), message);
         block.help.push(HelpLine::new(help));
         Self { weight, finding: None, block }
+    }
+
+    /// Adds the first explaining note if the finding is at a line of this existing service that no edit shows. The
+    /// reader of `TZ=UTC → Europe/Oslo` cannot tell why the image is a problem. An old rejection stays short.
+    fn explain_if_unedited(&mut self, service: &Change, shown: &JsonChange) {
+        let Some(finding) = &self.finding else { return };
+        let is_old_rejection = self.block.is_existing && self.weight.effect() == Effect::Rejects;
+        let is_at_edit = || {
+            let mut places = shown.fields.iter().flat_map(|it| &it.place);
+            places.any(|it| it.file == finding.path && it.line == finding.line)
+        };
+        if service.key.is_some()
+            && finding.service == service.key
+            && !is_old_rejection
+            && !is_at_edit()
+            && let Some(note) = finding.notes().find(|it| it.role == NoteRole::Background)
+        {
+            self.block.notes.insert(0, note.text.to_owned());
+        }
     }
 
     /// Whether it only says that a removed service keeps running.
@@ -83,8 +102,14 @@ pub(super) fn of_comparison(
         }
     }
 
-    let changes = reviewed.diff.changes().zip(document.steps.iter().flat_map(|it| &it.changes));
-    let rejected = changes.filter(|(it, _)| it.outcome == Outcome::Fails || it.may_fail());
+    let changes = || reviewed.diff.changes().zip(document.steps.iter().flat_map(|it| &it.changes));
+    for (change, shown) in changes() {
+        if change.object == Object::Service && change.outcome != Outcome::Create {
+            problems.iter_mut().for_each(|it| it.explain_if_unedited(change, shown));
+        }
+    }
+
+    let rejected = changes().filter(|(it, _)| it.outcome == Outcome::Fails || it.may_fail());
     // The rejected changes that no finding reports. They are only listed if the verdict has a failure to explain.
     let mut unexplained = Vec::new();
     // Skip a secret or config that is only in doubt because its content is unavailable.

@@ -4,6 +4,7 @@ use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::image::has_role;
 use swarm_plan_core::image::program::Role;
 use swarm_plan_core::plan::diff::{Change, Object, Outcome};
+use swarm_plan_core::stack::keys::{self, Usage};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::change::settings::SECTIONS;
@@ -13,7 +14,7 @@ use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::output::diff::document::{DiffJson, JsonChange};
 use crate::output::diff::report::ReportOptions;
 use crate::output::diff::report::edits::{self, EditWriter};
-use crate::output::diff::report::effect::{Effect, EffectKind};
+use crate::output::diff::report::effect::{Effect, EffectKind, replaces_tasks};
 use crate::output::diff::report::line::{EditLine, Mark};
 use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
 use crate::output::diff::report::{unedited, written};
@@ -21,20 +22,6 @@ use crate::output::diff::{ReviewedComparison, words};
 use crate::output::text::join_abbreviated;
 use crate::rules::advice::dependents::Dependents;
 use crate::rules::framework::change::WrittenEdit;
-
-/// The keys of a service that need not replace its tasks.
-const KEYS_WITHOUT_RESTART: [&str; 6] = [
-    "deploy.labels",
-    "deploy.replicas",
-    "deploy.update_config",
-    "deploy.rollback_config",
-    "deploy.placement",
-    "deploy.endpoint_mode",
-];
-
-/// The common keys that only Compose uses.
-const IGNORED_KEYS: [&str; 6] =
-    ["build", "container_name", "depends_on", "profiles", "restart", "x-"];
 
 /// What happens to one or more objects of a kind.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -59,14 +46,12 @@ impl Row {
     /// Claims the usual effect of the edits for a file that Docker rejects on its own, such as one that a script merges
     /// with others.
     pub(super) fn assume_accepted(&mut self) {
-        let has_key =
-            |keys: &[&str], edit: &EditLine| keys.iter().any(|it| edit.key.starts_with(it));
-        let mut effective = self.edits.iter().filter(|it| !has_key(&IGNORED_KEYS, it)).peekable();
+        let keys = keys_with_effect(&self.edits);
         self.effect = match self.effect.kind {
             _ if self.kind != ObjectKind::Service => return,
             EffectKind::New => Effect::new(EffectKind::Created, "{will} be created"),
-            EffectKind::Changed if effective.peek().is_none() => return,
-            EffectKind::Changed if effective.all(|it| has_key(&KEYS_WITHOUT_RESTART, it)) => {
+            EffectKind::Changed if keys.is_empty() => return,
+            EffectKind::Changed if !keys.iter().any(|it| replaces_tasks(it)) => {
                 Effect::new(EffectKind::Updated, "{will} be updated")
             }
             EffectKind::Changed => Effect::new(EffectKind::Restarts, "{will} restart"),
@@ -78,6 +63,17 @@ impl Row {
     pub(super) fn is_of_service(&self, key: &str) -> bool {
         self.kind == ObjectKind::Service && self.names.iter().any(|it| it == key)
     }
+}
+
+/// Returns the keys of a service's `edits` that Docker sends to the manager. It doesn't send `privileged` or `x-team`.
+/// A key that it rejects, such as `mem_limit`, counts like the one that would replace it.
+fn keys_with_effect(edits: &[EditLine]) -> Vec<&str> {
+    let reaches_swarm = |key: &&str| {
+        let top = key.split(['.', ' ']).next().unwrap_or(key);
+        let usage = keys::lookup(&["services", "*", top]).map(|it| &it.usage);
+        matches!(usage, Some(Usage::Used | Usage::Forbidden(_)))
+    };
+    edits.iter().map(|it| it.key.as_str()).filter(reaches_swarm).collect()
 }
 
 /// Returns the rows of a stack that Docker can load. A row names a changed object, what the deploy does to it, and the
@@ -268,6 +264,8 @@ impl RowBuilder<'_> {
             _ => self.writer.of_change(change, shown),
         };
 
+        self.add_content_remarks(change, &mut row.edits);
+
         if let Some(spec) = self.reviewed.spec(change) {
             let image = &spec.task_template.container_spec.image;
             // A new service shows at least its image.
@@ -306,6 +304,26 @@ impl RowBuilder<'_> {
             );
         }
         Some(row)
+    }
+
+    /// Says whether each config or secret that replaces another in the `edits` of a service has a new content. Docker
+    /// forces a new name on a changed one, so the name alone says little.
+    fn add_content_remarks(&self, change: &Change, edits: &mut [EditLine]) {
+        let mask = self.writer.mask;
+        let all = self.reviewed.review.replaced_contents.iter();
+        for replaced in
+            all.filter(|it| change.object == Object::Service && it.service == change.name)
+        {
+            let names_it = |line: &EditLine| {
+                let text = line.text();
+                let mut words = text.split(|it: char| !it.is_alphanumeric() && !"_-.".contains(it));
+                words.any(|word| replaced.names.iter().any(|it| it == word))
+            };
+            let mut added = edits.iter_mut().filter(|it| it.mark != Mark::Removed);
+            if let Some(line) = added.find(|it| it.key == replaced.section && names_it(it)) {
+                line.remarks.push(mask.redact(&replaced.remark));
+            }
+        }
     }
 
     /// Whether an object gets a row in the report of `diff`. `shown` is the masked form of `change`.
@@ -365,7 +383,11 @@ impl RowBuilder<'_> {
         if has_role(image, Role::Traefik) {
             return vec!["all routes".to_owned()];
         }
-        let affected = self.dependents.of(&change.name);
+        let mut affected = self.dependents.of(&change.name);
+        // A route that the deploy adds has no clients yet.
+        let added =
+            || self.reviewed.review.routes.iter().filter(|it| it.change == RouteEvent::Appears);
+        affected.routes.retain(|route| added().all(|it| it.address != *route));
         let callers = affected.callers.iter().map(|it| self.namespace().strip(it).to_owned());
         // A route to a path adds nothing if its whole host is named.
         let is_below_other = |route: &String| {
@@ -411,8 +433,9 @@ impl RowBuilder<'_> {
 
         for (service, names) in variables {
             if !rows.iter().any(|it| it.is_of_service(service)) {
-                let effect = Effect::if_variables(&Vec::from_iter(names), "is set");
                 let edits = self.writer.as_written("services", service);
+                let effect =
+                    Effect::if_variables_are_set(&Vec::from_iter(names), &keys_with_effect(&edits));
                 rows.push(Row {
                     edits,
                     ..Row::new(ObjectKind::Service, mask.redact(service), effect)

@@ -76,6 +76,8 @@ pub(crate) struct ComparedStack {
     pub assumed_variables: BTreeSet<String>,
     /// The variables whose new value would restart a service that has no such row.
     pub possible_releases: Vec<ReleaseVariable>,
+    /// The services that have no restart in their rows, although the change edits the source of their images.
+    pub rebuilt: Vec<String>,
     /// The services that still run, if the stack was removed from the repository.
     pub left: Vec<String>,
     pub details: Details,
@@ -247,6 +249,12 @@ impl ComparedStack {
         self.assumed_variables.extend(variables.iter().cloned());
     }
 
+    /// Records the `services` that restart if their images are rebuilt, unless the rows say more about them.
+    pub(crate) fn add_rebuilt_images(&mut self, mut services: Vec<String>) {
+        services.retain(|it| !self.is_rejected() && unedited::keeps_tasks(&self.rows, it));
+        self.rebuilt = services;
+    }
+
     /// Adds a sentence to the row of the service with this key.
     pub(crate) fn annotate(&mut self, service: &str, note: String) {
         if let Some(row) = self.rows.iter_mut().find(|it| it.is_of_service(service)) {
@@ -254,12 +262,22 @@ impl ComparedStack {
         }
     }
 
-    /// Whether both are one stack, which two scripts deploy in the same way.
-    pub(super) fn is_same_deploy_as(&self, other: &Self) -> bool {
-        [self, other].iter().all(|it| it.qualifier.as_ref().is_some_and(|it| it.names_command))
+    /// Whether only its command tells it from another stack of the same name.
+    pub(super) fn is_named_by_command(&self) -> bool {
+        self.qualifier.as_ref().is_some_and(|it| it.names_command)
+    }
+
+    /// Whether the change neither adds nor removes it.
+    pub(super) fn is_deployed_on_both_sides(&self) -> bool {
+        !matches!(self.state, StackState::New | StackState::Gone)
+    }
+
+    /// Whether both are one stack, which two commands deploy.
+    pub(super) fn is_same_stack_as(&self, other: &Self) -> bool {
+        self.is_named_by_command()
+            && other.is_named_by_command()
             && self.about.from != other.about.from
-            && (&self.about.name, &self.about.files, &self.rows)
-                == (&other.about.name, &other.about.files, &other.rows)
+            && (&self.about.name, &self.about.files) == (&other.about.name, &other.about.files)
     }
 
     /// Returns the effect on each of its services.

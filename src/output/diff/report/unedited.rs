@@ -10,6 +10,7 @@ use crate::deploy_tools::fresh_value::FreshValue;
 use crate::masking::mask::Mask;
 use crate::output::diff::report::effect::{Effect, EffectKind};
 use crate::output::diff::report::rows::Row;
+use crate::output::diff::report::stack::ComparedStack;
 use crate::output::diff::report::subject::ObjectKind;
 use crate::output::diff::{ReviewedComparison, words};
 use crate::output::text::join_at_most;
@@ -61,10 +62,32 @@ pub(super) fn possible_releases(
         .collect()
 }
 
-/// Returns the one sentence of a report about the [`possible_releases`] of all its stacks.
-pub(super) fn image_caveat<'a>(
-    variables: impl Iterator<Item = &'a ReleaseVariable>,
+/// Returns the one line of a report about the images that can change without an edit of the `stacks`. It leaves out the
+/// rebuilt images if the verdict names them.
+pub(super) fn image_caveat(
+    stacks: &[ComparedStack],
+    are_rebuilt_in_verdict: bool,
 ) -> Option<String> {
+    let rebuilt = rebuilt_services(stacks).filter(|_| !are_rebuilt_in_verdict);
+    let rebuilt = rebuilt.map(|(names, count)| {
+        let images = if count == 1 { "its image is" } else { "their images are" };
+        format!("If {images} rebuilt, {names} will restart.")
+    });
+    let released = variable_caveat(stacks.iter().flat_map(|it| &it.possible_releases));
+    released.into_iter().chain(rebuilt).reduce(|first, second| format!("{first} {second}"))
+}
+
+/// Names and counts the services that restart if their images are rebuilt.
+pub(super) fn rebuilt_services<'a>(
+    stacks: impl IntoIterator<Item = &'a ComparedStack>,
+) -> Option<(String, usize)> {
+    let services: IndexSet<_> = stacks.into_iter().flat_map(|it| &it.rebuilt).collect();
+    let services = Vec::from_iter(services);
+    (!services.is_empty()).then(|| (join_at_most(&services, MAX_NAMES, "and"), services.len()))
+}
+
+/// Returns the sentence about the [`possible_releases`] of all stacks.
+fn variable_caveat<'a>(variables: impl Iterator<Item = &'a ReleaseVariable>) -> Option<String> {
     let (services, names): (IndexSet<_>, IndexSet<_>) =
         variables.map(|it| (&it.service, &it.name)).unzip();
     let services = join_at_most(&Vec::from_iter(services), MAX_NAMES, "and");
@@ -82,16 +105,20 @@ fn adds_restart(variable: &ReleaseVariable, rows: &[Row], reviewed: &ReviewedCom
     let spec = reviewed.diff.specs.services.get(&variable.service);
     let has_tasks =
         spec.is_some_and(|it| !matches!(&it.mode, Mode::Replicated(it) if it.replicas == Some(0)));
-    let keeps_tasks = |row: &Row| match row.effect.kind {
-        EffectKind::Updated | EffectKind::Scales | EffectKind::Noted | EffectKind::Changed => true,
-        EffectKind::MightRestart => variable.fresh.is_some(),
-        _ => false,
+    let may_keep_tasks = |row: &Row| {
+        row.effect.kind.keeps_tasks()
+            || row.effect.kind == EffectKind::MightRestart && variable.fresh.is_some()
     };
 
     has_tasks
         && !rows.is_empty()
         && !reviewed.might_be_rejected()
-        && rows.iter().filter(|it| it.is_of_service(&variable.service)).all(keeps_tasks)
+        && rows.iter().filter(|it| it.is_of_service(&variable.service)).all(may_keep_tasks)
+}
+
+/// Whether the `rows` leave the tasks of the service with this key running.
+pub(super) fn keeps_tasks(rows: &[Row], service: &str) -> bool {
+    rows.iter().filter(|it| it.is_of_service(service)).all(|it| it.effect.kind.keeps_tasks())
 }
 
 /// Returns the sentence for a change that adds reservations or constraints, or tasks that have them, if the nodes are not known.

@@ -41,6 +41,8 @@ pub(super) struct Ending {
     pub verdict: String,
     /// The sentence about a rejection that the change repairs, unless the verdict says all that is known.
     pub repair: Option<String>,
+    /// Whether the verdict is "no changes", which names its own caveats.
+    pub says_no_changes: bool,
 }
 
 /// Words a verdict. If the command fails for a problem, it starts with the reason.
@@ -75,11 +77,13 @@ pub(super) fn ending(verdict: &Verdict, counts: &Counts) -> Ending {
         }
     }
 
+    let says_no_changes =
+        clauses.is_empty() && !counts.stacks.iter().any(|it| counts::changes_other_object(it));
     if clauses.is_empty() {
         clauses.push(counts::without_effect(counts.stacks));
     }
     clauses.extend(objection.map(str::to_owned));
-    Ending { verdict: clauses.join("; "), repair }
+    Ending { verdict: clauses.join("; "), repair, says_no_changes }
 }
 
 /// Returns all clauses that apply, the most important first.
@@ -156,6 +160,7 @@ fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
     let reason = match (verdict.reason(), deploy_failure(verdict)) {
         (Some(FailureReason::Threshold(level)), _) => {
             let counted = finding_counts(new.drain(..).map(ProblemAssessment::severity));
+            let counted = if existing.is_empty() { counted } else { called_new(&counted) };
             // In a CI job, nobody wonders why errors fail.
             let is_obvious = *level == Severity::Error && !counts.names_threshold;
             Some(if is_obvious { counted } else { format!("{counted}, and --fail-on is {level}") })
@@ -178,7 +183,12 @@ fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
         _ => None,
     };
 
-    let mut findings = new_findings(&new, verdict);
+    // The report prints the existing findings too, so say which are counted, unless the reason stands for them.
+    let is_in_reason = |it: &ProblemAssessment| {
+        deploy_failure(verdict)
+            .is_some_and(|failure| failure.blame == it.blame() && it.effect().is_failure())
+    };
+    let mut findings = new_findings(&new, verdict, !existing.iter().all(is_in_reason));
     // Existing findings are only counted if they are the reason for the `!`.
     if reason.is_none() && findings.is_none() && !existing.is_empty() {
         let are_warnings = existing.iter().all(|it| it.severity() == Severity::Warning);
@@ -191,8 +201,17 @@ fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
     reason.into_iter().chain(risks.reduce(|all, it| format!("{all}, and {it}"))).collect()
 }
 
-/// Counts the `new` findings that are not the reason for a failure.
-fn new_findings(new: &[ProblemAssessment], verdict: &Verdict) -> Option<String> {
+/// Turns a count such as "2 warnings" into "2 new warnings".
+fn called_new(count: &str) -> String {
+    if count.contains(" other ") {
+        count.replacen(" other ", " other new ", 1)
+    } else {
+        count.replacen(' ', " new ", 1)
+    }
+}
+
+/// Counts the `new` findings that are not the reason for a failure. `says_new` is for a report that has others too.
+fn new_findings(new: &[ProblemAssessment], verdict: &Verdict, says_new: bool) -> Option<String> {
     let (errors, milder): (Vec<_>, Vec<_>) =
         new.iter().map(|it| it.severity()).partition(|it| *it == Severity::Error);
     let errors = match errors.len() {
@@ -213,7 +232,9 @@ fn new_findings(new: &[ProblemAssessment], verdict: &Verdict) -> Option<String> 
         count => Some(format_count(count, "error")),
     };
     let milder = (!milder.is_empty()).then(|| finding_counts(milder.into_iter()));
-    (!new.is_empty()).then(|| join_with_and(&errors.into_iter().chain(milder).collect::<Vec<_>>()))
+    let counts =
+        errors.into_iter().chain(milder).map(|it| if says_new { called_new(&it) } else { it });
+    (!new.is_empty()).then(|| join_with_and(&counts.collect::<Vec<_>>()))
 }
 
 /// Says which deploys fail. `causes` is the number of findings in the report that make them fail.

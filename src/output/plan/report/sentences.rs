@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::amount::format_memory;
+use swarm_plan_core::plan::Service;
 use swarm_plan_core::plural::format_count;
 
 use crate::analysis::outcome::DeployStatus;
@@ -44,7 +45,11 @@ pub(super) fn about_services(planned: &SwarmPlan, services: &ServiceTable) -> Ve
 }
 
 /// Names the command that prints the steps of a deploy. After an offline plan, it needs no swarm if Git has the old files.
+/// A failing plan has to be repaired first, so it gets no command.
 fn how_to_follow_order(planned: &SwarmPlan) -> String {
+    if planned.status_with_rejected() == DeployStatus::Fails {
+        return "Swarm updates all services at once, and does not follow ORDER.".to_owned();
+    }
     let diff = SuggestedCommand::swarm_plan(planned.selection, "diff");
     let (command, legend) = if planned.selection.is_read {
         (diff.text("--show steps").with_same_stack(), "")
@@ -224,13 +229,27 @@ impl SwarmSummary<'_> {
                 && (planned.entrances.of(service.spec).way != RequestPath::None
                     || dependents.of(service.name).sentence().is_some())
         };
-        let names: Vec<_> =
-            interrupted().filter(can_start_first).map(|it| planned.name_of(it.service)).collect();
+        let services: Vec<_> = interrupted().filter(can_start_first).map(|it| it.service).collect();
+        let has_health_check = |service: &Service| {
+            let written = service.spec.task_template.container_spec.healthcheck.as_ref();
+            let command = written.and_then(|it| it.test.first());
+            command.is_some_and(|it| it != "NONE")
+                || planned.entrances.of(service.spec).has_health_check == Some(true)
+        };
+        let names: Vec<_> = services.iter().map(|it| planned.name_of(it)).collect();
+        let unchecked: Vec<_> = services
+            .iter()
+            .filter(|it| !has_health_check(it))
+            .map(|it| planned.name_of(it))
+            .collect();
+        let health_check = match unchecked.len() {
+            0 => String::new(),
+            all if all == names.len() => " and a health check".to_owned(),
+            _ => format!(", and give {} a health check", join_abbreviated(&unchecked)),
+        };
         (!names.is_empty()).then(|| {
-            format!(
-                "To reduce the downtime of {}, use `order: start-first` and a health check.",
-                join_abbreviated(&names)
-            )
+            let names = join_abbreviated(&names);
+            format!("To reduce the downtime of {names}, use `order: start-first`{health_check}.")
         })
     }
 }

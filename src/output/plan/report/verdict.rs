@@ -7,17 +7,21 @@ use crate::analysis::outcome::DeployStatus;
 use crate::output::ReportedFinding;
 use crate::output::plan::report::SwarmSummary;
 use crate::output::plan::wording::{
-    LONGEST_VERDICT, might_stop_tasks, simulated_causes, success, tasks, verdict, with_down_nodes,
+    might_stop_tasks, simulated_causes, success, tasks, verdict, with_down_nodes,
 };
 use crate::output::plan::{PlanSection, ShownSections, SwarmPlan};
-use crate::output::swarm_report::{SwarmResult, Swarms};
+use crate::output::swarm_report::{LONGEST_VERDICT, SwarmResult, Swarms};
 use crate::output::text::{join_abbreviated, join_with_and};
 use crate::rules;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{FailureScope, Group};
 
 /// The most characters that fit in a verdict after its count of findings, such as `2 warnings; `.
 const LONGEST_RESULT: usize = LONGEST_VERDICT - 15;
+
+/// The most characters of a finding's message that a verdict quotes.
+const LONGEST_CAUSE: usize = 64;
 
 /// Returns the main part of the last line of `plan`: the result of the swarm with the worst problem, or else that of
 /// all swarms together.
@@ -122,11 +126,12 @@ pub(in crate::output::plan) fn swarm_result(planned: &SwarmPlan) -> String {
     }
 
     // Start with the findings. Then add the simulation's first problem, or else what still works.
-    let with_names = findings_clause(&findings, join_abbreviated);
+    let with_names = findings_clause(planned, &findings, join_abbreviated);
     let text = if let Some((_, problem)) = simulated.first() {
         // If the line gets too long, count the broken services instead of naming them. If that is not enough, leave the
         // simulation's problem to the table.
-        let with_count = findings_clause(&findings, |names| format_count(names.len(), "service"));
+        let with_count =
+            findings_clause(planned, &findings, |names| format_count(names.len(), "service"));
         let fits = |clause: &&String| clause.len() + problem.len() <= LONGEST_VERDICT;
         match [&with_names, &with_count].into_iter().find(fits) {
             Some(clause) => format!("{clause}; {problem}"),
@@ -142,40 +147,70 @@ pub(in crate::output::plan) fn swarm_result(planned: &SwarmPlan) -> String {
     with_down_nodes(planned.plan, text)
 }
 
-/// Sums up the findings for the last line of `plan`. If some fail the deploy, only those count, as in "1 error will
-/// break web". Otherwise, the result is a plain count such as "1 error and 2 warnings". `name_services` lists or
-/// counts the services that break.
+/// Sums up the findings for the last line of `plan`. If some fail the deploy, the worst is named with its cause, as in
+/// "the deploy will fail at web: its port is taken". Otherwise, the result is a plain count such as "1 error and 2
+/// warnings". `name_services` lists or counts the services that break.
 fn findings_clause<'a>(
+    planned: &SwarmPlan<'a>,
     findings: &[&'a ReportedFinding],
     name_services: impl Fn(&[&'a str]) -> String,
 ) -> String {
-    let failing: Vec<_> = findings.iter().filter(|it| it.fails_deploy).collect();
-    if failing.is_empty() {
+    let failing = || findings.iter().copied().filter(|it| it.fails_deploy);
+    let Some(worst) = failing().min_by_key(|it| it.stops != FailureScope::Deploy) else {
         let errors = findings.iter().filter(|it| it.severity == Severity::Error).count();
         let counts = [(errors, "error"), (findings.len() - errors, "warning")];
         let counts = counts.into_iter().filter(|(number, _)| *number > 0);
         return join_with_and(
             &counts.map(|(number, noun)| format_count(number, noun)).collect::<Vec<_>>(),
         );
-    }
+    };
 
-    let errors = format_count(failing.len(), "error");
-    let services: IndexSet<_> = failing.iter().filter_map(|it| it.service.as_deref()).collect();
-    if failing.iter().any(|it| it.stops == FailureScope::Deploy) {
-        format!("{errors} will make the deploy fail")
-    } else if services.is_empty() {
-        format!("{errors} will break the stack")
-    } else {
-        // `in_table` is a rule's problem in a few words. It is added if all errors have the same.
-        let causes: IndexSet<_> =
-            failing.iter().map(|it| rules::definition(it.rule).in_table).collect();
-        let cause = causes[0].filter(|_| causes.len() == 1).map(|it| format!(": {it}"));
+    let (alike, others): (Vec<_>, Vec<_>) = failing().partition(|it| it.rule == worst.rule);
+    let services: IndexSet<_> = alike.iter().filter_map(|it| name_in_table(planned, it)).collect();
+    let services = (!services.is_empty()).then(|| name_services(&Vec::from_iter(services)));
+    let outcome = if worst.stops == FailureScope::Deploy {
         format!(
-            "{errors} will break {}{}",
-            name_services(&Vec::from_iter(services)),
-            cause.unwrap_or_default()
+            "the deploy will fail{}",
+            services.map(|it| format!(" at {it}")).unwrap_or_default()
         )
-    }
+    } else {
+        let errors = format_count(alike.len(), "error");
+        format!("{errors} will break {}", services.as_deref().unwrap_or("the stack"))
+    };
+
+    // The words of the table come first. A message has the details, but only fits its own finding.
+    let has_short_message = alike.len() == 1 && worst.message.len() <= LONGEST_CAUSE;
+    let cause = match rules::definition(worst.rule).in_table {
+        None if has_short_message => worst.message.as_str(),
+        _ => worst.short_cause(),
+    };
+    let rest = match others.len() {
+        0 => String::new(),
+        more => format!(", and {}", format_count(more, "more error")),
+    };
+    format!("{outcome}: {cause}{}{rest}", assumption_of(worst))
+}
+
+/// Returns the name that the table has for the service of a finding, such as `shop_web` if there are several stacks.
+fn name_in_table<'a>(planned: &SwarmPlan<'a>, finding: &'a ReportedFinding) -> Option<&'a str> {
+    let key = finding.service.as_deref()?;
+    let mut stacks = planned.deploys_with(finding).map(|it| planned.findings_by_stack[it].0);
+    let index = stacks.find_map(|stack| planned.plan.place_of(&format!("{stack}_{key}")));
+    Some(index.map_or(key, |it| planned.name_of(&planned.plan.services[it])))
+}
+
+/// Returns a clause such as `, assuming one node`, or nothing if a finding rests on no guess that the user can correct.
+fn assumption_of(finding: &ReportedFinding) -> String {
+    let assumed = finding.assumptions.iter().find_map(|it| match it {
+        Assumption::OneNode => Some("that only one node can run it".to_owned()),
+        Assumption::NoSpareNode => Some("that there is no spare node".to_owned()),
+        Assumption::SameSwarm | Assumption::WeakStack => {
+            Some("that the stacks share a swarm".to_owned())
+        }
+        Assumption::Default { name, .. } => Some(format!("that the deploy does not set {name}")),
+        _ => None,
+    });
+    assumed.map(|it| format!(", assuming {it}")).unwrap_or_default()
 }
 
 /// Returns what the last line of `plan` can still promise after it has counted the `findings`, such as
@@ -183,7 +218,10 @@ fn findings_clause<'a>(
 ///
 /// Returns `None` if there are no tasks, or if an error fails the deploy and so makes the simulation meaningless. A
 /// missing external object is an exception, because the plan shows what runs once it is created.
-fn result_despite_findings(planned: &SwarmPlan, findings: &[&ReportedFinding]) -> Option<String> {
+fn result_despite_findings<'a>(
+    planned: &SwarmPlan<'a>,
+    findings: &[&'a ReportedFinding],
+) -> Option<String> {
     let (about_missing_objects, other_findings): (Vec<&ReportedFinding>, Vec<_>) =
         findings.iter().partition(|it| rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule));
     if other_findings.iter().any(|it| it.fails_deploy) || tasks(planned.plan) == 0 {
@@ -197,7 +235,8 @@ fn result_despite_findings(planned: &SwarmPlan, findings: &[&ReportedFinding]) -
     // With `--down` or `--drain`, the simulation says which data that failure endangers. The findings are about any node.
     let data_risk = data_at_risk(&other_findings).filter(|_| planned.plan.what_if.is_none());
     Some(if !risks.is_empty() {
-        let services: IndexSet<_> = risks.iter().filter_map(|it| it.service.as_deref()).collect();
+        let services: IndexSet<_> =
+            risks.iter().filter_map(|it| name_in_table(planned, it)).collect();
         // With `--down` or `--drain`, keep the answer to that question. Otherwise, name what might not start.
         let uncertain_start = match planned.plan.what_if {
             Some(_) => format!("assuming that the tasks start, {result}"),
@@ -220,9 +259,10 @@ fn result_despite_findings(planned: &SwarmPlan, findings: &[&ReportedFinding]) -
                 format!("some tasks might not start: {}", risks[0].short_cause())
             }
             None => format!(
-                "the tasks of {} might not start: {}",
+                "the tasks of {} might not start: {}{}",
                 join_abbreviated(&Vec::from_iter(services)),
-                risks[0].short_cause()
+                risks[0].short_cause(),
+                assumption_of(risks[0])
             ),
         };
         // Lost data is worse than a task that doesn't start, so it is named if there is room.

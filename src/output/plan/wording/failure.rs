@@ -41,11 +41,12 @@ pub(in crate::output::plan) fn lost(plan: &Plan, lost: &Lost) -> String {
 }
 
 /// Describes the effect of a failure on a service, such as
-/// `2 of 4 tasks will run for about 30s, until Swarm replaces the rest`, followed by the reasons for lasting damage.
+/// `will have 2 of 4 tasks for about 30s, until Swarm replaces the rest`, followed by the reasons for lasting damage.
 pub(in crate::output::plan) fn hit(plan: &Plan, failure: &Failure, hit: &Hit) -> String {
     // The running tasks before the failure, right after it, and once Swarm has replaced what it can.
     let Hit { before, at_once, after, .. } = *hit;
     let running = |tasks: usize| format!("{tasks} of {} will run", format_count(before, "task"));
+    let reduced = format!("will have {at_once} of {}", format_count(before, "task"));
     let duration_suffix =
         hit.back_after.map(|it| format!(" for about {}", format_duration(it))).unwrap_or_default();
     let moves = failure.moves_of(hit.service);
@@ -60,9 +61,9 @@ pub(in crate::output::plan) fn hit(plan: &Plan, failure: &Failure, hit: &Hit) ->
         (0, _) => format!("will be down{duration_suffix}, then run again"),
         _ if after == at_once => running(at_once),
         _ if after == before => {
-            format!("{}{duration_suffix}, until Swarm replaces the rest", running(at_once))
+            format!("{reduced}{duration_suffix}, until Swarm replaces the rest")
         }
-        _ => format!("{}{duration_suffix}, then {after} of {before}", running(at_once)),
+        _ => format!("{reduced}{duration_suffix}, then {after} of {before}"),
     };
 
     let text = match (gets_empty_volume, at_once) {

@@ -43,8 +43,8 @@ pub(super) use update::{
     unhealthy_result, updates_server,
 };
 pub(super) use verdict::{
-    LONGEST_VERDICT, PlanConclusion, can_use_spare_node, changed, might_stop_tasks, partly_known,
-    resumed, simulated_causes, success, tasks, verdict, with_down_nodes,
+    PlanConclusion, can_use_spare_node, changed, might_stop_tasks, partly_known, resumed,
+    simulated_causes, success, tasks, verdict, with_down_nodes,
 };
 pub(in crate::output) use verdict::{left_out, resumes};
 pub(super) use why::{RULE, why};

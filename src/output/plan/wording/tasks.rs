@@ -56,7 +56,8 @@ pub(in crate::output::plan) fn new_nodes(plan: &Plan, moves: &[DisplacedTask]) -
         .into_iter()
         .map(|(node, tasks)| times(plan.node(node), tasks))
         .collect();
-    (!nodes.is_empty()).then(|| format!("Will move to {}.", join_abbreviated(&nodes)))
+    let tasks = format_count(targets(moves).count(), "task");
+    (!nodes.is_empty()).then(|| format!("{tasks} will move to {}.", join_abbreviated(&nodes)))
 }
 
 /// Names the `nodes` of some tasks, such as `w1, w2 ×2` or `every worker`.

@@ -54,7 +54,8 @@ pub(in crate::output::plan) fn delay(spec: &ServiceSpec) -> Option<String> {
             0 => String::new(),
             it => format!("Swarm waits {} after each task. ", format_duration(it)),
         };
-        format!("{wait}A task that stops within {} counts as failed.", format_duration(watched))
+        let watched = format_duration(watched);
+        format!("{wait}A new task must keep running for {watched}, or its update fails.")
     })
 }
 
@@ -208,25 +209,33 @@ pub(in crate::output::plan) fn unhealthy_result(
     Some(format!("{action}, {old_tasks}"))
 }
 
+/// Returns the number of running tasks that an update replaces.
+fn updated_tasks(spec: &ServiceSpec, update: &Update) -> u64 {
+    // The deploy can scale the service down, and a stuck update has an extra task.
+    let replicas = if let Mode::Replicated(it) = &spec.mode { it.replicas } else { None };
+    update.course.initial_running.min(replicas.unwrap_or(u64::MAX))
+}
+
 /// Says how an update ends if each new task crashes one second after Swarm counts it as running.
 ///
 /// The simulation has tried one timing. Where another could end differently (`is_race`), the text gives no number of
 /// surviving tasks. Returns `None` if the crash has no result to report, as when the update is stuck even without it.
 pub(in crate::output::plan) fn crash_result(spec: &ServiceSpec, update: &Update) -> Option<String> {
     let crash = &update.crash;
-    // The deploy can scale the service down, and a stuck update has an extra task.
-    let replicas = if let Mode::Replicated(it) = &spec.mode { it.replicas } else { None };
-    let all = update.course.initial_running.min(replicas.unwrap_or(u64::MAX));
+    let all = updated_tasks(spec, update);
     // Without a `delay`, Swarm goes on to the next batch before the first has crashed, so what is left depends on timing.
     // A global service also loses old tasks whenever their nodes change.
-    let is_race =
-        spec.mode.is_per_node() || spec.update_config.as_ref().is_none_or(|it| it.delay == 0);
+    let lacks_delay = spec.update_config.as_ref().is_none_or(|it| it.delay == 0);
+    let is_race = spec.mode.is_per_node() || lacks_delay;
+    // A `delay` only helps if there is a second batch to wait with.
+    let cause =
+        if lacks_delay && update.at_once < all { ", because there is no `delay`" } else { "" };
     let old_tasks = match crash.old_running.min(all) {
         // No old task is left. Timing cannot change that if one batch has all tasks, or if the update runs to its end.
         0 if !is_race || update.at_once >= all || crash.state == UpdateState::Completed => {
             "and the service will be down".to_owned()
         }
-        _ if is_race => "but by then the service might be down".to_owned(),
+        _ if is_race => format!("but by then the service might be down{cause}"),
         left => format!("and {left} of {all} tasks will run the old version"),
     };
 
@@ -236,7 +245,7 @@ pub(in crate::output::plan) fn crash_result(spec: &ServiceSpec, update: &Update)
         UpdateState::RollbackCompleted | UpdateState::RollbackStarted
             if is_race || crash.min_running == 0 =>
         {
-            "Swarm will roll back, and the service might be down meanwhile".to_owned()
+            format!("Swarm will roll back, and the service might be down meanwhile{cause}")
         }
         UpdateState::RollbackCompleted | UpdateState::RollbackStarted => format!(
             "Swarm will roll back, with at least {} of {all} tasks running",

@@ -12,15 +12,13 @@ use crate::output::plan::wording::address::dead_address_clause;
 use crate::output::plan::wording::nowhere::nowhere;
 use crate::output::plan::wording::{FailureText, lost, lost_nodes};
 use crate::output::status_symbols::StatusSymbol;
+use crate::output::swarm_report::LONGEST_VERDICT;
 use crate::output::text::join_abbreviated;
 use crate::rules;
 use crate::rules::framework::rule::FailureScope;
 
 /// The most characters in a part of a verdict that can be left out or shortened.
 const LONGEST_CLAUSE: usize = 52;
-
-/// The most characters of a verdict, which then fits in two lines of 80 columns.
-pub(in crate::output::plan) const LONGEST_VERDICT: usize = 140;
 
 /// The headline of the plan of a swarm, and its problems with the worst first.
 pub(in crate::output::plan) struct PlanConclusion {

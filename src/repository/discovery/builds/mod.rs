@@ -4,11 +4,13 @@ pub(super) mod recreated_objects;
 mod scripted_networks;
 
 use std::collections::BTreeMap;
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use swarm_plan_core::image::build::{Builds, ImageBuild, Recipe, may_equal};
 use swarm_plan_core::image::image_repository_name;
 use swarm_plan_core::plan::subnet_size;
+use swarm_plan_core::source::normalize_path;
 
 use crate::deploy_tools::Tool;
 use crate::repository::discovery::builds::recreated_objects::{ObjectAction, ObjectCommand};
@@ -25,7 +27,7 @@ pub(super) struct BuildFacts {
     all: Arc<Vec<ImageBuild>>,
     /// The runs that build an image under a fixed tag without pushing it, each with that image.
     local: Vec<(String, String)>,
-    pushed: Vec<String>,
+    pushed: Arc<Vec<String>>,
     created: Arc<Vec<(&'static str, String)>>,
     network_sizes: Arc<Vec<(String, Option<u64>)>>,
     rewritten: Arc<Vec<String>>,
@@ -68,6 +70,15 @@ pub(super) fn mentions_build(text: &str) -> bool {
 }
 
 impl BuildCommand {
+    /// Returns the absolute path of the context, from the first of `folders` in which the Dockerfile is found.
+    fn context_path(&self, world: &DiscoveryFiles, folders: &[String]) -> Option<PathBuf> {
+        let context = placeholder::settled(&self.context)?;
+        let file = self.file.clone().unwrap_or_else(|| format!("{context}/Dockerfile"));
+        let file = placeholder::settled(&file)?;
+        let folder = folders.iter().find(|it| world.has_file(&path::join(it, &file)))?;
+        Some(normalize_path(&world.tree.path(&path::join(folder, &context))))
+    }
+
     /// Returns `None` unless the command names the same Dockerfile from all of `folders` that have one.
     fn recipe(&self, world: &DiscoveryFiles, folders: &[String]) -> Option<Recipe> {
         let written = self.file.clone().unwrap_or_else(|| format!("{}/Dockerfile", self.context));
@@ -108,7 +119,7 @@ impl BuildFacts {
         other.rewritten.iter().for_each(|it| add(Arc::make_mut(&mut self.rewritten), it.clone()));
         self.object_commands.extend_from_slice(&other.object_commands);
         self.wrappers.extend(other.wrappers.clone());
-        other.pushed.iter().for_each(|it| add(&mut self.pushed, it.clone()));
+        other.pushed.iter().for_each(|it| add(Arc::make_mut(&mut self.pushed), it.clone()));
         other.updated.iter().for_each(|it| add(&mut self.updated, it.clone()));
     }
 
@@ -121,6 +132,7 @@ impl BuildFacts {
         run: Option<&str>,
     ) {
         let recipe = command.recipe(world, folders);
+        let context = command.context_path(world, folders);
         for image in command.images.iter().map(|it| placeholder::display_with_wildcards(it)) {
             if command.pushes {
                 self.push(&image);
@@ -129,7 +141,10 @@ impl BuildFacts {
             {
                 add(&mut self.local, (run.to_owned(), image.clone()));
             }
-            add(Arc::make_mut(&mut self.all), ImageBuild { image, recipe: recipe.clone() });
+            add(
+                Arc::make_mut(&mut self.all),
+                ImageBuild { image, recipe: recipe.clone(), context: context.clone() },
+            );
         }
     }
 
@@ -140,7 +155,7 @@ impl BuildFacts {
 
     pub(super) fn push(&mut self, image: &str) {
         add(
-            &mut self.pushed,
+            Arc::make_mut(&mut self.pushed),
             image_repository_name(&placeholder::display_with_wildcards(image)).to_owned(),
         );
     }
@@ -198,7 +213,10 @@ impl BuildFacts {
             self.tagged.clear();
         }
         for image in turns.iter().flatten() {
-            add(Arc::make_mut(&mut self.all), ImageBuild { image: image.clone(), recipe: None });
+            add(
+                Arc::make_mut(&mut self.all),
+                ImageBuild { image: image.clone(), recipe: None, context: None },
+            );
         }
         self.tagged.push(turns);
     }
@@ -228,6 +246,7 @@ impl BuildFacts {
 
         Builds {
             all: Arc::clone(&self.all),
+            pushed: Arc::clone(&self.pushed),
             unpushed,
             updated_services: of_deploy(&self.updated),
             created: Arc::clone(&self.created),

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Node};
 
+use crate::deploy_tools::compose::DEFAULT_FILES;
 use crate::deploy_tools::loaded_env_files::EnvFileSyntax;
 use crate::deploy_tools::{DeployMethod, Tool};
 use crate::repository::discovery::compose_only_files::needs_compose;
@@ -18,10 +19,6 @@ use crate::repository::discovery::shell::{ScriptPath, ShellState};
 /// `.doco-cd.TARGET.yml` is the configuration for another machine.
 pub(super) const READER: ToolReader =
     ToolReader { recognizes: |path, _| path.starts_with(".doco-cd."), find_deploys };
-
-/// The default of `compose_files`. The first that exists is used.
-const DEFAULT_FILES: [&str; 4] =
-    ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
 
 struct Deployment {
     name: Option<String>,

@@ -1,5 +1,7 @@
 //! Reads which swarm a Docker command of a script reaches.
 
+use swarm_plan_core::shell::deploy::GLOBAL_OPTIONS_WITH_VALUE;
+
 use crate::deploy_tools::DockerLogin;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::repository::discovery::programs::ProgramAction;
@@ -185,21 +187,8 @@ pub(super) fn misplaced_env_file(words: &[String]) -> &[String] {
 
 /// Whether the word with the index `at` is an option of the client, or the value of one.
 fn is_part_of_option(words: &[String], at: usize) -> bool {
-    const WITH_VALUE: [&str; 10] = [
-        "-H",
-        "--host",
-        "-c",
-        "--context",
-        "--config",
-        "-l",
-        "--log-level",
-        "--tlscacert",
-        "--tlscert",
-        "--tlskey",
-    ];
-
     let previous = at.checked_sub(1).map_or("", |it| words[it].as_str());
-    words[at].starts_with('-') || WITH_VALUE.contains(&previous)
+    words[at].starts_with('-') || GLOBAL_OPTIONS_WITH_VALUE.contains(&previous)
 }
 
 /// Returns the index of the word that names the Docker client, or a wrapper with a similar name.

@@ -54,6 +54,19 @@ impl<'w> Assignment<'w> {
     }
 }
 
+/// The most variables that are remembered as the output of a command.
+const MAX_COMPUTED_VARIABLES: usize = 64;
+
+/// Whether the right side of an assignment is the output of a command, such as `$(hostname)`, and neither reads a file
+/// nor passes on another value, as `$(echo "$TOKEN" | base64)` does.
+fn needs_no_input(right: &str) -> bool {
+    let runs_command = !right.starts_with('\'') && (right.contains("$(") || right.contains('`'));
+    runs_command
+        && placeholder::is_known(right)
+        && !right.replace("$(", "").contains(['$', '<'])
+        && !right.contains("cat ")
+}
+
 impl ShellInterpreter<'_, '_> {
     /// Runs `NAME=value`, `NAME+=value` or `NAME=(a b)`. Returns the name, or `None` for any other word.
     pub(super) fn assign(&mut self, state: &mut ShellState, word: &str) -> Option<String> {
@@ -78,6 +91,12 @@ impl ShellInterpreter<'_, '_> {
         let uses_itself = right.contains(name) && used(right).any(|it| it == name);
         if !uses_itself {
             state.declare(name);
+        }
+
+        let own = (self.facts.run.clone(), name.to_owned());
+        self.facts.computed_variables.retain(|it| *it != own);
+        if needs_no_input(right) && self.facts.computed_variables.len() < MAX_COMPUTED_VARIABLES {
+            self.facts.computed_variables.push(own);
         }
 
         // The formula is the right side with the known variables filled in. It is a literal if none remains.

@@ -15,6 +15,8 @@ pub(crate) struct Help {
     options: Vec<HelpOption>,
     /// Further actions that are needed whichever option is chosen.
     last_steps: Vec<String>,
+    /// The texts of the costs that only a service which is already deployed has.
+    costs_if_deployed: Vec<String>,
 }
 
 /// One way to resolve a finding.
@@ -43,6 +45,7 @@ impl Help {
         let other = other.into();
         self.options.extend(other.options);
         self.last_steps.extend(other.last_steps);
+        self.costs_if_deployed.extend(other.costs_if_deployed);
         self
     }
 
@@ -65,6 +68,24 @@ impl Help {
             option.costs.push((role, text.to_owned()));
         }
         self
+    }
+
+    /// Like [`Self::with_cost`], for a cost that a service only has once it is deployed.
+    pub(crate) fn with_cost_if_deployed(mut self, role: CostRole, text: &str) -> Self {
+        self.costs_if_deployed.push(text.to_owned());
+        self.with_cost(role, text)
+    }
+
+    /// Returns the help for a service that is not deployed yet, if that differs.
+    pub(super) fn before_first_deploy(&self) -> Option<Self> {
+        if self.costs_if_deployed.is_empty() {
+            return None;
+        }
+        let mut help = self.clone();
+        for option in &mut help.options {
+            option.costs.retain(|(_, text)| !self.costs_if_deployed.contains(text));
+        }
+        Some(help)
     }
 
     /// Adds a warning that protects data.
@@ -139,7 +160,7 @@ pub(crate) fn with_clause(advice: &str, clause: &str) -> String {
 impl<T: Into<String>> From<T> for Help {
     fn from(action: T) -> Self {
         let option = HelpOption { action: action.into(), ..HelpOption::default() };
-        Self { options: vec![option], last_steps: Vec::new() }
+        Self { options: vec![option], ..Self::default() }
     }
 }
 

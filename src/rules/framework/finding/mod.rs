@@ -45,6 +45,8 @@ pub(crate) struct Finding {
     pub diagnostic: Diagnostic,
     /// The role of each of the diagnostic's notes. Any further notes are background.
     note_roles: Vec<NoteRole>,
+    /// The text of its help, and the help that replaces it if the service is not deployed yet.
+    first_deploy_help: Option<Box<(String, Help)>>,
     /// Whether the message names its service, so that a report need not repeat the name.
     pub names_service: bool,
     /// What it is about. If its rule names no subject, one is derived from the span. A finding that stands for
@@ -109,6 +111,7 @@ impl Finding {
         Self {
             diagnostic,
             note_roles: Vec::new(),
+            first_deploy_help: None,
             names_service: false,
             subjects: Vec::new(),
             cause: FindingCause::default(),

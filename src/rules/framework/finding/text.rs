@@ -39,8 +39,28 @@ impl NoteRole {
 impl Finding {
     /// Sets the advice on how to resolve the finding. It replaces an earlier help and the caveats of that.
     pub(crate) fn help(&mut self, help: impl Into<Help>) -> &mut Self {
-        self.set_help(&help.into());
+        let help = help.into();
+        self.set_help(&help);
+        self.first_deploy_help =
+            help.before_first_deploy().map(|it| Box::new((help.to_string(), it)));
         self
+    }
+
+    /// Sets the advice that replaces the help if the service is not deployed yet, and so has no tasks and no data.
+    pub(crate) fn help_before_first_deploy(&mut self, help: impl Into<Help>) -> &mut Self {
+        self.first_deploy_help = self.diagnostic.help.clone().map(|it| Box::new((it, help.into())));
+        self
+    }
+
+    /// Leaves out the advice that protects the tasks, the data and the clients of a deployed service.
+    pub(crate) fn assume_first_deploy(&mut self) {
+        let Some(helps) = self.first_deploy_help.take() else { return };
+        let (usual, first) = *helps;
+        // A later step can have added lines to the help, or replaced it.
+        let added = self.diagnostic.help.as_ref().and_then(|it| it.strip_prefix(&usual));
+        let Some(added) = added.map(str::to_owned) else { return };
+        self.set_help(&first);
+        self.diagnostic.help = Some(format!("{first}{added}"));
     }
 
     fn set_help(&mut self, help: &Help) {

@@ -12,7 +12,7 @@ use swarm_plan_core::value::namespace::Namespace;
 use crate::models::message_format::backticked;
 use crate::models::services::known_replica_count;
 use crate::models::subject::FindingSubject;
-use crate::rules::framework::rule::{RuleContext, StackOnCluster};
+use crate::rules::framework::rule::{FailureScope, RuleContext, StackOnCluster};
 use crate::rules::placement::placing::nodes_matching_constraints;
 use crate::rules::shared::claims::second_is_refused;
 
@@ -206,6 +206,7 @@ fn report_pending(
         .with_subject(subject)
         .report(port.at, format!("{name} of {file} needs port {number} of the same nodes"));
     finding.service = Some(service.name.value.clone());
+    finding.stated_stops = Some(FailureScope::Tasks);
     finding
         .note("Some tasks will stay pending.")
         .help("publish a different port in one of the stacks\nor run them on different nodes");

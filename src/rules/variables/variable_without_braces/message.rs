@@ -37,6 +37,14 @@ fn check_variable(
         return;
     }
 
+    // If that makes an image invalid, `image-reference-invalid` reports the same mistake.
+    let garbles_image = context.stack().is_some_and(|stack| {
+        stack.problems.iter().any(|it| it.span == place.span && stack.is_garbled_image(it))
+    });
+    if garbles_image {
+        return;
+    }
+
     let range = variable.name_range.end..variable.range.end;
     let without_dashes = text.get(range.clone()).unwrap_or_default().replace('-', " ");
     let patch = Patch::part(place, &range, &without_dashes);

@@ -14,7 +14,7 @@ services:
   store: {image: "example/store:1", deploy: {placement: {constraints: [node.hostname == w1]}}}
 END
 run plan --down zone=b; exits 0; says 'if m2 and w2 fail'; says '2 of 3 managers will be left.* lose its quorum if another fails'
-says 'Will move to w1'; lacks 'store|w1 fails'
+says 'tasks? will move to w1'; lacks 'store|w1 fails'
 run plan --down rack=r2; says 'if w2 fails'; lacks quorum
 attempt plan --down zone=x; exits 2; says 'no node has'
 run plan --show failures; says 'zone b'

@@ -25,6 +25,6 @@ for command in plan ports 'plan --maintenance'; do
     [ "$(grep -c '^### ' <<< "$stdout")" = 1 ] || fail "\`$last\` has several verdicts"
 done
 run plan -v; says replica; says prots
-run plan wiki; exits 1; ends_with '^✗ Docker will reject wiki$'
+run plan wiki; exits 1; ends_with '^✗ Docker will reject wiki: .*replica'
 run plan --format html; exits 1; says '"text":"Docker will reject wiki'
 run plan --format json; exits 1; holds 'report["stack"] == "blog" and len(report["other_swarms"]) == 1'

@@ -1,0 +1,49 @@
+//! Finds the services that a change deploys for the first time, so that advice need not protect their tasks or data.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::image::image_repository_name;
+use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
+use swarm_plan_core::swarm::spec::ServiceSpec;
+
+use crate::change::old_state::OldState;
+use crate::rules::framework::change::ChangeFacts;
+
+/// Returns the keys of the services that a deploy creates, except those that may run already under another name or in
+/// another stack.
+pub(crate) fn new_services<'a>(
+    diff: &'a Diff,
+    old: &OldState,
+    facts: &ChangeFacts,
+) -> BTreeSet<&'a str> {
+    // If Docker rejects the old files, all services count as new, although an older version may run.
+    let is_past_unknown = old.stack.as_ref().is_some_and(|it| it.is_refused || it.is_guessed());
+    let is_stack_renamed = facts.former_stack.is_some()
+        || facts.abandoned_stack.is_some()
+        || facts.earlier_name.is_some();
+    let services = || diff.changes().filter(|it| it.object == Object::Service);
+    let mut created = services().filter(|it| it.outcome == Outcome::Create).peekable();
+    if is_past_unknown || is_stack_renamed || created.peek().is_none() {
+        return BTreeSet::new();
+    }
+
+    let left = diff.left.iter().filter(|it| it.object == Object::Service).map(|it| &it.name);
+    let pruned = services().filter(|it| it.outcome == Outcome::Delete).map(|it| &it.name);
+    let leaving_here = left.chain(pruned).filter_map(|it| diff.running.services.get(it));
+    let leaving_elsewhere = old.change_context().departed.iter().flat_map(|it| it.services());
+    let leaving_programs: BTreeSet<_> =
+        leaving_here.chain(leaving_elsewhere).map(|it| program(&it.spec)).collect();
+
+    let is_renamed =
+        |change: &Change| change.remarks.iter().any(|it| matches!(it, Remark::RenamedFrom { .. }));
+    let has_predecessor = |key: &str| {
+        diff.specs.services.get(key).is_none_or(|it| leaving_programs.contains(program(it)))
+    };
+    let keys = created.filter(|it| !is_renamed(it)).filter_map(|it| it.key.as_deref());
+    keys.filter(|it| !has_predecessor(it)).collect()
+}
+
+/// Returns the image of a service without its tag.
+fn program(service: &ServiceSpec) -> &str {
+    image_repository_name(&service.task_template.container_spec.image)
+}

@@ -1,0 +1,73 @@
+//! Gives the commands that deploy one stack the same rows, so that a report shows and counts each service once.
+
+use crate::output::diff::report::rows::Row;
+use crate::output::diff::report::stack::ComparedStack;
+use crate::output::diff::report::{ComparedChange, unedited};
+
+impl ComparedChange {
+    /// Gives each service its worst effect among the commands that deploy its stack. For example, a pipeline that tags
+    /// the image with the commit restarts a service, and a script with an unknown tag only might.
+    pub(crate) fn join_commands_of_one_stack(&mut self) {
+        let mut groups: Vec<Vec<usize>> = Vec::new();
+        for (index, stack) in
+            self.stacks.iter().enumerate().filter(|(_, it)| it.is_named_by_command())
+        {
+            let fits =
+                |group: &&mut Vec<usize>| group.iter().all(|it| can_join(stack, &self.stacks[*it]));
+            match groups.iter_mut().find(fits) {
+                Some(group) => group.push(index),
+                None => groups.push(vec![index]),
+            }
+        }
+
+        for group in groups.iter().filter(|it| it.len() > 1) {
+            let rows = worst_rows(group.iter().flat_map(|it| &self.stacks[*it].rows));
+            for &index in group {
+                let stack = &mut self.stacks[index];
+                stack.possible_releases.retain(|it| unedited::keeps_tasks(&rows, &it.service));
+                stack.rebuilt.retain(|it| unedited::keeps_tasks(&rows, it));
+                stack.rows.clone_from(&rows);
+            }
+        }
+    }
+}
+
+/// Whether two deploys are one stack, and one row for each object can show the edits of both. Different edits, such as
+/// two new tags, are a sign of two environments.
+fn can_join(one: &ComparedStack, other: &ComparedStack) -> bool {
+    let agrees = |row: &Row| {
+        let mut same_object = other.rows.iter().filter(|it| is_same_object(it, row));
+        same_object.all(|it| it.edits == row.edits || it.edits.is_empty() || row.edits.is_empty())
+    };
+    one.is_same_stack_as(other)
+        && (one.is_rejected(), one.is_hypothetical())
+            == (other.is_rejected(), other.is_hypothetical())
+        && [one, other].iter().all(|it| it.is_deployed_on_both_sides())
+        && one.rows.iter().all(agrees)
+}
+
+fn is_same_object(one: &Row, other: &Row) -> bool {
+    one.kind == other.kind && one.names == other.names
+}
+
+/// Keeps one row for each object. It has the worst effect, and the edits, notes and callers of all.
+fn worst_rows<'a>(all: impl Iterator<Item = &'a Row>) -> Vec<Row> {
+    let mut rows: Vec<Row> = Vec::new();
+    for row in all {
+        let Some(kept) = rows.iter_mut().find(|it| is_same_object(it, row)) else {
+            rows.push(row.clone());
+            continue;
+        };
+        if (row.effect.kind, !row.effect.fails) < (kept.effect.kind, !kept.effect.fails) {
+            kept.effect = row.effect.clone();
+        }
+        if kept.edits.is_empty() {
+            kept.edits.clone_from(&row.edits);
+        }
+        for (own, more) in [(&mut kept.notes, &row.notes), (&mut kept.affected, &row.affected)] {
+            let added: Vec<_> = more.iter().filter(|it| !own.contains(it)).cloned().collect();
+            own.extend(added);
+        }
+    }
+    rows
+}
