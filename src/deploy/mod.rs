@@ -22,7 +22,7 @@ mod error;
 pub(crate) mod excuse;
 pub(crate) mod export;
 pub(crate) mod exposed_ports;
-pub(crate) mod fix_safety;
+pub(crate) mod fixing;
 pub(crate) mod footprint;
 pub(crate) mod inherited_ignores;
 mod inputs;

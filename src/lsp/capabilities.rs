@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use crate::lsp::actions::saving;
 use crate::lsp::client::EditorClient;
 use crate::lsp::tokens;
 
@@ -18,6 +19,7 @@ pub(super) fn of(client: &EditorClient) -> Value {
         "codeActionProvider": {
             "codeActionKinds": ["quickfix", "refactor.rewrite", "source.fixAll.swarm-plan"],
         },
+        "executeCommandProvider": { "commands": [saving::COMMAND] },
         "inlayHintProvider": true,
         "codeLensProvider": {},
         "hoverProvider": true,

@@ -30,6 +30,8 @@ pub(super) struct EditorClient {
     pub document_changes: bool,
     /// Whether workspace edits can create files.
     pub creates_files: bool,
+    /// Whether the client runs the commands of the server, and makes the edits that they ask for.
+    pub runs_commands: bool,
     pub hierarchical_symbols: bool,
     pub registers_watchers: bool,
     /// Whether a watcher can name its own base directory.
@@ -99,6 +101,7 @@ impl EditorClient {
             creates_files: capability("workspace/workspaceEdit/resourceOperations")
                 .and_then(Value::as_array)
                 .is_some_and(|it| it.iter().any(|it| it == "create")),
+            runs_commands: is_enabled("workspace/applyEdit"),
             hierarchical_symbols: is_enabled(
                 "textDocument/documentSymbol/hierarchicalDocumentSymbolSupport",
             ),

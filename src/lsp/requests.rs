@@ -18,6 +18,7 @@ pub(super) fn answer(
         "textDocument/completion" => with(server, params, complete::complete),
         "completionItem/resolve" => with(server, params, complete::resolve),
         "textDocument/codeAction" => with(server, params, actions::actions),
+        "workspace/executeCommand" => fallible(server, params, actions::saving::execute),
         "textDocument/hover" => with(server, params, hover::hover),
         "textDocument/definition" => with(server, params, navigate::definition),
         "textDocument/references" => with(server, params, navigate::references),

@@ -11,6 +11,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 use swarm_plan_core::stack::environment::Environment;
 
+use crate::lsp::actions::saving::PasswordFixes;
 use crate::lsp::check::SharedSnapshot;
 use crate::lsp::client::EditorClient;
 use crate::lsp::files::OpenDocument;
@@ -68,6 +69,7 @@ pub(super) struct Server {
     /// The number of times that a document was opened.
     pub openings: u64,
     pub previews: PreviewState,
+    pub password_fixes: PasswordFixes,
     pub tree_cache: TreeCache,
     /// The semantic tokens that were last sent for each file.
     pub sent_tokens: BTreeMap<PathBuf, SentTokens>,
@@ -123,6 +125,7 @@ impl Server {
             watching: WatchedPaths::default(),
             openings: 0,
             previews: PreviewState::default(),
+            password_fixes: PasswordFixes::default(),
             tree_cache: TreeCache::default(),
             sent_tokens: BTreeMap::new(),
             workspace_requests: Vec::new(),

@@ -13,6 +13,7 @@ use lsp_server::Response;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
+use crate::lsp::actions::saving;
 use crate::lsp::convert::{LineStarts, path_of};
 use crate::lsp::files::OpenDocument;
 use crate::lsp::server::Server;
@@ -49,6 +50,7 @@ impl Server {
 
     /// Handles a response from the client.
     pub(super) fn response(&mut self, it: &Response) {
+        saving::finish(self, it);
         // A file can have changed between being read and being watched.
         if it.id.to_string().contains("watch-") && self.is_running() {
             self.look_soon();

@@ -186,6 +186,9 @@ pub(crate) mod id {
     ];
     pub(crate) const UNPLACEABLE_TASK: &str = placement::unplaceable_task::RULE.id;
     pub(crate) const UNSET_VARIABLE: &str = variables::unset_variable::RULE.id;
+    pub(crate) const MISSING_EXTERNAL_SECRET: &str = refusals::MISSING_EXTERNAL_SECRET.id;
+    pub(crate) const CONFIG_NOT_VERSIONED: &str = compose::config_not_versioned::RULE.id;
+    pub(crate) const SECRET_IN_ENVIRONMENT: &str = secrets::secret_in_environment::RULE.id;
     pub(crate) const UNUSED_IGNORE: &str = suppressions::unused_ignore::RULE.id;
     pub(crate) const LOCAL_VOLUME_ON_SEVERAL_NODES: &str =
         placement::local_volume_on_several_nodes::RULE.id;

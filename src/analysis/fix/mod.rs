@@ -4,10 +4,12 @@
 //! the specs sent to Docker in a way that it did not declare. It counts as safe only if it leaves the
 //! specs as they are, or repairs something that Docker rejects.
 //!
-//! Start at `fix_guarded`. In each round, `select` picks fixes that do not overlap, and `guard` verifies their
-//! result, using `tree` to compare the YAML. `safety` decides which fixes need `--unsafe-fixes`.
+//! Start at `fix_reviewed`. In each round, `select` picks fixes that do not overlap, and `guard` verifies their
+//! result, using `tree` to compare the YAML. `safety` decides which fixes need `--unsafe-fixes`. All of this sees one
+//! stack; `deploy/fixing/` adds the other stacks of a repository, as a [`FixReview`].
 
 mod guard;
+mod merge;
 pub(crate) mod safety;
 mod select;
 mod tree;
@@ -20,8 +22,11 @@ use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{SourceId, Sources, Span};
 
 use crate::analysis::Analysis;
-use crate::analysis::fix::safety::{DeployResult, may_change_own_stack, require_same_specs};
+use crate::analysis::fix::safety::{
+    DeployResult, is_rejection, may_change_own_stack, require_same_specs,
+};
 use crate::analysis::fix::select::FixCandidate;
+use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Edit, Effect, Safety};
 
 /// The result of fixing a stack.
@@ -80,53 +85,86 @@ pub fn fix(
     most: Safety,
     analyze: &mut dyn FnMut(&mut Sources) -> Analysis,
 ) -> Fixed {
-    fix_guarded(sources, files, most, analyze, &mark_unsafe_for_one_stack)
+    fix_reviewed(sources, files, most, analyze, &mut OneStack).0
 }
 
-/// Marks the fixes in the analysis of some sources as unsafe if they change a working deploy. The last argument
-/// analyzes another version of these sources.
-type MarkUnsafe<'a> = &'a dyn Fn(&Sources, &mut Analysis, &mut dyn FnMut(&mut Sources) -> Analysis);
+/// A fix that was not applied: the index of its finding, and the reason, which follows "not fixed: ".
+pub(crate) type Refusal = (usize, String);
 
-/// The [`MarkUnsafe`] of a caller that knows only one stack, with one set of variables.
-fn mark_unsafe_for_one_stack(
-    texts: &Sources,
-    analysis: &mut Analysis,
-    analyze: &mut dyn FnMut(&mut Sources) -> Analysis,
-) {
-    let Analysis { stack, diagnostics, .. } = analysis;
-    let changing = diagnostics.iter_mut().filter(|it| may_change_own_stack(it, stack));
-    require_same_specs(changing.collect(), texts, "the stack", &mut |texts| {
-        let edited = analyze(&mut texts.clone());
-        DeployResult::new(&edited.stack, edited.specs, Some)
-    });
+/// What the caller of [`fix_reviewed`] knows besides the stack that is being fixed.
+pub(crate) trait FixReview {
+    /// Looks at the fixes in the `analysis` of some `texts` before each round. It marks those as unsafe that change a
+    /// working deploy, and removes and returns those that must not be tried. `analyze` checks another version.
+    fn start_round(
+        &mut self,
+        texts: &Sources,
+        analysis: &mut Analysis,
+        analyze: &mut dyn FnMut(&mut Sources) -> Analysis,
+    ) -> Vec<Refusal>;
+
+    /// Returns the reason to reject fixes that do to the YAML what they declare.
+    fn objection(&mut self, trial: &FixTrial) -> Option<String>;
+}
+
+/// Fixes that are tried together.
+pub(crate) struct FixTrial<'a> {
+    pub before: &'a AnalyzedSources,
+    pub after: &'a AnalyzedSources,
+    /// The rules of their findings.
+    pub rules: BTreeSet<&'static str>,
+    /// Whether they repair something for which Docker rejects the stack, which can have hidden other problems.
+    pub are_repairs: bool,
+}
+
+/// The review of a caller that knows only one stack, with one set of variables.
+struct OneStack;
+
+impl FixReview for OneStack {
+    fn start_round(
+        &mut self,
+        texts: &Sources,
+        analysis: &mut Analysis,
+        analyze: &mut dyn FnMut(&mut Sources) -> Analysis,
+    ) -> Vec<Refusal> {
+        let Analysis { stack, diagnostics, .. } = analysis;
+        let changing = diagnostics.iter_mut().filter(|it| may_change_own_stack(it, stack));
+        require_same_specs(changing.collect(), texts, "the stack", &mut |texts| {
+            let edited = analyze(&mut texts.clone());
+            DeployResult::new(&edited.stack, edited.specs, Some)
+        });
+        Vec::new()
+    }
+
+    fn objection(&mut self, _: &FixTrial) -> Option<String> {
+        None
+    }
 }
 
 /// Applies the fixes for the findings in `files` to a copy of `sources`, and returns the new texts with their analysis.
-/// This is [`fix`] with a callback: `mark_unsafe` decides before each round which fixes are safe.
+/// This is [`fix`] with a `review`, and it also returns why each refused fix was refused.
 ///
 /// Fixing takes several rounds, because overlapping fixes cannot be applied together, and one fix can reveal the next
 /// finding. `analyze` checks each new version of the texts. `max_safety` is the riskiest kind of fix to apply, which is
 /// `Unsafe` with `--unsafe-fixes`.
-pub(crate) fn fix_guarded(
+pub(crate) fn fix_reviewed(
     sources: &Sources,
     files: &[SourceId],
     max_safety: Safety,
     analyze: &mut dyn FnMut(&mut Sources) -> Analysis,
-    mark_unsafe: MarkUnsafe,
-) -> Fixed {
-    let mut fixer = Fixer { files, analyze, tries: MAX_TRIES };
+    review: &mut dyn FixReview,
+) -> (Fixed, Vec<Refusal>) {
+    let mut fixer = Fixer { files, analyze, review, tries: MAX_TRIES };
     let mut current = fixer.state(sources.clone());
     let mut applied = Vec::new();
-    let mut refused = Vec::new();
+    let mut refusals = Vec::new();
 
     for _ in 0..MAX_ROUNDS {
-        mark_unsafe(&current.texts, &mut current.analysis, fixer.analyze);
-
-        let mut rejected = Vec::new();
+        let mut rejected =
+            fixer.review.start_round(&current.texts, &mut current.analysis, fixer.analyze);
         let Some((state, accepted)) = fixer.run_round(&current, max_safety, &mut rejected) else {
             // No fix could be applied, so the texts are final. Only this round's rejections count, because the fixes
             // that earlier rounds rejected have been tried again.
-            refused = note_rejections(&mut current.analysis.diagnostics, rejected);
+            refusals = rejected;
             break;
         };
 
@@ -134,19 +172,11 @@ pub(crate) fn fix_guarded(
         current = state;
     }
 
-    Fixed { sources: current.loaded, analysis: current.analysis, applied, refused }
-}
-
-/// Adds each reason to the finding with its index, and returns these indexes.
-fn note_rejections(findings: &mut [Diagnostic], rejected: Vec<(usize, String)>) -> Vec<usize> {
-    let mut noted = Vec::new();
-    for (at, reason) in rejected {
-        if let Some(finding) = findings.get_mut(at) {
-            finding.note(format!("not fixed: {reason}"));
-            noted.push(at);
-        }
+    for (at, reason) in &refusals {
+        current.analysis.diagnostics[*at].note(format!("not fixed: {reason}"));
     }
-    noted
+    let refused = refusals.iter().map(|(at, _)| *at).collect();
+    (Fixed { sources: current.loaded, analysis: current.analysis, applied, refused }, refusals)
 }
 
 /// Returns whether the fix of the finding at index `at` makes its declared changes and no others.
@@ -156,15 +186,7 @@ pub fn is_sound(
     at: usize,
     analyze: &mut dyn FnMut(&[Edit]) -> Analysis,
 ) -> bool {
-    before.diagnostics.get(at).is_some_and(|finding| has_sound_fix(before, finding, analyze))
-}
-
-/// Like [`is_sound`], for a finding that need not be part of `before`.
-pub(crate) fn has_sound_fix(
-    before: &Analysis,
-    finding: &Diagnostic,
-    analyze: &mut dyn FnMut(&[Edit]) -> Analysis,
-) -> bool {
+    let Some(finding) = before.diagnostics.get(at) else { return false };
     let files: Vec<SourceId> = before.stack.files.iter().map(|it| it.source).collect();
     let chosen = select::select(std::slice::from_ref(finding), &files, Safety::Unsafe);
     let Some(edits) = chosen.first().map(|it| &it.edits) else { return false };
@@ -186,8 +208,12 @@ pub(crate) fn verified_fixes(
     // Each try analyzes the whole stack again, so large files get fewer tries: as many as it takes to analyze
     // `SEARCHED_BYTES`, but at least four.
     let bytes: usize = files.iter().map(|it| sources.get(*it).text.len()).sum();
-    let mut fixer =
-        Fixer { files, analyze, tries: (SEARCHED_BYTES / bytes.max(1)).clamp(4, MAX_TRIES) };
+    let mut fixer = Fixer {
+        files,
+        analyze,
+        review: &mut OneStack,
+        tries: (SEARCHED_BYTES / bytes.max(1)).clamp(4, MAX_TRIES),
+    };
 
     let mut untried = analysis.diagnostics.clone();
     let mut sound = BTreeSet::new();
@@ -218,12 +244,21 @@ fn batches(
 }
 
 /// One version of the sources and its analysis.
-struct AnalyzedSources {
+pub(crate) struct AnalyzedSources {
     /// The input sources, with the fixes so far applied.
-    texts: Sources,
+    pub texts: Sources,
     /// `texts` plus the env files that the analysis has loaded.
-    loaded: Sources,
-    analysis: Analysis,
+    pub loaded: Sources,
+    pub analysis: Analysis,
+}
+
+impl AnalyzedSources {
+    /// Whether a fix repairs something for which Docker rejects the stack.
+    fn is_repair(&self, fix: &FixCandidate) -> bool {
+        self.analysis.diagnostics.get(fix.at).is_some_and(|it| {
+            rules::is_refusal(it.rule, it.severity) || is_rejection(it, &self.analysis.stack)
+        })
+    }
 }
 
 /// One round of fixing: the state it starts from, the fixes accepted so far, and their result.
@@ -236,6 +271,7 @@ struct Round<'a> {
 struct Fixer<'a> {
     files: &'a [SourceId],
     analyze: &'a mut dyn FnMut(&mut Sources) -> Analysis,
+    review: &'a mut dyn FixReview,
     tries: usize,
 }
 
@@ -251,9 +287,14 @@ impl Fixer<'_> {
         &mut self,
         base: &AnalyzedSources,
         most: Safety,
-        rejected: &mut Vec<(usize, String)>,
+        rejected: &mut Vec<Refusal>,
     ) -> Option<(AnalyzedSources, Vec<FixCandidate>)> {
-        for batch in batches(&base.analysis.diagnostics, self.files, most) {
+        // A repair may reveal problems, so it must not be tried together with a fix that might cause one.
+        let repairs_first =
+            batches(&base.analysis.diagnostics, self.files, most).flat_map(|batch| {
+                <[Vec<_>; 2]>::from(batch.into_iter().partition(|it| base.is_repair(it)))
+            });
+        for batch in repairs_first.filter(|it| !it.is_empty()) {
             let mut round = Round { base, accepted: Vec::new(), next: None };
             self.accept_valid(&mut round, &batch, rejected);
             if let Some(next) = round.next {
@@ -261,6 +302,19 @@ impl Fixer<'_> {
             }
         }
         None
+    }
+
+    /// Returns the reason to reject the `fixes` that turn one version into the other.
+    fn verify(
+        &mut self,
+        before: &AnalyzedSources,
+        after: &AnalyzedSources,
+        fixes: &[FixCandidate],
+    ) -> Result<(), String> {
+        guard::check(&before.analysis, &after.analysis, fixes)?;
+        let rules = fixes.iter().flat_map(|it| &it.findings).map(|(rule, _)| *rule).collect();
+        let are_repairs = fixes.iter().all(|it| before.is_repair(it));
+        self.review.objection(&FixTrial { before, after, rules, are_repairs }).map_or(Ok(()), Err)
     }
 
     /// Adds the fixes of `batch` that pass verification to `round`. The others go to `refused`, each as the index of
@@ -272,7 +326,7 @@ impl Fixer<'_> {
         &mut self,
         round: &mut Round,
         batch: &[FixCandidate],
-        refused: &mut Vec<(usize, String)>,
+        refused: &mut Vec<Refusal>,
     ) {
         if self.tries == 0 {
             let reason = "too many other fixes had to be looked at one by one";
@@ -286,7 +340,7 @@ impl Fixer<'_> {
         combined.extend_from_slice(batch);
         let state = self.state(select::apply(&round.base.texts, self.files, &combined));
 
-        match (guard::check(&round.base.analysis, &state.analysis, &combined), batch) {
+        match (self.verify(round.base, &state, &combined), batch) {
             (Ok(()), _) => {
                 round.accepted = combined;
                 round.next = Some(state);

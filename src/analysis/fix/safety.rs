@@ -65,7 +65,8 @@ impl DeployResult {
     }
 }
 
-fn rejections(stack: &Stack) -> impl Iterator<Item = &Problem> {
+/// Returns the problems for which Docker rejects a stack.
+pub(crate) fn rejections(stack: &Stack) -> impl Iterator<Item = &Problem> {
     stack.problems.iter().chain(&stack.incomplete).filter(|it| it.refusal.is_some())
 }
 

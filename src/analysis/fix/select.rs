@@ -1,5 +1,6 @@
 //! Selects fixes that can be applied together. If two overlap, the earlier one is selected and the
-//! other waits for the next round. New entries of the same mapping do not overlap.
+//! other waits for the next round. New entries of the same mapping do not overlap, and neither do the
+//! lines that the fixes of one rule insert at one place.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,6 +8,7 @@ use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{SourceId, Sources, Span};
 
 use crate::analysis::fix::Applied;
+use crate::analysis::fix::merge::merged;
 use crate::rules::framework::diagnostic::{Change, Diagnostic, Edit, Effect, Fix, Safety};
 
 /// A fix, and the findings that it resolves.
@@ -41,6 +43,17 @@ impl FixCandidate {
         Some((edit.span, change.span, change.adds.as_deref()?))
     }
 
+    /// Whether one of its edits inserts lines that can be [`merged`] with those of a similar fix.
+    fn can_merge(&self, edit: &Edit) -> bool {
+        let text = &edit.replacement;
+        let is_lines = text.ends_with('\n') || text.starts_with(['\r', '\n']);
+        self.edits.len() > 1 && edit.span.range().is_empty() && is_lines
+    }
+
+    fn rule(&self) -> &'static str {
+        self.findings.first().map_or("", |&(rule, _)| rule)
+    }
+
     /// Adds another finding whose `fix` has the same edits.
     fn join(&mut self, finding: &Diagnostic, fix: &Fix) {
         self.findings.push((finding.rule, finding.span));
@@ -59,7 +72,7 @@ impl FixCandidate {
 
     pub(super) fn into_applied(self) -> Applied {
         let source = self.edits.first().map(|it| it.span.source).unwrap_or_default();
-        let rule = self.findings.first().map_or("", |&(rule, _)| rule);
+        let rule = self.rule();
         Applied::new(rule, self.title, self.safety, source)
     }
 }
@@ -113,8 +126,22 @@ fn without_overlaps(candidates: impl Iterator<Item = FixCandidate>) -> Vec<FixCa
     // The mapping and its new keys for each place at which entries are inserted.
     let mut inserted: BTreeMap<Span, (Span, BTreeSet<String>)> = BTreeMap::new();
 
+    // The places at which the fixes of a rule insert lines.
+    let mut merging: BTreeSet<(Span, &str)> = BTreeSet::new();
+
     let fits = |fix: &FixCandidate| {
-        let Some((at, mapping, key)) = fix.new_entry() else { return claimed.claim(&fix.edits) };
+        let Some((at, mapping, key)) = fix.new_entry() else {
+            let is_merged =
+                |it: &&Edit| fix.can_merge(it) && merging.contains(&(it.span, fix.rule()));
+            let own: Vec<Edit> = fix.edits.iter().filter(|it| !is_merged(it)).cloned().collect();
+            let is_free = claimed.claim(&own);
+            if is_free {
+                merging.extend(
+                    own.iter().filter(|it| fix.can_merge(it)).map(|it| (it.span, fix.rule())),
+                );
+            }
+            return is_free;
+        };
         if let Some((other, keys)) = inserted.get_mut(&at) {
             return *other == mapping && keys.insert(key.to_owned());
         }
@@ -162,10 +189,31 @@ impl ClaimedRanges {
     }
 }
 
+/// Returns the edits of the `chosen` fixes in source order, with one insertion for those that are merged.
+fn sorted_edits(chosen: &[FixCandidate]) -> Vec<Edit> {
+    let mut edits = Vec::new();
+    let mut insertions: BTreeMap<Span, Vec<&str>> = BTreeMap::new();
+    for fix in chosen {
+        for edit in &fix.edits {
+            if fix.can_merge(edit) {
+                insertions.entry(edit.span).or_default().push(&edit.replacement);
+            } else {
+                edits.push(edit.clone());
+            }
+        }
+    }
+
+    edits.extend(insertions.into_iter().map(|(span, texts)| {
+        let replacement = if let [only] = texts[..] { only.to_owned() } else { merged(&texts) };
+        Edit { span, replacement }
+    }));
+    edits.sort();
+    edits
+}
+
 /// Returns a copy of `texts` with the non-overlapping fixes in `chosen` applied.
 pub(super) fn apply(texts: &Sources, files: &[SourceId], chosen: &[FixCandidate]) -> Sources {
-    let mut edits: Vec<&Edit> = chosen.iter().flat_map(|it| &it.edits).collect();
-    edits.sort();
+    let edits = sorted_edits(chosen);
 
     let mut after = texts.clone();
     for &file in files {

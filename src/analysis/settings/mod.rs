@@ -188,6 +188,11 @@ impl Levels {
         self.by_rule.extend(ignored.iter().map(|id| (*id, Level::Off)));
     }
 
+    /// Returns these settings with the rules that run without `--select`, or `None` if nothing is selected.
+    pub(crate) fn without_selection(&self) -> Option<Self> {
+        self.selected.is_some().then(|| Self { selected: None, ..self.clone() })
+    }
+
     /// Turns off all rules but the `wanted` ones.
     pub(crate) fn run_only(&mut self, mut wanted: BTreeSet<&'static str>) {
         // Whether a comment is used depends on all other rules.

@@ -4,33 +4,35 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use indexmap::IndexSet;
 use swarm_plan_core::hidden::{MaskingClues, Redactions};
 use swarm_plan_core::plural;
 use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::Stack;
 
-use crate::analysis::fix::{self, Fixed};
+use crate::analysis::fix::Fixed;
 use crate::analysis::match_findings::FindingTally;
-use crate::analysis::{Analysis, prepare};
 use crate::change::{RepositoryChange, age};
 use crate::cli::args::{ColorArg, GlobalArgs};
 use crate::cli::check::arguments::Arguments;
-use crate::cli::check::change_fixes;
 use crate::cli::check::patch::{self, FixPatch, PatchText};
-use crate::cli::check::removed_passwords::{self, RemovedPassword, external_secrets};
 use crate::cli::check::stack_selection::{is_wanted, report_of};
-use crate::cli::error::Error;
-use crate::deploy::fix_safety::FixSafetyGuard;
-use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
-use crate::deploy_tools::command::SwarmSelection;
-use crate::rules;
-
+use crate::cli::error::{Error, path_for_display};
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
+use crate::deploy::fixing::{
+    FixChoice, FixOutcome, FurtherFixes, RepositoryFixer, SaveError, SavedPasswords,
+};
+use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{self, DeployInputs, StackDeploy, Workspace, neighbors};
+use crate::deploy_tools::command::SwarmSelection;
 use crate::output;
 use crate::repository::phase::Phase;
-use crate::rules::framework::diagnostic::{Safety, Severity};
+use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
+use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
+
+/// The most withheld fixes that are named. Each finding has its reason as a note too.
+const MAX_WITHHELD: usize = 10;
 
 /// The content of standard output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -62,13 +64,15 @@ pub(super) struct FixApplier {
     /// The file, the offset and the rule of each remaining finding that `--unsafe-fixes` would fix. Stacks that share a
     /// file have the same ones.
     unsafe_left: BTreeSet<(String, usize, &'static str)>,
-    /// Whether a fix has replaced a bind mount with a config.
-    has_new_configs: bool,
+    /// The location of each fix that was withheld, with the reason.
+    withheld: IndexSet<String>,
+    /// The errors for the stacks that could not be read or fixed.
+    errors: Vec<Error>,
     /// The highest severity of the findings that the fixes leave.
     worst_left: Option<Severity>,
-    /// The messages about the passwords that the fixes remove, and the secrets that the user must create.
+    /// The messages about the passwords that the fixes remove, and the steps that remain.
     reminders: BTreeSet<String>,
-    /// The swarm in which to create those secrets.
+    /// The swarm in which to create secrets.
     swarm: Arc<SwarmSelection>,
 }
 
@@ -98,7 +102,8 @@ impl FixApplier {
             files: BTreeSet::new(),
             patch: FixPatch::default(),
             unsafe_left: BTreeSet::new(),
-            has_new_configs: false,
+            withheld: IndexSet::new(),
+            errors: Vec::new(),
             worst_left: None,
             reminders: BTreeSet::new(),
             // A fix can turn a password into an external secret, and the suggested `docker secret create` must reach
@@ -158,11 +163,9 @@ impl FixApplier {
             neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);
         }
 
-        // Stacks can share a file, so a fix is safe only if it is harmless for the unselected stacks too.
-        let guard =
-            FixSafetyGuard::new(stacks.chosen.iter().chain(&stacks.others), Workspace::disk());
+        let mut fixer =
+            RepositoryFixer::new(stacks.chosen.iter().chain(&stacks.others), Workspace::disk());
         let mut report = RepositoryReport::default();
-        let mut errors = Vec::new();
         for (index, deploy) in stacks.chosen.iter().enumerate() {
             // With `--changed` or `--new`, stacks that have nothing to do with the change are neither fixed nor
             // reported.
@@ -178,11 +181,11 @@ impl FixApplier {
                 deploy.clone(),
                 old_findings_by_stack.get(&index),
                 compared,
-                &guard,
+                &mut fixer,
                 terminal,
             ) {
                 Ok(stack) => report.stacks.push(stack),
-                Err(error) => errors.push(error),
+                Err(error) => self.errors.push(error),
             }
         }
 
@@ -191,7 +194,7 @@ impl FixApplier {
         report.spare_ignores_of_unchecked(stacks);
         // Merge the duplicates among the stacks, and hide what the baselines accept.
         report.settle(&stacks.baselines);
-        (report, errors)
+        (report, std::mem::take(&mut self.errors))
     }
 
     /// Fixes one stack, and writes its files, or with `--diff` adds them to the patch. Returns a report of the findings
@@ -199,14 +202,13 @@ impl FixApplier {
     ///
     /// With `--new`, `old_findings` has the findings of the base, which are left alone. With `--unsafe-fixes`,
     /// `compared` has the findings about the change itself, such as a config that was edited without being renamed.
-    /// `guard` marks a fix as unsafe if it would change any stack that uses the file.
     fn fix_stack(
         &mut self,
         index: usize,
         deploy: StackDeploy,
         old_findings: Option<&FindingTally>,
         compared: Option<&StackReport>,
-        guard: &FixSafetyGuard,
+        fixer: &mut RepositoryFixer,
         terminal: &mut Terminal,
     ) -> Result<StackReport, Error> {
         let mut paths = deploy.source.files.clone();
@@ -218,106 +220,63 @@ impl FixApplier {
             files.push(file);
         }
 
-        // `--diff` writes nothing, so the fixes that earlier stacks made to a shared file come from the patch.
-        let before = self.patch.applied_to(inputs.sources.clone(), &files);
-        let mut texts = before.clone();
-        // These fixes go first, because their spans refer to the text from which `compared` was made.
-        let applied_for_change =
-            compared.map(|it| change_fixes::apply(it, self.least, &inputs, &mut texts));
-
-        let mut analyze =
-            |sources: &mut Sources| self.analyze(&inputs, sources, old_findings, guard);
-        let mut fixed = fix::fix_guarded(
-            &texts,
-            &files,
-            self.max_safety,
-            &mut analyze,
-            &|texts, analysis, _| {
-                guard.mark_unsafe(&inputs, texts, &analysis.stack, &mut analysis.diagnostics);
-            },
-        );
-        fixed.applied.splice(..0, applied_for_change.unwrap_or_default());
-        // A refused path must leave the whole stack unchanged, so this comes before any write.
-        check_paths(&paths, &files, &before, &fixed)?;
+        let least = self.least;
+        let remove_unwanted =
+            |findings: &mut [TrackedFinding]| remove_unwanted_fixes(findings, old_findings, least);
+        let choice = FixChoice {
+            files: &files,
+            given: &compared
+                .map(|it| findings_about_change(it, least, &inputs))
+                .unwrap_or_default(),
+            further: Some(FurtherFixes {
+                max_safety: self.max_safety,
+                remove_unwanted: &remove_unwanted,
+            }),
+        };
+        let (outcome, saved) = if self.diff {
+            (fixer.fix(&inputs, choice), Ok(SavedPasswords::default()))
+        } else {
+            fixer.fix_and_save(&inputs, choice)
+        };
+        let saved = saved.unwrap_or_else(|SaveError { folder, source }| {
+            self.errors.push(Error::Create { path: folder, source });
+            SavedPasswords::default()
+        });
 
         // These locate the secrets that the patch and the report must mask.
-        let clues = self.clues(&inputs, &fixed.analysis.stack);
-        self.keep_passwords(&inputs, &before, &fixed)?;
+        let clues = self.clues(&inputs, &outcome.fixed.analysis.stack);
+        let targets: Vec<_> =
+            paths.iter().map(PathBuf::as_path).zip(files.iter().copied()).collect();
         if self.diff {
-            self.add_to_patch(&inputs, &before, &fixed, &clues.hidden(&fixed.sources));
+            check_paths(&targets, &outcome)?;
+            self.add_to_patch(&inputs, &outcome, &clues.hidden(&outcome.fixed.sources));
+            self.reminders.extend(
+                outcome.passwords.iter().filter_map(|it| it.instruction_in_preview(&self.swarm)),
+            );
         } else {
-            self.write_fixed_files(&paths, &files, &before, &fixed, terminal)?;
+            self.write_fixed_files(&targets, &outcome, saved, terminal)?;
         }
 
-        self.count_fixes(&before, &fixed);
+        fixer.accept(&outcome);
+        self.add_to_summary(&outcome);
+        Ok(report_remaining(index, &inputs, outcome.before, &files, outcome.fixed, clues))
+    }
+
+    /// Adds the fixes, the remaining steps and the remaining findings of a stack to the summary.
+    fn add_to_summary(&mut self, outcome: &FixOutcome) {
+        let fixed = &outcome.fixed;
+        self.count += fixed.applied.iter().filter(|it| outcome.files.contains(&it.source)).count();
+        self.reminders.extend(outcome.steps.iter().map(|it| it.instruction(&self.swarm)));
         if self.verbose {
-            list_applied(&fixed);
-        }
-        Ok(report_remaining(index, &inputs, before, &files, fixed, clues))
-    }
-
-    /// Analyzes one version of the files, and drops the fixes that this run must not make.
-    fn analyze(
-        &self,
-        inputs: &DeployInputs,
-        sources: &mut Sources,
-        old: Option<&FindingTally>,
-        guard: &FixSafetyGuard,
-    ) -> Analysis {
-        let mut analyzed = inputs.findings(sources);
-        if let Some(old) = old {
-            age::compare_with(old, &mut analyzed.report.findings);
+            list_applied(fixed);
         }
 
-        for finding in &mut analyzed.report.findings {
-            let is_old = old.is_some() && !finding.is_new();
-            // Another stack with the same file can need the comment.
-            let may_be_used = finding.rule == rules::id::UNUSED_IGNORE
-                && guard.is_shared(Path::new(&sources.get(finding.span.source).name));
-            if is_old || finding.severity < self.least || may_be_used {
-                finding.fix = None;
-            }
+        for withheld in &outcome.withheld {
+            let span = fixed.analysis.diagnostics[withheld.finding].span;
+            let file = path_for_display(Path::new(&fixed.sources.get(span.source).name));
+            let (line, _) = output::place(&fixed.sources, span, span.start());
+            self.withheld.insert(format!("{file}:{line} was not fixed: {}", withheld.reason));
         }
-        Analysis::of(analyzed)
-    }
-
-    /// Saves the passwords that the fixes would destroy, and records which external secrets the user must create.
-    fn keep_passwords(
-        &mut self,
-        inputs: &DeployInputs,
-        before: &Sources,
-        fixed: &Fixed,
-    ) -> Result<(), Error> {
-        if fixed.applied.is_empty() {
-            return Ok(());
-        }
-
-        let mut before = before.clone();
-        let old = prepare(&mut before, inputs.context()).stack;
-        let mut new_secrets = &external_secrets(&fixed.analysis.stack) - &external_secrets(&old);
-        for password in RemovedPassword::all(&old, &before, fixed) {
-            if !self.diff {
-                self.reminders.insert(password.keep(&before, &self.swarm)?);
-            } else if let Some(secret) = &password.secret {
-                let create = removed_passwords::create(secret, &self.swarm);
-                self.reminders
-                    .insert(format!("{create} with the value that would be removed from the file"));
-            }
-            new_secrets.retain(|it| Some(it) != password.secret.as_ref());
-        }
-
-        let others = new_secrets.iter().map(|it| removed_passwords::create(it, &self.swarm));
-        self.reminders.extend(others);
-        Ok(())
-    }
-
-    /// Adds the fixes and the remaining findings of a stack to the summary.
-    fn count_fixes(&mut self, before: &Sources, fixed: &Fixed) {
-        self.count +=
-            fixed.applied.iter().filter(|it| is_changed(it.source, before, fixed)).count();
-        self.has_new_configs |=
-            fixed.applied.iter().any(|it| it.rule == rules::id::RELATIVE_BIND_MOUNT);
-
         for (index, finding) in fixed.analysis.diagnostics.iter().enumerate() {
             let is_unsafe = finding.fix.as_ref().is_some_and(|it| it.safety == Safety::Unsafe);
             if is_unsafe && !fixed.refused.contains(&index) {
@@ -328,55 +287,37 @@ impl FixApplier {
         }
     }
 
-    /// Saves the `fixed` text of each file that differs from `before`, and records its path for the summary. `paths`
-    /// and `files` are parallel.
-    ///
-    /// A file from standard input is printed instead, even if it is unchanged, so that `check --fix -` works as a
-    /// filter.
+    /// Writes the fixed files, and says where their `saved` passwords are. If none can be written, the copies are deleted.
     fn write_fixed_files(
         &mut self,
-        paths: &[PathBuf],
-        files: &[SourceId],
-        before: &Sources,
-        fixed: &Fixed,
+        targets: &[Target],
+        outcome: &FixOutcome,
+        saved: SavedPasswords,
         terminal: &mut Terminal,
     ) -> Result<(), Error> {
-        for (path, file) in paths.iter().zip(files) {
-            let old = text(before, *file);
-            let new = text(&fixed.sources, *file);
+        let mut written = Vec::new();
+        // A refused path must leave the whole stack unchanged, so this comes before any write.
+        let result = check_paths(targets, outcome).and_then(|()| {
+            targets.iter().try_for_each(|&(path, file)| {
+                write_file(path, file, outcome, terminal)?;
+                written.extend(outcome.files.contains(&file).then(|| path.to_owned()));
+                Ok(())
+            })
+        });
 
-            if deploy::is_stdin(path) {
-                // This is the user's own file, which redaction would corrupt.
-                terminal.finish()?;
-                let mut out = Terminal::verbatim(ColorArg::Never);
-                write!(out.out(), "{new}")?;
-                out.finish()?;
-            } else if old != new {
-                write::replace(path, old, new)
-                    .map_err(|source| Error::Fix { path: path.clone(), source })?;
-            }
-
-            if old != new {
-                self.files.insert(path.clone());
-            }
+        if written.is_empty() {
+            saved.delete();
+        } else {
+            self.reminders.extend(saved.instructions(&outcome.passwords, &self.swarm));
         }
-        Ok(())
+        self.files.extend(written);
+        result
     }
 
     /// Records the changes to the files of a stack, with secrets masked on both sides.
-    fn add_to_patch(
-        &mut self,
-        inputs: &DeployInputs,
-        before: &Sources,
-        fixed: &Fixed,
-        hidden: &Redactions,
-    ) {
-        let changed: Vec<_> = before
-            .all()
-            .map(|(file, _)| file)
-            .filter(|it| is_changed(*it, before, fixed))
-            .collect();
-        if changed.is_empty() {
+    fn add_to_patch(&mut self, inputs: &DeployInputs, outcome: &FixOutcome, hidden: &Redactions) {
+        let FixOutcome { before, fixed, files, .. } = outcome;
+        if files.is_empty() {
             return;
         }
 
@@ -385,7 +326,7 @@ impl FixApplier {
         let stack = inputs.analyze(&mut sources).stack;
         let hidden_before = self.clues(inputs, &stack).hidden(&sources);
 
-        for file in changed {
+        for &file in files {
             let version = |sources: &Sources, hidden: &Redactions| PatchText {
                 text: text(sources, file).to_owned(),
                 starred: output::starred(sources, file, &hidden.spans),
@@ -405,7 +346,7 @@ impl FixApplier {
         }
     }
 
-    /// Prints the patch of `--diff`. Prints the summary and the secrets that the user must create to standard error.
+    /// Prints the patch of `--diff`. Prints the summary, the withheld fixes and the remaining steps to standard error.
     pub(super) fn finish(self, terminal: &mut Terminal) -> Result<(), Error> {
         let is_masked = self.patch.write(terminal.out())?;
         terminal.finish()?;
@@ -413,10 +354,8 @@ impl FixApplier {
         if !self.quiet {
             terminal::tell(&self.summary());
         }
-        if self.has_new_configs {
-            terminal::tell(
-                "unlike a bind mount, a config needs a new name after each edit of its file",
-            );
+        if !self.quiet {
+            self.withheld.iter().take(MAX_WITHHELD).for_each(|it| terminal::tell(it));
         }
         if is_masked {
             terminal::tell(
@@ -462,18 +401,67 @@ fn old_findings(stack: &StackReport) -> FindingTally<'static> {
     FindingTally::of(stack.tracked_findings().filter(|it| !it.is_new()))
 }
 
-/// Fails if a file that the fixes change must not be written.
-fn check_paths(
-    paths: &[PathBuf],
-    files: &[SourceId],
-    before: &Sources,
-    fixed: &Fixed,
-) -> Result<(), Error> {
-    for (path, file) in paths.iter().zip(files) {
-        if is_changed(*file, before, fixed) {
-            write::check_inside(path)
-                .map_err(|source| Error::Fix { path: path.clone(), source })?;
+/// Takes the fix from each finding that is milder than `least`, or that the base of the change has too.
+fn remove_unwanted_fixes(
+    findings: &mut [TrackedFinding],
+    old: Option<&FindingTally>,
+    least: Severity,
+) {
+    if let Some(old) = old {
+        age::compare_with(old, findings);
+    }
+    for finding in findings {
+        if finding.severity < least || old.is_some() && !finding.is_new() {
+            finding.fix = None;
         }
+    }
+}
+
+/// Returns the fixable findings that need the base of the change, such as a config that was edited without a new name.
+fn findings_about_change(
+    report: &StackReport,
+    least: Severity,
+    inputs: &DeployInputs,
+) -> Vec<Diagnostic> {
+    // The fixes for another stack can have edited a shared file since the report was made.
+    if inputs.files.iter().any(|it| text(&inputs.sources, *it) != text(&report.sources, *it)) {
+        return Vec::new();
+    }
+    let of_change =
+        report.findings.iter().filter(|it| it.origin == FindingOrigin::Change && it.is_listed());
+    let fixable = of_change.filter(|it| it.fix.is_some() && it.severity >= least);
+    fixable.map(|it| it.diagnostic.clone()).collect()
+}
+
+/// A file that fixes may edit: its path as the user gave it, and its ID.
+type Target<'a> = (&'a Path, SourceId);
+
+/// Fails if a file that the fixes change must not be written.
+fn check_paths(targets: &[Target], outcome: &FixOutcome) -> Result<(), Error> {
+    for &(path, _) in targets.iter().filter(|(_, file)| outcome.files.contains(file)) {
+        write::check_inside(path).map_err(|source| Error::Fix { path: path.to_owned(), source })?;
+    }
+    Ok(())
+}
+
+/// Saves a file if its text has changed. One from standard input is printed in any case, so that `check --fix -` works
+/// as a filter.
+fn write_file(
+    path: &Path,
+    file: SourceId,
+    outcome: &FixOutcome,
+    terminal: &mut Terminal,
+) -> Result<(), Error> {
+    let new = text(&outcome.fixed.sources, file);
+    if deploy::is_stdin(path) {
+        // This is the user's own file, which redaction would corrupt.
+        terminal.finish()?;
+        let mut out = Terminal::verbatim(ColorArg::Never);
+        write!(out.out(), "{new}")?;
+        out.finish()?;
+    } else if outcome.files.contains(&file) {
+        write::replace(path, text(&outcome.before, file), new)
+            .map_err(|source| Error::Fix { path: path.to_owned(), source })?;
     }
     Ok(())
 }
@@ -504,10 +492,6 @@ fn report_remaining(
         finding.diagnostic = noted;
     }
     StackReport::new(index, inputs, fixed.sources, &mut analyzed, clues)
-}
-
-fn is_changed(file: SourceId, before: &Sources, fixed: &Fixed) -> bool {
-    text(before, file) != text(&fixed.sources, file)
 }
 
 fn text(sources: &Sources, file: SourceId) -> &str {

@@ -5,7 +5,6 @@
 //! job. Before `run`, `hook` adapts the arguments to a commit or a push, with the help of `pre_commit` and `push`.
 
 mod arguments;
-mod change_fixes;
 mod checked_stack;
 mod corrections;
 mod findings;
@@ -22,7 +21,6 @@ mod pre_commit;
 mod print;
 mod process;
 mod push;
-mod removed_passwords;
 mod repeated_options;
 mod stack_selection;
 

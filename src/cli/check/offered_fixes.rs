@@ -11,7 +11,7 @@ use crate::analysis::{Analysis, DeployContext, PreparationDepth, findings_of, fi
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::write;
-use crate::deploy::fix_safety::FixSafetyGuard;
+use crate::deploy::fixing::FixSafetyGuard;
 use crate::deploy::report::StacksToCheck;
 use crate::deploy::{DeployInputs, is_stdin};
 use crate::output::{CheckOptions, ReportFormat};

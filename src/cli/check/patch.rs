@@ -4,7 +4,6 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use indexmap::IndexMap;
-use swarm_plan_core::source::{SourceId, Sources};
 use termcolor::WriteColor;
 
 use crate::cli::error::path_for_display;
@@ -31,16 +30,6 @@ pub(super) fn path_of(name: &str) -> PathBuf {
 }
 
 impl FixPatch {
-    /// Returns the sources of a stack as the fixes of the earlier stacks leave its `files`.
-    pub(super) fn applied_to(&self, mut sources: Sources, files: &[SourceId]) -> Sources {
-        for file in files {
-            if let Some([_, latest]) = self.0.get(&path_of(&sources.get(*file).name)) {
-                sources.replace(*file, latest.text.clone());
-            }
-        }
-        sources
-    }
-
     /// Records that fixes turn the source `name` from `old` into `new`.
     pub(super) fn add(&mut self, name: &str, old: PatchText, new: PatchText) {
         let path = path_of(name);

@@ -1,5 +1,6 @@
 //! Prints the report of `check`.
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
@@ -18,9 +19,12 @@ use crate::cli::error::Error;
 use crate::cli::statistics;
 use crate::cli::terminal::{self, Terminal};
 use crate::deploy;
-use crate::output::{CheckOptions, CheckReport, CheckScope, ReportFormat, RerunArgs};
+use crate::output::{
+    CheckOptions, CheckReport, CheckScope, ReportFormat, ReportedStack, RerunArgs,
+};
 use crate::repository::discovery::root_of;
 use crate::repository::disk::Disk;
+use crate::repository::disk::{path_for_display, saved_passwords};
 use crate::repository::phase::Phase;
 use crate::rules::framework::diagnostic::Severity;
 
@@ -173,6 +177,7 @@ impl<'a> CheckPrinter<'a> {
         };
         if self.is_for_people() && !self.global.quiet {
             report.corrections = corrections::suggest(&findings.stacks, self.args, self.global);
+            report.saved_passwords = folders_with_passwords(&report);
         }
         report
     }
@@ -207,4 +212,20 @@ fn relative_to_root(folder: &Path) -> String {
     let root = root_of(folder, &Disk);
     let below = folder.strip_prefix(&root).map(|it| it.to_string_lossy().replace('\\', "/"));
     below.ok().filter(|it| !it.is_empty()).map(|it| it + "/").unwrap_or_default()
+}
+
+/// Returns the folders beside the checked files in which `--fix` or the editor has saved a password.
+fn folders_with_passwords(report: &CheckReport) -> Vec<String> {
+    // A hook mentions only what its commit changes.
+    if !matches!(report.scope, CheckScope::All) {
+        return Vec::new();
+    }
+    let files = report.stacks.iter().flat_map(ReportedStack::files);
+    let folders: BTreeSet<_> =
+        files.map(|it| saved_passwords::folder_beside(it.as_ref())).collect();
+    folders
+        .iter()
+        .filter(|it| saved_passwords::has_any(it))
+        .map(|it| path_for_display(it))
+        .collect()
 }

@@ -57,9 +57,9 @@ pub(super) fn collect(args: &Arguments, global: &GlobalArgs) -> RerunArgs {
     options.extend(flags.iter().filter(|(_, is_set)| *is_set).map(|(name, _)| (*name).to_owned()));
     match &args.new {
         Some(Some(revision)) => options.push(format!("--new={revision}")),
-        // Before a push, the problems are already committed, so `--new` alone would not find them.
-        Some(None) if args.judged.push.is_some() => {
-            options.extend(base_of_push(args).map(|it| format!("--new={it}")));
+        // After a hook, the problems may be committed, so `--new` alone would not find them.
+        Some(None) if args.judged.push.is_some() || args.changed => {
+            options.extend(base_of_hook(args).map(|it| format!("--new={it}")));
         }
         Some(None) => options.push("--new".to_owned()),
         None => {}
@@ -68,8 +68,8 @@ pub(super) fn collect(args: &Arguments, global: &GlobalArgs) -> RerunArgs {
     RerunArgs { options, paths: args.paths.iter().map(|it| path(it)).collect() }
 }
 
-/// Returns the start of the ID of the commit that a push builds on.
-fn base_of_push(args: &Arguments) -> Option<String> {
+/// Returns the start of the ID of the commit that a new commit or a push builds on.
+fn base_of_hook(args: &Arguments) -> Option<String> {
     const SHORT_ID: usize = 12;
     let root = root_of(&deploy::directory_of(None).ok()?, &Disk);
     Some(hook::bases(args, &root).ok()?.first()?.chars().take(SHORT_ID).collect())

@@ -1,10 +1,10 @@
 //! Code actions that apply the fixes of rules, individually or all together.
 
 use similar::DiffTag;
-use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::source::Span;
 
-use crate::analysis::fix;
-use crate::deploy::fix_safety::FixSafetyGuard;
+use crate::deploy::fixing::{FixChoice, FixOutcome, FurtherFixes, RepositoryFixer};
+use crate::lsp::actions::ExtraEffect;
 use crate::lsp::actions::{ActionContext, EditorAction};
 use crate::rules::framework::diagnostic::{Edit, Fix, Safety};
 use crate::rules::framework::edit::lines::{lines, steps};
@@ -19,15 +19,20 @@ const MAX_FINDINGS: usize = 20;
 
 /// Returns a quick fix for each fixable finding in the requested range.
 ///
-/// `guard` marks a fix as unsafe if it would change a working deploy. An unsafe fix is still offered, but usually not
+/// A fix is unsafe if it would change a working deploy. Such a fix is still offered, but usually not
 /// as the preferred one, which an editor applies with a single key.
-pub(super) fn of(context: &ActionContext, guard: &FixSafetyGuard) -> Vec<EditorAction> {
+pub(super) fn of(context: &ActionContext, fixer: &RepositoryFixer) -> Vec<EditorAction> {
     let snapshot = context.snapshot;
     let findings = snapshot.all_findings();
     let in_range: Vec<_> =
         findings.filter(|it| context.touches(it.span)).take(MAX_FINDINGS).collect();
     let mut diagnostics: Vec<_> = in_range.iter().map(|it| it.diagnostic.clone()).collect();
-    guard.mark_unsafe(snapshot, &snapshot.sources, &snapshot.analysis.stack, &mut diagnostics);
+    fixer.guard.mark_unsafe(
+        snapshot,
+        &snapshot.sources,
+        &snapshot.analysis.stack,
+        &mut diagnostics,
+    );
 
     let mut actions: Vec<EditorAction> = Vec::new();
     for (finding, masked) in in_range.into_iter().zip(snapshot.without_secrets(&diagnostics)) {
@@ -40,9 +45,11 @@ pub(super) fn of(context: &ActionContext, guard: &FixSafetyGuard) -> Vec<EditorA
             continue;
         }
 
-        // A rule only proposes its fix. Try it on a copy of the stack before offering it.
-        let mut analyze = |edits: &[Edit]| context.after(edits);
-        if !fix::has_sound_fix(&snapshot.analysis, finding, &mut analyze) {
+        // A rule only proposes its fix. Try it on a copy of the repository before offering it.
+        let given = std::slice::from_ref(&finding.diagnostic);
+        let outcome =
+            fixer.fix(snapshot, FixChoice { files: &snapshot.files, given, further: None });
+        if outcome.files.is_empty() {
             continue;
         }
 
@@ -52,7 +59,7 @@ pub(super) fn of(context: &ActionContext, guard: &FixSafetyGuard) -> Vec<EditorA
             resolves: Some((finding.rule, finding.span.range())),
             is_preferred: is_preferred(finding, safety),
             edits: fix.edits.clone(),
-            external: None,
+            extra: ExtraEffect::RemovesPasswords(outcome.passwords),
         });
     }
     actions
@@ -72,31 +79,16 @@ fn title(text: &str) -> String {
 
 /// Returns the "fix all" action, which applies all safe fixes to the stack files, or `None` if there are none.
 ///
-/// It fixes a copy of the files, as `check --fix` would, and turns the difference into edits. `guard` excludes the
-/// fixes that would change a working deploy.
-pub(super) fn all(context: &ActionContext, guard: &FixSafetyGuard) -> Option<EditorAction> {
+/// It fixes a copy of the files, as `check --fix` would, and turns the difference into edits.
+pub(super) fn all(context: &ActionContext, fixer: &RepositoryFixer) -> Option<EditorAction> {
     let snapshot = context.snapshot;
-    // Copy only the stack files and the inventory. Each analysis adds the env files again.
-    let mut texts = Sources::default();
-    let file_count = snapshot.files.len() + usize::from(snapshot.cluster.is_some());
-    for (_, source) in snapshot.sources.all().take(file_count) {
-        texts.add(source.name.clone(), source.text.clone());
-    }
-
-    let mut analyze = |sources: &mut Sources| snapshot.analyze(sources);
-    let fixed = fix::fix_guarded(
-        &texts,
-        &snapshot.files,
-        Safety::Safe,
-        &mut analyze,
-        &|texts, analysis, _| {
-            guard.mark_unsafe(snapshot, texts, &analysis.stack, &mut analysis.diagnostics);
-        },
-    );
+    let further = Some(FurtherFixes { max_safety: Safety::Safe, remove_unwanted: &|_| {} });
+    let FixOutcome { before, fixed, files, passwords, .. } =
+        fixer.fix(snapshot, FixChoice { files: &snapshot.files, given: &[], further });
 
     let mut edits = Vec::new();
-    for &file in &snapshot.files {
-        let old = &texts.get(file).text;
+    for file in files {
+        let old = &before.get(file).text;
         let new = &fixed.sources.get(file).text;
         edits.extend(between(Span::new(file, 0, old.len()), old, new));
     }
@@ -107,7 +99,7 @@ pub(super) fn all(context: &ActionContext, guard: &FixSafetyGuard) -> Option<Edi
         resolves: None,
         is_preferred: false,
         edits,
-        external: None,
+        extra: ExtraEffect::RemovesPasswords(passwords),
     })
 }
 

@@ -8,6 +8,7 @@ use swarm_plan_core::value::{mount, port};
 use swarm_plan_core::yaml::{Node, Value};
 
 use crate::analysis::Analysis;
+use crate::lsp::actions::ExtraEffect;
 use crate::lsp::actions::{ActionContext, EditorAction, adds_no_errors};
 use crate::lsp::complete::matches;
 use crate::lsp::target::{holds, written};
@@ -105,7 +106,7 @@ fn other_form(context: &ActionContext, path: &[String], node: &Node) -> Option<E
         resolves: None,
         is_preferred: false,
         edits,
-        external: None,
+        extra: ExtraEffect::None,
     })
 }
 
@@ -282,7 +283,7 @@ fn to_secret(
             resolves: None,
             is_preferred: false,
             edits: patch.edits,
-            external: None,
+            extra: ExtraEffect::None,
         }
     })
 }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use swarm_plan_core::source::{SourceId, Span};
 
 use crate::analysis::settings::declare_given;
+use crate::lsp::actions::ExtraEffect;
 use crate::lsp::actions::fixes::between;
 use crate::lsp::actions::unset::VariableNames;
 use crate::lsp::actions::{ActionContext, EditorAction};
@@ -64,6 +65,6 @@ fn declare(
         resolves: Some((finding.rule, finding.span.range())),
         is_preferred: false,
         edits: Vec::new(),
-        external: Some(ExternalEdit { path, text, edits }),
+        extra: ExtraEffect::EditsFile(ExternalEdit { path, text, edits }),
     })
 }

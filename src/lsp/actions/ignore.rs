@@ -3,6 +3,7 @@
 use swarm_plan_core::source::Span;
 
 use crate::analysis::Analysis;
+use crate::lsp::actions::ExtraEffect;
 use crate::lsp::actions::{ActionContext, EditorAction, adds_no_errors};
 use crate::rules::framework::diagnostic::Edit;
 use crate::rules::id;
@@ -29,7 +30,7 @@ pub(super) fn of(context: &ActionContext) -> Vec<EditorAction> {
             resolves: Some((finding.rule, finding.span.range())),
             is_preferred: false,
             edits: vec![edit],
-            external: None,
+            extra: ExtraEffect::None,
         }));
     }
 
@@ -71,7 +72,7 @@ fn acceptances(context: &ActionContext) -> Vec<EditorAction> {
             resolves: Some((impact.rule, impact.span.range())),
             is_preferred: false,
             edits: vec![edit],
-            external: None,
+            extra: ExtraEffect::None,
         })
     });
     actions.collect()

@@ -2,6 +2,7 @@
 
 use swarm_plan_core::cluster::{Kind, Problem};
 
+use crate::lsp::actions::ExtraEffect;
 use crate::lsp::actions::{ActionContext, EditorAction};
 use crate::models::message_format;
 use crate::rules::framework::diagnostic::Edit;
@@ -29,6 +30,6 @@ fn correction(problem: &Problem, text: &str) -> Option<EditorAction> {
         resolves: Some((id::INVALID_INVENTORY, problem.span.range())),
         is_preferred: true,
         edits: vec![Edit { span, replacement: meant.to_owned() }],
-        external: None,
+        extra: ExtraEffect::None,
     })
 }

@@ -3,13 +3,15 @@
 //! Edits to a stack are analyzed before they are offered, and dropped if they have side effects.
 //!
 //! Start at `actions`. In a stack file, `fixes`, `given_variables` and `ignore` supply the quick fixes, and `forms`
-//! the refactorings. `inventory` and `settings` serve the other two kinds of file.
+//! the refactorings. `inventory` and `settings` serve the other two kinds of file. `saving` carries out the fixes that
+//! remove a password.
 
 mod fixes;
 mod forms;
 mod given_variables;
 mod ignore;
 mod inventory;
+pub(super) mod saving;
 mod settings;
 mod unset;
 
@@ -23,8 +25,9 @@ use swarm_plan_core::source::{SourceId, Sources, Span};
 use swarm_plan_core::stack::verdict;
 
 use crate::analysis::Analysis;
-use crate::deploy::fix_safety::FixSafetyGuard;
+use crate::deploy::fixing::{RemovedPassword, RepositoryFixer};
 use crate::lsp::actions::given_variables::ExternalEdit;
+use crate::lsp::actions::saving::OfferedAction;
 use crate::lsp::check::{SharedSnapshot, check};
 use crate::lsp::convert::{LineStarts, path_of};
 use crate::lsp::files::{EditorFiles, OpenDocument};
@@ -41,8 +44,16 @@ pub(super) struct EditorAction {
     pub resolves: Option<(&'static str, Range<usize>)>,
     pub is_preferred: bool,
     pub edits: Vec<Edit>,
-    /// Edits to a file outside the stack. If present, they are used instead of `edits`.
-    pub external: Option<ExternalEdit>,
+    pub extra: ExtraEffect,
+}
+
+/// What an action does besides editing the files of its stack.
+pub(super) enum ExtraEffect {
+    None,
+    /// It edits a file outside the stack instead.
+    EditsFile(ExternalEdit),
+    /// It removes these passwords, which have to be saved first.
+    RemovesPasswords(Vec<RemovedPassword>),
 }
 
 /// A checked stack and the byte range for which the client requests actions.
@@ -69,7 +80,7 @@ pub(super) fn actions(server: &mut Server, params: &CodeActionParams) -> Vec<Val
     let stacks = snapshots(server, &path);
     let listed = diagnostics::of(&path, stacks.iter().map(|it| &**it).collect(), &server.client);
 
-    let mut all: Vec<Value> = Vec::new();
+    let mut all: Vec<OfferedAction> = Vec::new();
     for action in stacks
         .iter()
         .filter_map(|it| actions_for_stack(server, it, &path, &listed, params))
@@ -78,7 +89,8 @@ pub(super) fn actions(server: &mut Server, params: &CodeActionParams) -> Vec<Val
         // An action is a duplicate if it has the kind and the edits of an earlier one. It also is if an earlier one has
         // its title, as with a second "Apply all safe fixes". Quick fixes are exempt from that second test, because
         // with different edits each can help another stack.
-        let is_duplicate = |known: &Value| {
+        let is_duplicate = |known: &OfferedAction| {
+            let (known, action) = (&known.json, &action.json);
             known["edit"] == action["edit"] && known["kind"] == action["kind"]
                 || known["kind"] != "quickfix" && known["title"] == action["title"]
         };
@@ -86,7 +98,7 @@ pub(super) fn actions(server: &mut Server, params: &CodeActionParams) -> Vec<Val
             all.push(action);
         }
     }
-    all
+    all.into_iter().map(|it| saving::offer(server, it)).collect()
 }
 
 /// Returns the current checks of the stacks that have a file. An inventory is checked by itself.
@@ -119,7 +131,7 @@ fn actions_for_stack(
     path: &Path,
     listed: &[Diagnostic],
     params: &CodeActionParams,
-) -> Option<Vec<Value>> {
+) -> Option<Vec<OfferedAction>> {
     let document = server.documents.get(path)?;
     let source = snapshot.source(path)?;
     let range = document.lines.bytes(&document.text, params.range);
@@ -131,21 +143,23 @@ fn actions_for_stack(
     let mut actions = Vec::new();
     if server.is_stack(path) {
         let workspace = server.projects.workspace(&files, &server.environment);
-        let guard = FixSafetyGuard::new(snapshot.related.deploys.values(), workspace);
+        let fixer = RepositoryFixer::new(snapshot.related.deploys.values(), workspace);
         if wants("quickfix") {
-            actions.extend(fixes::of(&context, &guard));
+            actions.extend(fixes::of(&context, &fixer));
             actions.extend(given_variables::of(&context, &server.projects));
             actions.extend(ignore::of(&context));
-            // Keep the quick fixes for diagnostics that the editor shows. An `external` action, which edits a file
-            // outside the stack, is kept without that test.
-            actions.retain(|it| it.external.is_some() || resolves_any(it, listed, document));
+            // Keep the quick fixes for diagnostics that the editor shows. An action that edits a file outside
+            // the stack is kept without that test.
+            actions.retain(|it| {
+                matches!(it.extra, ExtraEffect::EditsFile(_)) || resolves_any(it, listed, document)
+            });
         }
         if wants(forms::KIND) {
             // Pass the quick fixes, so that no refactoring repeats one of them.
             actions.extend(forms::of(&context, &actions));
         }
         if wants(fixes::ALL) {
-            actions.extend(fixes::all(&context, &guard));
+            actions.extend(fixes::all(&context, &fixer));
         }
     } else if wants("quickfix") {
         actions.extend(inventory::of(&context));
@@ -185,18 +199,18 @@ fn resolves_any(
 
 /// Converts an action to the protocol's format, and links it to the diagnostics that the client `sent`.
 ///
-/// Those are the diagnostics that came with the request. An action resolves the ones with its rule and its range. An
-/// `external` action edits a file outside the stack, which has no spans in the `snapshot`.
+/// Those are the diagnostics that came with the request. An action resolves the ones with its rule and its range. A
+/// file outside the stack has no spans in the `snapshot`.
 fn to_json(
     action: EditorAction,
     server: &Server,
     snapshot: &SharedSnapshot,
     document: &OpenDocument,
     sent: &[Value],
-) -> Value {
-    let edit = match &action.external {
-        Some(it) => external(server, it),
-        None => edits::workspace(server, by_file(server, snapshot, &action.edits)),
+) -> OfferedAction {
+    let edit = match &action.extra {
+        ExtraEffect::EditsFile(it) => external(server, it),
+        _ => edits::workspace(server, by_file(server, snapshot, &action.edits)),
     };
     let mut json = json!({ "title": action.title, "kind": action.kind, "edit": edit });
     if action.is_preferred {
@@ -211,7 +225,9 @@ fn to_json(
             json["diagnostics"] = json!(resolved);
         }
     }
-    json
+    let passwords =
+        if let ExtraEffect::RemovesPasswords(all) = action.extra { all } else { Vec::new() };
+    OfferedAction { json, passwords }
 }
 
 /// Builds the workspace edit for a file outside the stack. A missing file is created first if the

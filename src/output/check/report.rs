@@ -28,6 +28,8 @@ pub(crate) struct CheckReport<'a> {
     /// `None` if the findings do not come from the analysis of a deploy.
     pub not_checked: Option<NotChecked>,
     pub corrections: Corrections,
+    /// The folders in which earlier fixes have saved passwords.
+    pub saved_passwords: Vec<String>,
     pub options: CheckOptions<'a>,
 }
 
@@ -177,7 +179,15 @@ impl<'a> CheckReport<'a> {
         options: CheckOptions<'a>,
     ) -> Self {
         let corrections = Corrections::default();
-        Self { stacks, verdict, scope: CheckScope::All, not_checked: None, corrections, options }
+        Self {
+            stacks,
+            verdict,
+            scope: CheckScope::All,
+            not_checked: None,
+            corrections,
+            saved_passwords: Vec::new(),
+            options,
+        }
     }
 
     /// Returns all stacks with their secrets masked.
@@ -304,7 +314,7 @@ impl<'a> ReportedStack<'a> {
     }
 
     /// Returns the names of the stack files, as the user sees them.
-    pub(in crate::output) fn files(&self) -> Vec<String> {
+    pub(crate) fn files(&self) -> Vec<String> {
         let first = || self.unmasked.sources.all().take(1).map(|(_, it)| it.name.clone()).collect();
         self.about.map_or_else(first, |it| it.files.clone())
     }

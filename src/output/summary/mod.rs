@@ -142,6 +142,10 @@ fn sentences_on_all(report: &CheckReport, gaps: &NotChecked) -> Vec<String> {
     let mut sentences = Vec::from_iter(suppressed(report));
     sentences.extend(highlights::sentence(report));
     sentences.extend(dead_workers(report));
+    if !report.saved_passwords.is_empty() {
+        let folders = join_abbreviated(&report.saved_passwords);
+        sentences.push(format!("Delete the saved passwords in {folders} once you have used them, or `COPY . .` puts them into an image."));
+    }
     // With `-v`, a table has every gap.
     if !report.options.shows_all {
         sentences.extend(not_checked::unread_inputs(gaps, not_checked::Phrasing::Full));

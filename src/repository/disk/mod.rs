@@ -30,8 +30,10 @@ mod overlay;
 mod path;
 mod recorded;
 pub mod revision;
+pub(crate) mod saved_passwords;
 pub(crate) mod touched;
 pub mod walk;
+pub(crate) mod write;
 
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read};

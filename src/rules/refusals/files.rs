@@ -7,6 +7,7 @@ use swarm_plan_core::yaml::{Node, Value};
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::files::is_same_secret;
+use crate::models::message_format::backticked_short_list;
 use crate::models::message_format::{
     self as word, backticked, did_you_mean_help, did_you_mean_of_swarm, nearest_object,
     spelling_fix_title, unreadable,
@@ -207,8 +208,10 @@ pub(super) fn undeclared(
     // `db_password` and `mq_password` are spelled alike, but suggesting one for the other would hand the service the
     // wrong secret.
     let meant = meant.filter(|it| object != Object::Secret || is_same_secret(name, it));
-    let fix = if context.text(span).contains('$') {
-        // The name comes from a variable, which can have another value in the next deploy.
+    let unused = if object == Object::Network { unused_networks(context) } else { Vec::new() };
+    // A name from a variable can have another value in the next deploy. And a file that was copied from another
+    // environment can declare its own network, but still name that of the original.
+    let fix = if context.text(span).contains('$') || is_shared && !unused.is_empty() {
         None
     } else if let Some(meant) = meant {
         Patch::risky(context.corrected(span, name, meant), spelling_fix_title(Some(meant)))
@@ -222,23 +225,46 @@ pub(super) fn undeclared(
         Patch::risky(patch, title)
     };
 
-    let help = if let Some(meant) = meant {
-        did_you_mean_help(meant)
-    } else if is_shared {
-        format!("add {} with `external: true` under the top-level `networks`, to join the shared network", backticked(name)).into()
-    } else {
-        let shared = if object == Object::Network {
-            "\nif another stack creates it, declare it with `external: true`"
-        } else {
-            ""
-        };
-        format!("add {} under the top-level `{section}`{shared}", backticked(name)).into()
-    };
+    let help = meant.map_or_else(
+        || declaring_help(object, name, is_shared, &unused),
+        |it| did_you_mean_help(it).into(),
+    );
     let words = words(
         format!("{} {} is not declared in this stack", object.word(), backticked(name)),
         help,
     );
     if meant.is_some() { words.spelling_fix(fix) } else { words.fix(fix) }
+}
+
+/// Returns the keys of the networks that a stack declares, and that no service is on.
+fn unused_networks<'a>(context: &RuleContext<'a>) -> Vec<&'a str> {
+    let Some(stack) = context.stack() else { return Vec::new() };
+    let keys = stack.networks.iter().map(|it| it.name.as_str()).filter(|it| *it != "default");
+    keys.filter(|key| !stack.services.iter().any(|it| it.is_on_network(key))).collect()
+}
+
+/// Returns the help for an undeclared object that is no typo. One of the `unused` networks might be meant.
+fn declaring_help(object: Object, name: &str, is_shared: bool, unused: &[&str]) -> Help {
+    let name = backticked(name);
+    let declare = if is_shared {
+        format!(
+            "add {name} with `external: true` under the top-level `networks`, to join the shared network"
+        )
+    } else if object == Object::Network {
+        format!(
+            "add {name} under the top-level `networks`\nif another stack creates it, declare it with `external: true`"
+        )
+    } else {
+        format!("add {name} under the top-level `{}s`", object.word())
+    };
+    if unused.is_empty() {
+        return declare.into();
+    }
+
+    let declared = backticked_short_list(unused.iter().copied());
+    let which = if unused.len() == 1 { "" } else { "one of " };
+    Help::from(format!("use {which}{declared}, which the stack declares but does not use"))
+        .or(Help::from(declare).provided(&format!("you do mean {name}")))
 }
 
 /// Describes an external object that does not exist in the swarm.

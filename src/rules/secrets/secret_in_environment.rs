@@ -68,7 +68,7 @@
 //! [Manage sensitive data with Docker secrets](https://docs.docker.com/engine/swarm/secrets/).
 
 use swarm_plan_core::image::file_support;
-use swarm_plan_core::source::Named;
+use swarm_plan_core::source::{Named, SourceId};
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 use swarm_plan_core::stack::model::Variable;
 use swarm_plan_core::stack::{Service, Stack};
@@ -129,7 +129,7 @@ fn as_secret(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Optio
     let variable = literal_variable(service, name, exposure)?;
     let path = reader.reference(&secret);
     replace_variable(variable, &file, &path, context)?
-        .and(list_secret(service, &secret, context)?)?
+        .and(list_secret(service, &secret, exposure.span.source, context)?)?
         .and(declare(context, exposure.span.source, "secrets", &secret)?)
 }
 
@@ -160,7 +160,8 @@ fn literal_variable<'a>(
 
     let is_only_secret =
         value.chars().count() == exposure.leak.length && !value.place.is_interpolated();
-    is_only_secret.then_some(variable)
+    // The exposed value can be one that another file overrides.
+    (is_only_secret && value.span().source == exposure.span.source).then_some(variable)
 }
 
 /// Gives a variable a new name and value, in a mapping or in a list.
@@ -177,9 +178,14 @@ fn replace_variable(
     }
 }
 
-/// Adds a secret to the `secrets` of a service.
-fn list_secret(service: &Named<Service>, secret: &str, context: &RuleContext) -> Option<Patch> {
-    let site = context.editable_entry_at(service.name.span())?;
+/// Adds a secret to the `secrets` of a service, in the `file` that has the password. Other stacks can share its base.
+fn list_secret(
+    service: &Named<Service>,
+    secret: &str,
+    file: SourceId,
+    context: &RuleContext,
+) -> Option<Patch> {
+    let site = context.top(file)?.child("services")?.child(&service.name)?;
     match site.child("secrets") {
         Some(list) => list.append(YamlFragment::text(secret)),
         None => site.insert(&["secrets"], YamlFragment::List(vec![YamlFragment::text(secret)])),

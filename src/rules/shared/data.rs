@@ -45,6 +45,17 @@ impl<'a> DataDirectory<'a> {
             .then_some(Self { path, mount })
     }
 
+    /// Whether both have the same files. A volume on a file server keeps them under a new name.
+    pub(crate) fn has_location_of(&self, other: &Self) -> bool {
+        let on_server = |it: &Self| {
+            let mount = it.mount?;
+            let (server, device) = share(mount)?;
+            Some((server.map(str::to_owned), it.location()?.replacen(storage(mount), device, 1)))
+        };
+        self.location() == other.location()
+            || on_server(self).is_some_and(|it| Some(it) == on_server(other))
+    }
+
     /// Returns the volume or the directory of the node, followed by the path of the data in it.
     pub(crate) fn location(&self) -> Option<String> {
         let mount = self.mount?;
@@ -82,7 +93,8 @@ pub(crate) fn gets_same_data(old: &ServiceSpec, new: &ServiceSpec) -> bool {
         was.path.strip_prefix(is.path).is_some_and(|it| before == format!("{after}{it}"));
     let is_above =
         is.path.strip_prefix(was.path).is_some_and(|it| after == format!("{before}{it}"));
-    before == after || (is_below || is_above) && chosen_directory(old) == chosen_directory(new)
+    was.has_location_of(&is)
+        || (is_below || is_above) && chosen_directory(old) == chosen_directory(new)
 }
 
 /// Returns the data directory that the variables of a known program choose.
@@ -133,4 +145,11 @@ pub(crate) fn before_failed_release(service: &RunningService) -> Option<ServiceS
             service.previous.clone().filter(|_| service.update_state() == Some(UpdateState::Paused))
         }
     }
+}
+
+/// Returns the `addr` option and the device of a volume whose files are on a server, whatever its name is.
+pub(crate) fn share(mount: &Mount) -> Option<(Option<&str>, &str)> {
+    let options = &mount.volume_options.as_ref()?.driver_config.as_ref()?.options;
+    let server = options.get("o").and_then(|it| it.split(',').find(|it| it.starts_with("addr=")));
+    Some((server, options.get("device")?))
 }

@@ -5,7 +5,9 @@ use swarm_plan_core::secret::HASH_PREFIXES;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::model::{Text, Variable};
 use swarm_plan_core::stack::{Stack, VariableUse};
+use swarm_plan_core::value::shell::is_shell;
 
+use crate::models::execution::shell_script;
 use crate::models::message_format::backticked;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
@@ -99,6 +101,25 @@ fn is_of_container(it: &VariableUse, stack: &Stack, context: &RuleContext) -> bo
     let given = |own: &Text| !own.place.is_interpolated();
     let has = |own: &Variable| own.name.value == it.name && own.value.as_ref().is_some_and(given);
     service.environment.iter().any(has) || sets_variable(context.text(it.place.span), &it.name)
+}
+
+/// Whether a shell in the container reads the text that has a variable, which is in a command or a health check.
+pub(crate) fn is_read_by_shell(it: &VariableUse, stack: &Stack, context: &RuleContext) -> bool {
+    let [_, name, key, ..] = it.path.as_slice() else { return false };
+    let Some(service) = stack.service(name) else { return false };
+    if sets_variable(context.text(it.place.span), &it.name) {
+        return true;
+    }
+
+    if key == "healthcheck" {
+        let words: Vec<_> =
+            service.healthcheck.iter().flat_map(|it| &it.test).map(|it| it.as_str()).collect();
+        return words.first() == Some(&"CMD-SHELL")
+            || words.windows(2).any(|pair| is_shell(pair[0]) && pair[1].starts_with('-'));
+    }
+    let is_script =
+        |word: &Text| word.span().contains(it.span) || it.place.span.contains(word.span());
+    shell_script(service).is_some_and(|script| is_script(script.text))
 }
 
 /// Whether a script assigns a variable, or fills it with `for` or `read`.

@@ -43,7 +43,9 @@ use swarm_plan_core::value::interpolation::substitute;
 use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::shared::dollars::is_read_by_shell;
 use crate::rules::shared::dollars::{PasswordHash, doubled, is_meant_for_container};
 
 pub(crate) const RULE: Rule = Rule {
@@ -84,14 +86,27 @@ fn check(stack: &Stack, context: &mut RuleContext) {
                 report_secret(hash.span, Some(hash), stack, context);
             }
         } else {
-            report_variable(variable, context);
+            report_variable(variable, stack, context);
         }
     }
 }
 
-fn report_variable(variable: &VariableUse, context: &mut RuleContext) {
+fn report_variable(variable: &VariableUse, stack: &Stack, context: &mut RuleContext) {
     let dollar = variable.span.part(0, 1);
-    let patch = (context.text(dollar) == "$").then(|| Patch::raw(dollar, "$$"));
+    let doubled = backticked(&format!("$${}", variable.name));
+    // Without a shell, nothing expands the variable, and a password would become the text `${NAME}`.
+    let (help, patch) = if is_read_by_shell(variable, stack, context) {
+        let patch = (context.text(dollar) == "$").then(|| Patch::raw(dollar, "$$"));
+        (Help::from(format!("double the dollar sign: {doubled}")), patch)
+    } else {
+        let with_shell =
+            format!("run the command with `sh -c`, and double the dollar sign: {doubled}");
+        let help = Help::from(format!(
+            "set {} for the deploy, because no shell runs this command",
+            backticked(&variable.name)
+        ));
+        (help.or(Help::from(with_shell).provided("the image has a shell")), None)
+    };
     let message = format!(
         "Docker replaces {} before the container can read it",
         backticked(&format!("${}", variable.name))
@@ -99,7 +114,7 @@ fn report_variable(variable: &VariableUse, context: &mut RuleContext) {
     context
         .report(variable.span, message)
         .note("The variable is not set for the deploy, so Docker will use an empty string.")
-        .help(format!("double the dollar sign: {}", backticked(&format!("$${}", variable.name))))
+        .help(help)
         .fix(Patch::risky(patch, "double the dollar sign"));
 }
 

@@ -19,7 +19,34 @@ impl YamlCursor<'_> {
 
     /// Like [`YamlCursor::move_to`], but writes `value` at the new location.
     pub fn move_as(&self, path: &[&str], value: YamlFragment) -> Option<Patch> {
-        self.remove()?.and(self.up()?.insert(path, value)?)
+        self.moved(self.remove()?, self.up()?.insert(path, value)?, path.last()?)
+    }
+
+    /// Joins the `removal` of this entry with its `insertion` under another `key`, which gets its comments. Returns `None`
+    /// if they have no room there, because the key is in braces.
+    fn moved(&self, removal: Patch, mut insertion: Patch, key: &str) -> Option<Patch> {
+        let removed: String = removal.edits.iter().map(|it| self.bytes(it.span)).collect();
+        let above: Vec<_> =
+            removed.lines().map(str::trim).filter(|it| it.starts_with('#')).collect();
+        let end = written(self.node()).end();
+        let rest_of_line = self.text.get(end..layout::line_end(self.text, end)).unwrap_or_default();
+        let has_trailing =
+            rest_of_line.trim_start().starts_with('#') && removed.contains(rest_of_line);
+        if above.is_empty() && !has_trailing {
+            return removal.and(insertion);
+        }
+
+        let text = &mut insertion.edits.first_mut()?.replacement;
+        let start = text
+            .rfind(&format!("{key}:"))
+            .filter(|it| text.contains('\n') && layout::before(text, *it).trim().is_empty())?;
+        if has_trailing {
+            text.insert_str(layout::line_end(text, start), rest_of_line);
+        }
+        let separator = [layout::line_break(self.text), layout::before(text, start)].concat();
+        let comments: String = above.iter().flat_map(|it| [*it, separator.as_str()]).collect();
+        text.insert_str(start, &comments);
+        removal.and(insertion)
     }
 
     /// Moves the entry to `path` below `base`, a mapping that contains it. The last key of the path is its new name.
@@ -36,7 +63,7 @@ impl YamlCursor<'_> {
         }
         // Removing the only entry of a mapping also removes its parents, which could include `base`.
         let has_siblings = own_entries(self.container()?).len() > 1;
-        self.remove().filter(|_| has_siblings)?.and(base.insert(path, value)?)
+        self.moved(self.remove().filter(|_| has_siblings)?, base.insert(path, value)?, path.last()?)
     }
 
     /// Returns a value for writing it elsewhere, or `None` if it has a string of several lines.

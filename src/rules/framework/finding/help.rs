@@ -110,6 +110,12 @@ impl Help {
         caveats
     }
 
+    /// Returns the further steps that every option needs.
+    pub(super) fn common_steps(&self) -> Vec<String> {
+        let steps = self.options.first().into_iter().flat_map(|it| it.costs(CostRole::Step));
+        steps.filter(|it| self.is_common(it)).map(str::to_owned).collect()
+    }
+
     /// Returns the options in the order in which they were added, except that a harmless one comes first.
     fn ordered_options(&self) -> Vec<&HelpOption> {
         let mut options: Vec<_> = self.options.iter().collect();

@@ -47,6 +47,8 @@ pub(crate) struct Finding {
     note_roles: Vec<NoteRole>,
     /// The text of its help, and the help that replaces it if the service is not deployed yet.
     first_deploy_help: Option<Box<(String, Help)>>,
+    /// What its help asks for besides the edit, such as a new name for a volume. That remains to be done after its fix.
+    pub further_steps: Vec<String>,
     /// Whether the message names its service, so that a report need not repeat the name.
     pub names_service: bool,
     /// What it is about. If its rule names no subject, one is derived from the span. A finding that stands for
@@ -112,6 +114,7 @@ impl Finding {
             diagnostic,
             note_roles: Vec::new(),
             first_deploy_help: None,
+            further_steps: Vec::new(),
             names_service: false,
             subjects: Vec::new(),
             cause: FindingCause::default(),

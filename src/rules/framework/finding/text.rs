@@ -65,6 +65,7 @@ impl Finding {
 
     fn set_help(&mut self, help: &Help) {
         self.diagnostic.help = Some(help.to_string());
+        self.further_steps = help.common_steps();
         self.take_caveats();
         for caveat in help.caveats() {
             self.add_note(NoteRole::Caveat, caveat.to_owned());

@@ -17,7 +17,7 @@ use crate::models::unmounted_paths::UnmountedPath;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::data::{
-    DataDirectory, chosen_directory, data_mounts, gets_same_data, major_jump, storage,
+    DataDirectory, chosen_directory, data_mounts, gets_same_data, major_jump, share, storage,
 };
 use crate::rules::storage::data_left_behind::reverted::RevertedMove;
 
@@ -167,7 +167,7 @@ fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>>
     let keeps_location = old_directory
         .as_ref()
         .zip(new_directory.as_ref())
-        .is_some_and(|(from, to)| from.location() == to.location());
+        .is_some_and(|(from, to)| from.has_location_of(to));
 
     let mut losses = Vec::new();
     for before in data_mounts(old) {
@@ -254,7 +254,7 @@ fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'
         .zip(new_directory.mount)
         .is_some_and(|(a, b)| (&a.source, &a.target) == (&b.source, &b.target));
     let is_unchanged = is_same_mount && old_directory.path == new_directory.path;
-    if is_unchanged || old_directory.location() == new_directory.location() {
+    if is_unchanged || old_directory.has_location_of(&new_directory) {
         return None;
     }
 
@@ -324,11 +324,4 @@ fn is_other_version(old: &ServiceSpec, new: &ServiceSpec) -> bool {
 fn has_unknown_option(mount: &Mount) -> bool {
     let driver = mount.volume_options.as_ref().and_then(|it| it.driver_config.as_ref());
     driver.is_some_and(|it| it.options.values().any(|it| it.contains('$')))
-}
-
-/// Returns the `addr` option and the device of a volume whose files are on a server, whatever its name is.
-fn share(mount: &Mount) -> Option<(Option<&str>, &str)> {
-    let options = &mount.volume_options.as_ref()?.driver_config.as_ref()?.options;
-    let server = options.get("o").and_then(|it| it.split(',').find(|it| it.starts_with("addr=")));
-    Some((server, options.get("device")?))
 }

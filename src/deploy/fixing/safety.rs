@@ -27,7 +27,7 @@ use crate::rules::framework::diagnostic::Diagnostic;
 /// Reports, `--fix` and the editor all ask it before they call a fix safe. It reads nothing until there is such a fix.
 pub(crate) struct FixSafetyGuard<'a> {
     deploys: Vec<&'a StackDeploy>,
-    workspace: Workspace,
+    pub(super) workspace: Workspace,
     /// For the [`real_path`] of each stack file, or file that Compose pulls in, the indexes of the `deploys` that use it.
     users: OnceLock<FxHashMap<PathBuf, Vec<usize>>>,
 }
@@ -90,7 +90,7 @@ impl<'a> FixSafetyGuard<'a> {
     }
 
     /// Whether several stacks use a file.
-    pub(crate) fn is_shared(&self, file: &Path) -> bool {
+    pub(super) fn is_shared(&self, file: &Path) -> bool {
         self.users_of(&real_path(file)).len() > 1
     }
 
@@ -99,6 +99,15 @@ impl<'a> FixSafetyGuard<'a> {
         let fixes = findings.iter().filter(|it| has_safe_fix(it)).flat_map(|it| &it.fix);
         let edited: BTreeSet<_> = fixes.flat_map(|it| &it.edits).map(|it| it.span.source).collect();
 
+        self.other_users_of(inputs, &edited)
+    }
+
+    /// Returns the other stacks that use one of the `edited` files of a stack.
+    pub(super) fn other_users_of(
+        &self,
+        inputs: &DeployInputs,
+        edited: &BTreeSet<SourceId>,
+    ) -> Vec<&'a StackDeploy> {
         let edited_files = stack_files(inputs).filter(|(_, file)| edited.contains(file));
         let indexes: BTreeSet<_> =
             edited_files.flat_map(|(path, _)| self.users_of(&path)).collect();
@@ -125,7 +134,7 @@ impl<'a> FixSafetyGuard<'a> {
 }
 
 /// A stack that uses files of the stack that is being fixed. It can be that stack itself.
-struct AffectedStack<'a> {
+pub(super) struct AffectedStack<'a> {
     inputs: &'a DeployInputs,
     /// The sources of `inputs`, and the files that Compose pulls in with `extends` or `include`.
     sources: Cow<'a, Sources>,
@@ -134,7 +143,7 @@ struct AffectedStack<'a> {
 }
 
 impl<'a> AffectedStack<'a> {
-    fn new(inputs: &'a DeployInputs, being_fixed: &DeployInputs) -> Self {
+    pub(super) fn new(inputs: &'a DeployInputs, being_fixed: &DeployInputs) -> Self {
         let mut sources = Cow::Borrowed(&inputs.sources);
         if !inputs.deploy.source.parts.is_empty() {
             // Loading adds the parts to the sources. Later loads take them from there, and so see the edits.
@@ -227,7 +236,7 @@ impl<'a> AffectedStack<'a> {
     }
 
     /// Returns the sources of this stack, with the shared files as they are in `texts`.
-    fn sources(&self, texts: &Sources) -> Sources {
+    pub(super) fn sources(&self, texts: &Sources) -> Sources {
         let mut sources = Sources::clone(&self.sources);
         for &(own, fixed) in &self.shared_files {
             sources.replace(own, texts.get(fixed).text.as_str());
@@ -268,6 +277,6 @@ fn stack_files(inputs: &DeployInputs) -> impl Iterator<Item = (PathBuf, SourceId
 }
 
 /// Resolves symbolic links, because `staging/base.yml` can be a link to the file that production uses.
-fn real_path(path: &Path) -> PathBuf {
+pub(super) fn real_path(path: &Path) -> PathBuf {
     path.canonicalize().unwrap_or_else(|_| full_path(path))
 }

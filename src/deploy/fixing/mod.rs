@@ -1,0 +1,261 @@
+//! Applies fixes as one edit to the whole repository.
+//!
+//! [`RepositoryFixer::fix`] takes the chosen fixes of a stack, and returns a [`FixOutcome`]: the files to write, the
+//! passwords to save, the steps that remain, and the fixes that it has withheld. `--fix`, `--fix --diff` and the editor
+//! only carry that out.
+//!
+//! `safety` decides which fixes need `--unsafe-fixes`, `review` withholds those that give any stack a new problem, and
+//! `passwords` keeps the values that leave a file.
+
+mod passwords;
+mod review;
+mod safety;
+
+pub(crate) use passwords::{RemovedPassword, SaveError, SavedPasswords};
+pub(crate) use safety::FixSafetyGuard;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+
+use swarm_plan_core::source::{SourceId, Sources};
+
+use crate::analysis::Analysis;
+use crate::analysis::fix::{self, Fixed, Refusal};
+use crate::deploy::fixing::review::Review;
+use crate::deploy::fixing::safety::real_path;
+use crate::deploy::{DeployInputs, StackDeploy, Workspace};
+use crate::rules;
+use crate::rules::framework::diagnostic::{Diagnostic, Safety};
+use crate::rules::framework::finding::TrackedFinding;
+
+/// Fixes the stacks of a repository, one after the other.
+pub(crate) struct RepositoryFixer<'a> {
+    pub guard: FixSafetyGuard<'a>,
+    /// The texts after the fixes of the earlier stacks, by their real paths. With `--diff`, the disk doesn't have them.
+    edited: BTreeMap<PathBuf, String>,
+}
+
+/// The fixes that the user wants for a stack.
+#[derive(Clone, Copy)]
+pub(crate) struct FixChoice<'a> {
+    /// The files that may be edited.
+    pub files: &'a [SourceId],
+    /// Findings in the unedited text, whose fixes are applied first, whatever their safety. A new analysis need not have
+    /// them, as with a config that was edited since the last commit.
+    pub given: &'a [Diagnostic],
+    /// The other fixes to apply, if any.
+    pub further: Option<FurtherFixes<'a>>,
+}
+
+/// The fixes that are looked for in each version of the files, until none is left.
+#[derive(Clone, Copy)]
+pub(crate) struct FurtherFixes<'a> {
+    pub max_safety: Safety,
+    /// Takes the fix from each finding that is to be left alone.
+    pub remove_unwanted: &'a dyn Fn(&mut [TrackedFinding]),
+}
+
+/// The result of fixing one stack. Nothing has been written yet.
+pub(crate) struct FixOutcome {
+    /// The sources without these fixes.
+    pub before: Sources,
+    pub fixed: Fixed,
+    /// The files whose texts differ.
+    pub files: Vec<SourceId>,
+    /// The passwords that leave those files.
+    pub passwords: Vec<RemovedPassword>,
+    pub steps: BTreeSet<RemainingStep>,
+    pub withheld: Vec<WithheldFix>,
+}
+
+/// Something that the user has to do or to know after a fix.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum RemainingStep {
+    /// A step from the help of a finding, such as giving a volume a new name.
+    OfHelp(String),
+    /// Create this external secret, whose value is not among the removed passwords.
+    CreateSecret(String),
+}
+
+/// A chosen fix that was not applied.
+#[derive(Debug)]
+pub(crate) struct WithheldFix {
+    /// The index of its finding in the analysis of the fixed files.
+    pub finding: usize,
+    pub reason: String,
+}
+
+/// The step after a mounted file has become a config.
+const RENAME_CONFIGS: &str =
+    "unlike a bind mount, a config needs a new name after each edit of its file";
+
+impl<'a> RepositoryFixer<'a> {
+    /// Takes all known `deploys`, because a fix in a shared file also reaches the stacks that were not selected.
+    pub(crate) fn new(
+        deploys: impl Iterator<Item = &'a StackDeploy>,
+        workspace: Workspace,
+    ) -> Self {
+        Self { guard: FixSafetyGuard::new(deploys, workspace), edited: BTreeMap::new() }
+    }
+
+    /// Applies the chosen fixes to a copy of the files of a stack.
+    pub(crate) fn fix(&self, inputs: &DeployInputs, choice: FixChoice) -> FixOutcome {
+        self.fix_with(Review::new(self, inputs), choice)
+    }
+
+    /// Like [`Self::fix`], but also saves the passwords, so that the files can be written. If that fails, the outcome
+    /// lacks the fixes that would destroy a password.
+    pub(crate) fn fix_and_save(
+        &self,
+        inputs: &DeployInputs,
+        choice: FixChoice,
+    ) -> (FixOutcome, Result<SavedPasswords, SaveError>) {
+        let outcome = self.fix(inputs, choice);
+        match SavedPasswords::save(&outcome.passwords) {
+            Ok(saved) => (outcome, Ok(saved)),
+            Err(error) => {
+                (self.fix_with(Review::new(self, inputs).without_saving(), choice), Err(error))
+            }
+        }
+    }
+
+    /// Makes the fixes of later stacks start from the texts of an `outcome`.
+    pub(crate) fn accept(&mut self, outcome: &FixOutcome) {
+        for &file in &outcome.files {
+            let source = outcome.fixed.sources.get(file);
+            self.edited.insert(real_path(Path::new(&source.name)), source.text.clone());
+        }
+    }
+
+    /// Returns `sources` as the fixes of the earlier stacks leave them.
+    fn with_earlier_fixes(&self, mut sources: Sources) -> Sources {
+        let edited =
+            sources.all().filter(|_| !self.edited.is_empty()).filter_map(|(file, source)| {
+                Some((file, self.edited.get(&real_path(Path::new(&source.name)))?))
+            });
+        for (file, text) in edited.collect::<Vec<_>>() {
+            sources.replace(file, text.as_str());
+        }
+        sources
+    }
+
+    fn fix_with(&self, mut review: Review, choice: FixChoice) -> FixOutcome {
+        let inputs = review.inputs;
+        let before = self.with_earlier_fixes(inputs.sources.clone());
+        // The given findings are at the wrong offsets if another stack has edited a shared file.
+        let are_given_current =
+            choice.files.iter().all(|it| before.get(*it).text == inputs.sources.get(*it).text);
+        let given = if are_given_current { choice.given } else { &[] };
+
+        let mut steps = StepsOfFixes::default();
+        let (fixed, refusals) = match choice.further {
+            None => apply_given(given, &before, choice.files, &mut review),
+            Some(further) if given.is_empty() => {
+                self.apply_further(further, &before, choice.files, &mut review, &mut steps)
+            }
+            Some(further) => {
+                let (first, _) = apply_given(given, &before, choice.files, &mut review);
+                let mut texts = before.clone();
+                for &file in choice.files {
+                    texts.replace(file, first.sources.get(file).text.as_str());
+                }
+                let (mut fixed, refusals) =
+                    self.apply_further(further, &texts, choice.files, &mut review, &mut steps);
+                fixed.applied.splice(..0, first.applied);
+                (fixed, refusals)
+            }
+        };
+
+        let is_edited = |file: &SourceId| before.get(*file).text != fixed.sources.get(*file).text;
+        let files: Vec<_> = choice.files.iter().copied().filter(is_edited).collect();
+        let (passwords, secrets) = if files.is_empty() {
+            Default::default()
+        } else {
+            passwords::removed_by(&fixed, &before, inputs)
+        };
+        FixOutcome {
+            steps: steps
+                .of(&fixed)
+                .chain(secrets.into_iter().map(RemainingStep::CreateSecret))
+                .collect(),
+            withheld: refusals
+                .into_iter()
+                .map(|(finding, reason)| WithheldFix { finding, reason })
+                .collect(),
+            before,
+            fixed,
+            files,
+            passwords,
+        }
+    }
+
+    /// Applies fixes to `texts` until none of the wanted ones is left.
+    fn apply_further(
+        &self,
+        further: FurtherFixes,
+        texts: &Sources,
+        files: &[SourceId],
+        review: &mut Review,
+        steps: &mut StepsOfFixes,
+    ) -> (Fixed, Vec<Refusal>) {
+        let inputs = review.inputs;
+        let mut analyze = |sources: &mut Sources| {
+            let mut analyzed = inputs.findings(sources);
+            (further.remove_unwanted)(&mut analyzed.report.findings);
+            for finding in &mut analyzed.report.findings {
+                // Another stack with the same file can need the comment.
+                if finding.rule == rules::id::UNUSED_IGNORE
+                    && self.guard.is_shared(Path::new(&sources.get(finding.span.source).name))
+                {
+                    finding.fix = None;
+                }
+                steps.record(finding);
+            }
+            Analysis::of(analyzed)
+        };
+        fix::fix_reviewed(texts, files, further.max_safety, &mut analyze, review)
+    }
+}
+
+/// Applies only the fixes of the `given` findings, which are located in `texts`.
+fn apply_given(
+    given: &[Diagnostic],
+    texts: &Sources,
+    files: &[SourceId],
+    review: &mut Review,
+) -> (Fixed, Vec<Refusal>) {
+    let inputs = review.inputs;
+    // The first analysis is that of `texts`, and gets the findings. Later ones only verify the result.
+    let mut pending = given.to_vec();
+    let mut analyze = |sources: &mut Sources| {
+        let mut analysis = inputs.analyze(sources);
+        analysis
+            .diagnostics
+            .retain(|it| !pending.iter().any(|own| (own.rule, own.span) == (it.rule, it.span)));
+        for finding in &mut analysis.diagnostics {
+            finding.fix = None;
+        }
+        analysis.diagnostics.append(&mut pending);
+        analysis
+    };
+    fix::fix_reviewed(texts, files, Safety::Unsafe, &mut analyze, review)
+}
+
+/// The steps that remain after a fix, by its rule and its title.
+#[derive(Default)]
+struct StepsOfFixes(BTreeMap<(&'static str, String), BTreeSet<String>>);
+
+impl StepsOfFixes {
+    fn record(&mut self, finding: &TrackedFinding) {
+        let Some(fix) = &finding.fix else { return };
+        let of_config =
+            (finding.rule == rules::id::RELATIVE_BIND_MOUNT).then(|| RENAME_CONFIGS.to_owned());
+        let steps = finding.further_steps.iter().cloned().chain(of_config);
+        self.0.entry((finding.rule, fix.title.clone())).or_default().extend(steps);
+    }
+
+    fn of(&self, fixed: &Fixed) -> impl Iterator<Item = RemainingStep> {
+        let steps = fixed.applied.iter().filter_map(|it| self.0.get(&(it.rule, it.title.clone())));
+        steps.flatten().cloned().map(RemainingStep::OfHelp)
+    }
+}
