@@ -19,6 +19,9 @@ pub(super) fn adjust_findings(findings: &mut Vec<Finding>, stack: &Stack) {
     if tool.compose_use != ComposeUse::No {
         protect_compose(findings, stack);
     }
+    if tool.compose_use == ComposeUse::Known {
+        mention_compose(findings);
+    }
     if tool.is_rewritten {
         for finding in findings.iter_mut() {
             finding.fix = None;
@@ -61,6 +64,17 @@ fn protect_compose(findings: &mut [Finding], stack: &Stack) {
         } else {
             fix.safety = Safety::Unsafe;
         }
+    }
+}
+
+/// Adds to each help that takes a key of Compose out of the file that Compose would lose it.
+fn mention_compose(findings: &mut [Finding]) {
+    let about_keys = findings.iter_mut().filter(|it| id::KEYS_OF_COMPOSE.contains(&it.rule));
+    let helps = about_keys.filter_map(|it| it.help.as_mut());
+    for help in helps {
+        help.push_str(
+            "\nCompose also runs this file; if it needs the key, move that to a file that only Compose reads",
+        );
     }
 }
 

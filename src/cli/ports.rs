@@ -48,7 +48,7 @@ pub(super) struct Arguments {
     /// Print firewall rules instead of the list of ports
     #[arg(long = "as", value_name = "FIREWALL", conflicts_with = "format")]
     pub rules: Option<FirewallArg>,
-    /// Allow only these clients to reach published ports, such as `203.0.113.0/24`. Defaults to everyone
+    /// Allow only these clients to reach published ports, such as `203.0.113.0/24`. Defaults to each port's `from` in the inventory, or else to everyone
     #[arg(long, value_name = "NETWORK", value_delimiter = ',', requires = "rules")]
     pub clients: Vec<String>,
 }

@@ -125,6 +125,7 @@ impl StackDeploy {
         used.method.lost_variables.retain(|it| may_use(&it.name));
         used.method.created_objects.retain(|(_, name)| may_use(name));
         used.method.builds.networks.retain(|it| may_use(&it.name));
+        used.method.builds.network_volumes.retain(|it| may_use(&it.name));
         used.method.builds.recreated.retain(|it| may_use(&it.name));
         Arc::make_mut(&mut used.method.loaded_env_files).values.retain(|name, _| may_use(name));
 

@@ -394,6 +394,7 @@ impl StackLoader for ToolLoader {
         stack.tool.lost_variables.clone_from(&self.method.lost_variables);
         stack.tool.interpolates_twice = self.method.interpolates_twice;
         stack.tool.waits_for_tasks = self.method.waits_for_tasks;
+        stack.tool.resolving_container = behavior.has_own_paths.then(|| self.method.tool().name());
         stack.tool.compose_use = self.method.compose_use;
         stack
     }

@@ -19,6 +19,8 @@ pub(super) struct Behavior {
     pub(super) has_own_variables: bool,
     /// Whether switches in its UI decide for each update if it prunes and resolves images.
     pub(super) has_switches: bool,
+    /// Whether it resolves relative paths in its own container, so that not even its node has them.
+    pub(super) has_own_paths: bool,
     /// The name of an env file that the tool writes next to the stack file.
     pub(super) generated_env_file: Option<&'static str>,
     /// Names a config or secret after its content.
@@ -36,6 +38,7 @@ const PLAIN: Behavior = Behavior {
     flags: DeployFlags { prune: None, resolve_image: None, with_registry_auth: None },
     has_own_variables: false,
     has_switches: false,
+    has_own_paths: false,
     generated_env_file: None,
     object_name: None,
     adds_label: |_, _| false,
@@ -84,6 +87,7 @@ tools! {
         flags: DeployFlags { with_registry_auth: Some(true), ..PLAIN.flags },
         has_own_variables: true,
         has_switches: true,
+        has_own_paths: true,
         ..PLAIN
     },
     /// Dokploy 0.30.2. It rewrites the file as YAML 1.2, which turns `mode: 0400` into a decimal number.
@@ -110,6 +114,7 @@ tools! {
         name: "swarm-cd",
         flags: DeployFlags { with_registry_auth: Some(true), ..DEFAULT_FLAGS },
         has_own_variables: true,
+        has_own_paths: true,
         object_name: Some(names::swarm_cd),
         load: template::load,
         ..PLAIN

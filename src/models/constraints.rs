@@ -48,6 +48,18 @@ pub(crate) fn has_unknown_constraint(service: &Service) -> bool {
     has_unknown(service.constraints())
 }
 
+/// Whether a constraint is unknown or invalid. It may be meant to pin the service, so no help should ask for another.
+pub(crate) fn has_unread_constraint(service: &Service) -> bool {
+    has_unknown_constraint(service) || has_invalid_constraint(service)
+}
+
+/// Whether a constraint is known, but has a mistake such as `=` for `==`.
+pub(crate) fn has_invalid_constraint(service: &Service) -> bool {
+    let placement = service.deploy.iter().map(|it| &it.placement);
+    let mut written = placement.flat_map(|it| it.constraints.iter().zip(&it.conditions));
+    written.any(|(text, condition)| condition.is_none() && !FieldValue::of(text).is_unknown())
+}
+
 /// Returns the valid constraints of a spec.
 pub(crate) fn constraints(spec: &ServiceSpec) -> Vec<Constraint> {
     let texts = spec.task_template.placement.iter().flat_map(|it| &it.constraints);

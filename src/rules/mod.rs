@@ -108,6 +108,13 @@ pub(crate) mod id {
         refusals::MISSING_EXTERNAL_NETWORK.id,
         refusals::MISSING_EXTERNAL_SECRET.id,
     ];
+    /// The rules about keys that only Compose uses, whose helps take them out of the file.
+    pub(crate) const KEYS_OF_COMPOSE: [&str; 4] = [
+        COMPOSE_ONLY_KEY,
+        compose::key_ignored::RULE.id,
+        compose::restart_conflict::RULE.id,
+        compose::restart_key::RULE.id,
+    ];
     /// The rules about undeclared objects, each with the top-level section that lacks the declaration.
     pub(crate) const UNDECLARED_IN_SECTION: [(&str, &str); 4] = [
         (refusals::UNDEFINED_CONFIG.id, "configs"),

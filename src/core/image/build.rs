@@ -42,8 +42,10 @@ pub struct Builds {
     pub created: Arc<Vec<(&'static str, String)>>,
     /// The secrets and configs that the deploy first removes and creates again.
     pub recreated: Vec<RecreatedObject>,
-    /// The networks that the deploy first creates, if they are local or have a subnet.
+    /// The networks that the deploy first creates.
     pub networks: Vec<ScriptedNetwork>,
+    /// The NFS and SMB volumes that the deploy first creates, and that no command creates on another node.
+    pub network_volumes: Vec<ScriptedVolume>,
     /// Whether every deploy runs the Docker client on a machine outside the swarm.
     pub has_remote_client: bool,
     /// The unknown program that runs the deploy in place of `docker`. It might rename configs and secrets.
@@ -66,6 +68,16 @@ pub struct ScriptedNetwork {
     pub subnets: Vec<String>,
     /// Whether the deploy only follows if the command has succeeded. Otherwise the network may exist in another form.
     pub is_certain: bool,
+    /// Whether it has the label by which a stack takes it for its own.
+    pub has_stack_label: bool,
+}
+
+/// A volume that a deploy script creates with `docker volume create`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ScriptedVolume {
+    pub name: String,
+    /// The script and the line, such as `deploy.sh:3`.
+    pub location: String,
 }
 
 /// A secret or a config that a deploy script removes, and then creates again under the same name.

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::cluster::{Availability, Cluster, NodeStatus};
 use crate::plan::assumptions::TaskConditions;
 use crate::plan::failure::{FailureSimulator, LossFacts};
+use crate::plan::spreading::{self, UnevenUpdate};
 use crate::plan::{
     DisplacedTask, Failure, Lost, Outcome, Plan, Quorum, Service, budget, is_running, place,
 };
@@ -32,6 +33,8 @@ pub struct Maintenance {
     pub after: Vec<TasksPerNode>,
     /// The services that end on fewer nodes.
     pub uneven: Vec<usize>,
+    /// Those of them that a forced update may not spread.
+    pub uneven_updates: Vec<UnevenUpdate>,
     /// The services that move, and use one of their `max_attempts` each time.
     pub limited: BTreeSet<usize>,
     /// Whether a task has no node after the last step.
@@ -42,8 +45,10 @@ pub struct Maintenance {
 #[derive(Clone, Debug)]
 pub struct MaintenanceStep {
     pub node: u32,
-    /// The services that must be spread before the drain, because earlier steps have moved all their tasks here.
+    /// The services that must be spread before the drain, because all their tasks are here.
     pub spread_first: Vec<usize>,
+    /// Those of them that a forced update may not spread.
+    pub uneven_updates: Vec<UnevenUpdate>,
     /// The effect of draining it on all services but one-shots and scheduled scripts, which run to completion.
     pub drain: Failure,
     /// The number of running tasks after the node is active again, for each of the drain's hits.
@@ -72,14 +77,7 @@ impl Plan<'_> {
         }
 
         let loss_facts = LossFacts::of_all(&self.services, facts);
-        let mut swarm = Swarm {
-            loss_facts: &loss_facts,
-            services: self.services.clone(),
-            settled: self.settled_cluster(),
-            options: Options::of(&Specs::default(), self.cluster),
-            restarts: BTreeMap::new(),
-            given_up: BTreeSet::new(),
-        };
+        let mut swarm = Swarm::of(self, &loss_facts);
         let conditions = TaskConditions::new(self.assumptions, facts);
 
         // An interrupted maintenance continues with the node that it has drained. `activated` is `Some` for a drained
@@ -94,13 +92,12 @@ impl Plan<'_> {
         let mut without_data = BTreeSet::new();
         for node in nodes {
             let mut drain = swarm.simulate_drain(node, &self.quorum, conditions);
-            let piled_up = drain.hits.iter().filter(|it| {
-                it.at_once == 0 && it.after > 1 && placement(&self.services[it.service]).len() > 1
-            });
-            let spread_first: Vec<_> = piled_up
+            let piled_up = drain.hits.iter().filter(|it| it.at_once == 0 && it.after > 1);
+            let piled_up = piled_up
                 .map(|it| it.service)
-                .filter(|it| can_spread(&self.services[*it], drain.moves_of(*it)))
-                .collect();
+                .filter(|it| can_spread(&self.services[*it], drain.moves_of(*it)));
+            let spread_first = swarm.able_to_spread(piled_up.collect());
+            let uneven_updates = swarm.uneven_updates(&spread_first);
             if !spread_first.is_empty() {
                 swarm.spread(&spread_first);
                 drain = swarm.simulate_drain(node, &self.quorum, conditions);
@@ -108,7 +105,11 @@ impl Plan<'_> {
 
             limited.extend(swarm.count_restarts(&mut drain));
             forget_abandoned_data(&mut drain, &mut without_data);
-            steps.push(MaintenanceStep { spread_first, ..swarm.apply_step(node, drain) });
+            steps.push(MaintenanceStep {
+                spread_first,
+                uneven_updates,
+                ..swarm.apply_step(node, drain)
+            });
         }
 
         // Swarm does not move tasks back, so a replicated service can end up crowded on fewer nodes. `crowding` grows
@@ -120,9 +121,26 @@ impl Plan<'_> {
             matches!(spec.mode, Mode::Replicated(_))
                 && crowding(&after[*index]) > crowding(&before[*index])
         };
-        let uneven = (0..self.services.len()).filter(is_uneven).collect();
+        let uneven: Vec<_> = (0..self.services.len()).filter(is_uneven).collect();
+        let uneven_updates = swarm.uneven_updates(&uneven);
         let has_pending = swarm.services.iter().any(|it| it.waiting() > 0);
-        Some(Maintenance { steps, before, after, uneven, limited, has_pending })
+        Some(Maintenance { steps, before, after, uneven, uneven_updates, limited, has_pending })
+    }
+
+    /// Returns those of the `forced` services that a forced update may not spread, once the nodes of a `failure` are
+    /// back.
+    #[doc(hidden)]
+    pub fn uneven_updates_after(&self, failure: &Failure, forced: &[usize]) -> Vec<UnevenUpdate> {
+        let may_be_uneven = |it: &DisplacedTask| {
+            forced.contains(&it.service) && spreading::counts_old_tasks(&self.services[it.service])
+        };
+        if !failure.moves.iter().any(may_be_uneven) {
+            return Vec::new();
+        }
+
+        let mut swarm = Swarm::of(self, &[]);
+        swarm.drain_and_restore(&failure.moves);
+        swarm.uneven_updates(forced)
     }
 }
 
@@ -177,8 +195,35 @@ struct Swarm<'a> {
 /// The index of a service, and the slot of one of its tasks.
 type Slot = (usize, Option<u64>);
 
-impl Swarm<'_> {
-    /// Schedules all tasks of these services again, as `docker service update --force` does.
+impl<'a> Swarm<'a> {
+    /// Returns the swarm as it is after the deploy.
+    fn of<'p: 'a>(plan: &Plan<'p>, loss_facts: &'a [LossFacts]) -> Self {
+        Self {
+            loss_facts,
+            services: plan.services.clone(),
+            settled: plan.settled_cluster(),
+            options: Options::of(&Specs::default(), plan.cluster),
+            restarts: BTreeMap::new(),
+            given_up: BTreeSet::new(),
+        }
+    }
+
+    /// Returns those of the `services` that end on several nodes when they are spread.
+    fn able_to_spread(&self, mut services: Vec<usize>) -> Vec<usize> {
+        if !services.is_empty() {
+            let mut spread = self.clone();
+            spread.spread(&services);
+            services.retain(|it| placement(&spread.services[*it]).len() > 1);
+        }
+        services
+    }
+
+    /// Returns those of the `forced` services that a forced update may not spread.
+    fn uneven_updates(&self, forced: &[usize]) -> Vec<UnevenUpdate> {
+        spreading::uneven_updates(forced, &self.services, &self.settled, &self.options)
+    }
+
+    /// Schedules all tasks of these services again, as the commands that spread them do.
     fn spread(&mut self, services: &[usize]) {
         for service in services {
             self.services[*service].tasks.clear();
@@ -212,7 +257,14 @@ impl Swarm<'_> {
         }
 
         let restored = drain.hits.iter().map(|it| self.services[it.service].running()).collect();
-        MaintenanceStep { node, spread_first: Vec::new(), drain, restored, awaited_by }
+        MaintenanceStep {
+            node,
+            spread_first: Vec::new(),
+            uneven_updates: Vec::new(),
+            drain,
+            restored,
+            awaited_by,
+        }
     }
 
     /// Returns the swarm after a drained node is made active, and the services that wait for that, each with its

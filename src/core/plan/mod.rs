@@ -57,6 +57,8 @@ mod quorum;
 mod rejected;
 mod search;
 mod service;
+#[doc(hidden)]
+pub mod spreading;
 mod stacks;
 mod stored_spec;
 mod subnet;

@@ -26,6 +26,8 @@ pub struct ToolEffects {
     pub is_merged: bool,
     /// Whether the tool can attach services to networks that the files do not name.
     pub adds_networks: bool,
+    /// The name of the tool, if it resolves relative paths in its own container.
+    pub resolving_container: Option<&'static str>,
     /// The values that Compose prints in a form that Docker refuses, and that no filter is known to repair.
     pub compose_output: Vec<ComposeOutput>,
     /// The script and the one-based line of a `docker stack rm` that the deploy follows without a pause.

@@ -83,7 +83,7 @@ pub(super) fn addresses(text: &str, expect: ExpectedValue) -> Vec<AddressRanges>
     let expect =
         if is_sentence && expect == ExpectedValue::Host { ExpectedValue::Address } else { expect };
 
-    for mut word in text.split_whitespace() {
+    for mut word in words(text) {
         while let Some((before, rest)) = word.split_once("://") {
             let (list, scheme) = split_scheme(before);
             scanner.add_from_list(list, expect);
@@ -94,6 +94,29 @@ pub(super) fn addresses(text: &str, expect: ExpectedValue) -> Vec<AddressRanges>
         scanner.add_from_list(word, expect);
     }
     scanner.found
+}
+
+/// Splits a text at whitespace, except inside a command that yields a part of a URL. In
+/// `postgres://app:$(cat /run/secrets/db)@db`, the first half alone would make `app` the host.
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    let (mut is_url, mut depth, mut is_in_backticks) = (false, 0_u32, false);
+    let mut previous = ' ';
+    let ends_word = move |sign: char| {
+        match (previous, sign) {
+            (':', '/') => is_url = true,
+            ('$', '(') if is_url => depth += 1,
+            (_, '(') if depth > 0 => depth += 1,
+            (_, ')') => depth = depth.saturating_sub(1),
+            (':', '`') if is_url => is_in_backticks = true,
+            (_, '`') => is_in_backticks = false,
+            _ => {}
+        }
+        previous = sign;
+        let is_end = sign.is_whitespace() && depth == 0 && !is_in_backticks;
+        is_url &= !is_end;
+        is_end
+    };
+    text.split(ends_word).filter(|it| !it.is_empty())
 }
 
 /// Returns the byte range of `part`, which must be a slice of `text`.

@@ -33,7 +33,12 @@ impl Remedy {
         if let Some(service) = orphans::name(rule, names) {
             return Self { rule, severity, help: Some(orphans::with_arguments(help, service, "")) };
         }
-        Self { rule, severity, help: (!has_one_remedy(rule)).then(|| names.removed_from(help)) }
+        let help = match grouping(rule) {
+            Grouping::OneRemedy => None,
+            Grouping::ByPattern => Some(pattern(help)),
+            _ => Some(names.removed_from(help)),
+        };
+        Self { rule, severity, help }
     }
 
     fn of_block(block: &FindingBlock) -> Self {
@@ -42,8 +47,30 @@ impl Remedy {
     }
 }
 
-fn has_one_remedy(rule: Option<&str>) -> bool {
-    rule.is_some_and(|it| rules::definition(it).grouping == Grouping::OneRemedy)
+fn grouping(rule: Option<&str>) -> Grouping {
+    rule.map_or(Grouping::ByHelp, |it| rules::definition(it).grouping)
+}
+
+/// Returns the words of a help without what it quotes. Of a name that is made from an earlier one, the addition stays.
+///
+/// For example, "replace `KEY` with `KEY_FILE: /run/secrets/key`" keeps `_FILE`. It then differs from the help for an
+/// image that needs `KEY__FILE`.
+fn pattern(help: &str) -> String {
+    let mut quoted: Vec<&str> = Vec::new();
+    let mut pattern = String::new();
+    for (index, part) in help.split('`').enumerate() {
+        if index % 2 == 0 {
+            pattern.push_str(part);
+            continue;
+        }
+
+        let name = part.split([':', '=', ' ']).next().unwrap_or(part);
+        if let Some(earlier) = quoted.iter().find(|it| name.contains(**it)) {
+            pattern.push_str(&name.replacen(earlier, "", 1));
+        }
+        quoted.extend((!part.is_empty()).then_some(part));
+    }
+    pattern
 }
 
 /// Groups items by their keys, in order of first appearance. Each group is its first item and the rest.
@@ -163,8 +190,8 @@ impl FindingBlock {
         let is_lookalike = line(self) == line(other)
             && name == self.names.subject
             && self.message != other.message;
-        let says_same =
-            has_one_remedy(self.rule) || is_other_side || statement(self) == statement(other);
+        let is_alike = matches!(grouping(self.rule), Grouping::OneRemedy | Grouping::ByPattern);
+        let says_same = is_alike || is_other_side || statement(self) == statement(other);
         if says_same && !is_lookalike { name } else { Some(other.message.clone()) }
     }
 }

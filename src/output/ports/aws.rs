@@ -7,8 +7,8 @@ use swarm_plan_core::cluster::firewall::Ports;
 use swarm_plan_core::ports::{Matrix, Purpose, Row};
 
 use crate::output::escape_control_chars;
-use crate::output::ports::hcl::{arguments, list, text};
-use crate::output::ports::peers::Clients;
+use crate::output::ports::access::ClientAccess;
+use crate::output::ports::hcl::{arguments, clients_of, given_clients, text};
 use crate::output::ports::words;
 
 const HEAD: &str = "\
@@ -27,12 +27,13 @@ variable \"vpc_id\" {
 ///
 /// Ports between nodes and those of the routing mesh go into `swarm_node`, except for the control port, which only
 /// `swarm_manager` needs. A port in host mode gets its own group, because only the nodes with its tasks need it.
-pub(super) fn write(matrix: &Matrix, clients: &Clients, out: &mut dyn Write) -> io::Result<()> {
+pub(super) fn write(
+    matrix: &Matrix,
+    clients: &ClientAccess,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     write!(out, "{HEAD}")?;
-    let everybody = Clients { v4: vec!["0.0.0.0/0".to_owned()], v6: vec!["::/0".to_owned()] };
-    let clients = if clients.is_everybody() { &everybody } else { clients };
-    let networks = clients.v4.iter().chain(&clients.v6).cloned();
-    writeln!(out, "\nlocals {{\n  swarm_clients = {}\n}}", list(networks))?;
+    writeln!(out, "\nlocals {{\n  swarm_clients = {}\n}}", given_clients(clients))?;
 
     group(out, "swarm_node", "nodes of the swarm")?;
     group(out, "swarm_manager", "managers of the swarm")?;
@@ -49,13 +50,13 @@ pub(super) fn write(matrix: &Matrix, clients: &Clients, out: &mut dyn Write) -> 
     for row in &matrix.rows {
         match &row.purpose {
             Purpose::Control => inner(row, "swarm_manager", out)?,
-            Purpose::Ingress(_) => outer(row, "swarm_node", out)?,
+            Purpose::Ingress(_) => outer(row, "swarm_node", clients, out)?,
             Purpose::Host(_) => {
                 let name = format!("swarm_{}", label(row));
                 let nodes = escape_control_chars(&words::to(matrix, row)).into_owned();
                 writeln!(out, "\n# For the port in host mode. Its tasks now run on: {nodes}")?;
                 group_only(out, &name, &format!("host mode {}", words::plain(&row.purpose)))?;
-                outer(row, &name, out)?;
+                outer(row, &name, clients, out)?;
             }
             _ => inner(row, "swarm_node", out)?,
         }
@@ -103,14 +104,14 @@ fn inner(row: &Row, group: &str, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "}}")
 }
 
-fn outer(row: &Row, group: &str, out: &mut dyn Write) -> io::Result<()> {
+fn outer(row: &Row, group: &str, clients: &ClientAccess, out: &mut dyn Write) -> io::Result<()> {
     let name = format!("published_{}", label(row));
     let name = if matches!(row.purpose, Purpose::Host(_)) { format!("{name}_host") } else { name };
     writeln!(out, "\nresource \"aws_vpc_security_group_ingress_rule\" \"{name}\" {{")?;
 
     let either = |is: &str, other: &str| format!("strcontains(each.value, \":\") ? {is} : {other}");
     let mut them = vec![
-        ("for_each", "toset(local.swarm_clients)".to_owned()),
+        ("for_each", format!("toset({})", clients_of(row, clients))),
         ("security_group_id", format!("aws_security_group.{group}.id")),
         ("cidr_ipv4", either("null", "each.value")),
         ("cidr_ipv6", either("each.value", "null")),

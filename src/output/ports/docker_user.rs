@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use swarm_plan_core::ports::{Matrix, Row};
 
 use crate::output::escape_control_chars;
-use crate::output::ports::peers::Clients;
+use crate::output::ports::access::ClientAccess;
 use crate::output::ports::words;
 
 /// Writes the script. It closes the `forbidden` ports to everyone.
@@ -16,7 +16,7 @@ use crate::output::ports::words;
 pub(super) fn write(
     matrix: &Matrix,
     forbidden: &[Row],
-    clients: &Clients,
+    clients: &ClientAccess,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     writeln!(
@@ -31,13 +31,13 @@ pub(super) fn write(
     )?;
 
     let rows: Vec<&Row> = matrix.rows.iter().filter(|it| !it.purpose.is_inner()).collect();
-    if clients.is_everybody() {
-        writeln!(out, "\n# Everyone can use these ports. To limit them, add `--clients NETWORK`.")?;
+    if clients.given.is_everybody() {
+        let ports =
+            if clients.limits.is_empty() { "these ports" } else { "the ports without rules" };
+        writeln!(out, "\n# Everyone can use {ports}. To limit them, add `--clients NETWORK`.")?;
     }
 
-    for (program, networks) in
-        [("iptables-restore", &clients.v4), ("ip6tables-restore", &clients.v6)]
-    {
+    for (program, is_ipv6) in [("iptables-restore", false), ("ip6tables-restore", true)] {
         writeln!(out, "\n{program} --noflush <<'END'\n*filter\n:DOCKER-USER - [0:0]")?;
         for row in forbidden {
             // No network is allowed.
@@ -47,8 +47,8 @@ pub(super) fn write(
             let to = words::to(matrix, row);
             let name = words::plain(&row.purpose);
             writeln!(out, "# {}: {name}, on {}", row.ports, escape_control_chars(&to))?;
-            if !clients.is_everybody() {
-                rules(row, networks, out)?;
+            if let Some(limit) = clients.limit(row) {
+                rules(row, if is_ipv6 { &limit.v6 } else { &limit.v4 }, out)?;
             }
         }
         writeln!(out, "-A DOCKER-USER -j RETURN\nCOMMIT\nEND")?;

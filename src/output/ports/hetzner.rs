@@ -6,8 +6,9 @@ use std::io::{self, Write};
 use swarm_plan_core::ports::{Matrix, Purpose, Row};
 
 use crate::output::escape_control_chars;
-use crate::output::ports::hcl::{arguments, list, text};
-use crate::output::ports::peers::{Clients, Peers};
+use crate::output::ports::access::ClientAccess;
+use crate::output::ports::hcl::{arguments, clients_of, given_clients, list, text};
+use crate::output::ports::peers::Peers;
 use crate::output::ports::words;
 
 const HEAD: &str = "\
@@ -27,34 +28,34 @@ const HEAD: &str = "\
 pub(super) fn write(
     matrix: &Matrix,
     peers: &Peers,
-    clients: &Clients,
+    clients: &ClientAccess,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     write!(out, "{HEAD}")?;
     let nodes = peers.all().map(|it| format!("{it}/{}", if it.is_ipv4() { 32 } else { 128 }));
-    let everybody = ["0.0.0.0/0".to_owned(), "::/0".to_owned()];
-    let named = clients.v4.iter().chain(&clients.v6);
-    let clients: Vec<&String> =
-        if clients.is_everybody() { everybody.iter().collect() } else { named.collect() };
 
     writeln!(out, "locals {{")?;
-    let lists =
-        [("swarm_nodes", list(nodes)), ("swarm_clients", list(clients.into_iter().cloned()))];
+    let lists = [("swarm_nodes", list(nodes)), ("swarm_clients", given_clients(clients))];
     arguments(out, "  ", &lists)?;
     writeln!(out, "}}")?;
 
     let rows_for = |is_wanted: fn(&Purpose) -> bool| {
         matrix.rows.iter().filter(move |row| is_wanted(&row.purpose))
     };
-    firewall(out, "swarm_manager", rows_for(|it| *it == Purpose::Control))?;
-    firewall(out, "swarm_node", rows_for(|it| !matches!(it, Purpose::Control | Purpose::Host(_))))?;
+    firewall(out, "swarm_manager", clients, rows_for(|it| *it == Purpose::Control))?;
+    firewall(
+        out,
+        "swarm_node",
+        clients,
+        rows_for(|it| !matches!(it, Purpose::Control | Purpose::Host(_))),
+    )?;
 
     for row in rows_for(|it| matches!(it, Purpose::Host(_))) {
         let to = escape_control_chars(&words::to(matrix, row)).into_owned();
         let transport = words::transport(&row.ports).unwrap_or_default();
         writeln!(out, "\n# For the port in host mode. Its tasks now run on: {to}")?;
         let name = format!("swarm_{transport}_{}", words::numbers(&row.ports, "_"));
-        write_firewall_resource(out, &name, std::iter::once(row))?;
+        write_firewall_resource(out, &name, clients, std::iter::once(row))?;
     }
     Ok(())
 }
@@ -62,10 +63,11 @@ pub(super) fn write(
 fn firewall<'r>(
     out: &mut dyn Write,
     name: &str,
+    clients: &ClientAccess,
     rows: impl Iterator<Item = &'r Row<'r>>,
 ) -> io::Result<()> {
     writeln!(out)?;
-    write_firewall_resource(out, name, rows)
+    write_firewall_resource(out, name, clients, rows)
 }
 
 /// Writes an `hcloud_firewall` resource with a rule for each row, which is a port or a range of ports.
@@ -75,6 +77,7 @@ fn firewall<'r>(
 fn write_firewall_resource<'r>(
     out: &mut dyn Write,
     name: &str,
+    clients: &ClientAccess,
     rows: impl Iterator<Item = &'r Row<'r>>,
 ) -> io::Result<()> {
     writeln!(out, "resource \"hcloud_firewall\" \"{name}\" {{")?;
@@ -91,9 +94,12 @@ fn write_firewall_resource<'r>(
         if transport.is_some() {
             rule.push(("port", text(&words::numbers(&row.ports, "-"))));
         }
-        let sources =
-            if row.purpose.is_inner() { "local.swarm_nodes" } else { "local.swarm_clients" };
-        rule.push(("source_ips", sources.to_owned()));
+        let sources = if row.purpose.is_inner() {
+            "local.swarm_nodes".to_owned()
+        } else {
+            clients_of(row, clients)
+        };
+        rule.push(("source_ips", sources));
         rule.push(("description", text(&words::plain(&row.purpose))));
 
         writeln!(out, "\n  rule {{")?;

@@ -4,6 +4,7 @@
 //! Start with `report`, which each format takes. The firewalls share `peers` for addresses, `script` for shell
 //! scripts, and `hcl` for Terraform.
 
+mod access;
 mod aws;
 mod docker_user;
 mod firewalld;
@@ -23,10 +24,12 @@ mod words;
 
 use std::io;
 
+use swarm_plan_core::cluster::firewall::Ports;
 use swarm_plan_core::ports::{Matrix, Row};
 use termcolor::WriteColor;
 
 use crate::output::escape_control_chars;
+use crate::output::ports::access::ClientAccess;
 
 pub(crate) use objection::PortFindings;
 pub use peers::{Clients, Peers};
@@ -65,7 +68,8 @@ impl Firewall {
     }
 
     /// Writes the rules of this firewall for the ports in `matrix`. `peers` are the addresses of the nodes, and
-    /// `clients` the networks that may use the published ports.
+    /// `clients` the networks that may use the published ports. If it is empty, each port keeps the sources that the
+    /// inventory allows.
     ///
     /// `objections` are the findings about published ports. A port with an error is forbidden, and the rules block it
     /// or leave it out if the firewall allows that. A comment at the end says what happens to each such port.
@@ -80,6 +84,7 @@ impl Firewall {
         let mut allowed = matrix.clone();
         let forbidden: Vec<Row> =
             allowed.rows.extract_if(.., |it| objections.forbids(it)).collect();
+        let clients = &ClientAccess::read(&mut allowed, clients);
 
         match self {
             // Published ports bypass these two firewalls, so they cannot close a forbidden one.
@@ -93,9 +98,25 @@ impl Firewall {
             Self::TerraformHetzner => hetzner::write(&allowed, peers, clients, out),
         }?;
 
-        self.remarks(matrix, objections)
-            .iter()
-            .try_for_each(|it| writeln!(out, "\n# {}", escape_control_chars(it)))
+        let mut remarks =
+            self.remarks(matrix, objections).into_iter().chain(self.lost_limits(clients));
+        remarks.try_for_each(|it| writeln!(out, "\n# {}", escape_control_chars(&it)))
+    }
+
+    /// Names each limit of the inventory that the rules do not keep.
+    fn lost_limits(self, clients: &ClientAccess) -> Vec<String> {
+        let remark = |(ports, limit): &(Ports, Clients)| {
+            let sources = limit.all().collect::<Vec<_>>().join(", ");
+            let sources = if sources.is_empty() { "nodes without an address" } else { &sources };
+            let effect = match self {
+                Self::Ufw | Self::Firewalld => "This firewall cannot keep that limit.",
+                _ if !clients.given.is_everybody() => "`--clients` overrides that.",
+                _ if limit.all().next().is_none() => "The rules open it to nobody.",
+                _ => return None,
+            };
+            Some(format!("The inventory opens {ports} only to {sources}. {effect}"))
+        };
+        clients.limits.iter().filter_map(remark).collect()
     }
 
     /// Says what the rules do with each port that `check` objects to.

@@ -3,11 +3,13 @@
 
 use std::io::{self, Write};
 
+use indexmap::IndexMap;
 use swarm_plan_core::cluster::firewall::Ports;
 use swarm_plan_core::ports::{Matrix, Row};
 
 use crate::output::escape_control_chars;
-use crate::output::ports::peers::{Clients, Peers};
+use crate::output::ports::access::ClientAccess;
+use crate::output::ports::peers::Peers;
 use crate::output::ports::words;
 
 const HEAD: &str = "\
@@ -24,6 +26,13 @@ delete table inet swarm_plan
 table inet swarm_plan {
 ";
 
+/// Published ports that only some clients may use.
+struct LimitedRow<'a> {
+    row: &'a Row<'a>,
+    /// The name of the two sets of those clients, without the final `4` or `6`.
+    sets_name: String,
+}
+
 /// Writes the table. It closes the `forbidden` ports to everyone.
 ///
 /// The chain `input` limits the swarm's own ports to the nodes. Docker forwards published ports, so they need the
@@ -32,31 +41,46 @@ pub(super) fn write(
     matrix: &Matrix,
     forbidden: &[Row],
     peers: &Peers,
-    clients: &Clients,
+    clients: &ClientAccess,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     write!(out, "{HEAD}")?;
     set(out, "nodes4", "ipv4_addr", &peers.v4.iter().map(ToString::to_string).collect::<Vec<_>>())?;
     set(out, "nodes6", "ipv6_addr", &peers.v6.iter().map(ToString::to_string).collect::<Vec<_>>())?;
-    let limits_clients = !clients.is_everybody();
-    if limits_clients {
-        set(out, "clients4", "ipv4_addr; flags interval; auto-merge", &clients.v4)?;
-        set(out, "clients6", "ipv6_addr; flags interval; auto-merge", &clients.v6)?;
-    }
-
     let (between_nodes, published_rows): (Vec<&Row>, Vec<&Row>) =
         matrix.rows.iter().partition(|it| it.purpose.is_inner());
-    let limited = if limits_clients { &published_rows[..] } else { &[] };
-    write_input_chain(&between_nodes, limited, forbidden, out)?;
+
+    // The ports share the sets of `--clients`. A port that the inventory limits has its own.
+    let mut sets = IndexMap::new();
+    if !clients.given.is_everybody() {
+        sets.insert("clients".to_owned(), clients.given);
+    }
+    let mut limited = Vec::new();
+    for &row in published_rows.iter().filter(|it| clients.limit(it).is_some()) {
+        let mut sets_name = "clients".to_owned();
+        if let Some(own) = clients.own_limit(row) {
+            let transport = words::transport(&row.ports).unwrap_or_default();
+            sets_name = format!("{transport}_{}_clients", words::numbers(&row.ports, "_"));
+            sets.insert(sets_name.clone(), own);
+        }
+        limited.push(LimitedRow { row, sets_name });
+    }
+    for (name, networks) in sets {
+        set(out, &format!("{name}4"), "ipv4_addr; flags interval; auto-merge", &networks.v4)?;
+        set(out, &format!("{name}6"), "ipv6_addr; flags interval; auto-merge", &networks.v6)?;
+    }
+
+    write_input_chain(&between_nodes, &limited, forbidden, out)?;
     if !limited.is_empty() || !forbidden.is_empty() {
-        write_forward_chain(matrix, limited, forbidden, out)?;
+        write_forward_chain(matrix, &limited, forbidden, out)?;
     }
     writeln!(out, "}}")?;
 
-    if !limits_clients && !published_rows.is_empty() {
+    if limited.len() < published_rows.len() {
+        let other = if limited.is_empty() { "" } else { "other " };
         writeln!(
             out,
-            "\n# Everyone can use the published ports: Docker forwards them, so `input` does not see them.\n\
+            "\n# Everyone can use the {other}published ports: Docker forwards them, so `input` does not see them.\n\
              # To limit them, add `--clients NETWORK`."
         )?;
     }
@@ -71,7 +95,7 @@ pub(super) fn write(
 /// ones to nobody.
 fn write_input_chain(
     inner: &[&Row],
-    limited: &[&Row],
+    limited: &[LimitedRow],
     forbidden: &[Row],
     out: &mut dyn Write,
 ) -> io::Result<()> {
@@ -103,10 +127,10 @@ fn write_input_chain(
             matched(&row.ports, "dport")
         )?;
     }
-    for row in limited {
+    for LimitedRow { row, sets_name } in limited {
         writeln!(
             out,
-            "\t\tip6 saddr != @clients6 ct direction original {} counter drop",
+            "\t\tip6 saddr != @{sets_name}6 ct direction original {} counter drop",
             matched(&row.ports, "dport")
         )?;
     }
@@ -120,7 +144,7 @@ fn write_input_chain(
 /// transport protocol has no port to match, and is skipped.
 fn write_forward_chain(
     matrix: &Matrix,
-    rows: &[&Row],
+    rows: &[LimitedRow],
     forbidden: &[Row],
     out: &mut dyn Write,
 ) -> io::Result<()> {
@@ -137,7 +161,7 @@ fn write_forward_chain(
         )?;
     }
 
-    for row in rows {
+    for LimitedRow { row, sets_name } in rows {
         let Some(transport) = words::transport(&row.ports) else { continue };
         let ports = words::numbers(&row.ports, "-");
         let name = words::plain(&row.purpose);
@@ -147,10 +171,10 @@ fn write_forward_chain(
             row.ports,
             escape_control_chars(&words::to(matrix, row))
         )?;
-        for (family, name) in [("ip", "clients4"), ("ip6", "clients6")] {
+        for (family, version) in [("ip", 4), ("ip6", 6)] {
             writeln!(
                 out,
-                "\t\tct status dnat ct direction original meta l4proto {transport} ct original proto-dst {ports} {family} saddr != @{name} counter drop"
+                "\t\tct status dnat ct direction original meta l4proto {transport} ct original proto-dst {ports} {family} saddr != @{sets_name}{version} counter drop"
             )?;
         }
     }

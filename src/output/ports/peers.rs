@@ -52,19 +52,28 @@ impl Clients {
     pub fn read(texts: &[String]) -> Result<Self, &str> {
         let mut clients = Self::default();
         for text in texts {
-            let (address, length) = match Address::read(text) {
-                Some(Address::Single(it)) => (it, if it.is_ipv4() { 32 } else { 128 }),
-                Some(Address::Network(it, length)) => (it, length),
-                None => return Err(text),
-            };
-
-            let of = if address.is_ipv4() { &mut clients.v4 } else { &mut clients.v6 };
-            let network = format!("{}/{length}", masked(address, length));
-            if !of.contains(&network) {
-                of.push(network);
-            }
+            clients.add(&Address::read(text).ok_or(text.as_str())?);
         }
         Ok(clients)
+    }
+
+    /// Adds an address or a network, unless it is listed.
+    pub(super) fn add(&mut self, source: &Address) {
+        let (address, length) = match *source {
+            Address::Single(it) => (it, if it.is_ipv4() { 32 } else { 128 }),
+            Address::Network(it, length) => (it, length),
+        };
+
+        let of = if address.is_ipv4() { &mut self.v4 } else { &mut self.v6 };
+        let network = format!("{}/{length}", masked(address, length));
+        if !of.contains(&network) {
+            of.push(network);
+        }
+    }
+
+    /// Returns all networks, IPv4 first.
+    pub(super) fn all(&self) -> impl Iterator<Item = String> {
+        self.v4.iter().chain(&self.v6).cloned()
     }
 
     /// Returns whether access is unrestricted.

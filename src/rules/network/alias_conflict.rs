@@ -86,7 +86,7 @@ pub(crate) const RULE: Rule = Rule {
         Check::Stack(check_aliases_in_stack),
         Check::Stack(check_names_across_stacks),
     ]),
-    grouping: Grouping::OneRemedy,
+    grouping: Grouping::ByPattern,
     can_rise_to: Some(Severity::Warning),
     ..Rule::DEFAULT
 };

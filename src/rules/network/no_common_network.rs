@@ -55,9 +55,7 @@ use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{
-    Absence, Check, Group, Grouping, Rule, RuleContext, RuleImpact,
-};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::references::{called_service_removed, nginx_upstream_unresolved};
 
 pub(crate) const RULE: Rule = Rule {
@@ -68,7 +66,6 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Breaks,
     check: Check::Service(check),
     covered_by: &[called_service_removed::RULE.id, nginx_upstream_unresolved::RULE.id],
-    grouping: Grouping::OneRemedy,
     can_be_info: true,
     absence: Absence::Specific,
     ..Rule::DEFAULT

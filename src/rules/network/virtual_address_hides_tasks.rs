@@ -83,7 +83,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Several(&[Check::Stack(check), Check::Service(check_labels)]),
-    grouping: Grouping::OneRemedy,
+    grouping: Grouping::ByPattern,
     absence: Absence::Specific,
     ..Rule::DEFAULT
 };

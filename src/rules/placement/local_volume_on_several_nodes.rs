@@ -48,7 +48,7 @@ use swarm_plan_core::image::Kind;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
-use crate::models::constraints::has_unknown_constraint;
+use crate::models::constraints::has_unread_constraint;
 use crate::models::message_format::backticked;
 use crate::models::mounts::{data_mount, is_writable, local_volume};
 use crate::models::services::{known_replica_count, recognized_image};
@@ -89,7 +89,7 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
     let Some(volume) = mounts.find_map(|it| local_volume(it, deployment.stack)) else { return };
 
     let nodes = nodes_matching_constraints(service, deployment.cluster);
-    if nodes.len() < 2 || has_unknown_constraint(service) {
+    if nodes.len() < 2 || has_unread_constraint(service) {
         return;
     }
 

@@ -300,8 +300,7 @@ fn missing_external(reporter: &mut ProblemReporter, object: Object, name: &str, 
         Object::Volume => return,
     };
 
-    reporter
-        .emit_with(rule, |context| files::absent(&context.swarm_selection(), object, name, known));
+    reporter.emit_with(rule, |context| files::absent(object, name, known, context));
 }
 
 /// Describes a variable whose value is not of the `wanted` type.

@@ -5,7 +5,7 @@ use swarm_plan_core::source::{Span, Unreadable};
 use swarm_plan_core::stack::problem::Object;
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::files::is_same_secret;
 use crate::models::message_format::backticked_short_list;
 use crate::models::message_format::{
@@ -20,6 +20,7 @@ use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::{FindingWording, words};
 use crate::rules::shared::fixes::{declare, is_shared_network};
+use crate::rules::swarm::network_of_another_stack;
 
 /// Describes an unreadable env file. If Git ignores it, the finding is milder, because the
 /// deploying machine can have it.
@@ -269,16 +270,24 @@ fn declaring_help(object: Object, name: &str, is_shared: bool, unused: &[&str]) 
 
 /// Describes an external object that does not exist in the swarm.
 pub(super) fn absent(
-    swarm: &SwarmSelection,
     object: Object,
     name: &str,
     known: &[String],
+    context: &RuleContext,
 ) -> FindingWording {
     let content = if matches!(object, Object::Config | Object::Secret) { "FILE" } else { "" };
-    let how = SuggestedCommand::create(swarm, object).argument(name).text(content);
+    let how =
+        SuggestedCommand::create(&context.swarm_selection(), object).argument(name).text(content);
 
+    // If the network were created by hand, Docker would refuse the stack that defines it.
+    let stack = context.stack().filter(|_| object == Object::Network);
+    let help = match stack.and_then(|it| network_of_another_stack::creator(name, it)) {
+        Some(other) => {
+            format!("deploy {} first, which creates this network", backticked(&other.file)).into()
+        }
+        None => did_you_mean_of_swarm(name, known).unwrap_or_else(|| format!("run `{how}`").into()),
+    };
     let object = object.word();
-    let help = did_you_mean_of_swarm(name, known).unwrap_or_else(|| format!("run `{how}`").into());
     words(format!("{object} {} does not exist in the swarm", backticked(name)), help)
 }
 

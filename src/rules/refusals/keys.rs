@@ -10,6 +10,7 @@ use crate::models::message_format::{backticked, did_you_mean_help};
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment};
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::near;
 use crate::rules::override_file::is_part;
@@ -132,10 +133,16 @@ pub(super) fn no_image(problem: &Problem, context: &RuleContext) -> Option<Findi
         return Some(words(message, did_you_mean_help(meant)));
     }
 
-    Some(words(
-        message,
-        "add `image`\nor, if another file of the stack has it, pass both files with `-c`",
-    ))
+    let has_build =
+        context.readonly_entry_at(problem.span).is_some_and(|it| it.node().get("build").is_some());
+    let add = if has_build {
+        "add `image`, and build and push it before the deploy; Swarm ignores `build`"
+    } else {
+        "add `image`"
+    };
+    let merge =
+        Help::from("pass both files with `-c`").provided("another file of the stack has it");
+    Some(words(message, Help::from(add).or(merge)))
 }
 
 /// Whether a service has a misspelled `image`, or one that is a list or a mapping.

@@ -55,7 +55,7 @@ use swarm_plan_core::stack::nodes::{HoldsOnNodes, NodeSigns, SwarmNodes};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
-use crate::models::constraints::has_unknown_constraint;
+use crate::models::constraints::has_unread_constraint;
 use crate::models::services::{
     backticked_name, host_port, known_replica_count, published_port_location, start_first_setting,
 };
@@ -122,7 +122,7 @@ fn on_known_nodes(
 fn is_candidate(service: &Service) -> bool {
     service.ports.iter().any(|it| host_port(it).is_some())
         && known_replica_count(service) == Some(1)
-        && !has_unknown_constraint(service)
+        && !has_unread_constraint(service)
 }
 
 /// Whether a spec publishes a host port on at most one node, which an update can exchange for another.

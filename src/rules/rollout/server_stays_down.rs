@@ -67,7 +67,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Several(&[Check::Service(check_program), Check::Change(check_tasks)]),
-    grouping: Grouping::OneRemedy,
+    grouping: Grouping::ByPattern,
     can_be_info: true,
     ..Rule::DEFAULT
 };

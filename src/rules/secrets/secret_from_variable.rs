@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Info,
     impact: RuleImpact::Exposes,
     check: Check::Service(check),
-    grouping: Grouping::OneRemedy,
+    grouping: Grouping::ByPattern,
     ..Rule::DEFAULT
 };
 

@@ -66,7 +66,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::Exposes,
     check: Check::Exposure(check),
-    grouping: Grouping::OneRemedy,
+    grouping: Grouping::ByPattern,
     can_be_info: true,
     ..Rule::DEFAULT
 };

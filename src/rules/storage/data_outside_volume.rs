@@ -64,7 +64,7 @@ use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{
-    Absence, ChangeRole, Check, Group, Grouping, Rule, RuleContext, RuleImpact,
+    Absence, ChangeRole, Check, Group, Rule, RuleContext, RuleImpact,
 };
 
 pub(crate) const RULE: Rule = Rule {
@@ -75,7 +75,6 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Breaks,
     check: Check::Service(check),
     absence: Absence::Common,
-    grouping: Grouping::OneRemedy,
     can_be_info: true,
     needs_registry: true,
     in_change: ChangeRole::EachRestart,

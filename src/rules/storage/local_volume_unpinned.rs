@@ -34,7 +34,8 @@
 //!   data: {}
 //! ```
 //!
-//! Alternatively, move the data to storage that every node can reach, such as an NFS volume.
+//! Alternatively, move the data to storage that every node can reach, such as an NFS volume. Define it in the stack
+//! file, because `docker volume create` creates it on only one node.
 //!
 //! ## Source
 //!
@@ -42,11 +43,13 @@
 //! empty one on each other node.
 
 use swarm_plan_core::image::Kind;
+use swarm_plan_core::image::build::ScriptedVolume;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::nodes::SwarmNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::constraints::has_invalid_constraint;
 use crate::models::message_format::backticked;
 use crate::models::mounts::{data_mount, is_writable, local_volume};
 use crate::models::mounts::{find_volume_declaration, may_be_per_task, volume_source};
@@ -65,10 +68,10 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Storage,
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
-    check: Check::Service(check),
+    check: Check::Several(&[Check::Service(check), Check::Service(check_scripted)]),
     covered_by: &[super::volume_shared_by_services::RULE.id],
     absence: Absence::Common,
-    grouping: Grouping::OneRemedy,
+    grouping: Grouping::ByPattern,
     can_be_info: true,
     in_table: Some("can move away from its data"),
     ..Rule::DEFAULT
@@ -81,7 +84,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     // `local-volume-on-several-nodes` names the nodes that constraints allow.
     let is_left_to_other_rule =
         matches!(nodes, SwarmNodes::Known { .. }) && !service.constraints().is_empty();
-    if can_move == HoldsOnNodes::No || is_left_to_other_rule {
+    if can_move == HoldsOnNodes::No || is_left_to_other_rule || has_invalid_constraint(service) {
         return;
     }
 
@@ -117,6 +120,58 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if known_replica_count(service) == Some(1) {
         finding.help_before_first_deploy(with_alternative("add a `node.hostname` constraint"));
     }
+}
+
+/// Reports an NFS or SMB volume that the deploy script creates on one node, although the service can run on another.
+fn check_scripted(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    let mut mounts = service.volumes.iter().filter_map(volume_source);
+    let Some((volume, command)) = mounts.find_map(|it| Some((it, creating_command(it, stack)?)))
+    else {
+        return;
+    };
+    // Only a manager can run the deploy.
+    let nodes = &stack.context.nodes;
+    let can_leave = if nodes.force_off_manager(service) {
+        HoldsOnNodes::Yes
+    } else {
+        nodes.has_several_nodes_for(service)
+    };
+    if can_leave == HoldsOnNodes::No || has_invalid_constraint(service) {
+        return;
+    }
+
+    let message = format!(
+        "{} creates {} on only one node, but {} can run on others",
+        command.location,
+        backticked(&command.name),
+        backticked_name(service)
+    );
+    let help = Help::from(
+        "replace `external` with the options of that command as `driver_opts`, and use a new name",
+    )
+    .or("run that command on every node, after removing any local volume of this name")
+    .with_caveat(
+        "Tasks on other nodes may have written to local volumes, so save those files first.",
+    );
+    // Someone may have created it on the other nodes by hand.
+    context
+        .draft_assuming_nodes(can_leave)
+        .assuming(Assumption::Likely)
+        .report(volume, message)
+        .note("Each other node creates an empty local volume with this name.")
+        .help(help);
+}
+
+/// Returns the command with which the deploy creates the external volume of a mount on one node.
+fn creating_command<'a>(source: &Text, stack: &'a Stack) -> Option<&'a ScriptedVolume> {
+    let commands = &stack.context.builds.network_volumes;
+    if commands.is_empty() {
+        return None;
+    }
+    let volume =
+        find_volume_declaration(stack, &source.value).filter(|it| is_true(&it.external))?;
+    let name = volume.value.name.as_ref().unwrap_or(source);
+    commands.iter().find(|it| it.name == name.value)
 }
 
 /// Returns a volume that stays on its node when a task moves, preferably that of `data`, and what this assumes.
@@ -165,7 +220,7 @@ fn own_volume<'a>(mount: &'a Mount, stack: &Stack) -> Option<(&'a Text, Own)> {
     match (is_true(&volume.external), may_be_per_task(volume)) {
         _ if !is_plain || name.starts_with("group:") => None,
         (false, true) if name.contains(".Task.Slot") => Some((source, Own::PerSlot)),
-        (true, false) => Some((source, Own::External)),
+        (true, false) if creating_command(source, stack).is_none() => Some((source, Own::External)),
         _ => None,
     }
 }

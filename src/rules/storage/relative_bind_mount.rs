@@ -111,10 +111,16 @@ fn report(
 ) {
     // The message has the path as it is written, because the absolute one depends on the machine that deploys.
     let written = source_part(context.text(source.span()));
-    let message = format!(
-        "{} is a path on the machine that deploys, but every node must have it",
-        backticked_path(written)
-    );
+    let path = backticked_path(written);
+    let tool = stack.tool.resolving_container;
+    let message = match tool {
+        Some(tool) => {
+            format!("{path} is a path in the container of {tool}, but the node must have it")
+        }
+        None => {
+            format!("{path} is a path on the machine that deploys, but every node must have it")
+        }
+    };
 
     // `./data` works as long as the task runs on the manager that deploys, so the level depends on how likely it is to
     // run elsewhere. It is a warning if the service must (`must_leave`), as with `node.role == worker`, or if several
@@ -130,15 +136,17 @@ fn report(
         && matches!(nodes, SwarmNodes::Assumed(it) if it.is_sign_elsewhere && it.is_complete);
     let help = help(service, mount, can_move, context);
     let patch = replace_with_config(service, mount, written, context);
-    // If the client runs outside the swarm, even a single node lacks the path.
-    let is_remote = stack.context.builds.has_remote_client;
+    // If the client runs outside the swarm or in a container, even a single node lacks the path.
+    let is_remote = stack.context.builds.has_remote_client || tool.is_some();
     let may_lack_path = if is_remote { HoldsOnNodes::Yes } else { can_move };
     let finding = context
         .draft_assuming_nodes(may_lack_path)
         .mild_unless_added_if(may_stay && !is_remote)
         .downgrade_if(may_lack_path == HoldsOnNodes::No, Severity::Info)
         .report(source, message);
-    finding.note(if is_remote {
+    finding.note(if tool.is_some() {
+        "The tool resolves the path in its own copy of the files, and Docker does not copy them to the node."
+    } else if is_remote {
         "The deploy runs the Docker client outside the swarm, and Docker does not copy the files."
     } else {
         "Docker resolves the path on the machine that runs the deploy, not on the node."

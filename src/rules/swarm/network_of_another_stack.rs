@@ -3,7 +3,8 @@
 //! ## Why
 //!
 //! A network with an explicit `name` belongs to the first stack that creates it. If another stack defines a network
-//! with the same name, its deployment fails because the network already exists.
+//! with the same name, its deployment fails because the network already exists. It also fails if the deploy script
+//! first creates the network with `docker network create`.
 //!
 //! ## Example
 //!
@@ -52,6 +53,7 @@ use crate::models::message_format::backticked;
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, FailureScope, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::claims::second_is_refused;
 use std::collections::BTreeSet;
@@ -95,6 +97,7 @@ impl NeighborKey for Use {
 
 fn check(stack: &Stack, context: &mut RuleContext) {
     check_prefixes(stack, context);
+    check_script(stack, context);
     for name in created(stack) {
         let mut creators = stack.neighborhood().stacks(Use::Creates(name.value.clone()));
         let Some((other, tie)) = creators.next() else { continue };
@@ -115,6 +118,39 @@ fn check(stack: &Stack, context: &mut RuleContext) {
              {0} already exists",
             name.value
         ));
+    }
+}
+
+/// Returns a stack of the swarm whose deploy creates the network with this name.
+pub(crate) fn creator<'a>(network: &str, stack: &'a Stack) -> Option<&'a NeighborStack> {
+    let keys = [Use::Creates(network.to_owned()), Use::Joins(network.to_owned())];
+    let users = keys.into_iter().flat_map(|it| stack.neighborhood().stacks(it));
+    users.map(|(other, _)| other).find(|it| it.creates(network))
+}
+
+/// Reports a network that the stack defines, although its deploy script has just created it.
+fn check_script(stack: &Stack, context: &mut RuleContext) {
+    let own = stack.networks.iter().filter(|it| it.external.is_none());
+    for network in own {
+        let name = network.real_name(&stack.context.stack_name);
+        let mut commands = stack.context.builds.networks.iter();
+        let Some(command) = commands.find(|it| it.name == name && !it.has_stack_label) else {
+            continue;
+        };
+        if !stack.services.iter().any(|it| it.is_on_network(&network.name)) {
+            continue;
+        }
+
+        // If the stack has created the network before, only the command fails, which a script can tolerate.
+        context
+            .draft()
+            .assuming(Assumption::Likely)
+            .report(&network.name, format!("{} creates the network {} before the stack does", command.location, backticked(&name)))
+            .note("Docker refuses to deploy a stack if one of its networks exists and does not belong to it.")
+            .help(
+                Help::from(format!("declare it with only `external: true` and `name: {name}`"))
+                    .or(Help::from("remove the command").provided("it has not created the network yet")),
+            );
     }
 }
 

@@ -1,5 +1,6 @@
 //! The sections of a plan about node failures.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::io;
 use std::mem::discriminant;
@@ -11,6 +12,7 @@ use swarm_plan_core::plural::format_count;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::plan::SwarmPlan;
+use crate::output::plan::maintenance::fallback::SpreadFallback;
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::wording::{self, FailureRow};
 use crate::output::status_symbols::StatusSymbol;
@@ -85,11 +87,25 @@ fn write_rebalance_advice(
     for name in spelled_out {
         page.command(2, &SuggestedCommand::restart_service(swarm, name).to_string())?;
     }
-    if others.is_empty() {
-        Ok(())
-    } else {
-        page.line(0, &format!("Do the same for {}.", join_abbreviated(others)))
+    if !others.is_empty() {
+        page.line(0, &format!("Do the same for {}.", join_abbreviated(others)))?;
     }
+
+    // A service can be uneven after several failures. The one that moves most of its tasks needs the most replicas.
+    let forced: Vec<usize> = services.into_iter().collect();
+    let updates = failures.iter().take(MOST).flat_map(|it| plan.uneven_updates_after(it, &forced));
+    let mut updates: Vec<_> = updates.collect();
+    updates.sort_by_key(|it| (it.service, Reverse(it.scale_up_to)));
+    updates.dedup_by_key(|it| it.service);
+    for update in updates.iter().take(MAX_COMMANDS) {
+        SpreadFallback::new(plan, swarm, *update).write(page)?;
+    }
+    let others: Vec<&str> =
+        updates.iter().skip(MAX_COMMANDS).map(|it| plan.services[it.service].name).collect();
+    if !others.is_empty() {
+        page.line(0, &format!("It may also not spread {}.", join_abbreviated(&others)))?;
+    }
+    Ok(())
 }
 
 /// Writes the section of `--show failures`: a table of how many tasks of each service survive each simulated failure,

@@ -26,7 +26,8 @@ pub(super) fn write(report: &SwarmMaintenance, page: &mut TerminalPage) -> io::R
         page.blank()?;
         page.line(0, SPREAD)?;
     }
-    report.spread.iter().try_for_each(|it| page.command(2, it))
+    report.spread.iter().try_for_each(|it| page.command(2, it))?;
+    report.spread_fallbacks.iter().try_for_each(|it| it.write(page))
 }
 
 /// Writes the maintenance of one node: what its drain and reboot do to the services and the quorum, and then the

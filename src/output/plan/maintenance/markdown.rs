@@ -29,7 +29,14 @@ pub(super) fn write(report: &SwarmMaintenance, out: &mut dyn Write) -> io::Resul
     if report.spread.is_empty() {
         return Ok(());
     }
-    write!(out, "\n{SPREAD}\n\n{}", fenced_code_block(&report.spread.join("\n")))
+    write!(out, "\n{SPREAD}\n\n{}", fenced_code_block(&report.spread.join("\n")))?;
+    for fallback in &report.spread_fallbacks {
+        writeln!(out, "\n{}", message_to_markdown(&fallback.text))?;
+        if !fallback.commands.is_empty() {
+            write!(out, "\n{}", fenced_code_block(&fallback.commands.join("\n")))?;
+        }
+    }
+    Ok(())
 }
 
 /// Writes the maintenance of one node as a list: what its drain and reboot do to the services and the quorum, and then

@@ -4,6 +4,7 @@
 //! This file builds the report, and `step` describes the drain and reboot of one node. `human` and `markdown` print
 //! it.
 
+pub(super) mod fallback;
 mod human;
 mod markdown;
 mod step;
@@ -21,6 +22,7 @@ use termcolor::WriteColor;
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::outcome::DeployStatus;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use crate::output::plan::maintenance::fallback::SpreadFallback;
 use crate::output::plan::maintenance::step::{ShownMaintenanceStep, set_availability};
 use crate::output::plan::{PlanFormat, SwarmPlan, wording};
 use crate::output::swarm_report::{Conclusion, SwarmResult, Swarms};
@@ -102,6 +104,9 @@ pub(crate) struct SwarmMaintenance<'a> {
     moved: Vec<Moved<'a>>,
     /// The commands that spread the tasks again after the last step.
     spread: Vec<String>,
+    /// The services that those commands may not spread, each with what to do instead.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    spread_fallbacks: Vec<SpreadFallback>,
     not_checked: NotChecked,
     /// If the stacks run on several swarms, or are alternatives, a document like this one for each other.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
@@ -161,6 +166,8 @@ impl<'a> SwarmMaintenance<'a> {
             .map(|it| it.status().with_certainty(planned.half_read_inventory.is_none()));
         let status = initial_status.with_maintenance(!planned.unknown_names().is_empty(), statuses);
 
+        let (spread, spread_fallbacks) = spread_commands(plan, swarm, maintenance);
+
         Self {
             schema: SCHEMA,
             stack: plan.stack,
@@ -174,7 +181,8 @@ impl<'a> SwarmMaintenance<'a> {
             notes: notes(planned, maintenance, managers),
             steps,
             moved: moved_services(plan, maintenance),
-            spread: spread_commands(plan, swarm, maintenance),
+            spread,
+            spread_fallbacks,
             not_checked: planned.not_checked.cloned().unwrap_or_default(),
             other_swarms: &[],
             status,
@@ -218,16 +226,26 @@ fn moved_services<'a>(plan: &'a Plan, maintenance: &Maintenance) -> Vec<Moved<'a
     moved
 }
 
-/// Returns the commands that spread the tasks of uneven services again.
-fn spread_commands(plan: &Plan, swarm: &SwarmSelection, maintenance: &Maintenance) -> Vec<String> {
-    let commands = maintenance.uneven.iter().filter_map(|&index| {
-        let service = &plan.services[index];
+/// Returns the commands that spread the tasks of uneven services again, and what to do where they may not.
+fn spread_commands(
+    plan: &Plan,
+    swarm: &SwarmSelection,
+    maintenance: &Maintenance,
+) -> (Vec<String>, Vec<SpreadFallback>) {
+    let harmless = maintenance.uneven.iter().filter_map(|&index| {
         let moves: Vec<_> =
             maintenance.steps.iter().flat_map(|it| it.drain.moves_of(index)).cloned().collect();
-        SuggestedAction::Spread(service, &moves)
-            .if_harmless(SuggestedCommand::restart_service(swarm, service.name).into())
+        SuggestedAction::Spread(&plan.services[index], &moves).if_harmless(index)
     });
-    commands.collect()
+    let services: BTreeSet<usize> = harmless.collect();
+
+    let restart =
+        |it: &usize| SuggestedCommand::restart_service(swarm, plan.services[*it].name).into();
+    let uneven = maintenance.uneven_updates.iter().filter(|it| services.contains(&it.service));
+    (
+        services.iter().map(restart).collect(),
+        uneven.map(|it| SpreadFallback::new(plan, swarm, *it)).collect(),
+    )
 }
 
 /// Returns the text of the headline, such as `some services will be down when you drain w1`.

@@ -15,6 +15,7 @@ use crate::analysis::outcome::DeployStatus;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::plan::SwarmPlan;
 use crate::output::plan::maintenance::ManagerFacts;
+use crate::output::plan::maintenance::fallback::SpreadFallback;
 use crate::output::plan::wording;
 use crate::output::text::{join_abbreviated, join_with_and};
 use crate::rules::advice::dependents::Dependents;
@@ -274,6 +275,11 @@ fn actions(
             "All tasks of {name} are on this node by now, so spread them first."
         )));
         actions.push(MaintenanceAction::Run(SuggestedCommand::restart_service(swarm, name).into()));
+        if let Some(update) = step.uneven_updates.iter().find(|it| it.service == *service) {
+            let SpreadFallback { text, commands } = SpreadFallback::new(plan, swarm, *update);
+            actions.push(MaintenanceAction::Wait(text));
+            actions.extend(commands.into_iter().map(MaintenanceAction::Run));
+        }
     }
 
     // Drain the node, and wait until its tasks have moved.

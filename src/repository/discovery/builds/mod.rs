@@ -2,6 +2,7 @@
 
 pub(super) mod recreated_objects;
 mod scripted_networks;
+mod scripted_volumes;
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -56,14 +57,14 @@ pub(super) struct BuildCommand {
     pub(super) pushes: bool,
 }
 
-/// Whether a text has a command that builds or pushes an image, or creates a secret, a config or a network.
+/// Whether a text has a command that builds or pushes an image, or creates a secret, a config, a network or a volume.
 pub(super) fn mentions_build(text: &str) -> bool {
     const DOCKER: &str = "docker ";
     let starts = memchr::memmem::find_iter(text.as_bytes(), DOCKER);
     let mut commands = starts.map(|at| &text[at + DOCKER.len()..]);
     commands.any(|command| {
         let command = command.trim_start_matches("image ");
-        ["build", "config create", "network create", "push", "secret create"]
+        ["build", "config create", "network create", "push", "secret create", "volume create"]
             .iter()
             .any(|word| command.starts_with(word))
     })
@@ -252,6 +253,7 @@ impl BuildFacts {
             created: Arc::clone(&self.created),
             recreated: recreated.collect(),
             networks: scripted_networks::before(&stack.routes, &self.object_commands),
+            network_volumes: scripted_volumes::on_one_node(&stack.routes, &self.object_commands),
             has_remote_client: !stack.routes.is_empty()
                 && stack.routes.iter().all(|it| it.has_remote_client),
             wrapper: self.wrapper(&stack.routes),

@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use rustc_hash::FxHashMap;
-use swarm_plan_core::image::build::{RecreatedObject, ScriptedNetwork};
+use swarm_plan_core::image::build::{RecreatedObject, ScriptedNetwork, ScriptedVolume};
 use swarm_plan_core::stack::Object;
 
 use crate::repository::discovery::route::{ConditionBranch, DeployRoute, DeployTarget};
 use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 
-/// One step of replacing a secret or a config, or of preparing a network.
+/// One step of replacing a secret or a config, or of preparing a network or a volume.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::repository::discovery) enum ObjectAction {
     /// Removes the services with these names, or takes secrets or configs from them. `*` is an unknown part.
@@ -22,6 +22,8 @@ pub(in crate::repository::discovery) enum ObjectAction {
     CreateNetwork(ScriptedNetwork),
     /// Removes the networks with these names. `*` is an unknown part.
     RemoveNetworks(Vec<String>),
+    /// Creates a volume whose files are on an NFS or SMB server. `*` is an unknown part of its name.
+    CreateNetworkVolume(ScriptedVolume),
 }
 
 /// A command such as `docker secret rm`. Its fields other than `action` are those of a [`DeployRoute`].
@@ -35,6 +37,12 @@ pub(in crate::repository::discovery) struct ObjectCommand {
 }
 
 impl ObjectCommand {
+    /// Whether the command is on the way to a deploy, and for the same daemon. Another job of a pipeline, or a command
+    /// for another daemon, usually prepares a test.
+    pub(super) fn prepares(&self, deploy: &DeployRoute) -> bool {
+        self.run == deploy.run && self.target == deploy.target && self.precedes(deploy)
+    }
+
     /// Whether the command can run before a deploy, in the same swarm.
     pub(super) fn precedes(&self, deploy: &DeployRoute) -> bool {
         let is_excluded = |own: &Rc<ConditionBranch>| {
@@ -60,7 +68,9 @@ pub(super) fn before(deploy: &DeployRoute, commands: &[ObjectCommand]) -> Vec<Re
 
     for ObjectCommand { action, run, .. } in commands.iter().filter(|it| it.precedes(deploy)) {
         match action {
-            ObjectAction::CreateNetwork(_) | ObjectAction::RemoveNetworks(_) => {}
+            ObjectAction::CreateNetwork(_)
+            | ObjectAction::RemoveNetworks(_)
+            | ObjectAction::CreateNetworkVolume(_) => {}
             ObjectAction::Release(services) => released.extend_from_slice(services),
             ObjectAction::Remove { object, name, location } => {
                 removals.insert((run, object, name), (location, released.len()));

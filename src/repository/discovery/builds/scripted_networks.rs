@@ -7,19 +7,14 @@ use swarm_plan_core::image::build::{ScriptedNetwork, may_equal};
 use crate::repository::discovery::builds::recreated_objects::{ObjectAction, ObjectCommand};
 use crate::repository::discovery::route::DeployRoute;
 
-/// Returns the networks that are local or have a subnet, and that the `commands` create before any of the `routes` of
-/// a stack.
+/// Returns the networks that the `commands` create before any of the `routes` of a stack.
 pub(super) fn before(routes: &[DeployRoute], commands: &[ObjectCommand]) -> Vec<ScriptedNetwork> {
     let by_route: Vec<_> = routes.iter().map(|it| before_route(it, commands)).collect();
     let mut networks = BTreeMap::new();
     for (name, network) in by_route.iter().flatten() {
-        if network.is_local || !network.subnets.is_empty() {
-            let is_certain =
-                network.is_certain && by_route.iter().all(|it| it.get(name) == Some(network));
-            networks
-                .entry(name)
-                .or_insert_with(|| ScriptedNetwork { is_certain, ..network.clone() });
-        }
+        let is_certain =
+            network.is_certain && by_route.iter().all(|it| it.get(name) == Some(network));
+        networks.entry(name).or_insert_with(|| ScriptedNetwork { is_certain, ..network.clone() });
     }
     networks.into_values().collect()
 }
@@ -28,14 +23,9 @@ fn before_route<'a>(
     deploy: &DeployRoute,
     commands: &'a [ObjectCommand],
 ) -> BTreeMap<&'a str, ScriptedNetwork> {
-    // Another job of a pipeline, or a command for another daemon, usually prepares a test.
-    let is_on_the_way = |it: &&ObjectCommand| {
-        it.run == deploy.run && it.target == deploy.target && it.precedes(deploy)
-    };
-
     let mut networks = BTreeMap::<&str, ScriptedNetwork>::new();
     let mut may_span_swarm = BTreeSet::new();
-    for command in commands.iter().filter(is_on_the_way) {
+    for command in commands.iter().filter(|it| it.prepares(deploy)) {
         match &command.action {
             ObjectAction::CreateNetwork(network) => {
                 let always_runs = command.branches.iter().all(|it| deploy.branches.contains(it));

@@ -1,7 +1,8 @@
-//! Interprets the Docker commands that create or remove networks, secrets and configs, or that end their use.
+//! Interprets the Docker commands that create or remove networks, volumes, secrets and configs, or that end their use.
 
-use swarm_plan_core::image::build::ScriptedNetwork;
+use swarm_plan_core::image::build::{ScriptedNetwork, ScriptedVolume};
 use swarm_plan_core::stack::Object;
+use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::repository::discovery::builds::recreated_objects::{ObjectAction, ObjectCommand};
@@ -16,6 +17,9 @@ const REMOVE: &[&str] = &["rm", "remove"];
 
 /// The drivers and the scope of a network that exists on only one node. The default driver is `bridge`.
 const LOCAL_KINDS: [&str; 4] = ["bridge", "ipvlan", "local", "macvlan"];
+
+/// The values of `type` with which the `local` driver mounts a directory of a server.
+const NETWORK_FILE_SYSTEMS: [&str; 4] = ["cifs", "nfs", "nfs4", "smb3"];
 
 impl ShellInterpreter<'_, '_> {
     /// Records what the command `words` does to the networks, secrets and configs of a swarm.
@@ -32,6 +36,8 @@ impl ShellInterpreter<'_, '_> {
 
         if let Some(at) = subcommand(words, &["network"], &["create"]) {
             self.record_network(&aimed(at), &words[at..]);
+        } else if let Some(at) = subcommand(words, &["volume"], &["create"]) {
+            self.record_volume(&aimed(at), &words[at..]);
         } else if let Some(at) = subcommand(words, &["network"], REMOVE) {
             self.record_action(
                 &aimed(at),
@@ -131,8 +137,29 @@ impl ShellInterpreter<'_, '_> {
                 && kinds.iter().all(|it| LOCAL_KINDS.contains(&it.as_str())),
             subnets: subnets.flat_map(|it| it.split(',')).map(str::to_owned).collect(),
             is_certain: self.must_succeed(),
+            has_stack_label: options(arguments, &["--label"])
+                .iter()
+                .any(|it| it.starts_with(NAMESPACE_LABEL)),
         };
         self.record_action(state, ObjectAction::CreateNetwork(network));
+    }
+
+    /// Interprets the `arguments` of `docker volume create`. The `local` driver mounts NFS and SMB on one node only.
+    fn record_volume(&mut self, state: &ShellState, arguments: &[String]) {
+        let is_local = options(arguments, &["-d", "--driver"]).iter().all(|it| it == "local");
+        let is_remote_type = |option: &String| {
+            option.strip_prefix("type=").is_some_and(|it| NETWORK_FILE_SYSTEMS.contains(&it))
+        };
+        if !is_local || !options(arguments, &["-o", "--opt"]).iter().any(is_remote_type) {
+            return;
+        }
+
+        let with_value = ["-d", "--driver", "-o", "--opt", "--label", "--name"];
+        let operand = positionals(arguments, &with_value).last().map(|it| (*it).clone());
+        let name = operand.or_else(|| options(arguments, &["--name"]).pop());
+        let Some((name, location)) = name.zip(self.command_location()) else { return };
+        let volume = ScriptedVolume { name: placeholder::display_with_wildcards(&name), location };
+        self.record_action(state, ObjectAction::CreateNetworkVolume(volume));
     }
 
     /// Returns the place of the current command, such as `deploy.sh:3`, unless the work limit is exceeded.

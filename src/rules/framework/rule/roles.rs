@@ -30,6 +30,8 @@ pub(crate) enum Grouping {
     ByHelp,
     /// They all share a block, because the help of one shows how to fix the others.
     OneRemedy,
+    /// They share a block if their helps have the same words, and derive what they quote in the same way.
+    ByPattern,
     /// Those with the same message have one cause, such as a missing file, and are merged.
     OneCause,
     /// The first about a subject, such as a host name, covers all later ones.

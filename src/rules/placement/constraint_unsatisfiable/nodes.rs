@@ -265,13 +265,18 @@ fn advice(
         // A service with local data would start empty on another node. It therefore gets a warning about that, instead
         // of the alternative to change its constraint.
         let has_data = Workload::of(service, deployment.stack).node_with_data().is_some();
-        return if has_data {
-            help.with_caveat(format!(
+        return match (has_data, culprit.unavailable.len()) {
+            (false, _) => help.or("correct the constraint"),
+            (true, 1) => help.with_caveat(format!(
                 "Its data is on {}, so it would start empty on another node.",
                 backticked(node)
-            ))
-        } else {
-            help.or("correct the constraint")
+            )),
+            // The command for one of several nodes would guess where the data is.
+            (true, _) => {
+                let nodes = format_node_list(culprit.unavailable.iter().copied());
+                Help::from(format!("of {nodes}, make the node that has its data available again"))
+                    .with_caveat("It would start empty on a node that does not have its data.")
+            }
         };
     }
 

@@ -91,7 +91,8 @@ fn report_own_name(call: &ServiceCall, context: &mut RuleContext) {
         .assuming_if(may_be_word, Assumption::Likely)
         .report(call, message)
         .note(NAMES_NOTE)
-        .help("use `localhost`");
+        // BusyBox resolves `localhost` to the IPv6 address, on which many servers don't listen.
+        .help("use `127.0.0.1`");
 }
 
 fn report_circle(call: &ServiceCall, circle: &[&ServiceCall], context: &mut RuleContext) {

@@ -1,0 +1,167 @@
+//! Predicts whether `docker service update --force` spreads the tasks of a service again.
+//!
+//! With `order: start-first`, Swarm still counts an old task when it places the new one. Two tasks on one node can
+//! therefore both move to the other node.
+
+use std::cmp::Reverse;
+
+use crate::cluster::Cluster;
+use crate::cluster::running::shortfall::{constraints, takes_global_task};
+use crate::plan::{Service, is_pending, is_running};
+use crate::scheduler::{self, Options};
+use crate::swarm::spec::{Mode, ReplicatedMode, ServiceSpec};
+
+/// The number of nodes that the prediction for one service may visit.
+const MAX_WORK: usize = 1_000_000;
+
+/// A service whose tasks a forced update may leave on too few nodes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct UnevenUpdate {
+    /// The index of the service.
+    pub service: usize,
+    /// The number of replicas to which it can be scaled, and from which scaling back spreads it. `None` if the extra
+    /// tasks do not fit, or if placement preferences decide, which scaling down ignores.
+    pub scale_up_to: Option<u64>,
+}
+
+/// The tasks on a node that can run the service.
+#[derive(Clone, Copy, Debug, Default)]
+struct NodeLoad {
+    old: usize,
+    new: usize,
+    /// The tasks of other services.
+    foreign: usize,
+}
+
+/// Returns those of the services with the indexes `forced` that a forced update may not spread. `settled` has the
+/// nodes with the tasks of all `services`.
+pub(super) fn uneven_updates(
+    forced: &[usize],
+    services: &[Service],
+    settled: &Cluster,
+    options: &Options,
+) -> Vec<UnevenUpdate> {
+    let totals = tasks_per_node(services.iter(), settled);
+    let mut scaled: Vec<(usize, ServiceSpec)> = Vec::new();
+    for &index in forced.iter().filter(|it| counts_old_tasks(&services[**it])) {
+        let service = &services[index];
+        let own = tasks_per_node(std::iter::once(service), settled);
+        let nodes = settled.nodes.iter().zip(own.iter().zip(&totals));
+        let loads: Vec<NodeLoad> = nodes
+            .filter(|(node, _)| takes_global_task(node, constraints(service.spec)))
+            .map(|(_, (&old, total))| NodeLoad { old, new: 0, foreign: total - old })
+            .collect();
+
+        let extra = misplaced(loads.iter().map(|it| it.old));
+        let parallelism = service.spec.update_config.as_ref().map_or(1, |it| it.parallelism);
+        if extra > 0 && may_stay_uneven(loads, parallelism) {
+            let replicas = Some(service.wanted() + extra as u64);
+            let mode = Mode::Replicated(ReplicatedMode { replicas });
+            scaled.push((index, ServiceSpec { mode, ..service.spec.clone() }));
+        }
+    }
+    with_scaling(&scaled, services, settled, options)
+}
+
+/// Whether the old tasks of a service still run while Swarm places their replacements, and it has several.
+pub(super) fn counts_old_tasks(service: &Service) -> bool {
+    service.spec.starts_first()
+        && matches!(service.spec.mode, Mode::Replicated(_))
+        && service.wanted() > 1
+}
+
+fn tasks_per_node<'a>(
+    services: impl Iterator<Item = &'a Service<'a>>,
+    cluster: &Cluster,
+) -> Vec<usize> {
+    let mut counts = vec![0; cluster.nodes.len()];
+    let running = services.flat_map(|it| &it.tasks).filter(|it| is_running(it));
+    running.filter_map(|it| it.node).for_each(|it| counts[it as usize] += 1);
+    counts
+}
+
+/// Returns the number of tasks that have to move, so that the `counts` of two nodes differ by at most one.
+fn misplaced(counts: impl ExactSizeIterator<Item = usize> + Clone) -> usize {
+    let (tasks, nodes): (usize, usize) = (counts.clone().sum(), counts.len().max(1));
+    let too_many: usize = counts.clone().map(|it| it.saturating_sub(tasks.div_ceil(nodes))).sum();
+    let too_few: usize = counts.map(|it| (tasks / nodes).saturating_sub(it)).sum();
+    too_many.max(too_few)
+}
+
+/// Replaces the tasks in batches, and returns whether they end uneven if Swarm's random choices are unlucky.
+fn may_stay_uneven(mut loads: Vec<NodeLoad>, parallelism: u64) -> bool {
+    let mut remaining: usize = loads.iter().map(|it| it.old).sum();
+    if remaining.saturating_mul(loads.len()) > MAX_WORK {
+        return true;
+    }
+
+    let at_once = usize::try_from(parallelism).ok().filter(|it| *it > 0).unwrap_or(usize::MAX);
+    while remaining > 0 {
+        let batch = at_once.min(remaining);
+        for _ in 0..batch {
+            // Swarm prefers few tasks of the service, and then few tasks of any service.
+            let best =
+                loads.iter_mut().min_by_key(|it| (it.old + it.new, it.foreign, Reverse(it.new)));
+            best.into_iter().for_each(|it| it.new += 1);
+        }
+        for _ in 0..batch {
+            // The longer the old tasks of a crowded node stay, the longer it is passed over.
+            let first = loads.iter_mut().filter(|it| it.old > 0).min_by_key(|it| it.old);
+            first.into_iter().for_each(|it| it.old -= 1);
+        }
+        remaining -= batch;
+    }
+    misplaced(loads.iter().map(|it| it.new)) > 0
+}
+
+/// Schedules the services with their `scaled` specs, all at once, and says for each whether its extra tasks fit.
+fn with_scaling(
+    scaled: &[(usize, ServiceSpec)],
+    services: &[Service],
+    settled: &Cluster,
+    options: &Options,
+) -> Vec<UnevenUpdate> {
+    if scaled.is_empty() {
+        return Vec::new();
+    }
+
+    let mut specs: Vec<&ServiceSpec> = services.iter().map(|it| it.spec).collect();
+    for (index, spec) in scaled {
+        specs[*index] = spec;
+    }
+    let schedule = scheduler::schedule(&specs, settled, options);
+
+    let describe = |(index, spec): &(usize, ServiceSpec)| {
+        let tasks = &schedule.services[*index].tasks;
+        let has_preferences =
+            spec.task_template.placement.iter().any(|it| !it.preferences.is_empty());
+        let works = !has_preferences && !tasks.iter().any(is_pending);
+        let replicas = tasks.iter().filter(|it| is_running(it)).count() as u64;
+        UnevenUpdate { service: *index, scale_up_to: works.then_some(replicas) }
+    };
+    scaled.iter().map(describe).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{NodeLoad, may_stay_uneven, misplaced};
+
+    fn nodes(old: &[usize], foreign: &[usize]) -> Vec<NodeLoad> {
+        old.iter().zip(foreign).map(|(&old, &foreign)| NodeLoad { old, new: 0, foreign }).collect()
+    }
+
+    #[test]
+    fn two_tasks_can_both_move_to_the_emptier_node() {
+        assert!(may_stay_uneven(nodes(&[2, 0], &[3, 0]), 1));
+        assert!(may_stay_uneven(nodes(&[2, 0], &[0, 0]), 1));
+        assert!(!may_stay_uneven(nodes(&[2, 0], &[0, 3]), 1));
+        assert!(!may_stay_uneven(nodes(&[2, 0, 0], &[3, 0, 0]), 1));
+    }
+
+    #[test]
+    fn only_the_surplus_has_to_move() {
+        for (counts, expected) in [(&[2, 0][..], 1), (&[4, 0], 2), (&[2, 2, 0], 1), (&[2, 1], 0)] {
+            assert_eq!(misplaced(counts.iter().copied()), expected, "{counts:?}");
+        }
+    }
+}

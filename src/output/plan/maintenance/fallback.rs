@@ -1,0 +1,58 @@
+//! What to do if `docker service update --force` does not spread the tasks of a service.
+
+use std::io;
+
+use serde::Serialize;
+use swarm_plan_core::plan::Plan;
+use swarm_plan_core::plan::spreading::UnevenUpdate;
+
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use crate::output::plan::page::TerminalPage;
+
+/// A warning that a forced update may leave the tasks of a service on too few nodes.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(in crate::output::plan) struct SpreadFallback {
+    /// The warning as text.
+    pub(super) text: String,
+    /// The commands that scale the service up and back down. Empty if that would not work.
+    pub(super) commands: Vec<String>,
+}
+
+impl SpreadFallback {
+    /// Describes the `update` of a service that is safe to restart. Such a service has several replicas and no local
+    /// data, so further replicas do no harm either.
+    pub(in crate::output::plan) fn new(
+        plan: &Plan,
+        swarm: &SwarmSelection,
+        update: UnevenUpdate,
+    ) -> Self {
+        let service = &plan.services[update.service];
+        let name = service.name;
+        let warning =
+            format!("`--force` may not spread {name}, because Swarm still counts the old tasks.");
+        let Some(more) = update.scale_up_to else {
+            let tasks = SuggestedCommand::docker(swarm, "service ps").argument(name);
+            return Self {
+                text: format!("{warning} Check the result with `{tasks}`."),
+                commands: Vec::new(),
+            };
+        };
+
+        let scale = |replicas: u64| {
+            SuggestedCommand::docker(swarm, "service scale")
+                .argument(&format!("{name}={replicas}"))
+                .into()
+        };
+        Self {
+            text: format!("{warning} Scaling up and back down does:"),
+            commands: vec![scale(more), scale(service.wanted())],
+        }
+    }
+
+    /// Writes the warning and its commands.
+    pub(in crate::output::plan) fn write(&self, page: &mut TerminalPage) -> io::Result<()> {
+        page.line(0, &self.text)?;
+        self.commands.iter().try_for_each(|it| page.command(2, it))
+    }
+}

@@ -1,0 +1,112 @@
+//! Decides who may use each published port: the networks of `--clients`, or else those that the inventory allows.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::cluster::firewall::{Allow, Firewall, Peer, Policy, Ports};
+use swarm_plan_core::ports::{Matrix, Row};
+use swarm_plan_core::value::constraint::Address;
+
+use crate::output::ports::peers::Clients;
+
+/// The clients of the published ports.
+pub(super) struct ClientAccess<'a> {
+    /// The value of `--clients`, which applies to every published port unless it is empty.
+    pub(super) given: &'a Clients,
+    /// The ports that the inventory opens only to some sources. These are empty if they are nodes without an address.
+    pub(super) limits: Vec<(Ports, Clients)>,
+}
+
+impl<'a> ClientAccess<'a> {
+    /// Reads the limits of the published ports from the inventory. Splits a row if its ports have different limits.
+    pub(super) fn read(matrix: &mut Matrix, given: &'a Clients) -> Self {
+        let mut limits = Vec::new();
+        for row in std::mem::take(&mut matrix.rows) {
+            if row.purpose.is_inner() {
+                matrix.rows.push(row);
+                continue;
+            }
+            for (ports, limit) in limited_parts(&row, matrix.cluster) {
+                limits.extend(limit.map(|it| (ports.clone(), it)));
+                matrix.rows.push(Row { ports, ..row.clone() });
+            }
+        }
+        Self { given, limits }
+    }
+
+    /// Returns the networks of the inventory that may use the ports of a row, unless `--clients` overrides them.
+    pub(super) fn own_limit(&self, row: &Row) -> Option<&Clients> {
+        let mut limits = self.limits.iter().filter(|_| self.given.is_everybody());
+        limits.find(|(ports, _)| *ports == row.ports).map(|(_, clients)| clients)
+    }
+
+    /// Returns the networks that may use the ports of a row, or `None` if everyone may.
+    pub(super) fn limit(&self, row: &Row) -> Option<&Clients> {
+        self.own_limit(row).or((!self.given.is_everybody()).then_some(self.given))
+    }
+}
+
+/// Returns the ranges within the ports of a row that have the same limit, each with that limit.
+fn limited_parts(row: &Row, cluster: &Cluster) -> Vec<(Ports, Option<Clients>)> {
+    let Ports::Of(transport, range) = &row.ports else { return vec![(row.ports.clone(), None)] };
+    let firewalls: Vec<&Firewall> =
+        row.to.iter().filter_map(|it| cluster.nodes[*it as usize].firewall.as_ref()).collect();
+
+    // A limit can only change at the first port of a rule, or after its last.
+    let mut starts = BTreeSet::from([*range.start()]);
+    for ports in firewalls.iter().flat_map(|it| &it.allow).flat_map(|it| &it.ports) {
+        if let Ports::Of(_, listed) = &ports.value {
+            let edges = [Some(*listed.start()), listed.end().checked_add(1)];
+            starts.extend(edges.into_iter().flatten().filter(|it| range.contains(it)));
+        }
+    }
+
+    let mut parts: Vec<(u16, Option<Clients>)> = starts
+        .into_iter()
+        .map(|it| (it, limit(&Ports::Of(*transport, it..=it), &firewalls, cluster)))
+        .collect();
+    parts.dedup_by(|later, earlier| later.1 == earlier.1);
+
+    let ends: Vec<u16> =
+        parts.iter().skip(1).map(|(start, _)| start - 1).chain([*range.end()]).collect();
+    let parts = parts.into_iter().zip(ends);
+    parts.map(|((start, limit), end)| (Ports::Of(*transport, start..=end), limit)).collect()
+}
+
+/// Returns the sources to which any of the `firewalls` opens a port.
+///
+/// Returns `None` if that is everyone. It also does if the port is still closed, since the rules are meant to open it.
+/// A rule that opens all ports to the nodes does not make a port less closed.
+fn limit(port: &Ports, firewalls: &[&Firewall], cluster: &Cluster) -> Option<Clients> {
+    let opens = |rule: &&Allow| rule.ports.iter().any(|it| it.covers(port));
+    let rules: Vec<&Allow> = firewalls.iter().flat_map(|it| &it.allow).filter(opens).collect();
+    let is_for_port = |rule: &&Allow| {
+        matches!(rule.from.value, Peer::Network(_))
+            || rule.ports.iter().any(|it| it.value != Ports::All && it.covers(port))
+    };
+    if firewalls.iter().any(|it| it.default.value == Policy::Allow)
+        || !rules.iter().any(is_for_port)
+    {
+        return None;
+    }
+
+    let address = |name: Option<&str>| {
+        let nodes = cluster.nodes.iter().filter(|it| name.is_none_or(|name| it.name.value == name));
+        nodes.filter_map(|it| Address::read(&it.address.value)).collect::<Vec<_>>()
+    };
+    let mut clients = Clients::default();
+    let mut seen: Vec<&Peer> = Vec::new();
+    for peer in rules.iter().map(|it| &it.from.value) {
+        if seen.contains(&peer) {
+            continue;
+        }
+        seen.push(peer);
+        match peer {
+            Peer::Any | Peer::Network(Address::Network(_, 0)) => return None,
+            Peer::Network(network) => clients.add(network),
+            Peer::Cluster => address(None).iter().for_each(|it| clients.add(it)),
+            Peer::Node(name) => address(Some(name)).iter().for_each(|it| clients.add(it)),
+        }
+    }
+    Some(clients)
+}
