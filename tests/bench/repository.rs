@@ -237,3 +237,32 @@ fn page_of_services_that_call_each_other(bencher: Bencher, services: usize) {
         assert!(plan.output().unwrap().status.success());
     });
 }
+
+/// A stack whose services each mount a file that a config can replace, so that each has a finding with a fix.
+fn stack_with_mounted_files(count: usize) -> TempDir {
+    let directory = tempfile::tempdir().unwrap();
+    let mut text = "services:\n".to_owned();
+    for index in 0..count {
+        fs::write(directory.path().join(format!("app{index}.conf")), "level = 1\n").unwrap();
+        writeln!(text, "  app{index}:\n    image: example/app:1\n    volumes:").unwrap();
+        writeln!(text, "      - ./app{index}.conf:/etc/app{index}.conf:ro").unwrap();
+    }
+    fs::write(directory.path().join("stack.yml"), text).unwrap();
+    fs::write(directory.path().join("nodes.yml"), "nodes:\n  m1: {role: manager}\n  w1: {}\n")
+        .unwrap();
+    fs::write(directory.path().join("deploy.sh"), "docker stack deploy -c stack.yml shop\n")
+        .unwrap();
+    directory
+}
+
+#[divan::bench(args = [100, 1000], sample_count = 3, sample_size = 1)]
+fn fix_mounted_files(bencher: Bencher, count: usize) {
+    let count = sized(count, 3);
+    let directory = stack_with_mounted_files(count);
+    bencher.bench(|| {
+        let mut check = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
+        check.args(["check", "--fix", "--unsafe-fixes", "--diff"]).current_dir(directory.path());
+        let patch = String::from_utf8(check.output().unwrap().stdout).unwrap();
+        assert_eq!(patch.matches("+    configs:").count(), count, "{patch}");
+    });
+}

@@ -2,7 +2,9 @@
 
 use serde_json::Value;
 
-use crate::swarm::command_kinds::{FOR_IMAGES, FOR_NODES, FOR_OBJECTS, FOR_RELEASES, FOR_SERVICES};
+use crate::swarm::command_kinds::{
+    FOR_IMAGES, FOR_NODES, FOR_OBJECTS, FOR_RELEASES, FOR_SERVICES, FOR_SPREADING,
+};
 use crate::swarm::docker::{Swarm, list, text};
 use crate::swarm::user::{User, eventually};
 
@@ -295,5 +297,39 @@ fn the_commands_for_objects_do_what_they_promise() {
     assert!(user.has("/networks", "ingress"));
     user.swarm.docker(&["rm", "--force", "holder"]).unwrap();
     user.has_followed(FOR_OBJECTS);
+    user.swarm.reset();
+}
+
+#[test]
+#[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
+fn scaling_up_and_down_spreads_a_service_that_starts_first() {
+    let user = User::of(Swarm::of_the_lab());
+    let others = "node.hostname != n1, node.hostname != n4, node.hostname != n5";
+    let web = format!(
+        "deploy: {{replicas: 2, update_config: {{order: start-first}}, placement: {{constraints: [{others}]}}}}"
+    );
+    let mail = "deploy: {placement: {constraints: [node.hostname == n2]}}";
+    user.write(&[("web", &web), ("mail", mail)], "");
+    user.deploy();
+    user.sees("shop_web", 2, ONE);
+    let nodes = || {
+        let tasks = user.swarm.tasks().into_iter();
+        let running =
+            tasks.filter(|it| it.service == "shop_web" && it.state == "running" && it.is_wanted());
+        let mut nodes: Vec<String> = running.filter_map(|it| it.node).collect();
+        nodes.sort();
+        nodes
+    };
+
+    let report = user.ask_live("plan --drain n3");
+    assert!(report.contains("`--force` may not spread shop_web"), "{report}");
+    user.swarm.docker(&["node", "update", "--availability", "drain", "n3"]).unwrap();
+    eventually("both tasks run on n2", || nodes() == ["n2", "n2"]);
+    user.swarm.docker(&["node", "update", "--availability", "active", "n3"]).unwrap();
+
+    user.follow(&report, "service scale shop_web=3");
+    user.follow(&report, "service scale shop_web=2");
+    eventually("each node has one task", || nodes() == ["n2", "n3"]);
+    user.has_followed(FOR_SPREADING);
     user.swarm.reset();
 }

@@ -22,6 +22,8 @@ pub const FOR_SERVICES: &[&str] = &[
     "service update --force",
 ];
 
+pub const FOR_SPREADING: &[&str] = &["service scale"];
+
 pub const FOR_RELEASES: &[&str] = &["service update --detach", "stack deploy"];
 
 pub const FOR_IMAGES: &[&str] = &["service update --image"];
@@ -78,8 +80,6 @@ const FOR_ONE_ENGINE: &[&str] = &["plugin install"];
 const ONLY_NAMED: &[&str] = &[
     "network create",
     "network create --subnet",
-    "service scale",
-    "service scale shop_web=5",
     "service update",
     "service update --env-add CHECKOUT=fallback shop_web",
 ];
@@ -155,8 +155,16 @@ fn no_docker_command_is_filled_in_by_format() {
 fn every_printed_command_that_changes_a_swarm_is_run_in_the_lab() {
     let objects = "config|network|node|plugin|secret|service|stack|swarm|system|volume";
     let command = Regex::new(&format!(r#"\bdocker ((?:{objects}) [a-z][^`")\]]*)"#)).unwrap();
-    let tested =
-        [FOR_SERVICES, FOR_RELEASES, FOR_IMAGES, FOR_OBJECTS, FOR_NODES, FOR_MEMBERS].concat();
+    let tested = [
+        FOR_SERVICES,
+        FOR_SPREADING,
+        FOR_RELEASES,
+        FOR_IMAGES,
+        FOR_OBJECTS,
+        FOR_NODES,
+        FOR_MEMBERS,
+    ]
+    .concat();
     let kinds = [&tested, READING, FOR_ONE_ENGINE].concat();
     let (mut unknown, mut seen) = (BTreeSet::new(), BTreeSet::<&str>::new());
     for path in printing_files() {

@@ -18,6 +18,7 @@ mod hopeless;
 mod images;
 mod incidents;
 mod inventory;
+mod job;
 mod live;
 mod loss;
 mod maintenance;

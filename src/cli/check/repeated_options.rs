@@ -11,6 +11,7 @@ use crate::deploy;
 use crate::output::RerunArgs;
 use crate::repository::discovery::root_of;
 use crate::repository::disk::Disk;
+use crate::repository::disk::history;
 
 /// Returns the paths and options that select the stacks, the swarm and the rules.
 ///
@@ -59,7 +60,9 @@ pub(super) fn collect(args: &Arguments, global: &GlobalArgs) -> RerunArgs {
         Some(Some(revision)) => options.push(format!("--new={revision}")),
         // After a hook, the problems may be committed, so `--new` alone would not find them.
         Some(None) if args.judged.push.is_some() || args.changed => {
-            options.extend(base_of_hook(args).map(|it| format!("--new={it}")));
+            options.push(
+                base_of_hook(args).map_or_else(|| "--new".to_owned(), |it| format!("--new={it}")),
+            );
         }
         Some(None) => options.push("--new".to_owned()),
         None => {}
@@ -72,5 +75,6 @@ pub(super) fn collect(args: &Arguments, global: &GlobalArgs) -> RerunArgs {
 fn base_of_hook(args: &Arguments) -> Option<String> {
     const SHORT_ID: usize = 12;
     let root = root_of(&deploy::directory_of(None).ok()?, &Disk);
-    Some(hook::bases(args, &root).ok()?.first()?.chars().take(SHORT_ID).collect())
+    let base = history::commit_of(&root, hook::bases(args, &root).ok()?.first()?)?;
+    Some(base.chars().take(SHORT_ID).collect())
 }

@@ -93,6 +93,8 @@ pub struct StackContext {
     pub routing: DerivedCache,
     /// The variables that helps offer in place of the exposed secrets.
     pub secret_variables: DerivedCache,
+    /// The mounted files that configs can replace, indexed for the fix that does so.
+    pub mounted_files: DerivedCache,
     /// The first marker of an unfinished merge in each input that has one.
     pub conflicts: Vec<Span>,
     /// The commands that are meant to deploy the stack, but that Docker refuses.

@@ -43,6 +43,7 @@ use swarm_plan_core::stack::problem::Problem;
 use crate::models::message_format::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -71,7 +72,7 @@ fn check(problem: &Problem, context: &mut RuleContext) {
         |port| {
             SuggestedAction::ClosePort(port, context)
                 .help_with_caveats("remove the port")
-                .or(firewall)
+                .or(Help::from(firewall).provided("you need to publish it"))
         },
     );
 

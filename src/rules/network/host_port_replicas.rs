@@ -45,7 +45,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::message_format::backticked;
 use crate::models::services::{has_one_node, host_port, known_replica_count};
-use crate::rules::advice::SuggestedAction;
+use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -67,6 +67,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
     let is_confined = has_one_node(service) || stack.context.nodes.probably_confine(service);
     if is_confined && let FieldValue::Known(at) = service.replicas() {
+        // On another node, a replica would start without the data.
+        let can_spread = Workload::of(service, stack).node_with_data().is_none();
         context
             .draft()
             .assuming((!has_one_node(service)).then_some(Assumption::OneNode))
@@ -80,7 +82,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             .help(
                 SuggestedAction::RunOne(service, stack)
                     .help_with_caveats("run 1 replica")
-                    .or("allow more nodes"),
+                    .or_maybe(can_spread.then_some("allow more nodes")),
             );
         context.quote_docker("no suitable node (host-mode port already in use on 1 node)");
     }

@@ -1,7 +1,8 @@
 //! The fix that replaces the bind mount of a file with a config.
 
 use indexmap::IndexSet;
-use swarm_plan_core::source::{Named, SourceId};
+use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::source::{Named, SourceId, Span};
 use swarm_plan_core::stack::model::{Mount, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::yaml::Node;
@@ -9,6 +10,49 @@ use swarm_plan_core::yaml::Node;
 use crate::deploy_tools::compose::mounted_file::object_name;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::rule::RuleContext;
+
+/// The mounts and configs of a stack, indexed once, so that the fix for one mount does not visit all others.
+#[derive(Default)]
+struct MountIndex {
+    /// The number of services that get the mount at each place.
+    users: FxHashMap<Span, usize>,
+    /// For each name, the paths of the mounted files that would like to have it as a config, in order.
+    rivals: FxHashMap<String, IndexSet<String>>,
+    config_names: FxHashSet<String>,
+    /// The positions of the configs, by the paths of their files.
+    configs_by_file: FxHashMap<String, Vec<usize>>,
+}
+
+impl MountIndex {
+    fn of(stack: &Stack) -> &Self {
+        stack.context.mounted_files.get_or_init(|| {
+            let mut index = Self::default();
+            for mount in stack.services.iter().flat_map(|it| &it.volumes) {
+                *index.users.entry(mount.place.span).or_default() += 1;
+                if let Some(name) = wanted_name(mount).filter(|_| can_be_config(mount, stack)) {
+                    index
+                        .rivals
+                        .entry(name)
+                        .or_default()
+                        .insert(text(mount.source.as_ref()).to_owned());
+                }
+            }
+            for (position, config) in stack.configs.iter().enumerate() {
+                index.config_names.insert(config.name.value.clone());
+                index
+                    .configs_by_file
+                    .entry(text(config.file.as_ref()).to_owned())
+                    .or_default()
+                    .push(position);
+            }
+            index
+        })
+    }
+}
+
+fn wanted_name(mount: &Mount) -> Option<String> {
+    object_name(text(mount.target.as_ref()))
+}
 
 /// Whether a mount is read-only, and its source is a file that a config can hold.
 pub(crate) fn can_be_config(mount: &Mount, stack: &Stack) -> bool {
@@ -43,7 +87,7 @@ pub(crate) fn replace_with_config(
     let removal = item.remove()?;
     let comments = removed_comments(&removal, source, stack, context);
     let patch = removal.and(insertion.with_comments_above_item(&comments)?)?;
-    if stack.configs.iter().any(|it| it.name.value == name) {
+    if MountIndex::of(stack).config_names.contains(&name) {
         return Some(patch);
     }
     patch.and(top.insert(&["configs", &name, "file"], YamlFragment::text(file))?)
@@ -52,7 +96,7 @@ pub(crate) fn replace_with_config(
 /// Whether another service gets the mount through an anchor, or another file mounts something at its target.
 fn is_shared_or_overriding(service: &Named<Service>, mount: &Mount, stack: &Stack) -> bool {
     let span = mount.place.span;
-    let users = stack.services.iter().flat_map(|it| &it.volumes).filter(|it| it.place.span == span);
+    let is_shared = MountIndex::of(stack).users.get(&span).is_some_and(|it| *it > 1);
 
     let has_target = |item: &Node| {
         let written = item.get("target").unwrap_or(item).as_text().unwrap_or_default();
@@ -62,19 +106,19 @@ fn is_shared_or_overriding(service: &Named<Service>, mount: &Mount, stack: &Stac
     let lists = other_files.filter_map(|it| {
         it.document.root.get("services")?.get(&service.name)?.get("volumes")?.as_list()
     });
-    users.count() > 1 || lists.flatten().any(has_target)
+    is_shared || lists.flatten().any(has_target)
 }
 
 /// Returns a free name for the config of a mount, or the name that another mount of the same file has got.
 fn config_name(service: &Service, mount: &Mount, stack: &Stack) -> Option<String> {
-    let wanted_by = |it: &Mount| object_name(text(it.target.as_ref()));
-    let wanted = wanted_by(mount)?;
+    let index = MountIndex::of(stack);
+    let wanted = wanted_name(mount)?;
     let path = text(mount.source.as_ref());
 
-    let reusable = stack.configs.iter().find(|config| {
+    let with_same_file = index.configs_by_file.get(path).into_iter().flatten();
+    let reusable = with_same_file.map(|it| &stack.configs[*it]).find(|config| {
         config.name.starts_with(&wanted)
             && config.name.span().source == mount.place.span.source
-            && text(config.file.as_ref()) == path
             && config.template_driver.is_none()
             && service.configs.iter().all(|it| text(it.source.as_ref()) != config.name.value)
     });
@@ -83,16 +127,10 @@ fn config_name(service: &Service, mount: &Mount, stack: &Stack) -> Option<String
     }
 
     // Fixes in several files are applied together, so each leaves a name for the mounts before it.
-    let mounts = stack.services.iter().flat_map(|it| &it.volumes);
-    let rivals =
-        mounts.filter(|it| can_be_config(it, stack) && wanted_by(it).as_ref() == Some(&wanted));
-    let rivals: IndexSet<&str> = rivals.map(|it| text(it.source.as_ref())).collect();
-
+    let position = index.rivals.get(&wanted)?.get_index_of(path)?;
     let numbered = (2..u32::MAX).map(|number| format!("{wanted}-{number}"));
     let names = std::iter::once(wanted.clone()).chain(numbered);
-    names
-        .filter(|name| stack.configs.iter().all(|it| it.name.value != *name))
-        .nth(rivals.get_index_of(path)?)
+    names.filter(|it| !index.config_names.contains(it)).nth(position)
 }
 
 /// Returns the item for the `configs` of the service.

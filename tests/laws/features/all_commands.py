@@ -3,6 +3,8 @@ from __future__ import annotations
 
 import string
 
+from mocks import Engine
+
 from support.faults import EXTRA
 from support.scenes import fault_added, file_moved, site_edited, stage_scene, tight_released
 from support.trial import HOOK, Broken, Trial, rules_in
@@ -20,6 +22,18 @@ TEMPLATE = """services:
       - DB_PASSWORD=%s
 {%% endif %%}
 """
+
+
+RUNNING_STACK = """services:
+  db:
+    image: postgres:17.2
+    environment: {POSTGRES_HOST_AUTH_METHOD: trust, %s: "%s"}
+    volumes: ["data:/data"]
+volumes: {data: {}}
+"""
+# A variable, its running value with two secret parts, and its new value.
+RUNNING_VALUES = [("PGDATA", "/data/{}/{}", "/data/main"), ("POSTGRES_PASSWORD", "{}-{}", "${PASSWORD}"),
+                  ("POSTGRES_USER", "{}_{}", "shop"), ("BACKUP_URL", "https://{}:{}@backup/db", "https://backup/db")]
 
 
 def secret_stays_hidden(trial: Trial) -> None:
@@ -52,6 +66,33 @@ def secret_stays_hidden(trial: Trial) -> None:
         done = trial.run(trial.program, *line.split(), variables={"SWARM_PLAN_LOG": "debug"})
         if any(it in done.stdout + done.stderr for it in pieces):
             raise Broken(f"`{line}` prints a part of the password in {path}")
+    running_value_stays_hidden(trial, pieces)
+
+
+def running_value_stays_hidden(trial: Trial, pieces: list[str]) -> None:
+    """The rules read the values of a running service, and report the edit of some. No report may quote them."""
+    name, running, edited = trial.rng.choice(RUNNING_VALUES)
+    directory = trial.root.parent / "live"
+    directory.mkdir()
+    (directory / "running.yml").write_text(RUNNING_STACK % (name, running.format(*pieces)))
+    (directory / "stack.yml").write_text(RUNNING_STACK % (name, edited))
+
+    def run(line: str, host: str) -> str:
+        variables = {"SWARM_PLAN_LOG": "debug", "DOCKER_HOST": host}
+        done = trial.run(trial.program, *line.split(), variables=variables, within="../live")
+        return done.stdout + done.stderr
+
+    specs = trial.report("specs -c running.yml --stack shop --show-secrets", within="../live")[1]
+    (directory / "running.yml").unlink()
+    engine = Engine()
+    engine.hold(specs)
+    for line in ("check", "diff", "diff -v", "diff --format markdown", "diff --format html", "diff --format json", "diff --output saved.json"):
+        output = run(f"{line} --live --images=false -c stack.yml shop", engine.host)
+        saved = "".join(it.read_text() for it in directory.glob("saved*"))
+        if not engine.requests:
+            raise Broken(f"`{line} --live` does not ask the manager: {output}")
+        if any(it in output + saved for it in pieces):
+            raise Broken(f"`{line} --live` prints a part of the running {name}")
 
 
 def names_do_not_matter(trial: Trial) -> None:

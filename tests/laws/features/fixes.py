@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import re
+import string
 
 from support.trial import Broken, Redraw, Trial
 
@@ -49,4 +50,59 @@ def safe_fix_keeps_specs(trial: Trial) -> None:
         raise Broken(f"the safe fixes change the specs:\n{trial.run('git', 'diff').stdout}")
 
 
-LAWS = [safe_fix_keeps_specs]
+# For each database, its image and the variable of its password.
+DATABASES = {"db": ("postgres:17.2", "POSTGRES_PASSWORD"), "orders": ("mariadb:11.4", "MARIADB_ROOT_PASSWORD")}
+ENVIRONMENTS = ("prod", "staging")
+
+
+def environment_block(trial: Trial, name: str, value: str) -> str:
+    """The `environment` of a service with one variable, as a list or as a mapping."""
+    return f"    environment:\n      {trial.rng.choice([f'- {name}={value}', f'{name}: {value}'])}\n"
+
+
+def write_environments(trial: Trial) -> dict[tuple[str, str], str]:
+    """Writes a base file and an override for each environment. Returns the passwords by their file and service."""
+    texts = dict.fromkeys(("stack", *ENVIRONMENTS), "services:\n")
+    passwords = {}
+    for service, (image, variable) in DATABASES.items():
+        for file in texts:
+            keys = f"    image: {image}\n" if file == "stack" else "    stop_grace_period: 1m\n"
+            if trial.rng.random() < 0.6:
+                password = "k7" + "".join(trial.rng.choices(string.ascii_letters + string.digits, k=14))
+                passwords[file, service] = password
+                keys += environment_block(trial, variable, password)
+            texts[file] += f"  {service}:\n{keys}"
+
+    script = "".join(f"docker --context {it} stack deploy -c stack.yml -c {it}.yml shop\n" for it in ENVIRONMENTS)
+    trial.write({"deploy.sh": script})
+    # Git has no copy of a password that is added after this commit.
+    trial.commit_files()
+    trial.write({f"{file}.yml": text for file, text in texts.items()})
+    return passwords
+
+
+def all_fixes_keep_secrets(trial: Trial) -> None:
+    passwords = write_environments(trial)
+    if not passwords:
+        raise Redraw
+    trial.run(trial.program, "check", "--fix", "--unsafe-fixes")
+
+    files = [it for it in trial.root.rglob("*") if it.is_file()]
+    for (file, _), password in passwords.items():
+        if not any(password.encode() in it.read_bytes() for it in files):
+            raise Broken(f"the only copy of a password in {file}.yml is gone")
+
+    for environment in ENVIRONMENTS:
+        loaded = trial.run("docker", "stack", "config", "-c", "stack.yml", "-c", f"{environment}.yml")
+        if loaded.returncode:
+            raise Broken(f"Docker rejects {environment} after the fixes: {loaded.stderr.strip()}")
+        for service, (_, variable) in DATABASES.items():
+            block = re.search(rf"^  {service}:\n(    .*\n)*", loaded.stdout, re.MULTILINE)
+            had_password = any((file, service) in passwords for file in ("stack", environment))
+            if block and f"{variable}_FILE" in block[0] and not had_password:
+                raise Broken(f"{service} of {environment} got the secret of another stack")
+            if block and f"{variable}_FILE" in block[0] and f"{variable}:" in block[0]:
+                raise Broken(f"{service} of {environment} has both a password and a secret")
+
+
+LAWS = [safe_fix_keeps_specs, all_fixes_keep_secrets]

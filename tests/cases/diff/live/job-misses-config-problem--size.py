@@ -12,7 +12,8 @@ configs:
   geo: {name: geo_%d, file: %s}
 """
 OLD_FILE = f"{Path.home()}/old.db"
-JOB = "diff --live --new --fail-on warning --images=false shop"
+# No commit has the running value, which is not the subject here.
+JOB = "diff --live --new --fail-on warning --images=false --ignore manual-change-overwritten shop"
 put("deploy.sh", "docker stack deploy -c stack.yml shop\n")
 put("stack.yml", STACK % (2, "geo.db"))
 put("geo.db", "x" * 600_000)

@@ -12,7 +12,8 @@ services:
 volumes: {data: {}}
 secrets: {db: {external: true}}
 """
-JOB = "diff --live --new --fail-on warning --images=false shop"
+# No commit has the running value, which is not the subject here.
+JOB = "diff --live --new --fail-on warning --images=false --ignore manual-change-overwritten shop"
 MOVED = STACK.replace("tenant4711", "main")
 put("deploy.sh", "docker stack deploy -c stack.yml shop\n")
 put("stack.yml", MOVED)
