@@ -1,6 +1,7 @@
 """Laws that apply to all commands: secrets are masked, and names and display options do not affect the result."""
 from __future__ import annotations
 
+import json
 import string
 
 from mocks import Engine
@@ -82,7 +83,7 @@ def running_value_stays_hidden(trial: Trial, pieces: list[str]) -> None:
         done = trial.run(trial.program, *line.split(), variables=variables, within="../live")
         return done.stdout + done.stderr
 
-    specs = trial.report("specs -c running.yml --stack shop --show-secrets", within="../live")[1]
+    specs = json.loads(trial.run(trial.program, *"specs -c running.yml shop --show-secrets".split(), within="../live").stdout)
     (directory / "running.yml").unlink()
     engine = Engine()
     engine.hold(specs)

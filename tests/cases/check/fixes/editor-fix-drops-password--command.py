@@ -8,7 +8,7 @@ from editing import DEPLOY, Window, commit, soon
 PASSWORD = "Hq4-zLm82TxB"
 commit({"deploy.sh": DEPLOY})
 Path("stack.yml").write_text(f"services:\n  db:\n    image: postgres:17.2\n    environment:\n      POSTGRES_PASSWORD: {PASSWORD}\n")
-assert any("removes the password" in it for it in Window().actions("POSTGRES_PASSWORD"))
+assert any("removes the password" in it for it in Window().actions(PASSWORD))
 
 
 class WindowWithCommands(Window):
@@ -19,7 +19,7 @@ class WindowWithCommands(Window):
 
 
 window = WindowWithCommands()
-place = window.at("POSTGRES_PASSWORD")
+place = window.at(PASSWORD)
 actions = window.about("codeAction", range={"start": place, "end": place}, context={"diagnostics": []})
 [fix] = [it for it in actions if "command" in it]
 assert "edit" not in fix and PASSWORD not in str(fix), fix
