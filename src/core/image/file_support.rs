@@ -4,7 +4,7 @@
 //! that reads the file, and a service can replace that script or make it run something else. So rules, helps and fixes
 //! ask [`file_support`].
 
-use crate::image::file_variable::{later_version, plain_variable};
+use crate::image::file_variable::{later_version, may_be_too_old, plain_variable};
 use crate::image::{Both, file_variable, program_for_image, secret_format, secret_reference};
 use crate::shell::program_name;
 use crate::stack::Service;
@@ -41,7 +41,7 @@ pub struct FileReader {
     pub variable: String,
     /// A plausible name for that variable, which the image ignores.
     pub mistaken_name: Option<&'static str>,
-    /// Whether this was confirmed in the image's start script or source code.
+    /// Whether this was confirmed in the image's start script or source code, for this version.
     pub is_verified: bool,
     /// What happens if the plain variable is set too.
     pub both: Both,
@@ -97,7 +97,7 @@ pub fn file_support(service: &Service, variable: &str) -> FileSupport {
         format: secret_format(image, &name),
         variable: name,
         mistaken_name: row.not,
-        is_verified: row.verified,
+        is_verified: row.verified && !may_be_too_old(image, variable),
         both: row.both,
         modes: row.modes,
         owner: user.or(row.uid).filter(|it| *it != 0 && !row.modes.is_empty()),

@@ -234,23 +234,12 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
             out_of_git(exposure, stack, context),
         ),
         FileSupport::Lacks { since, .. } => {
-            let action = if service.is_some_and(|it| lacks_shell(it)) {
-                format!(
-                    "move the value to the application's config file, and store that as a Docker secret; {} has no shell, and",
-                    backticked(image)
-                )
-            } else {
-                format!(
-                    "create a Docker secret, and set {} from it (see `swarm-plan rules secret-in-environment`); {}",
-                    backticked(name),
-                    backticked(image),
-                )
-            };
             let upgrade = since.map(|it| {
                 format!("\nor upgrade to version {it}, which can read this value from a file")
             });
             format!(
-                "{action} cannot read a file{}\n{}",
+                "{}{}\n{}",
+                without_file_variable(service, name),
                 upgrade.unwrap_or_default(),
                 out_of_git(exposure, stack, context)
             )
@@ -267,6 +256,22 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
     };
     let reader = service.and_then(|it| other_reader(it, name)).unwrap_or_default();
     format!("{help}{reader}{shared}")
+}
+
+/// Says how to give a secret to an image that has no `_FILE` variable for `name`.
+fn without_file_variable(service: Option<&Named<Service>>, name: &str) -> String {
+    let image = backticked(service.map_or("", |it| text(it.image.as_ref())));
+    let name = backticked(name);
+    if service.is_some_and(|it| lacks_shell(it)) {
+        return format!(
+            "move the value to the application's config file, and store that as a Docker secret; \
+             {image} has no shell, and no `_FILE` variable for {name}"
+        );
+    }
+    format!(
+        "create a Docker secret, and set {name} from it (see `swarm-plan rules \
+         secret-in-environment`); {image} cannot read a file"
+    )
 }
 
 /// Returns further lines for a help, if a secret with the plain value and the default mode is not enough.

@@ -84,7 +84,7 @@ fn shell_help(service: &Service, sign: &str) -> Help {
         in_place
     } else {
         let with_entrypoint =
-            in_entrypoint("ENTRYPOINT").provided("`docker image inspect` shows one");
+            in_entrypoint("ENTRYPOINT").provided("`docker image inspect` shows an entrypoint");
         in_place.provided("the image has no entrypoint").or(with_entrypoint)
     }
 }

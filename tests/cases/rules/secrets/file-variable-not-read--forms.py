@@ -31,6 +31,7 @@ for old, new, name, file in (
     check(old, f"{name}{file}: /run/secrets/key", "secrets: [key]").says("file-variable-unsupported")
     check(new, f"{name}{file}: /run/secrets/key", "secrets: [key]").lacks("file-variable-unsupported")
 
+assert not is_fixed("cloudflare/cloudflared:${TAG}", "TUNNEL_TOKEN")
 assert not is_fixed("mysql:8.4", "MYSQL_PASSWORD", "command: sh -c 'mysqldump shop'")
 assert not is_fixed("postgres:17", "POSTGRES_PASSWORD", "entrypoint: /start.sh")
 assert is_fixed("postgres:17", "POSTGRES_PASSWORD", "entrypoint: [sh, -c, 'exec docker-entrypoint.sh postgres']")
