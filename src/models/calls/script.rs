@@ -49,6 +49,13 @@ fn without_comment(line: &str) -> &str {
     memmem::find(line.as_bytes(), b" #").map_or(line, |start| &line[..start])
 }
 
+/// Skips a command that yields the password of a URL, such as `:$(cat /run/secrets/db)`, if `rest` starts with one.
+fn after_substitution(rest: &str) -> &str {
+    let substitutions = [(":$(", ')'), (":`", '`')];
+    let skip = |(start, end): (&str, char)| Some(rest.strip_prefix(start)?.split_once(end)?.1);
+    substitutions.into_iter().find_map(skip).unwrap_or(rest)
+}
+
 impl<'a> CommandScanner<'a> {
     /// Returns the addresses in the next part of the command, each with the option that it follows.
     pub(super) fn read(&mut self, text: &'a str) -> Vec<(&'a str, AddressRanges)> {
@@ -64,7 +71,9 @@ impl<'a> CommandScanner<'a> {
 
         // A password can contain the operators of a shell.
         let is_user = |end: usize| {
-            let rest = text[end..].split(|it: char| it.is_whitespace() || it == '/').next();
+            let rest = after_substitution(&text[end..])
+                .split(|it: char| it.is_whitespace() || it == '/')
+                .next();
             rest.is_some_and(|it| it.contains('@'))
         };
         found.truncate(MAX_ADDRESSES);

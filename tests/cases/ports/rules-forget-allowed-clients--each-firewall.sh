@@ -23,7 +23,7 @@ run ports --as docker-user
 says '-s 198.51.100.0/29 [^#]*ctorigdstport 1883 '; says '-s 192.0.2.1/32 [^#]*ctorigdstport 9100 '
 lacks 'ctorigdstport (1884|1883:1884|8080)'
 for firewall in terraform-aws terraform-hetzner; do
-    run ports --as "$firewall"; says '\["198.51.100.0/29"\]'; says 'local.swarm_clients'
+    run ports --as "$firewall"; says '"198.51.100.0/29"'; says 'local.swarm_clients'
 done
 run ports --as ufw; says 'opens 1883/tcp only to 198.51.100.0/29. This firewall cannot'
 

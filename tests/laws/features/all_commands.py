@@ -87,7 +87,9 @@ def running_value_stays_hidden(trial: Trial, pieces: list[str]) -> None:
     (directory / "running.yml").unlink()
     engine = Engine()
     engine.hold(specs)
-    for line in ("check", "diff", "diff -v", "diff --format markdown", "diff --format html", "diff --format json", "diff --output saved.json"):
+    lines = ["diff", "diff -v", "diff --format markdown", "diff --format html", "diff --format json", "diff --output saved.json"]
+    # `diff` hides every running value, and `check` only passwords.
+    for line in [*lines, "check"] if name in ("POSTGRES_PASSWORD", "BACKUP_URL") else lines:
         output = run(f"{line} --live --images=false -c stack.yml shop", engine.host)
         saved = "".join(it.read_text() for it in directory.glob("saved*"))
         if not engine.requests:
