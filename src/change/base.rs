@@ -337,12 +337,21 @@ fn is_further_command(new: &StackDeploy, other: &StackDeploy) -> bool {
     let has_other_value = |(name, value): (&String, &String)| {
         other.source.method.variables.get(name).is_some_and(|it| it != value)
     };
+    // `ssh "$1"` can reach the host that a pipeline has in a secret.
+    let has_open_target = |deploy: &StackDeploy| {
+        deploy.source.routes.iter().any(|it| it.target.selects_swarm() && !it.target.is_fixed())
+    };
+    let may_share_swarm = || {
+        !new.site().is_apart_from(other.site())
+            || new.swarm.nodes == other.swarm.nodes
+                && (has_open_target(new) || has_open_target(other))
+    };
     only_names_command(new)
         && only_names_command(other)
         && (&new.source.name, &new.source.files) == (&other.source.name, &other.source.files)
         && new.all_env_files().all(|file| other.all_env_files().any(|it| it == file))
         && !new.source.method.variables.iter().any(has_other_value)
-        && !new.site().is_apart_from(other.site())
+        && may_share_swarm()
 }
 
 /// Prepares the `deploys` of a commit for a report on those with the `wanted` indexes. Applies the options of the

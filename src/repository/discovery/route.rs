@@ -54,7 +54,7 @@ impl DeployTarget {
     }
 
     /// Whether it stands for the same swarm in every script. `$HOST` doesn't, but a secret of the repository does.
-    pub(super) fn is_fixed(&self) -> bool {
+    pub(crate) fn is_fixed(&self) -> bool {
         let is_fixed = |name: &String| {
             name.split("${").skip(1).all(|it| it.starts_with("secrets.") || it.starts_with("vars."))
         };

@@ -38,14 +38,15 @@ impl UpdateChart {
         page.blank()?;
         write_legend(&states, page)?;
 
-        let failures = [
+        let outcomes = [
+            ("If the new version works:", &self.staying_up),
             ("If the new version never becomes healthy:", &self.unhealthy),
             (
                 "If the new version crashes just after it starts, or after it becomes healthy:",
                 &self.crashes,
             ),
         ];
-        for (heading, results) in failures.into_iter().filter(|(_, results)| !results.is_empty()) {
+        for (heading, results) in outcomes.into_iter().filter(|(_, results)| !results.is_empty()) {
             page.blank()?;
             page.line(0, heading)?;
             page.items(2, results, MAX_NAMES_WIDTH)?;

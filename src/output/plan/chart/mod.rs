@@ -36,6 +36,8 @@ pub(crate) struct UpdateChart {
     /// The longest comes first.
     timelines: Vec<ChartTimeline>,
     omitted_services: usize,
+    /// Lists of services, each with the number of tasks that stay up.
+    staying_up: Vec<(String, String)>,
     /// Lists of services, each with what will happen if their new version crashes.
     crashes: Vec<(String, String)>,
     /// Likewise, for a new version that never passes its health check.
@@ -80,6 +82,7 @@ impl UpdateChart {
         Some(Self {
             timelines: timelines(plan, entrances, shown),
             omitted_services: updates.len() - shown.len(),
+            staying_up: by_result(plan, shown, wording::staying_up),
             crashes: by_result(plan, shown, wording::crash_result),
             unhealthy: by_result(plan, shown, |spec, update| {
                 wording::unhealthy_result(spec, update, entrances)
@@ -182,7 +185,7 @@ fn is_scaled_away(update: &Update, track: &Track) -> bool {
     track.runs.iter().all(|&(_, stop, is_new)| !is_new && stop < done)
 }
 
-/// Groups the services by the `result` of a release that does not work.
+/// Groups the services by the `result` of their updates.
 fn by_result(
     plan: &Plan,
     updates: &[&Update],

@@ -215,9 +215,17 @@ fn single_points_of_failure(swarms: &Swarms<SwarmSummary>) -> Vec<String> {
 fn findings(planned: &SwarmPlan) -> Vec<FindingBlock> {
     let mut findings = Vec::from_iter(planned.status_findings);
     findings.sort_by_key(|it| !it.fails_deploy);
-    let blocks = findings.into_iter().map(|finding| FindingBlock {
-        stacks: planned.deploys_with(finding).map(|it| planned.labels[it].to_owned()).collect(),
-        ..finding.block()
+    let nodes = &planned.plan.cluster.nodes;
+    let has_added_node = || nodes.iter().any(|it| it.name.place.span.end() == 0);
+    let blocks = findings.into_iter().map(|finding| {
+        let mut block = finding.block();
+        block.stacks =
+            planned.deploys_with(finding).map(|it| planned.labels[it].to_owned()).collect();
+        // A node of `--add` is in no file, so its values have no span.
+        if finding.span.end() == 0 && has_added_node() {
+            block.locations.clear();
+        }
+        block
     });
     blocks.collect()
 }

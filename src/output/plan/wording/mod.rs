@@ -40,7 +40,7 @@ pub(super) use tasks::{
 };
 pub(super) use update::{
     assumed, change, crash, crash_result, dead_end, dead_ends, delay, health, job, pace, place,
-    unhealthy_result, updates_server,
+    staying_up, unhealthy_result, updates_server,
 };
 pub(super) use verdict::{
     PlanConclusion, can_use_spare_node, changed, might_stop_tasks, partly_known, resumed,

@@ -216,6 +216,18 @@ fn updated_tasks(spec: &ServiceSpec, update: &Update) -> u64 {
     update.course.initial_running.min(replicas.unwrap_or(u64::MAX))
 }
 
+/// Says how many tasks run at the worst moment of an update, as in `2 of 3 tasks stay up`. `None` if none runs before.
+pub(in crate::output::plan) fn staying_up(spec: &ServiceSpec, update: &Update) -> Option<String> {
+    let all = updated_tasks(spec, update);
+    Some(match update.course.min_running.min(all) {
+        _ if all == 0 => return None,
+        0 => "no task stays up".to_owned(),
+        1 if all == 1 => "1 task stays up".to_owned(),
+        1 => format!("1 of {all} tasks stays up"),
+        least => format!("{least} of {all} tasks stay up"),
+    })
+}
+
 /// Says how an update ends if each new task crashes one second after Swarm counts it as running.
 ///
 /// The simulation has tried one timing. Where another could end differently (`is_race`), the text gives no number of

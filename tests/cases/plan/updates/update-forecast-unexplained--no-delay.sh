@@ -16,8 +16,8 @@ services:
     deploy: {replicas: 3}
 END
 run plan --show updates; exits 0
-says 'might be down, because there is no `delay`'
+says 'shop_web 2 of 3 tasks stay up'; says 'might be down, because there is no `delay`'
 
 sed -i 's/replicas: 3/replicas: 3, update_config: {order: start-first, delay: 10s}/' stack.yml
-run plan --show updates; lacks 'no `delay`'
+run plan --show updates; says 'shop_web 3 of 3 tasks stay up'; lacks 'no `delay`'
 says 'must keep running for 11s'
