@@ -294,6 +294,11 @@ impl DeployStatus {
         if is_lost || is_disturbed { Self::of_problem(is_lost) } else { Self::Works }
     }
 
+    /// Returns the status of a change whose restart triggers an older problem, which is at least a risk.
+    pub(crate) fn with_triggered_problem(self) -> Self {
+        self.max(Self::Risk)
+    }
+
     /// Returns this status, or `Works` if its cause `is_excused`.
     pub(crate) fn unless(self, is_excused: bool) -> Self {
         if is_excused { Self::Works } else { self }

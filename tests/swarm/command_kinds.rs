@@ -82,6 +82,7 @@ const ONLY_NAMED: &[&str] = &[
     "network create --subnet",
     "service update",
     "service update --env-add CHECKOUT=fallback shop_web",
+    "volume create",
 ];
 
 /// What stands between the first words of a `Command` and its next option.

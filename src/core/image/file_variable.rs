@@ -108,13 +108,13 @@ fn rows_for(image: &str, variable: &str) -> Vec<&'static Row> {
 }
 
 /// Returns the first version that can read `variable` from a file, if the image is older.
-pub(super) fn later_version(image: &str, variable: &str) -> Option<&'static str> {
+pub(crate) fn later_version(image: &str, variable: &str) -> Option<&'static str> {
     let first = *rows_for(image, variable).first()?;
     (first.is_later_than(image) && !first.file.is_empty()).then_some(first.since)
 }
 
 /// Whether only newer versions can read `variable` from a file, and a variable in the tag hides the version.
-pub(super) fn may_be_too_old(image: &str, variable: &str) -> bool {
+pub(crate) fn may_be_too_old(image: &str, variable: &str) -> bool {
     tag(image).is_some_and(|it| it.contains('$'))
         && rows_for(image, variable).first().is_some_and(|it| !it.since.is_empty())
 }
@@ -130,7 +130,7 @@ fn current_rows(image: &str) -> impl Iterator<Item = &'static Row> {
 
 /// Returns the variable whose value an image reads from the file in `file_variable`, such as `POSTGRES_PASSWORD` for
 /// `POSTGRES_PASSWORD_FILE`.
-pub(super) fn plain_variable(image: &str, file_variable: &str) -> Option<String> {
+pub(crate) fn plain_variable(image: &str, file_variable: &str) -> Option<String> {
     current_rows(image).find_map(|row| match row.file.split_once('*') {
         Some((start, end)) => {
             let rest = file_variable.strip_prefix(start)?.strip_suffix(end)?;

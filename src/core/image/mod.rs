@@ -18,7 +18,6 @@ pub mod dockerfile;
 mod end_of_life;
 #[doc(hidden)]
 pub mod facts;
-mod file_support;
 mod file_variable;
 mod mirror;
 mod official;
@@ -45,9 +44,8 @@ pub use end_of_life::{checked, ended_by};
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::ended;
 pub use completions::{names, variables, versions};
-#[doc(hidden)]
-pub use file_support::{FileReader, FileSupport, file_reader, file_support};
 pub use file_variable::{Both, FileVariable, file_variable, file_variables};
+pub(crate) use file_variable::{later_version, may_be_too_old, plain_variable};
 #[doc(hidden)]
 pub use file_variable::{secret_format, secret_reference, takes_secret_name};
 #[doc(hidden)]

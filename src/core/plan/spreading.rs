@@ -102,12 +102,16 @@ fn may_stay_uneven(mut loads: Vec<NodeLoad>, parallelism: u64) -> bool {
             // Swarm prefers few tasks of the service, and then few tasks of any service.
             let best =
                 loads.iter_mut().min_by_key(|it| (it.old + it.new, it.foreign, Reverse(it.new)));
-            best.into_iter().for_each(|it| it.new += 1);
+            if let Some(node) = best {
+                node.new += 1;
+            }
         }
         for _ in 0..batch {
             // The longer the old tasks of a crowded node stay, the longer it is passed over.
             let first = loads.iter_mut().filter(|it| it.old > 0).min_by_key(|it| it.old);
-            first.into_iter().for_each(|it| it.old -= 1);
+            if let Some(node) = first {
+                node.old -= 1;
+            }
         }
         remaining -= batch;
     }

@@ -6,8 +6,8 @@ use std::fmt::Write;
 use crate::stack::field::FieldValue;
 use crate::stack::model::text;
 use crate::stack::{Service, Stack};
-use crate::swarm::local_data::network_file_system;
 use crate::value::constraint::{self, Constraint, Key, Operator};
+use crate::value::file_system::network_file_system;
 
 /// The most nodes that are assumed for one service.
 const MAX_NODES: u64 = 100;

@@ -31,6 +31,8 @@ pub mod fact;
 pub mod fault;
 #[doc(hidden)]
 pub mod field;
+#[doc(hidden)]
+pub mod file_support;
 mod image;
 #[doc(hidden)]
 pub mod images;

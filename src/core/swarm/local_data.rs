@@ -4,6 +4,7 @@
 
 use crate::image::{self, RecognizedImage};
 use crate::swarm::spec::{Mount, ServiceSpec};
+pub use crate::value::file_system::network_file_system;
 use crate::value::keyword::MountType;
 use crate::value::shared_paths::SharedPaths;
 
@@ -158,17 +159,6 @@ pub fn is_system_path(path: &str) -> bool {
     // A path below `/var/lib/docker/volumes` has the data of one volume.
     matches!(path.trim_end_matches('/'), "" | "/var/lib/docker" | "/var/lib/docker/volumes")
         || SYSTEM_DIRECTORIES.iter().any(|it| path_contains(it, path))
-}
-
-/// Names the network file system that a volume with this `type` mounts. Returns `None` for a local one, such as `ext4`.
-pub fn network_file_system(kind: &str) -> Option<&'static str> {
-    match kind {
-        "nfs" | "nfs4" => Some("NFS"),
-        "cifs" | "smb3" => Some("CIFS"),
-        "glusterfs" => Some("GlusterFS"),
-        "ceph" | "cephfs" => Some("CephFS"),
-        _ => None,
-    }
 }
 
 /// Whether a path in a container is in a directory whose content a new task does not need, such as `/var/cache`.

@@ -24,6 +24,8 @@ pub mod digest;
 pub mod duration;
 pub mod env_file;
 pub mod extra_host;
+#[doc(hidden)]
+pub mod file_system;
 pub mod image;
 pub mod interpolation;
 #[doc(hidden)]

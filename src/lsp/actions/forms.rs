@@ -1,8 +1,8 @@
 //! Refactorings that switch an entry between its short and long syntax, or move a value to a
 //! secret.
 
-use swarm_plan_core::image;
 use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::file_support::{FileReader, file_support};
 use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::{mount, port};
 use swarm_plan_core::yaml::{Node, Value};
@@ -255,9 +255,8 @@ fn to_secret(
 
     let loaded = context.snapshot.analysis.stack.service(&service.key.text)?;
     // The title could not say how to write the secret, or which mode it needs.
-    let reader = image::file_support(loaded, &entry.key.text)
-        .reader()
-        .filter(image::FileReader::takes_plain_secret)?;
+    let reader =
+        file_support(loaded, &entry.key.text).reader().filter(FileReader::takes_plain_secret)?;
     let file_variable = &reader.variable;
     // A quick fix may already offer the same change.
     let mut offered_edits = fixes.iter().flat_map(|it| &it.edits);

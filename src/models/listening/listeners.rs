@@ -154,11 +154,11 @@ impl Listeners {
             }
         }
 
-        let stock = StockServer::of(service, stack);
-        let own_variables = stock.as_ref().and_then(|it| it.program.port_variables.as_deref());
+        let server = StockServer::of(service, stack);
+        let own_variables = server.as_ref().and_then(|it| it.program.port_variables.as_deref());
         let mut replaces_default = false;
         for setting in &settings {
-            if !setting.is_argument() && stock.as_ref().is_some_and(|it| it.ignores(&setting.name))
+            if !setting.is_argument() && server.as_ref().is_some_and(|it| it.ignores(&setting.name))
             {
                 continue;
             }

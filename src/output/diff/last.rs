@@ -109,7 +109,7 @@ impl CommitVerdict {
         let (own_status, own_text) = verdict_of(&change);
         let (status, summary) = match (change.worst_own_problem(), triggered) {
             (Some(problem), _) => (own_status, describe(problem)),
-            (None, Some(text)) => (own_status.max(DeployStatus::Risk), text),
+            (None, Some(text)) => (own_status.with_triggered_problem(), text),
             (None, None) => (own_status, own_text),
         };
 

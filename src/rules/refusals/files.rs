@@ -63,10 +63,10 @@ fn spelling_correction(
     let written = context.text(span).trim_matches(['"', '\'']);
     let name = path.rsplit('/').next().unwrap_or(path);
     let corrected = written.strip_suffix(name).map(|folder| format!("{folder}{meant}"));
-    let patch = corrected.as_ref().and_then(|it| context.corrected(span, written, it));
+    let correction = corrected.as_ref().and_then(|it| context.corrected(span, written, it));
 
     let shown = corrected.as_deref().unwrap_or(meant);
-    Some((did_you_mean_help(shown), Patch::risky(patch, spelling_fix_title(Some(shown)))))
+    Some((did_you_mean_help(shown), Patch::risky(correction, spelling_fix_title(Some(shown)))))
 }
 
 /// Returns the advice for the missing file whose path is at `span`. `is_ignored` is true if Git ignores the path.
@@ -275,9 +275,9 @@ pub(super) fn absent(
     known: &[String],
     context: &RuleContext,
 ) -> FindingWording {
-    let content = if matches!(object, Object::Config | Object::Secret) { "FILE" } else { "" };
+    let file = if matches!(object, Object::Config | Object::Secret) { "FILE" } else { "" };
     let how =
-        SuggestedCommand::create(&context.swarm_selection(), object).argument(name).text(content);
+        SuggestedCommand::create(&context.swarm_selection(), object).argument(name).text(file);
 
     // If the network were created by hand, Docker would refuse the stack that defines it.
     let stack = context.stack().filter(|_| object == Object::Network);

@@ -33,8 +33,9 @@
 //! The entrypoints of the official images: `both … are set (but are exclusive)`. The message is
 //! quoted in tuxgasy/docker-dolibarr#46.
 
-use swarm_plan_core::image::{Both, file_support};
+use swarm_plan_core::image::Both;
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::file_support::file_support;
 use swarm_plan_core::stack::model::Variable;
 use swarm_plan_core::stack::{Service, Stack};
 

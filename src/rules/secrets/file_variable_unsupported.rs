@@ -41,10 +41,9 @@
 //!
 //! The entrypoints of the images.
 
-use swarm_plan_core::image::{
-    FileReader, FileSupport, file_support, file_variable, file_variables, takes_secret_name,
-};
+use swarm_plan_core::image::{file_variable, file_variables, takes_secret_name};
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::file_support::{FileReader, FileSupport, file_support};
 use swarm_plan_core::stack::model::Variable;
 use swarm_plan_core::stack::placeholder;
 use swarm_plan_core::stack::{Service, Stack};

@@ -1,11 +1,10 @@
 //! How findings describe a secret in plain text: by name, kind and length, never by its value.
 
-use swarm_plan_core::image::{
-    FileReader, FileSupport, file_reader, file_support, secret_reference,
-};
+use swarm_plan_core::image::secret_reference;
 use swarm_plan_core::secret::{Confidence, LeakKind, LeakSeverity};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
+use swarm_plan_core::stack::file_support::{FileReader, FileSupport, file_reader, file_support};
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack, VariableUse};
 

@@ -38,10 +38,10 @@
 //!
 //! Docker manual, "Manage sensitive data with Docker secrets".
 
-use swarm_plan_core::image::file_support;
 use swarm_plan_core::secret::{self, Context, LeakKind, is_secret_name};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::exposure::Section;
+use swarm_plan_core::stack::file_support::file_support;
 use swarm_plan_core::stack::model::{Variable, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::interpolation::{VariableUse, substitute};

@@ -67,9 +67,9 @@
 //!
 //! [Manage sensitive data with Docker secrets](https://docs.docker.com/engine/swarm/secrets/).
 
-use swarm_plan_core::image::file_support;
 use swarm_plan_core::source::{Named, SourceId};
 use swarm_plan_core::stack::exposure::{Exposure, Section};
+use swarm_plan_core::stack::file_support::file_support;
 use swarm_plan_core::stack::model::Variable;
 use swarm_plan_core::stack::{Service, Stack};
 

@@ -51,9 +51,9 @@
 //!
 //! The entrypoints of the images: `file_env` in those of Docker's own images.
 
-use swarm_plan_core::image::{FileReader, file_support};
 use swarm_plan_core::secret::takes_value;
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::file_support::{FileReader, file_support};
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 

@@ -111,14 +111,14 @@ fn report(
 ) {
     // The message has the path as it is written, because the absolute one depends on the machine that deploys.
     let written = source_part(context.text(source.span()));
-    let path = backticked_path(written);
+    let shown = backticked_path(written);
     let tool = stack.tool.resolving_container;
     let message = match tool {
         Some(tool) => {
-            format!("{path} is a path in the container of {tool}, but the node must have it")
+            format!("{shown} is a path in the container of {tool}, but the node must have it")
         }
         None => {
-            format!("{path} is a path on the machine that deploys, but every node must have it")
+            format!("{shown} is a path on the machine that deploys, but every node must have it")
         }
     };
 

@@ -3,6 +3,7 @@
 use swarm_plan_core::image::build::{ScriptedNetwork, ScriptedVolume};
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
+use swarm_plan_core::value::file_system::network_file_system;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::repository::discovery::builds::recreated_objects::{ObjectAction, ObjectCommand};
@@ -17,9 +18,6 @@ const REMOVE: &[&str] = &["rm", "remove"];
 
 /// The drivers and the scope of a network that exists on only one node. The default driver is `bridge`.
 const LOCAL_KINDS: [&str; 4] = ["bridge", "ipvlan", "local", "macvlan"];
-
-/// The values of `type` with which the `local` driver mounts a directory of a server.
-const NETWORK_FILE_SYSTEMS: [&str; 4] = ["cifs", "nfs", "nfs4", "smb3"];
 
 impl ShellInterpreter<'_, '_> {
     /// Records what the command `words` does to the networks, secrets and configs of a swarm.
@@ -147,9 +145,8 @@ impl ShellInterpreter<'_, '_> {
     /// Interprets the `arguments` of `docker volume create`. The `local` driver mounts NFS and SMB on one node only.
     fn record_volume(&mut self, state: &ShellState, arguments: &[String]) {
         let is_local = options(arguments, &["-d", "--driver"]).iter().all(|it| it == "local");
-        let is_remote_type = |option: &String| {
-            option.strip_prefix("type=").is_some_and(|it| NETWORK_FILE_SYSTEMS.contains(&it))
-        };
+        let is_remote_type =
+            |option: &String| option.strip_prefix("type=").and_then(network_file_system).is_some();
         if !is_local || !options(arguments, &["-o", "--opt"]).iter().any(is_remote_type) {
             return;
         }

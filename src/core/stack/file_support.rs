@@ -4,8 +4,8 @@
 //! that reads the file, and a service can replace that script or make it run something else. So rules, helps and fixes
 //! ask [`file_support`].
 
-use crate::image::file_variable::{later_version, may_be_too_old, plain_variable};
 use crate::image::{Both, file_variable, program_for_image, secret_format, secret_reference};
+use crate::image::{later_version, may_be_too_old, plain_variable};
 use crate::shell::program_name;
 use crate::stack::Service;
 use crate::stack::model::text;
