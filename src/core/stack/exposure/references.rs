@@ -5,11 +5,12 @@ use std::collections::BTreeSet;
 use rustc_hash::FxHashSet;
 
 use super::{Exposure, Section, has_shape, in_document};
-use crate::image::{file_reader, file_variable, takes_secret_name};
+use crate::image::{file_variable, takes_secret_name};
 use crate::secret::{self, Confidence, LeakKind};
 use crate::source::{Files, Sources};
 use crate::stack::Stack;
 use crate::stack::environment::Environment;
+use crate::stack::file_support::file_reader;
 use crate::stack::model::text;
 use crate::stack::neighborhood::NeighborKey;
 use crate::stack::neighbors::{NeighborService, NeighborStack};
