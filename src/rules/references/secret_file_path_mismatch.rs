@@ -48,9 +48,10 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::image::{file_reader, recognize_image};
+use swarm_plan_core::image::recognize_image;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::{FieldValue, has_unknown, known_items};
+use swarm_plan_core::stack::file_support::file_reader;
 use swarm_plan_core::stack::model::{Text, Variable, text};
 use swarm_plan_core::stack::{Service, Stack};
 

@@ -40,8 +40,8 @@
 //!
 //! Docker CLI 28.2.2, `cli/compose/convert/service.go`: `uid` and `gid` are `0` by default.
 
-use swarm_plan_core::image::file_reader;
 use swarm_plan_core::source::{Named, Spanned};
+use swarm_plan_core::stack::file_support::file_reader;
 use swarm_plan_core::stack::model::{FileReference, Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
