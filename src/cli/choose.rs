@@ -102,7 +102,9 @@ fn of_words(
     }
 
     if words.len() > 1 {
-        deploys.iter_mut().for_each(|it| it.options.is_named_with_others = true);
+        for deploy in &mut deploys {
+            deploy.options.is_named_with_others = true;
+        }
     }
     Ok(deploys)
 }

@@ -105,7 +105,9 @@ pub(super) fn of_comparison(
     let changes = || reviewed.diff.changes().zip(document.steps.iter().flat_map(|it| &it.changes));
     for (change, shown) in changes() {
         if change.object == Object::Service && change.outcome != Outcome::Create {
-            problems.iter_mut().for_each(|it| it.explain_if_unedited(change, shown));
+            for problem in &mut problems {
+                problem.explain_if_unedited(change, shown);
+            }
         }
     }
 
