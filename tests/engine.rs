@@ -669,8 +669,17 @@ fn a_snapshot_gives_the_same_diff_as_the_running_swarm() {
     let file = folder.path().join(name).display().to_string();
     out(&run(&["snapshot", "-H", &host, "-o", &file]));
     for format in ["human", "json", "markdown", "html"] {
-        // Only a running swarm can look up images.
-        let diff = ["diff", "-s", "shop", &stack, "--images=false", "--format", format];
+        // Only a running swarm can look up images, and show that the hashed URL has always had this host.
+        let diff = [
+            "diff",
+            "-s",
+            "shop",
+            &stack,
+            "--images=false",
+            "--ignore=unknown-host",
+            "--format",
+            format,
+        ];
         let live = out(&run(&[&diff[..], &["--live", "-H", &host]].concat()));
         let saved = out(&run(&[&diff[..], &["--snapshot", &file]].concat()));
         assert!(live.contains("web") && (format == "json" || !live.contains("=sha256:")), "{live}");

@@ -251,7 +251,8 @@ fn a_merge_request_gets_a_note() {
     let job = Job::new();
     fs::write(job.path("stack.yml"), STACK.replace("1.26", "1.27")).unwrap();
     let page = fs::read_to_string(root().join("docs/ci.md")).unwrap();
-    let script = page.split("```yaml\nscript:\n").nth(1).unwrap().split("```").next().unwrap();
+    let script =
+        page.split("lack the base\nscript:\n").nth(1).unwrap().split("```").next().unwrap();
     let script = script.replace("\n    ", " ").replace("  - ", "");
     let program = Path::new(env!("CARGO_BIN_EXE_swarm-plan")).parent().unwrap();
     let mut shell = Command::new("sh");

@@ -520,7 +520,7 @@ const tests = {
     const order = await page.locator("main > *").evaluateAll((them) => them.map((it) => it.id || it.localName));
     assert.deepEqual(order.slice(0, 6), ["result", "div", "problems", "services", "load", "map"]);
     assert.ok((await page.locator("#problems").boundingBox()).y < 400);
-    assert.match(await page.locator("#services").innerText(), /shop_db\s+\S+\s+\w+\s+1\s[^]*shop_web0\s+\S+\s+\w+\s+2\s[^]*To follow ORDER/);
+    assert.match(await page.locator("#services").innerText(), /shop_db\s+\S+\s+\w+\s+1\s[^]*shop_web0\s+\S+\s+\w+\s+2\s[^]*does not follow ORDER\.$/);
     assert.equal(await page.locator("#together .lane").count(), 21);
     assert.match(await page.locator('.box[data-name="shop_db"]').innerText(), /✗ two copies share the data/);
     await page.evaluate(() => { location.hash = "without=m1"; });

@@ -734,7 +734,7 @@ fn headline_fails_if_one_of_several_stacks_is_refused() {
         ),
         (
             "services: {web: {image: 'nginx:1.27', replica: 2}}\n",
-            "Docker will reject blog",
+            "Docker will reject blog: unknown key `replica` in service `web`",
             "the plan leaves out blog, which Docker will reject",
         ),
     ] {
@@ -744,7 +744,8 @@ fn headline_fails_if_one_of_several_stacks_is_refused() {
             assert_eq!(output.code, 1, "{output:?}");
             let mut lines = output.out.lines();
             let line = if options.contains("markdown") { lines.next() } else { lines.last() };
-            assert_eq!(line.unwrap(), format!("{sign} {verdict}"), "{output:?}");
+            let line = line.unwrap().replace("\\_", "_");
+            assert_eq!(line, format!("{sign} {verdict}"), "{output:?}");
         }
         let summary = &folder.json("plan blog shop -n nodes.yml")["summary"];
         assert_eq!((&summary["verdict"], &summary["text"]), (&"bad".into(), &summary_text.into()));

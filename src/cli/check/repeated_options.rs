@@ -11,7 +11,6 @@ use crate::deploy;
 use crate::output::RerunArgs;
 use crate::repository::discovery::root_of;
 use crate::repository::disk::Disk;
-use crate::repository::disk::history;
 
 /// Returns the paths and options that select the stacks, the swarm and the rules.
 ///
@@ -75,6 +74,6 @@ pub(super) fn collect(args: &Arguments, global: &GlobalArgs) -> RerunArgs {
 fn base_of_hook(args: &Arguments) -> Option<String> {
     const SHORT_ID: usize = 12;
     let root = root_of(&deploy::directory_of(None).ok()?, &Disk);
-    let base = history::commit_of(&root, hook::bases(args, &root).ok()?.first()?)?;
+    let base = args.judged.checkout.commit_of(&root, hook::bases(args, &root).ok()?.first()?)?;
     Some(base.chars().take(SHORT_ID).collect())
 }

@@ -11,9 +11,7 @@ use swarm_plan_core::source::Span;
 use termcolor::WriteColor;
 
 use crate::output::check::{CheckReport, CheckScope, ListedFinding};
-use crate::output::finding::{
-    FindingBlock, HelpLine, OwnNames, Remedy, Snippet, drop_repeated_notes, group,
-};
+use crate::output::finding::{FindingBlock, OwnNames, Remedy, Snippet, drop_repeated_notes, group};
 use crate::output::summary::finding_counts;
 use crate::output::text::join_abbreviated;
 use crate::rules::framework::assumption::Assumption;
@@ -198,23 +196,7 @@ fn block_of_group<'a>(
     if report.options.again.is_some() {
         block.option_for_all = "--show problems";
     }
-    if has_help_for_one_image(first, rest) {
-        block.help.push(HelpLine::new(
-            "other images can differ; add `--show problems` for the help of each",
-        ));
-    }
     block
-}
-
-/// Whether the help of the `first` finding names a `_FILE` variable of its image, and another service has another help.
-fn has_help_for_one_image(first: ListedFinding, rest: &[ListedFinding]) -> bool {
-    let own = first.unmasked();
-    let differs = |other: &ListedFinding| {
-        let is_same_service =
-            other.unmasked().service == own.service && other.file() == first.file();
-        !is_same_service && other.unmasked().help != own.help
-    };
-    own.help.as_deref().is_some_and(|it| it.contains("_FILE")) && rest.iter().any(differs)
 }
 
 /// Returns the place of a finding, and those of its repetitions with the same cause.

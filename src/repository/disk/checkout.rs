@@ -8,7 +8,7 @@ use swarm_plan_core::source::Files;
 
 use crate::repository::disk::listing::TreeChanges;
 use crate::repository::disk::revision::Revision;
-use crate::repository::disk::{Disk, absolute, git, remove_hidden, walk};
+use crate::repository::disk::{Disk, absolute, git, history, remove_hidden, walk};
 
 /// The files that a command judges. Those outside the repository, and those that Git ignores, come from the disk.
 #[derive(Clone, Debug, Default)]
@@ -74,6 +74,14 @@ impl Checkout {
         match self.tree_around(path) {
             Some(tree) => tree.lists(path),
             None => git::is_in_index(path),
+        }
+    }
+
+    /// Returns the hash of the commit that a revision names, if there is one.
+    pub(crate) fn commit_of(&self, root: &Path, revision: &str) -> Option<String> {
+        match self.tree_of(root) {
+            Some(tree) => tree.commit_of(revision),
+            None => history::commit_of(root, revision),
         }
     }
 

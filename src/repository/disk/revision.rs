@@ -400,6 +400,11 @@ impl Revision {
         }
     }
 
+    /// Returns the hash of the commit that a revision names, without starting Git again.
+    pub(super) fn commit_of(&self, revision: &str) -> Option<String> {
+        self.objects.commit(revision).ok().flatten()
+    }
+
     /// Returns the differences between a revision and this tree, and asks Git only once for them.
     pub(super) fn since(&self, revision: &str) -> Arc<TreeChanges> {
         let Ok(Some(base)) = self.objects.commit(revision) else { return Arc::default() };

@@ -70,7 +70,11 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     }
 
     let at = tag.map_or(written.place.span, |it| written.place.part(it.range.start, it.range.end));
-    let data = if service.volumes.is_empty() { "" } else { " that can read its data" };
+    let data = if service.volumes.is_empty() {
+        ""
+    } else {
+        " that can read its data, such as the one that last ran"
+    };
     let message = format!(
         "nodes cannot pull {}, because this tag does not exist",
         backticked(&format!("{name}:latest"))

@@ -138,10 +138,10 @@ fn password(expiry: &Expiry) -> String {
 fn help(expiry: &Expiry) -> &'static str {
     match expiry {
         Expiry::JobToken(name) if is_of_gitlab(name) => {
-            "log in with a deploy token that has the scope `read_registry` before the deploy"
+            "log in with a deploy token that has the scope `read_registry` just before the deploy; steps that push images still need the token of the job"
         }
         Expiry::JobToken(_) => {
-            "log in with a personal token that has the scope `read:packages` before the deploy"
+            "log in with a personal token that has the scope `read:packages` just before the deploy; steps that push images still need the token of the job"
         }
         Expiry::Ecr => {
             "log in with `aws ecr get-login-password` and deploy again on a schedule, such as every 6h"

@@ -2,11 +2,11 @@
 from editing import WEB, Window, commit, soon
 
 commit({"stack.yml": WEB + '    ports: ["${PORT}:80"]\n    networks: [frnt]\n',
-        "production.env": "PORT=80\n", "production.yml": "services: {}\nnetworks: {frnt: {}}\n",
+        "production.env": "PORT=80\n", "production.yml": "services: {}\nnetworks: {frnt: {}, front: {}}\n",
         "staging.env": "A=b\nPORT=80\n", "staging.yml": "services: {}\nnetworks: {front: {}}\n",
         "Makefile": "production staging:\n\tset -a; . ./$@.env; docker --context $@ stack deploy -c stack.yml -c $@.yml shop\n"})
 window = Window()
-assert window.actions("frnt")["Change to `front`"]
+assert "Change to `front`" in window.actions("frnt")
 assert [it["range"]["start"]["line"] for it in window.about("definition", position=window.at("PORT"))] == [0, 1]
 assert len(window.about("definition", position=window.at("web:\n"))) == 1
 window.change_on_disk("staging.env", "PORT=http\n")

@@ -5,9 +5,14 @@ import json
 import string
 
 from mocks import Engine
-
 from support.faults import EXTRA
-from support.scenes import fault_added, file_moved, site_edited, stage_scene, tight_released
+from support.scenes import (
+    fault_added,
+    file_moved,
+    site_edited,
+    stage_scene,
+    tight_released,
+)
 from support.trial import HOOK, Broken, Trial, rules_in
 from support.variations import DISPLAYS, EVERYWHERE, FIXABLE, NAMES, other_names
 from support.world import Files
@@ -83,7 +88,7 @@ def running_value_stays_hidden(trial: Trial, pieces: list[str]) -> None:
         done = trial.run(trial.program, *line.split(), variables=variables, within="../live")
         return done.stdout + done.stderr
 
-    specs = json.loads(trial.run(trial.program, *"specs -c running.yml shop --show-secrets".split(), within="../live").stdout)
+    specs = json.loads(trial.run(trial.program, "specs", "-c", "running.yml", "shop", "--show-secrets", within="../live").stdout)
     (directory / "running.yml").unlink()
     engine = Engine()
     engine.hold(specs)

@@ -5,9 +5,11 @@ use std::io;
 use serde::Serialize;
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::spreading::UnevenUpdate;
+use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::plan::page::TerminalPage;
+use crate::rules::advice::{SuggestedAction, Workload};
 
 /// A warning that a forced update may leave the tasks of a service on too few nodes.
 #[derive(Serialize)]
@@ -20,8 +22,7 @@ pub(in crate::output::plan) struct SpreadFallback {
 }
 
 impl SpreadFallback {
-    /// Describes the `update` of a service that is safe to restart. Such a service has several replicas and no local
-    /// data, so further replicas do no harm either.
+    /// Describes the `update` of a service. It offers scaling only if removing a replica loses no data.
     pub(in crate::output::plan) fn new(
         plan: &Plan,
         swarm: &SwarmSelection,
@@ -31,7 +32,9 @@ impl SpreadFallback {
         let name = service.name;
         let warning =
             format!("`--force` may not spread {name}, because Swarm still counts the old tasks.");
-        let Some(more) = update.scale_up_to else {
+        let scaling =
+            SuggestedAction::ScaleDown(Workload::of_spec(service.spec, &SharedPaths::default()));
+        let Some(more) = update.scale_up_to.and_then(|it| scaling.if_harmless(it)) else {
             let tasks = SuggestedCommand::docker(swarm, "service ps").argument(name);
             return Self {
                 text: format!("{warning} Check the result with `{tasks}`."),

@@ -178,7 +178,9 @@ fn replacement_help(key: &str, value: &Node) -> Option<&'static str> {
         "external_links" => "add both services to the same external network",
         "links" => "remove `links`; services on the same network can connect by name",
         "network_mode" => network_mode(value.as_text().unwrap_or_default()),
-        "privileged" => "remove `privileged`, and add the needed capabilities with `cap_add`",
+        "privileged" => {
+            "remove `privileged`; if the service fails with \"Operation not permitted\", add a capability such as `NET_ADMIN` with `cap_add`"
+        }
         "security_opt" => {
             "remove `security_opt`; `daemon.json` can set `no-new-privileges` or a seccomp profile, but \
              only for all containers of a node"

@@ -187,8 +187,8 @@ fn moves_an_entry_with_its_value() {
     };
     let expected = "s:\n  w:\n    image: x\n    deploy:\n      resources:\n        limits:\n          memory: 50M\n";
     assert_eq!(
-        moved("s:\n  w:\n    image: x\n    # why\n    mem_limit: 50M\n      # deep\n").as_deref(),
-        Some(expected)
+        moved("s:\n  w:\n    image: x\n    # why\n    mem_limit: 50M\n      # deep\n"),
+        Some(expected.replace("memory", "# why\n          # deep\n          memory"))
     );
     assert_eq!(moved("s:\n  w:\n    mem_limit: 50M\n    image: x\n").as_deref(), Some(expected));
     assert_eq!(

@@ -7,7 +7,7 @@ from mocks import Engine, commit, expect, put, run
 
 STACK = "services: {web: {image: 'example/web:1'}}"
 PLACEHOLDERS = {"FILE": "stack.yml", "ID": "unknown-key", "main": "HEAD", "OLD": "HEAD", "NEW": "HEAD",
-                "SERVICES": "web", "NAME": "shop"}
+                "OLD.yml": "stack.yml", "NEW.yml": "stack.yml", "SERVICES": "web", "NAME": "shop"}
 # These sentences describe a command, and do not ask anyone to run it.
 DESCRIPTIONS = re.compile(r"`swarm-plan watch` waits|(by|as) `swarm-plan (export|convert)`")
 

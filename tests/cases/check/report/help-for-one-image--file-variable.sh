@@ -9,5 +9,5 @@ services:
     image: example/web:1.4
     environment: {MAIL_PASSWORD: Vq7mZ2xLp9Rt}
 END
-run check; says PASSWORD__FILE; says 'other images can differ; add .--show problems'
-run check --show problems; says PASSWORD__FILE; says 'use a Docker secret'; lacks 'other images|info:'
+run check; says PASSWORD__FILE; says 'use a Docker secret'
+run check --show problems; says PASSWORD__FILE; says 'use a Docker secret'; lacks 'info:'
