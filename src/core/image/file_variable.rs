@@ -113,10 +113,9 @@ pub(crate) fn later_version(image: &str, variable: &str) -> Option<&'static str>
     (first.is_later_than(image) && !first.file.is_empty()).then_some(first.since)
 }
 
-/// Whether only newer versions can read `variable` from a file, and a variable in the tag hides the version.
-pub(crate) fn may_be_too_old(image: &str, variable: &str) -> bool {
-    tag(image).is_some_and(|it| it.contains('$'))
-        && rows_for(image, variable).first().is_some_and(|it| !it.since.is_empty())
+/// Whether only the newer versions of an image can read `variable` from a file.
+pub(crate) fn depends_on_version(image: &str, variable: &str) -> bool {
+    rows_for(image, variable).first().is_some_and(|it| !it.since.is_empty())
 }
 
 fn lacks_file_variables(image: &str) -> bool {

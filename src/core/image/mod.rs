@@ -45,7 +45,7 @@ pub use end_of_life::{checked, ended_by};
 pub use crate::compat::ended;
 pub use completions::{names, variables, versions};
 pub use file_variable::{Both, FileVariable, file_variable, file_variables};
-pub(crate) use file_variable::{later_version, may_be_too_old, plain_variable};
+pub(crate) use file_variable::{depends_on_version, later_version, plain_variable};
 #[doc(hidden)]
 pub use file_variable::{secret_format, secret_reference, takes_secret_name};
 #[doc(hidden)]

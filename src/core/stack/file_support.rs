@@ -5,9 +5,10 @@
 //! ask [`file_support`].
 
 use crate::image::{Both, file_variable, program_for_image, secret_format, secret_reference};
-use crate::image::{later_version, may_be_too_old, plain_variable};
+use crate::image::{depends_on_version, later_version, plain_variable};
 use crate::shell::program_name;
 use crate::stack::Service;
+use crate::stack::field::FieldValue;
 use crate::stack::model::text;
 use crate::value::shell::is_shell;
 
@@ -91,13 +92,16 @@ pub fn file_support(service: &Service, variable: &str) -> FileSupport {
         return FileSupport::Bypassed(name);
     }
 
+    // A variable in the tag hides the version.
+    let may_be_too_old =
+        FieldValue::of(service.image.as_ref()).is_unknown() && depends_on_version(image, variable);
     let user = text(service.user.as_ref()).split(':').next().and_then(|it| it.parse().ok());
     FileSupport::Reads(FileReader {
         image: image.to_owned(),
         format: secret_format(image, &name),
         variable: name,
         mistaken_name: row.not,
-        is_verified: row.verified && !may_be_too_old(image, variable),
+        is_verified: row.verified && !may_be_too_old,
         both: row.both,
         modes: row.modes,
         owner: user.or(row.uid).filter(|it| *it != 0 && !row.modes.is_empty()),

@@ -25,7 +25,7 @@ lacks 'ctorigdstport (1884|1883:1884|8080)'
 for firewall in terraform-aws terraform-hetzner; do
     run ports --as "$firewall"; says '"198.51.100.0/29"'; says 'local.swarm_clients'
 done
-run ports --as ufw; says 'opens 1883/tcp only to 198.51.100.0/29. This firewall cannot'
+run ports --as ufw; says 'opens 1883/tcp only to [^#]*198.51.100.0/29. This firewall cannot'
 
 run ports --as nftables --clients 203.0.113.0/24
-says 'opens 1883/tcp only to 198.51.100.0/29. `--clients` overrides'; lacks 'elements = \{ 198'
+says 'opens 1883/tcp only to [^#]*198.51.100.0/29. `--clients` overrides'; lacks 'elements = \{ 198'

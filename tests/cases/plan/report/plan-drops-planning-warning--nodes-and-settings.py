@@ -7,7 +7,7 @@ for name in ("shop", "blog"):
     put(f"{name}.yml", "services: {web: {image: 'example/web:1.4', deploy: {replicas: 3}}}\n")
 put("nodes.yml", NODES)
 run("plan").exits(0).verdict("!").says("even-manager-count").says(r"nodes.yml:\d").says("1 warning")
-run("plan --add 2x2cpu4GiB,manager").exits(0).says("4 managers").says("nodes.yml:1").says("1 warning")
+run("plan --add 2x2cpu4GiB,manager").exits(0).says("4 managers").lacks("nodes.yml:").says("1 warning")
 put("nodes.yml", "# swarm-plan: ignore-file[even-manager-count] A third is ordered\n" + NODES)
 run("plan").exits(0).verdict("✓")
 
