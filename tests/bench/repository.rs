@@ -252,6 +252,12 @@ fn stack_with_mounted_files(count: usize) -> TempDir {
         .unwrap();
     fs::write(directory.path().join("deploy.sh"), "docker stack deploy -c stack.yml shop\n")
         .unwrap();
+
+    // Only a file that Git has can become a config.
+    let commit = "git init -q && git add . && git -c user.name=a -c user.email=a@example.org commit -qm first";
+    assert!(
+        Command::new("sh").args(["-c", commit]).current_dir(&directory).status().unwrap().success()
+    );
     directory
 }
 

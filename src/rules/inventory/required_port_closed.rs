@@ -65,7 +65,6 @@ use swarm_plan_core::source::{Named, Span, ValueLocation};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::PortConfig;
 
-use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
@@ -135,24 +134,20 @@ fn report_between_nodes(
         backticked(&name.value),
         ports.join(", ")
     );
-    let swarm = context.swarm_selection();
     let finding = context.report(name, message);
     for row in rows {
         finding.note(format!("{}: {}", row.ports, row.purpose.traffic()));
     }
     finding.help(format!(
-        "open {} to the other nodes in the firewall of {}; {}\n\
+        "open {} to the other nodes in the firewall of {}; {LISTING_HINT}\n\
          then allow the same in the inventory, with `from: cluster`",
         ports.join(", "),
         backticked(&name.value),
-        listing_hint(&swarm),
     ));
 }
 
-/// Names the command that lists the ports of all nodes.
-fn listing_hint(swarm: &SwarmSelection) -> String {
-    format!("`{}` lists all ports", SuggestedCommand::swarm_plan(swarm, "ports").with_same_stacks())
-}
+/// The same in every report, because the rule applies to all stacks on a swarm.
+const LISTING_HINT: &str = "`swarm-plan ports` lists all ports";
 
 /// A published port that clients cannot reach on some nodes.
 struct ClosedPort<'a> {
@@ -229,8 +224,6 @@ fn report_published(
     let names = format_node_list(closed.nodes.iter().map(|node| node.name.as_str()));
     let message = format!("port {ports} is published, but the firewall blocks it on {names}");
 
-    let hint = listing_hint(&context.swarm_selection());
-
     // Clients may be configured to use only the nodes on which the port is open.
     let finding =
         context.draft().downgrade_if(!closed.is_everywhere, Severity::Warning).report(at, message);
@@ -243,7 +236,7 @@ fn report_published(
             RULE.id
         )
     };
-    finding.help(format!("open {ports} to only the clients that need it, in the firewall and in the inventory; {hint}\n{alternative}"));
+    finding.help(format!("open {ports} to only the clients that need it, in the firewall and in the inventory; {LISTING_HINT}\n{alternative}"));
 
     if closed.nodes.iter().flat_map(|node| &node.firewall).any(|firewall| firewall.opens(ports)) {
         finding.note("The port is open only to nodes of the swarm.");
