@@ -26,7 +26,7 @@ pub(super) fn compare(
 
     diff.git = Some(args.job.gate_base.clone());
     diff.changed = true;
-    diff.new = !args.lists_old_findings();
+    diff.new = !args.lists_old_findings;
     diff.deploy.images = diff.deploy.images.or(args.deploy.images);
     diff::for_gate(diff, global, report)
 }

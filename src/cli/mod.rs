@@ -112,10 +112,10 @@ fn dispatch(arguments: Arguments, terminal: &mut Terminal) -> Result<Outcome, Er
     let global = &arguments.global;
     match arguments.command {
         CliCommand::Check(args) if args.changes_since.is_some() => {
-            diff::run(args.into(), global, terminal)
+            diff::run(args.with_new_since().into(), global, terminal)
         }
         CliCommand::Check(args) => {
-            let args = args.with_revision(global)?;
+            let args = args.with_new_since().with_revision(global)?;
             let Some(args) = check::hook::enter(args)? else { return Ok(Outcome::Clean) };
             check::run(&args.with_base_of_gate(), global, gate::compare, terminal)
         }

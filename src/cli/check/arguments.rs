@@ -32,7 +32,7 @@ pub(in crate::cli) struct Arguments {
     /// REVISION
     #[arg(long, value_name = "REVISION", num_args = 0..=1, require_equals = true, value_parser = revision)]
     #[expect(clippy::option_option, reason = "this is how clap takes an optional value")]
-    pub new: Option<Option<String>>,
+    new: Option<Option<String>>,
     /// Run `diff --changed` against this revision instead, with the same stacks and options
     #[arg(long, value_name = "REVISION", hide = true)]
     pub changes_since: Option<String>,
@@ -75,6 +75,38 @@ pub(in crate::cli) struct Arguments {
     pub fail_on: Option<SeverityArg>,
     #[arg(skip)]
     pub judged: Judged,
+    /// Starts as the value of `--new`. A hook or a CI job can replace it.
+    #[arg(skip)]
+    pub new_since: NewSince,
+    /// Whether the findings of the base are listed too, although the new ones are marked. Only a CI job does that.
+    #[arg(skip)]
+    pub lists_old_findings: bool,
+}
+
+/// The version that `check` compares the files with, to tell which findings are new.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(in crate::cli) enum NewSince {
+    /// Without `--new`, all findings count.
+    #[default]
+    Nothing,
+    /// `--new` alone. In a `pre-push` hook, this is the last commit that the remote has.
+    LastCommit,
+    /// `--new=main`: the commit at which the branch left this revision.
+    BranchPoint(String),
+    /// The commit that a CI job has chosen. After a forced push, it is not an ancestor.
+    CiBase(String),
+}
+
+impl NewSince {
+    /// Whether new findings are told from old ones.
+    pub(in crate::cli) fn is_set(&self) -> bool {
+        *self != Self::Nothing
+    }
+
+    /// Whether the user or a CI job has named the revision.
+    pub(super) fn is_named(&self) -> bool {
+        matches!(self, Self::BranchPoint(_) | Self::CiBase(_))
+    }
 }
 
 /// What a run of `check` judges. Outside a hook, that is the work tree.
@@ -102,15 +134,35 @@ pub(in crate::cli) struct GateOptions {
 }
 
 impl Arguments {
-    /// Lets a gate tell the new findings from those of its base.
+    /// Converts `--new` from the form in which clap stores it.
+    pub(in crate::cli) fn with_new_since(mut self) -> Self {
+        self.new_since = match self.new.take() {
+            None => NewSince::Nothing,
+            Some(None) => NewSince::LastCommit,
+            Some(Some(revision)) => NewSince::BranchPoint(revision),
+        };
+        self
+    }
+
+    /// Lets a CI job tell the new findings from those of its base, unless `--new` names another revision.
     pub(in crate::cli) fn with_base_of_gate(mut self) -> Self {
-        if !self.job.gate_base.is_empty() {
-            if self.new.is_some() {
-                "true".clone_into(&mut self.job.gate_only_new);
-            }
-            self.new = Some(self.new.flatten().or_else(|| Some(self.job.gate_base.clone())));
+        let base = &self.job.gate_base;
+        if base.is_empty() {
+            return self;
+        }
+
+        self.lists_old_findings = !self.new_since.is_set() && self.job.gate_only_new != "true";
+        let names_other_revision =
+            matches!(&self.new_since, NewSince::BranchPoint(revision) if revision != base);
+        if !names_other_revision {
+            self.new_since = NewSince::CiBase(base.clone());
         }
         self
+    }
+
+    /// Whether the run is about a change, because of `--changed` or `--new`.
+    pub(super) fn is_about_change(&self) -> bool {
+        self.changed || self.new_since.is_set()
     }
 
     /// Whether fixes are written, or shown as a patch.
@@ -133,11 +185,6 @@ impl Arguments {
         self.show.contains(&section) || self.show.contains(&CheckSection::All)
     }
 
-    /// Whether the findings of the base are listed too, although the new ones are marked.
-    pub(in crate::cli) fn lists_old_findings(&self) -> bool {
-        !self.job.gate_base.is_empty() && self.job.gate_only_new != "true"
-    }
-
     /// Reads `--new main` as `--new=main`, if Git knows that revision and no path or stack has its name.
     ///
     /// # Errors
@@ -145,7 +192,7 @@ impl Arguments {
     /// If the current directory or the settings cannot be read.
     pub(in crate::cli) fn with_revision(mut self, global: &GlobalArgs) -> Result<Self, Error> {
         // After `-c`, the word is the name of the stack.
-        if self.new != Some(None) || !self.stack.files.is_empty() {
+        if self.new_since != NewSince::LastCommit || !self.stack.files.is_empty() {
             return Ok(self);
         }
         let Some(at) = self.paths.iter().position(|it| !it.exists() && !choose::is_file(it)) else {
@@ -158,7 +205,7 @@ impl Arguments {
             && choose::named(&self.paths[at], &mut OpenProjects::new(global)?)?.is_empty()
         {
             self.paths.remove(at);
-            self.new = Some(Some(name));
+            self.new_since = NewSince::BranchPoint(name);
         }
         Ok(self)
     }

@@ -2,7 +2,7 @@
 
 use std::cell::LazyCell;
 use std::cmp::Reverse;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use swarm_plan_core::stack::unknown::Doubt;
 
@@ -22,10 +22,10 @@ use crate::rules::{self, id};
 /// Decides which hints about the settings the report should end with, in case we have misunderstood how the `checked`
 /// stacks are deployed.
 ///
-/// The main *correction* is `swarm-plan add` (`listing`). Its counterpart is `swarm-plan remove` (`guessed_file`).
-/// Discovery may have guessed the wrong files (`guessed`). A missing file may exist
-/// only where the deploy runs (`suggests_ignoring`). A line that Docker rejects may be a template, such as
-/// `replicas: <count>` (`suggests_rendering`).
+/// - `listing` is a `swarm-plan add` command, and `guessed_file` the file for `swarm-plan remove`.
+/// - `guessed` has the stacks whose files discovery has guessed.
+/// - `suggests_ignoring` is for a missing file that may exist only where the deploy runs.
+/// - `suggests_rendering` is for a line that Docker rejects, but may be a template, such as `replicas: <count>`.
 pub(super) fn suggest(
     checked: &[CheckedStack],
     args: &Arguments,
@@ -34,15 +34,14 @@ pub(super) fn suggest(
     // The guesses are only listed in the full report, and not if `-s` names the stack. A hook would repeat them at
     // every commit.
     let shows_guesses = args.shows(CheckSection::All, global)
-        && !args.changed
-        && args.new.is_none()
+        && !args.is_about_change()
         && args.stack.name.is_none();
     // With a single file, there was nothing to choose from.
     let is_lone_file = matches!(checked, [only] if only.about.files.len() == 1);
 
     let listings = checked.iter().filter_map(|it| listing(it, args));
-    let worst = listings.min_by_key(|(severity, ..)| Reverse(*severity));
-    let listing = worst.map(|(_, input, command)| (input, command));
+    let worst = listings.min_by_key(|it| Reverse(it.severity));
+    let listing = worst.map(|it| (it.input, it.command));
     let guessed_file = guessed_file(checked, args);
     let mut corrections = Corrections { listing, guessed_file, ..Corrections::default() };
     for stack in checked {
@@ -76,55 +75,80 @@ fn older_findings<'s>(
     stack: &'s CheckedStack,
     args: &Arguments,
 ) -> impl Iterator<Item = &'s TrackedFinding> {
-    let is_change = args.new.is_some() || args.changed;
+    let is_change = args.is_about_change();
     stack.marks.iter().map(|it| &it.facts).filter(move |it| !(is_change && it.is_new()))
 }
 
-/// Returns the last file of the stack with the worst findings among those that only a guess takes for deployed.
+/// Returns the file for which the report suggests `swarm-plan remove`: a warning or an error can be false if only a
+/// guess takes its file for a stack. Of several such stacks, this is the one with the worst finding.
 fn guessed_file(checked: &[CheckedStack], args: &Arguments) -> Option<PathBuf> {
-    let candidates = checked.iter().filter_map(|stack| {
-        let deploy = stack.correctable.as_ref().filter(|it| it.is_guessed())?;
+    let mut candidates = Vec::new();
+    for stack in checked {
+        let Some(deploy) = stack.correctable.as_ref().filter(|it| it.is_guessed()) else {
+            continue;
+        };
+        // A file that a script turns into the deployed one is certainly used.
         let unknown = &deploy.source.unknown;
-        let feeds_script =
-            !unknown.steps.is_empty() || matches!(unknown.doubt, Some(Doubt::GeneratedCopy(_)));
-        let file = deploy.source.files.last().filter(|_| !feeds_script)?;
-        let severity = older_findings(stack, args).map(|it| it.severity).max()?;
+        if !unknown.steps.is_empty() || matches!(unknown.doubt, Some(Doubt::GeneratedCopy(_))) {
+            continue;
+        }
 
-        // A file that is named for Swarm is less likely to be a wrong guess.
-        let name = file.file_name()?.to_string_lossy();
-        let is_named_for_swarm = name.contains("stack") || name.contains("swarm");
-        (severity >= Severity::Warning).then_some(((Reverse(severity), is_named_for_swarm), file))
-    });
-    candidates.min_by_key(|(rank, _)| *rank).map(|(_, file)| file.clone())
+        let worst = older_findings(stack, args).map(|it| it.severity).max();
+        if let Some(severity) = worst.filter(|it| *it >= Severity::Warning)
+            && let Some(file) = deploy.source.files.last()
+        {
+            candidates.push((severity, file));
+        }
+    }
+
+    // A file that is named for Swarm is less likely to be a wrong guess.
+    let likeliest = candidates
+        .into_iter()
+        .min_by_key(|&(severity, file)| (Reverse(severity), is_named_for_swarm(file)));
+    likeliest.map(|(_, file)| file.clone())
 }
 
-/// Returns the severity of the worst finding that `swarm-plan add` might resolve, what it lacks, and that command.
-fn listing(stack: &CheckedStack, args: &Arguments) -> Option<(Severity, SuppliedInput, String)> {
+fn is_named_for_swarm(file: &Path) -> bool {
+    let name = file.file_name().unwrap_or_default().to_string_lossy();
+    name.contains("stack") || name.contains("swarm")
+}
+
+/// A suggestion to tell `swarm-plan add` that the deploy supplies something that a finding misses.
+struct SuggestedListing {
+    /// The severity of that finding.
+    severity: Severity,
+    input: SuppliedInput,
+    command: String,
+}
+
+/// Returns the `swarm-plan add` command for the worst finding of a stack that it might resolve. For example, a missing
+/// `certs/key.pem` is no error once the owner says that the deploy supplies it.
+fn listing(stack: &CheckedStack, args: &Arguments) -> Option<SuggestedListing> {
     let deploy = stack.correctable.as_ref()?;
     let sources = &stack.report.sources;
-    let files = LazyCell::new(|| regular_files(&deploy.source.root));
+    let tracked_files = LazyCell::new(|| regular_files(&deploy.source.root));
+
+    // `add` does not excuse a file that the repository has at another path, and writes no path that has a secret.
+    let has_wrong_path = |finding: &TrackedFinding| {
+        let text = &sources.get(finding.span.source).text;
+        let written = text.get(finding.span.range()).unwrap_or_default().trim_matches(['"', '\'']);
+        let path = deploy.directory().unwrap_or_default().join(written);
+        is_misplaced(&full_path(&path), &deploy.source.root, &tracked_files)
+    };
+    let has_secret_path = |finding: &TrackedFinding| {
+        let mut shown = stack.diagnostics.iter().filter(|it| it.span == finding.span);
+        shown.any(|it| stream::would_hide(&it.message))
+    };
 
     let resolvable = older_findings(stack, args).filter_map(|finding| {
         let input =
             SuppliedInput::that_resolves(finding, sources).filter(|it| it.is_open_for(deploy))?;
-        let has_wrong_path = || {
-            let written =
-                sources.get(finding.span.source).text.get(finding.span.range()).unwrap_or_default();
-            let path =
-                deploy.directory().unwrap_or_default().join(written.trim_matches(['"', '\'']));
-            is_misplaced(&full_path(&path), &deploy.source.root, &files)
-        };
-        // `add` writes no path that has a secret.
-        let has_secret_path = || {
-            let mut shown = stack.diagnostics.iter().filter(|it| it.span == finding.span);
-            shown.any(|it| stream::would_hide(&it.message))
-        };
         let is_refused_by_add =
-            input == SuppliedInput::File && (has_wrong_path() || has_secret_path());
+            input == SuppliedInput::File && (has_wrong_path(finding) || has_secret_path(finding));
         (!is_refused_by_add).then_some((finding.severity, input))
     });
     let (severity, input) = resolvable.min_by_key(|(severity, _)| Reverse(*severity))?;
-    Some((severity, input, input.add_command(deploy).to_string()))
+    Some(SuggestedListing { severity, input, command: input.add_command(deploy).to_string() })
 }
 
 /// Whether a line has a placeholder, such as `{{ tag }}`, `<tag>`, `@tag@` or `IMAGE_TAG`.

@@ -145,13 +145,13 @@ impl FixApplier {
         // alone, and `--unsafe-fixes`, to fix the findings about the change itself.
         let mut unfixed_report = RepositoryReport::default();
         let mut old_findings_by_stack = BTreeMap::new();
-        if (args.new.is_some() || args.unsafe_fixes)
+        if (args.new_since.is_set() || args.unsafe_fixes)
             && let Some(change) = change.as_deref_mut()
         {
             let is_quiet = true;
             unfixed_report = report_of(stacks, Some(change), args, is_quiet);
             let difference = change.compare(stacks, &mut unfixed_report, least);
-            if args.new.is_some() {
+            if args.new_since.is_set() {
                 old_findings_by_stack
                     .extend(unfixed_report.stacks.iter().map(|it| (it.index, old_findings(it))));
             }

@@ -8,7 +8,7 @@ use swarm_plan_core::source::Files;
 
 use crate::change::documentation_edits;
 use crate::change::earlier;
-use crate::cli::check::arguments::Arguments;
+use crate::cli::check::arguments::{Arguments, NewSince};
 use crate::cli::check::pre_commit::{self, BatchPosition, PreCommitRun};
 use crate::cli::check::push::{Push, PushHook, variable};
 use crate::cli::error::Error;
@@ -45,7 +45,7 @@ pub(in crate::cli) fn protect_file_names(words: &mut [OsString]) {
 ///
 /// If Git cannot give that tree.
 pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Option<Arguments>, Error> {
-    if !args.changed && args.new.is_none() {
+    if !args.is_about_change() {
         return Ok(Some(args));
     }
     let root = root_of(&deploy::directory_of(None)?, &Disk);
@@ -63,54 +63,81 @@ pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Option<Arguments>, Er
         None => {}
     }
 
-    // Git sets this variable for the hooks of a commit.
-    let is_commit = variable("GIT_INDEX_FILE").is_some();
-    // A push is recognized in two ways, and the first is for a hook that the pre-commit framework runs.
-    let mut push = if args.changed { Push::of_pre_commit() } else { None };
-    // Without the pre-commit framework, this can still be a plain `pre-push` hook.
-    if push.is_none()
-        && !is_commit
-        && let Some(hook) = PushHook::detect()
-    {
-        let Some(pushed) = hook.read(&root) else { return Ok(None) };
-        push = Some(pushed);
-        // Git passes the name and the address of the remote to that hook. A script that forwards `"$@"` makes them look
-        // like paths.
-        let paths_name_remote =
-            args.changed && matches!(&args.paths[..], [remote, _] if !remote.is_file());
-        if paths_name_remote {
-            args.paths.clear();
+    let (is_in_git_hook, has_change) = match Trigger::detect(&mut args, &root) {
+        Trigger::EmptyPush => return Ok(None),
+        Trigger::Manual => (false, false),
+        Trigger::Commit => (true, true),
+        Trigger::Push(push) => {
+            // The first push of a branch has no old tip to compare with.
+            let has_change = push.old_tip.is_some() || is_committing();
+            args.judged.push = Some(push);
+            (true, has_change)
         }
-    }
+    };
 
     // Fixes are written to the work tree, so they have to be computed from it too.
-    let is_git_hook = is_commit || push.is_some();
-    if is_git_hook && !args.makes_fixes() {
-        args.judged.checkout = stored_tree(&root, push.as_ref())?;
+    if is_in_git_hook && !args.makes_fixes() {
+        args.judged.checkout = stored_tree(&root, args.judged.push.as_ref())?;
     }
-
-    // A commit defines the change, and so does a push to a branch that the remote already has (`old_tip`). A manual run
-    // or the first push of a branch does not. `--changed` is then adjusted for cases such as
-    // `pre-commit run --all-files`, in which old findings must count too.
-    let has_change = is_commit || push.as_ref().is_some_and(|it| it.old_tip.is_some());
-    args.judged.push = push;
     if args.changed && !has_change {
         adapt_to_work_tree(&mut args, &root, pre_commit_run);
     }
     Ok(Some(args))
 }
 
+/// The action that has started this run.
+enum Trigger {
+    /// A user or a script, also through `pre-commit run`.
+    Manual,
+    Commit,
+    Push(Push),
+    /// A push that deletes a branch, or has no new commit.
+    EmptyPush,
+}
+
+impl Trigger {
+    /// Reads the variables of pre-commit and of Git. Removes the arguments of a `pre-push` hook from `args.paths`.
+    fn detect(args: &mut Arguments, root: &Path) -> Self {
+        if args.changed
+            && let Some(push) = Push::of_pre_commit()
+        {
+            return Self::Push(push);
+        }
+        if is_committing() {
+            return Self::Commit;
+        }
+
+        // Without the pre-commit framework, this can still be a plain `pre-push` hook.
+        let Some(hook) = PushHook::detect() else { return Self::Manual };
+        // Git passes the name and the address of the remote to that hook. A script that forwards `"$@"` makes them look
+        // like paths.
+        if args.changed && matches!(&args.paths[..], [remote, _] if !remote.is_file()) {
+            args.paths.clear();
+        }
+        hook.read(root).map_or(Self::EmptyPush, Self::Push)
+    }
+}
+
+/// Whether this runs in a hook of `git commit`, for which Git names the index.
+fn is_committing() -> bool {
+    variable("GIT_INDEX_FILE").is_some()
+}
+
 /// Adapts `--changed` to a run in which neither a commit nor a push defines the change.
+///
+/// `pre-commit run --all-files` asks about whole files, so their old findings must count too, although the hook is
+/// configured with `--new`.
 fn adapt_to_work_tree(args: &mut Arguments, root: &Path, run: Option<PreCommitRun>) {
-    if args.new == Some(None) && is_run_by_pre_commit() {
+    if args.new_since == NewSince::LastCommit && is_run_by_pre_commit() {
         // Only `--all-files` and `--files` pass a file that is not staged.
         let staged = changed_since(&args.judged.checkout, root, "HEAD");
         let is_unstaged = |path: &PathBuf| !staged.contains(&full_path(path));
         if run == Some(PreCommitRun::AllFiles) || args.paths.iter().any(is_unstaged) {
-            args.new = None;
+            args.new_since = NewSince::Nothing;
         }
     }
 
+    // An edit of prose cannot affect a stack, which spares the slow search for untracked files.
     if let Some(documents) = only_prose(args, root) {
         args.paths = documents;
         args.judged.checkout = Checkout::without_untracked(root);
@@ -131,7 +158,7 @@ fn only_prose(args: &Arguments, root: &Path) -> Option<Vec<PathBuf>> {
     /// Each document costs a run of Git.
     const MAX_DOCUMENTS: usize = 10;
 
-    if matches!(args.new, Some(Some(_))) || args.judged.push.is_some() || !has_many_files(root) {
+    if args.new_since.is_named() || args.judged.push.is_some() || !has_many_files(root) {
         return None;
     }
 
@@ -169,14 +196,17 @@ fn changed_since(checkout: &Checkout, root: &Path, commit: &str) -> BTreeSet<Pat
 ///
 /// If a revision is unknown, or shares no commit with the change.
 pub(super) fn bases(args: &Arguments, root: &Path) -> Result<Vec<String>, Error> {
-    if let Some(Some(name)) = &args.new {
-        // The job has chosen its base. After a forced push, that is no ancestor.
-        if *name == args.job.gate_base {
-            return Ok(vec![name.clone()]);
+    match &args.new_since {
+        NewSince::CiBase(commit) => Ok(vec![commit.clone()]),
+        NewSince::BranchPoint(revision) => {
+            history::merge_bases(root, revision).map_err(Error::usage)
         }
-        return history::merge_bases(root, name).map_err(Error::usage);
+        NewSince::LastCommit | NewSince::Nothing => bases_of_hook(args, root),
     }
+}
 
+/// Returns the commits that a new commit or a push builds on. A merge has several.
+fn bases_of_hook(args: &Arguments, root: &Path) -> Result<Vec<String>, Error> {
     let Some(push) = &args.judged.push else {
         return Ok(if root.join(".git").exists() { history::parents(root) } else { Vec::new() });
     };
@@ -188,29 +218,33 @@ pub(super) fn bases(args: &Arguments, root: &Path) -> Result<Vec<String>, Error>
     }
 }
 
-/// Returns the absolute paths that count as changed, or `None` if the work tree has to be compared with the `bases`.
-pub(super) fn given(args: &Arguments, root: &Path, bases: &[String]) -> Option<BTreeSet<PathBuf>> {
+/// Returns the absolute paths that `--changed` counts as changed, or `None` if the work tree has to be compared with
+/// the `bases` to find them.
+///
+/// There are two sources: the file names that the caller passes, and the difference between the base and the index or
+/// the pushed commit. The names win, because pre-commit's `exclude` can leave files out on purpose.
+pub(super) fn changed_paths(
+    args: &Arguments,
+    root: &Path,
+    bases: &[String],
+) -> Option<BTreeSet<PathBuf>> {
     if !args.changed {
         return None;
     }
 
-    let mut named: BTreeSet<_> = args.paths.iter().map(|it| in_repository(it, root)).collect();
-    let has_names = has_names(args, root);
-    let changed = match (args.judged.checkout.tree_of(root), bases.first()) {
-        (Some(_), Some(base)) => changed_since(&args.judged.checkout, root, base),
+    let checkout = &args.judged.checkout;
+    let changed_in_git = match (checkout.tree_of(root), bases.first()) {
+        (Some(_), Some(base)) => changed_since(checkout, root, base),
         _ => BTreeSet::new(),
     };
-
-    if changed.is_empty() {
-        return has_names.then_some(named);
-    }
-    if !has_names {
-        return Some(changed);
+    if !has_names(args, root) {
+        return (!changed_in_git.is_empty()).then_some(changed_in_git);
     }
 
+    let mut named: BTreeSet<_> = args.paths.iter().map(|it| in_repository(it, root)).collect();
     // After a rebase, pre-commit also passes what the default branch has changed.
-    if args.judged.push.is_some() {
-        named.retain(|it| changed.contains(it));
+    if args.judged.push.is_some() && !changed_in_git.is_empty() {
+        named.retain(|it| changed_in_git.contains(it));
     }
     Some(named)
 }

@@ -136,23 +136,25 @@ pub(super) fn no_stacks_message(
         text.push_str("\n`swarm-plan convert` writes a stack file for a Compose project.");
     }
 
-    text.push_str(&stacks_elsewhere(projects).unwrap_or_else(|| {
-        let files = left_out
-            .iter()
-            .filter(|it| !matches!(it.reason, Reason::Excluded | Reason::NoServices));
-        // The command for an override has its base too, and so says more.
-        let lacks_known_base =
-            |file: &SkippedFile| !matches!(&stack_files(file)[..], [base, _] if base != UNKNOWN_BASE);
-        let likeliest = files.min_by_key(|it| (it.weight, !it.has_swarm_keys, lacks_known_base(it)));
-        let command =
-            likeliest.map_or_else(|| SuggestedCommand::add_stack(["FILE"], None), add_command);
-        format!(
-            "\nTo list a stack that you deploy, run `{}`.",
-            escape_control_chars(&command.to_string())
-        )
-    }));
-
+    text.push_str(&stacks_elsewhere(projects).unwrap_or_else(|| advice_to_add(left_out)));
     format!("{text}\nTo check a file anyway, pass it: {usage}")
+}
+
+/// Returns a further line for the message, with the `swarm-plan add` command for the file that is most likely a stack.
+fn advice_to_add(left_out: &[SkippedFile]) -> String {
+    let files =
+        left_out.iter().filter(|it| !matches!(it.reason, Reason::Excluded | Reason::NoServices));
+    // The command for an override has its base too, and so says more.
+    let has_known_base =
+        |file: &SkippedFile| matches!(&stack_files(file)[..], [base, _] if base != UNKNOWN_BASE);
+    let likeliest = files.min_by_key(|it| (it.weight, !it.has_swarm_keys, !has_known_base(it)));
+
+    let command =
+        likeliest.map_or_else(|| SuggestedCommand::add_stack(["FILE"], None), add_command);
+    format!(
+        "\nTo list a stack that you deploy, run `{}`.",
+        escape_control_chars(&command.to_string())
+    )
 }
 
 /// Returns a further line for the message, if the repository has stacks in other directories.

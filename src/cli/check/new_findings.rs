@@ -49,20 +49,19 @@ pub(super) fn open(
     let directory = stack_directory.unwrap_or_else(|| projects.current_dir.clone());
     let root = root_of(&directory, &Disk);
 
-    // A merge has several bases. `given` has the paths that a hook counts as changed.
     let bases = hook::bases(args, &root)?;
-    let given = hook::given(args, &root, &bases);
+    let changed_paths = hook::changed_paths(args, &root, &bases);
     // `--changed` judges a commit if it has such a list of paths, or if the tree that the hook reads differs from the
     // base. Untracked files then do not count as changed, because they are no part of the commit.
-    let is_commit = given.is_some() || has_staged_changes(args, &root, &bases);
+    let is_commit = changed_paths.is_some() || has_staged_changes(args, &root, &bases);
     let searched_directory = if args.changed { &root } else { &directory };
     let mut request = ChangeRequest {
         is_commit,
         bases: bases.into_iter().map(TreeSource::Commit).collect(),
-        given,
+        given: changed_paths,
         // For a plain `--changed`, any edit of a deploy script is a reason to check its stacks. For `--new` with a
         // base, the edit is not enough by itself.
-        counts_scripts: args.new.is_none(),
+        counts_scripts: !args.new_since.is_set(),
         // Unless the user names the stacks, those below this directory are compared: the whole repository for
         // `--changed`, and the current directory for `--new`.
         directory: (!names_stacks).then(|| searched_directory.clone()),
@@ -82,13 +81,12 @@ pub(super) fn open(
     };
 
     // A base that the user did not name is optional: without it, all findings count.
-    let is_base_named = matches!(args.new, Some(Some(_)));
-    if is_base_named {
+    if args.new_since.is_named() {
         return Err(error);
     }
     // Only `--new` promises to hide old findings, so only it gets a warning. A repository without commits is expected
     // to lack a base.
-    if args.new.is_some() && !global.quiet && !history::is_unborn(&root) {
+    if args.new_since.is_set() && !global.quiet && !history::is_unborn(&root) {
         terminal::complain(&format!(
             "cannot compare with the last commit, so all findings are reported: {error}"
         ));
@@ -124,7 +122,7 @@ pub(super) fn mark(
     // If the base of a stack cannot be read, all its findings count as new. Only `--new` promises to hide old findings,
     // so only it warns about that.
     let difference = change.compare(today, report, least);
-    if args.new.is_some() {
+    if args.new_since.is_set() {
         for (label, error) in difference.unreadable {
             terminal::complain(&format!(
                 "cannot read the previous version of {label}, so all its findings are reported: {}",
@@ -145,7 +143,7 @@ pub(super) fn mark(
     // Adjust the "Not checked" list of each stack. `--new` drops the items that the base had too. With or without it,
     // the list gets the inputs that the change takes away from the stack, such as an env file or a variable.
     for stack in &mut report.stacks {
-        if args.new.is_some()
+        if args.new_since.is_set()
             && let Some(gaps) = difference.old_gaps.get(&stack.index)
         {
             stack.not_checked.subtract(gaps);
@@ -181,7 +179,7 @@ fn counts_all_findings(
 ) -> bool {
     let is_named = |it: &StackReport| change.relations[it.index] == ChangeProximity::CountsInFull;
     let are_all_named = !report.stacks.is_empty() && report.stacks.iter().all(is_named);
-    args.new.is_none() || !change.has_base() || are_all_named || args.lists_old_findings()
+    !args.new_since.is_set() || !change.has_base() || are_all_named || args.lists_old_findings
 }
 
 /// Keeps only the new findings of bystanders, and drops the bystanders that have none.
@@ -214,17 +212,26 @@ pub(super) fn unnamed_impacts(report: &RepositoryReport) -> Vec<String> {
     sentences.into_iter().collect()
 }
 
-/// Returns why the deploy of a stack fails without a new finding. `deploy` is `None` if it is not touched.
-fn old_failure(stack: &StackReport, deploy: Option<&Consequences>) -> Option<OldFailure> {
-    let fails = deploy.is_some_and(|it| it.fails);
-    let is_idle = |service: &String| !fails && deploy.is_none_or(|it| it.idle.contains(service));
-    let old = stack.findings.iter().filter(|it| !it.is_new() && it.fails_deploy());
-    let old = old
-        .filter(|it| it.stops != FailureScope::Tasks || !it.service.as_ref().is_some_and(is_idle));
-    let worst = old.min_by_key(|it| it.stops != FailureScope::Deploy);
+/// Returns why the deploy of a stack fails although the change adds no finding about that, as when an older commit left
+/// a missing config. `consequences` is `None` if the change does not touch the stack.
+fn old_failure(stack: &StackReport, consequences: Option<&Consequences>) -> Option<OldFailure> {
+    let deploy_fails = consequences.is_some_and(|it| it.fails);
+    // An error that only stops new tasks does no harm if the deploy starts none for that service.
+    let gets_no_new_tasks =
+        |service: &String| !deploy_fails && consequences.is_none_or(|it| it.idle.contains(service));
+    let is_dormant = |finding: &RepositoryFinding| {
+        finding.stops == FailureScope::Tasks
+            && finding.service.as_ref().is_some_and(gets_no_new_tasks)
+    };
+    let old_errors =
+        stack.findings.iter().filter(|it| !it.is_new() && it.fails_deploy() && !is_dormant(it));
+    // A rejection of the whole deploy goes before failing tasks.
+    let worst = old_errors.min_by_key(|it| it.stops != FailureScope::Deploy);
 
-    let is_new_problem = |it: &RepositoryFinding| it.is_new() && it.severity >= Severity::Warning;
-    if worst.is_none() && (!fails || stack.findings.iter().any(is_new_problem)) {
+    let has_new_problem =
+        stack.findings.iter().any(|it| it.is_new() && it.severity >= Severity::Warning);
+    let fails_without_finding = deploy_fails && !has_new_problem;
+    if worst.is_none() && !fails_without_finding {
         return None;
     }
 

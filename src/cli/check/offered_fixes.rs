@@ -58,31 +58,42 @@ pub(super) fn keep_sound(
         }
     };
 
-    let unsafe_fixes =
-        |stack: &CheckedStack| stack.diagnostics.iter().filter(|it| has_unsafe_fix(it)).count();
-    let (mut to_review, mut to_try): (Vec<_>, Vec<_>) =
-        checked.iter_mut().partition(|it| unsafe_fixes(it) > 0);
+    let (mut with_unsafe_fixes, mut to_try): (Vec<_>, Vec<_>) =
+        checked.iter_mut().partition(|it| count_unsafe_fixes(it) > 0);
     let tries_all = format != ReportFormat::Human
         || options.shows_all
-        || to_review.len() <= MAX_STACKS_TO_REVIEW;
+        || with_unsafe_fixes.len() <= MAX_STACKS_TO_REVIEW;
     if !tries_all {
-        // The stack with the fewest fixes is the fastest to try.
-        to_review.sort_by_key(|it| Reverse(unsafe_fixes(it)));
-        while let Some(stack) = to_review.pop() {
-            try_fixes(stack);
-            if unsafe_fixes(stack) > 0 {
-                break;
-            }
-        }
-        for stack in &mut to_review {
-            keep_fixes(&mut stack.diagnostics, |it| !has_unsafe_fix(it));
-        }
+        confirm_one_unsafe_fix(&mut with_unsafe_fixes, try_fixes);
     }
 
-    to_try.append(&mut to_review);
+    to_try.append(&mut with_unsafe_fixes);
     to_try.retain(|stack| stack.diagnostics.iter().any(|it| it.fix.is_some()));
     in_parallel(to_try, try_fixes);
     tries_all
+}
+
+/// Tries the fixes of one stack after another, until an unsafe fix works. That is enough for a report that only says
+/// that there are some. Leaves the `untried` stacks in the list, without their unsafe fixes.
+fn confirm_one_unsafe_fix(
+    untried: &mut Vec<&mut CheckedStack>,
+    try_fixes: impl Fn(&mut CheckedStack),
+) {
+    // The stack with the fewest fixes is the fastest to try.
+    untried.sort_by_key(|it| Reverse(count_unsafe_fixes(it)));
+    while let Some(stack) = untried.pop() {
+        try_fixes(stack);
+        if count_unsafe_fixes(stack) > 0 {
+            break;
+        }
+    }
+    for stack in untried {
+        keep_fixes(&mut stack.diagnostics, |it| !has_unsafe_fix(it));
+    }
+}
+
+fn count_unsafe_fixes(stack: &CheckedStack) -> usize {
+    stack.diagnostics.iter().filter(|it| has_unsafe_fix(it)).count()
 }
 
 fn has_unsafe_fix(finding: &Diagnostic) -> bool {
@@ -167,21 +178,24 @@ fn compares_states(rule: &str) -> bool {
 
 /// Turns off the rules that a trial of the `offered` fixes does not need. Returns the rules whose findings count.
 fn limit_rules(inputs: &mut DeployInputs, offered: &BTreeSet<Key>) -> BTreeSet<&'static str> {
-    let mut asked: BTreeSet<_> = offered.iter().map(|(rule, ..)| *rule).collect();
-
-    // A trial asks only whether these findings stay. That of an unused comment depends on all other rules.
-    if !asked.contains(rules::id::UNUSED_IGNORE) {
-        let covering = rules::COVERED.iter().filter(|(_, covered)| asked.contains(covered));
-        asked.extend(covering.map(|(rule, _)| *rule).collect::<Vec<_>>());
-
-        // The error for wrong indentation combines the findings of all these rules.
-        let symptoms = rules::id::SYMPTOMS_OF_INDENTATION.concat();
-        if symptoms.iter().any(|it| asked.contains(it)) {
-            asked.extend(symptoms);
-        }
-        inputs.deploy.options.levels.choose(Some(&asked), &BTreeSet::new());
+    let mut needed: BTreeSet<_> = offered.iter().map(|(rule, ..)| *rule).collect();
+    // Whether an ignore comment is unused depends on all other rules, so none can be turned off.
+    if needed.contains(rules::id::UNUSED_IGNORE) {
+        return needed;
     }
-    asked
+
+    // A more specific rule can replace the finding of a needed one, so it has to run too.
+    let covering = rules::COVERED.iter().filter(|(_, covered)| needed.contains(covered));
+    needed.extend(covering.map(|(rule, _)| *rule).collect::<Vec<_>>());
+
+    // The error for wrong indentation combines the findings of all these rules.
+    let symptoms = rules::id::SYMPTOMS_OF_INDENTATION.concat();
+    if symptoms.iter().any(|it| needed.contains(it)) {
+        needed.extend(symptoms);
+    }
+
+    inputs.deploy.options.levels.choose(Some(&needed), &BTreeSet::new());
+    needed
 }
 
 /// Returns how far a stack must be prepared for the `asked` rules.

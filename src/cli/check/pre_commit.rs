@@ -44,8 +44,11 @@ impl PreCommitRun {
         }
     }
 
-    /// Tells whether the `names` are the first or a later batch of a longer list. Returns `None` unless they
-    /// certainly are a batch, and the first batch can know the whole list.
+    /// Tells whether the file `names` that pre-commit has passed are the first or a later batch of a longer list.
+    ///
+    /// pre-commit starts one process for each batch, which would check shared stacks many times. So the process with
+    /// the first file checks the whole list, and the others do nothing. Returns `None` if that is not certain to work;
+    /// each process then checks its own names.
     pub(super) fn batch(self, root: &Path, names: &[PathBuf]) -> Option<BatchPosition> {
         if names.len() < MIN_BATCH || !passes_every_file(root) {
             return None;
@@ -53,7 +56,8 @@ impl PreCommitRun {
 
         let files = self.files(root)?;
 
-        // If pre-commit does not pass the first file by this name, no run takes its batch for the first.
+        // pre-commit skips links and missing files, and a name with a leading `-` is rewritten. No process would then
+        // see the first file, and so none would check the list.
         let first = files.first().filter(|it| !it.to_string_lossy().starts_with('-'))?;
         if !root.join(first).symlink_metadata().ok()?.is_file() {
             return None;

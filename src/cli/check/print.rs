@@ -214,7 +214,7 @@ fn relative_to_root(folder: &Path) -> String {
     below.ok().filter(|it| !it.is_empty()).map(|it| it + "/").unwrap_or_default()
 }
 
-/// Returns the folders beside the checked files in which `--fix` or the editor has saved a password.
+/// Returns the directories next to the checked files in which `--fix` or the editor has saved a password.
 fn folders_with_passwords(report: &CheckReport) -> Vec<String> {
     // A hook mentions only what its commit changes.
     if !matches!(report.scope, CheckScope::All) {

@@ -83,7 +83,8 @@ impl Push {
         })
     }
 
-    /// Returns `None` if the push deletes a branch, or has no new commit.
+    /// Returns the push that moves a remote branch from the revision `old_tip` to `tip`. Returns `None` if it deletes
+    /// the branch, or has no new commit.
     fn between(root: &Path, old_tip: &str, tip: &str) -> Option<Self> {
         let tip = history::commit_of(root, tip)?;
         let mut old_tip = history::commit_of(root, old_tip);
@@ -98,26 +99,32 @@ impl Push {
             if commits.is_empty() {
                 return None;
             }
+            // `--boundary` marks the commit before the unpushed ones with `-`.
             old_tip = commits.lines().find_map(|it| it.strip_prefix('-')).map(str::to_owned);
         }
         Some(Self { tip, old_tip, remote: Some("origin".to_owned()) })
     }
 
-    /// Returns the last commits of the push that the remote has: in the old tip of the branch, or in its default
-    /// branch, whose findings a merge or a rebase only takes over.
+    /// Returns the last commits of the push that the remote already has, which the hook compares the push with.
+    ///
+    /// Besides the old tip of the branch, these can be in the remote's default branch. After `git merge main`, the
+    /// findings that came from `main` must not count as new.
     pub(super) fn bases(&self, root: &Path) -> Option<Vec<String>> {
         let tip = history::commit_of(root, &self.tip)?;
         let old_tip = history::commit_of(root, self.old_tip.as_ref()?)?;
         let remote = self.remote.as_deref().unwrap_or("origin");
-        let default = ["HEAD", "main", "master", "trunk"].iter().find_map(|branch| {
+        let default_branch = ["HEAD", "main", "master", "trunk"].iter().find_map(|branch| {
             history::commit_of(root, &format!("refs/remotes/{remote}/{branch}"))
         });
 
-        // A range of the default branch itself is meant as it is.
-        let own = if self.remote.is_some() { &tip } else { &old_tip };
-        let default = default.filter(|branch| {
-            history::shared_commits(root, &[branch, own]).is_none_or(|it| !it.contains(own))
-        });
-        history::shared_commits(root, &[&tip, &old_tip, default.as_ref().unwrap_or(&old_tip)])
+        // If the default branch already contains the range, comparing with it would leave nothing to check. A push has
+        // a remote, and the range of `pre-commit run --from-ref` has none.
+        let end_of_range = if self.remote.is_some() { &tip } else { &old_tip };
+        let contains_range = |branch: &String| {
+            history::shared_commits(root, &[branch, end_of_range])
+                .is_some_and(|it| it.contains(end_of_range))
+        };
+        let other_base = default_branch.filter(|it| !contains_range(it));
+        history::shared_commits(root, &[&tip, &old_tip, other_base.as_ref().unwrap_or(&old_tip)])
     }
 }

@@ -5,7 +5,7 @@ use std::path::Path;
 use clap::ValueEnum;
 
 use crate::cli::args::GlobalArgs;
-use crate::cli::check::arguments::{Arguments, CheckSection};
+use crate::cli::check::arguments::{Arguments, CheckSection, NewSince};
 use crate::cli::check::hook;
 use crate::deploy;
 use crate::output::RerunArgs;
@@ -55,19 +55,22 @@ pub(super) fn collect(args: &Arguments, global: &GlobalArgs) -> RerunArgs {
     let flags =
         [("--live", args.live.live), ("--changed", args.changed), ("--strict", global.strict)];
     options.extend(flags.iter().filter(|(_, is_set)| *is_set).map(|(name, _)| (*name).to_owned()));
-    match &args.new {
-        Some(Some(revision)) => options.push(format!("--new={revision}")),
-        // After a hook, the problems may be committed, so `--new` alone would not find them.
-        Some(None) if args.judged.push.is_some() || args.changed => {
-            options.push(
-                base_of_hook(args).map_or_else(|| "--new".to_owned(), |it| format!("--new={it}")),
-            );
-        }
-        Some(None) => options.push("--new".to_owned()),
-        None => {}
-    }
+    options.extend(new_option(args));
 
     RerunArgs { options, paths: args.paths.iter().map(|it| path(it)).collect() }
+}
+
+/// Returns the form of `--new` that selects the same findings when the user runs the suggested command.
+fn new_option(args: &Arguments) -> Option<String> {
+    let is_hook = args.judged.push.is_some() || args.changed;
+    let revision = match &args.new_since {
+        NewSince::Nothing => return None,
+        NewSince::BranchPoint(revision) | NewSince::CiBase(revision) => Some(revision.clone()),
+        // After a hook, the problems may be committed, so `--new` alone would not find them.
+        NewSince::LastCommit if is_hook => base_of_hook(args),
+        NewSince::LastCommit => None,
+    };
+    Some(revision.map_or_else(|| "--new".to_owned(), |it| format!("--new={it}")))
 }
 
 /// Returns the start of the ID of the commit that a new commit or a push builds on.

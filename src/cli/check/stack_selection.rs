@@ -144,7 +144,8 @@ fn split_words(
     Ok((words, options))
 }
 
-/// Opens the change, if `--changed` or `--new` asks for one.
+/// Finds the base of the change and the stacks that it touches, if `--changed` or `--new` asks for that.
+/// `apply_options` gives the stacks of the base the same options as today's.
 fn open_change(
     stacks: &mut StacksToCheck,
     args: &Arguments,
@@ -152,13 +153,13 @@ fn open_change(
     apply_options: &dyn Fn(&mut StackDeploy),
     projects: &mut OpenProjects,
 ) -> Result<Option<RepositoryChange>, Error> {
-    if !args.changed && args.new.is_none() {
+    if !args.is_about_change() {
         return Ok(None);
     }
 
     let mut change = new_findings::open(stacks, args, global, apply_options, projects)?;
-    if args.lists_old_findings() && !args.changed {
-        // The report would drop the old findings of a bystander.
+    if args.lists_old_findings && !args.changed {
+        // The report would drop the old findings of a bystander, so no stack may count as one.
         for relation in &mut change.relations {
             *relation = ChangeProximity::Reconfigured.max(*relation);
         }
@@ -265,8 +266,11 @@ fn find_selected_stacks(
 
 /// Whether the stack with this index is checked. Only `--new` looks at those that a change does not touch.
 pub(super) fn is_wanted(index: usize, change: Option<&RepositoryChange>, args: &Arguments) -> bool {
-    let least =
-        if args.new.is_some() { ChangeProximity::Bystander } else { ChangeProximity::Reconfigured };
+    let least = if args.new_since.is_set() {
+        ChangeProximity::Bystander
+    } else {
+        ChangeProximity::Reconfigured
+    };
     change.is_none_or(|it| it.relations[index] >= least)
 }
 
@@ -331,10 +335,13 @@ impl StackSelection {
         projects: &mut OpenProjects,
     ) -> Result<(), Error> {
         let is_one_folder = paths.iter().all(|it| it.parent() == paths[0].parent());
-        // A stack is checked against the others of its repository, so all of these are needed anyway.
-        let is_alone =
-            is_one_folder && !paths.first().is_some_and(|it| projects.is_in_repository(it));
-        let reach = if is_alone { SearchDepth::Near } else { SearchDepth::Several };
+        // In a repository, each stack is checked against the others, so a search near the paths would not be enough.
+        let is_in_repository = paths.first().is_some_and(|it| projects.is_in_repository(it));
+        let reach = if is_one_folder && !is_in_repository {
+            SearchDepth::Near
+        } else {
+            SearchDepth::Several
+        };
 
         self.deploys.reserve(paths.len());
         self.added.reserve(paths.len());
@@ -364,25 +371,26 @@ impl StackSelection {
 
     /// Adds the stacks named `word`. Returns `false` if it is the path of a file, and fails if it is neither.
     fn add_named(&mut self, word: &Path, projects: &mut OpenProjects) -> Result<bool, Error> {
-        // A label can name a file, as in `shop (stack.eu.yml)`.
+        // A word with an extension is a path, except for the label of a stack, such as `shop (stack.eu.yml)`.
         let is_label = word.to_string_lossy().ends_with(')');
-        if word.extension().is_some() && !is_label || choose::is_file(word) {
+        if (word.extension().is_some() && !is_label) || choose::is_file(word) {
             return Ok(false);
         }
 
         let named = choose::named(word, projects)?;
-        if named.is_empty() {
-            // The tree that is checked can have a file that the disk lacks.
-            if word.components().count() > 1
-                || word.is_symlink()
-                || projects.texts.read(word).is_ok()
-            {
-                return Ok(false);
-            }
-            return Err(choose::unknown(&word.to_string_lossy(), projects));
+        if !named.is_empty() {
+            self.deploys.extend(named);
+            return Ok(true);
         }
-        self.deploys.extend(named);
-        Ok(true)
+
+        // The tree that is checked, such as Git's index, can have a file that the disk lacks.
+        let may_be_path =
+            word.components().count() > 1 || word.is_symlink() || projects.texts.read(word).is_ok();
+        if may_be_path {
+            Ok(false)
+        } else {
+            Err(choose::unknown(&word.to_string_lossy(), projects))
+        }
     }
 
     /// Adds the stacks that use the file. If there are none, adds the file as a stack of its own.

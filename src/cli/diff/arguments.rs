@@ -107,7 +107,7 @@ impl From<check::Arguments> for Arguments {
             git: check.changes_since,
             last: None,
             changed: true,
-            new: check.new.is_some(),
+            new: check.new_since.is_set(),
             snapshot: None,
             // The old side is the revision, which `diff` cannot combine with `--live`.
             live: LiveArgs { live: false, ..check.live },
