@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::change::history::rejected::Acceptance;
 use crate::change::history::timeline::{
-    BASE, FailureFilter, FailureKey, MAX_VERSIONS, NEW, VersionTimeline,
+    BASE, FailureFilter, FailureKey, MAX_VERSIONS, NEW, Position, VersionTimeline,
 };
 use crate::change::history::uncertain::conditional_warning;
 use crate::change::read::OrLog;
@@ -38,25 +38,23 @@ impl StackImpact {
             .or_log("earlier commits that failed CI are not searched")?;
         // Even with `--fail-on info`, an info-level finding is not worth repeating.
         let filter = FailureFilter::from_level(fail_on.max(Severity::Warning));
-        // The timeline lists the versions of the stack backward: `NEW`, then `BASE`, then those of earlier commits.
         let mut timeline = VersionTimeline::new(&new, &history, filter)?;
 
         // The history only gives a guess at what runs, which a real swarm makes needless. If Docker rejects the new
         // files, this change deploys none of the earlier problems.
         let knows_what_is_deployed = new.context().running().is_some();
-        let deploys_nothing = timeline.versions[NEW].acceptance() == Acceptance::Rejected;
+        let deploys_nothing = timeline[NEW].acceptance() == Acceptance::Rejected;
         if knows_what_is_deployed || deploys_nothing {
             return None;
         }
 
         // If Docker rejects the base, this change is the first to deploy what the base added, such as a password.
         let mut highest_severity = None;
-        let is_base_rejected = timeline.versions[BASE].acceptance() == Acceptance::Rejected;
+        let is_base_rejected = timeline[BASE].acceptance() == Acceptance::Rejected;
         if is_base_rejected
-            && let Some(flag_per_finding) = timeline.added_since_deployable(&new, &self.findings)
+            && let Some(are_added) = timeline.added_since_deployable(&new, &self.findings)
         {
-            highest_severity =
-                age::mark_never_deployed(&mut self.findings, flag_per_finding, fail_on);
+            highest_severity = age::mark_never_deployed(&mut self.findings, are_added, fail_on);
         }
 
         // If CI blocked an earlier update, such as PostgreSQL 16 to 17, this change would deploy that update too.
@@ -73,11 +71,11 @@ impl StackImpact {
 /// Returns a warning for each unresolved failure. The team might have deployed its commit manually, so it is no error.
 fn repeated_warnings(timeline: &mut VersionTimeline) -> Vec<TrackedFinding> {
     let mut warnings = Vec::new();
-    for (failure, (old, failed)) in unresolved_failures(timeline) {
-        let commit = &timeline.commit_replacing(failed + 1).commit;
+    for (failure, origin) in unresolved_failures(timeline) {
+        let commit = &timeline.commit_replacing(origin.first_with.older()).commit;
         let condition = format!("commit {commit:.8} fails this check; if it is not deployed yet");
 
-        let findings = timeline.reportable_transition(old).failures;
+        let findings = timeline.reportable_transition(origin.last_without).failures;
         for (_, finding) in findings.iter().filter(|(key, _)| *key == failure) {
             let mut warning = conditional_warning(finding, &condition);
             if finding.can_be_planned() {
@@ -96,21 +94,29 @@ fn repeated_warnings(timeline: &mut VersionTimeline) -> Vec<TrackedFinding> {
     warnings
 }
 
-/// Returns the failures of earlier commits that every later version still has. Each comes with the indexes of the last
-/// version without it and of the first version with it.
-fn unresolved_failures(timeline: &mut VersionTimeline) -> BTreeMap<FailureKey, (usize, usize)> {
+/// The two versions between which a failure first appears.
+struct FailureOrigin {
+    last_without: Position,
+    first_with: Position,
+}
+
+/// Returns the failures of earlier commits that every later version still has, such as an upgrade of PostgreSQL that
+/// failed CI and is still in the file.
+fn unresolved_failures(timeline: &mut VersionTimeline) -> BTreeMap<FailureKey, FailureOrigin> {
     let mut unresolved = BTreeMap::new();
     let Some(mut newer) = timeline.previous(NEW) else { return unresolved };
 
-    while newer < BASE + MAX_VERSIONS
+    while newer.is_within_reach_of(NEW)
         && let Some(older) = timeline.previous(newer)
-        && timeline.versions[older].age <= MAX_AGE
+        && timeline[older].age <= MAX_AGE
     {
         for (failure, _) in timeline.transition(older, newer).failures.clone() {
+            // A commit that only reverts a failed one seems to fail too, but restores what runs.
             if timeline.all_fail_after(older, NEW, &failure)
-                && timeline.restored_by(newer, &failure).is_none()
+                && timeline.revert_target(newer, &failure).is_none()
             {
-                unresolved.entry(failure).or_insert((older, newer));
+                let origin = FailureOrigin { last_without: older, first_with: newer };
+                unresolved.entry(failure).or_insert(origin);
             }
         }
         newer = older;

@@ -51,6 +51,7 @@ pub(crate) fn search(
     let Some(mut versions) = RecentVersions::of(deploy) else { return BTreeMap::new() };
     let mut matches: BTreeMap<_, _> = names.iter().map(|it| (*it, BestMatch::default())).collect();
 
+    // Go back through the commits until each name has one that matches it exactly.
     while matches.values().any(|it| it.exact.is_none())
         && let Some((commit, version)) = versions.next()
     {
@@ -83,14 +84,22 @@ impl RevisionHistory for DeployInputs {
 struct CommitComparison {
     /// The API paths of the fields that certainly differ, except for the image.
     other_fields: BTreeSet<String>,
-    /// Whether the commit has the running image. `None` if its image is set at deploy time.
-    has_image: Option<bool>,
+    image: ImageMatch,
     /// Whether the commit might have the image that was last deployed, which Docker records in a label.
     may_be_last_deploy: bool,
     /// Whether it also differs in values that Git does not store.
     differs_outside_git: bool,
     /// See [`ServiceHistory::committed_values`].
     committed_values: BTreeMap<String, String>,
+}
+
+/// Whether a commit has the image that runs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ImageMatch {
+    Same,
+    Other,
+    /// The image is set at deploy time, as in `app:${TAG}`, or the object is a config.
+    Unknown,
 }
 
 /// The commits so far that are most like a running service or config.
@@ -119,21 +128,21 @@ impl BestMatch {
     fn add_commit(&mut self, comparison: CommitComparison, commit: &CommitLabel) {
         let CommitComparison {
             other_fields,
-            has_image,
+            image,
             may_be_last_deploy,
             differs_outside_git,
             committed_values,
         } = comparison;
         // The plain values of all commits are collected, so that a report can show them instead of their hashes.
         self.committed_values.extend(committed_values);
-        // `has_image` says whether the commit has the running image, and is `None` if the commit does not determine it.
-        self.has_unknown_image |= has_image.is_none();
-        if has_image == Some(true) {
-            self.with_image.get_or_insert_with(|| commit.clone());
+        match image {
+            ImageMatch::Same if self.with_image.is_none() => self.with_image = Some(commit.clone()),
+            ImageMatch::Unknown => self.has_unknown_image = true,
+            ImageMatch::Same | ImageMatch::Other => {}
         }
 
         // An image that is only known at deploy time, such as `app:${TAG}`, does not rule out a match.
-        let is_exact = other_fields.is_empty() && has_image != Some(false);
+        let is_exact = other_fields.is_empty() && image != ImageMatch::Other;
         if is_exact {
             self.exact = Some(commit.clone());
             self.differs_outside_git = differs_outside_git;
@@ -162,24 +171,29 @@ impl BestMatch {
     }
 
     /// Ends the search. `unmatched` returns the origin of a service that no commit explains.
+    ///
+    /// The history only says that a field or the image was never committed if all of it was searched. Finding a value
+    /// is proof in any clone, but not finding it means nothing in a shallow one.
     fn into_provenance(self, unmatched: impl FnOnce() -> Origin) -> Provenance {
-        let fields = self.closest.map(|(_, fields)| fields);
-        let are_fields_committed = fields.as_ref().is_some_and(BTreeSet::is_empty);
-        let has_image = self.with_image.is_some();
+        let differing_fields = self.closest.map(|(_, fields)| fields);
+        let found_fields = differing_fields.as_ref().is_some_and(BTreeSet::is_empty);
+        let found_image = self.with_image.is_some();
 
         // After an undo, the image comes from one commit and the settings from another. The image then names the origin.
-        let commit = if are_fields_committed { self.exact.or(self.with_image) } else { self.exact };
+        let commit = if found_fields { self.exact.or(self.with_image) } else { self.exact };
         let origin =
             commit.map_or_else(unmatched, |CommitLabel { id, day }| Origin::Revision { id, day });
 
-        // Finding a value is proof in any clone, but not finding it means nothing in a shallow one.
-        let is_complete = origin != Origin::Unknown && fields.is_some();
-        let is_image_decided = has_image || is_complete && !self.has_unknown_image;
+        let is_search_complete = origin != Origin::Unknown && differing_fields.is_some();
+        let are_fields_decided = found_fields || is_search_complete;
+        let is_image_decided = found_image || (is_search_complete && !self.has_unknown_image);
         let history = ServiceHistory {
-            uncommitted_fields: if is_complete || are_fields_committed { fields } else { None },
-            has_image: is_image_decided.then_some(has_image),
+            uncommitted_fields: if are_fields_decided { differing_fields } else { None },
+            has_image: is_image_decided.then_some(found_image),
             committed_values: self.committed_values,
         };
+
+        // A value from an ignored env file differs, so the commit alone did not produce what runs.
         let origin = if self.differs_outside_git { Origin::Unknown } else { origin };
         Provenance { origin, history }
     }
@@ -269,8 +283,12 @@ fn compare_object(
             .map(|it| committed_values(it, &prepared.stack, inputs, sources))
             .unwrap_or_default(),
         other_fields: fields_in_git,
-        // Whether the image runs now. `None` means that the commit does not say.
-        has_image: if would_change_image { Some(false) } else { image.map(|it| it.is_running) },
+        image: match image {
+            _ if would_change_image => ImageMatch::Other,
+            Some(image) if image.is_running => ImageMatch::Same,
+            Some(_) => ImageMatch::Other,
+            None => ImageMatch::Unknown,
+        },
         // Whether `docker stack deploy` last sent this image, even if `docker service update` has replaced it since. An
         // unknown image cannot rule that out.
         may_be_last_deploy: image.is_none_or(|it| it.was_last_deployed),

@@ -65,6 +65,15 @@ fn named_settings(deploy: &StackDeploy, directory: &Path) -> Option<PathBuf> {
     (!is_found).then(|| file.path.clone())
 }
 
+/// Whether Git has to be asked for more commits.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Listing {
+    /// Only the first commits have been listed, or an older version has revealed another input.
+    Incomplete,
+    /// All remaining commits that touch the known inputs are pending.
+    Complete,
+}
+
 /// The versions of a stack in the commits that touch its inputs, newest first.
 pub(super) struct RecentVersions {
     repository: Arc<SearchedRepository>,
@@ -75,8 +84,7 @@ pub(super) struct RecentVersions {
     /// The absolute paths of the inputs of all versions so far.
     files: BTreeSet<PathBuf>,
     pending: VecDeque<CommitLabel>,
-    /// Whether `pending` has all remaining commits that touch `files`.
-    is_listed: bool,
+    listing: Listing,
     seen: BTreeSet<String>,
     has_version: bool,
 }
@@ -111,7 +119,7 @@ impl RecentVersions {
             last_read: today.inputs,
             last_read_commit: None,
             pending: VecDeque::new(),
-            is_listed: false,
+            listing: Listing::Incomplete,
             seen: BTreeSet::new(),
             has_version: false,
         })
@@ -132,10 +140,10 @@ impl RecentVersions {
 
     fn next_commit(&mut self) -> Option<CommitLabel> {
         while self.pending.is_empty() {
-            if self.is_listed {
+            if self.listing == Listing::Complete {
                 self.follow_renames();
             }
-            if self.is_listed {
+            if self.listing == Listing::Complete {
                 return None;
             }
             self.list_commits();
@@ -151,9 +159,17 @@ impl RecentVersions {
             .or_log("Git cannot list the commits of a stack")
             .unwrap_or_default();
 
-        self.is_listed = commits.len() < limit || limit == MAX_REVISIONS;
+        if commits.len() < limit || limit == MAX_REVISIONS {
+            self.listing = Listing::Complete;
+        }
         let unseen = commits.into_iter().filter(|(id, _)| !self.seen.contains(id));
         self.pending = unseen.map(|(id, day)| CommitLabel { id, day }).collect();
+    }
+
+    fn add_input(&mut self, file: PathBuf) {
+        if self.files.insert(file) {
+            self.listing = Listing::Incomplete;
+        }
     }
 
     /// Continues with the earlier names of the stack files, if the oldest commit so far has renamed them.
@@ -164,13 +180,14 @@ impl RecentVersions {
         for path in &mut files {
             if let Some(earlier) = renamed.get(&full_path(path)) {
                 path.clone_from(earlier);
-                self.is_listed &= !self.files.insert(earlier.clone());
+                self.add_input(earlier.clone());
             }
         }
         self.last_read.deploy = self.last_read.deploy.clone().with_files(files);
     }
 
-    /// Reads the stack as a commit deploys it, with its own scripts, variables and settings.
+    /// Reads the stack as the commit `id` deploys it, with its own scripts, variables and settings. Its inputs join
+    /// those whose commits are listed, since an older version can read a file that is no longer used.
     fn read(&mut self, id: &str) -> Option<LoadedStack> {
         let repository = Arc::clone(&self.repository);
         let commit = repository.commits.get(id, || repository.head.other_commit(id))?;
@@ -178,6 +195,7 @@ impl RecentVersions {
             self.follow_renames();
         }
 
+        // Discovery is slow, so it only runs if the commit can have deployed the stack in another way.
         let differs = |it: &PathBuf| read::differs(&*commit.tree, self.last_read.tree(), it);
         let deploy = if deploy_files(&self.last_read.deploy).iter().any(differs) {
             repository.commits.discover(&commit, &self.last_read)
@@ -187,7 +205,7 @@ impl RecentVersions {
         let version = read_committed_values(&deploy, commit.tree.clone())?;
 
         for file in input_files(&version) {
-            self.is_listed &= !self.files.insert(file);
+            self.add_input(file);
         }
         self.last_read = version.inputs.clone();
         self.last_read_commit = Some(commit);

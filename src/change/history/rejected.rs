@@ -13,7 +13,7 @@ use crate::analysis::{self, DeployContext, JudgmentScope, PreparationDepth, Rule
 use crate::change::StackImpact;
 use crate::change::debug_log;
 use crate::change::history::StackHistory;
-use crate::change::history::timeline::{BASE, FailureFilter, NEW, VersionTimeline};
+use crate::change::history::timeline::{BASE, FailureFilter, NEW, Position, VersionTimeline};
 use crate::change::old_state::OldState;
 use crate::change::read::{self, OrLog};
 use crate::deploy::footprint::LoadedStack;
@@ -159,7 +159,7 @@ impl OldState {
 
         let Some(mut timeline) = history.timeline_of_errors(new) else { return };
         // The change does not repair the rejection, so it is still compared with the base itself.
-        let are_new_files_rejected = timeline.versions[NEW].acceptance() == Acceptance::Rejected;
+        let are_new_files_rejected = timeline[NEW].acceptance() == Acceptance::Rejected;
         if are_new_files_rejected {
             return;
         }
@@ -169,10 +169,10 @@ impl OldState {
         } else {
             timeline.before_rejected_update()
         };
-        if let Some(index) = last_deployable
-            && let Some(deployable) = timeline.reportable_state(index, new)
+        if let Some(version) = last_deployable
+            && let Some(deployable) = timeline.reportable_state(version, new)
         {
-            self.replace_base(deployable, timeline.history_from(index), new);
+            self.replace_base(deployable, timeline.history_from(version), new);
         } else if are_base_files_rejected {
             debug_log::stack(
                 &new.deploy,
@@ -256,38 +256,38 @@ impl VersionTimeline<'_> {
         new: &DeployInputs,
         findings: &[RepositoryFinding],
     ) -> Option<Vec<bool>> {
-        if self.versions[BASE].acceptance() != Acceptance::Rejected {
+        if self[BASE].acceptance() != Acceptance::Rejected {
             return None;
         }
 
-        let index = self.previous(BASE)?;
-        let deployable = self.reportable_state(index, new)?.stack?;
+        let version = self.previous(BASE)?;
+        let deployable = self.reportable_state(version, new)?.stack?;
         Some(deployable.findings().lacks(findings.iter().map(|it| &it.tracked)))
     }
 
     /// Returns the version before the base if Docker rejects the update from it to the base, but not to the new one.
-    fn before_rejected_update(&mut self) -> Option<usize> {
+    fn before_rejected_update(&mut self) -> Option<Position> {
         let previous = self.previous(BASE)?;
         if !self.stops_early(previous, BASE) || self.stops_early(previous, NEW) {
             return None;
         }
 
         let failures = self.transition(previous, BASE).failures.clone();
-        let is_revert = failures.iter().any(|(key, _)| self.restored_by(BASE, key).is_some());
+        let is_revert = failures.iter().any(|(key, _)| self.revert_target(BASE, key).is_some());
         (!is_revert).then_some(previous)
     }
 
     /// Reads a version as the old side of a report, with the rules and nodes of the `new` one.
-    fn reportable_state(&self, index: usize, new: &DeployInputs) -> Option<OldState> {
-        let old = &self.versions[index].loaded.inputs;
+    fn reportable_state(&self, version: Position, new: &DeployInputs) -> Option<OldState> {
+        let old = &self[version].loaded.inputs;
         // This version can predate the deploy script. It gets the base's variables, so that they don't show as changes.
-        let base = &self.versions[BASE].loaded.inputs.deploy;
+        let base = &self[BASE].loaded.inputs.deploy;
         let deploy = old.deploy.clone().or_values_of(base, |it| old.environment.contains_key(it));
         let mut deploy = deploy.before(&new.deploy, &new.name);
         deploy.options.lookups = new.deploy.options.lookups.clone();
 
         let workspace = Workspace::of(Arc::clone(&new.disk.0)).with_files(Arc::clone(&old.disk.0));
-        let name = format!("{:.8}", self.last_commit_with(index));
+        let name = format!("{:.8}", self.last_commit_with(version));
         let loaded = LoadedStack::read(deploy, &workspace)
             .or_log("the last deployable version cannot be the base")?;
         Some(OldState::revision(loaded, &name, PreparationDepth::Secrets))

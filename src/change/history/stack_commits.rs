@@ -146,7 +146,8 @@ impl StackCommits {
         read::if_readable(content, Path::new(path))
     }
 
-    /// Whether a commit changes one of the `files` in a way that can matter to a deploy.
+    /// Whether a commit changes one of the `files` in a way that can matter to a deploy. An edit of the prose in a
+    /// README does not, nor does a new version of an action in a workflow. A file that cannot be read counts as edited.
     fn edits(&self, step: &CommitChanges, files: &BTreeSet<String>) -> bool {
         step.difference.changed.intersection(files).any(|path| {
             let versions =
@@ -176,6 +177,8 @@ impl StackCommits {
 impl Iterator for StackCommits {
     type Item = Candidate;
 
+    /// Returns the next older commit that matters to a deploy. Git lists the commits in batches, and selects them only
+    /// by path, so each is also checked for a real edit.
     fn next(&mut self) -> Option<Candidate> {
         loop {
             if self.listed.is_empty() {

@@ -3,6 +3,7 @@
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
+use std::ops::Index;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
@@ -26,12 +27,28 @@ use crate::rules::framework::rule::Subjects;
 /// The maximum number of versions that one search goes back.
 pub(super) const MAX_VERSIONS: usize = 20;
 
-/// The index of the version after which the search for a revert checks whether it is worth continuing.
-const LAST_LIKELY_REVERT: usize = 4;
+/// The version at which the search for a revert checks whether it is worth continuing.
+const LAST_LIKELY_REVERT: Position = Position(4);
 
-/// The indexes of the two sides of the change in a [`VersionTimeline`].
-pub(super) const NEW: usize = 0;
-pub(super) const BASE: usize = 1;
+/// The two sides of the change.
+pub(super) const NEW: Position = Position(0);
+pub(super) const BASE: Position = Position(1);
+
+/// The place of a version in a [`VersionTimeline`], which counts backwards from the new version.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Position(usize);
+
+impl Position {
+    /// Returns the position of the version that this one has replaced.
+    pub(super) fn older(self) -> Self {
+        Self(self.0 + 1)
+    }
+
+    /// Whether a search that starts at `start` may go back as far as this.
+    pub(super) fn is_within_reach_of(self, start: Self) -> bool {
+        self.0 <= start.0 + MAX_VERSIONS
+    }
+}
 
 /// The commits that lead to the base of a change. All stacks share them.
 pub(crate) struct BaseBranch {
@@ -170,14 +187,22 @@ impl StackVersion {
 pub(super) struct VersionTimeline<'a> {
     branch: &'a Arc<BaseBranch>,
     filter: FailureFilter,
-    pub versions: Vec<StackVersion>,
+    versions: Vec<StackVersion>,
     /// The absolute paths of the inputs of the base and of the older versions so far.
     files: BTreeSet<PathBuf>,
     is_exhausted: bool,
-    /// By the indexes of the old and the new version.
-    transitions: BTreeMap<(usize, usize), Transition>,
+    /// By the positions of the old and the new version.
+    transitions: BTreeMap<(Position, Position), Transition>,
     /// The deploys of the new version and of the base after the oldest version within reach, if there is one.
     after_oldest: OnceCell<Option<[Transition; 2]>>,
+}
+
+impl Index<Position> for VersionTimeline<'_> {
+    type Output = StackVersion;
+
+    fn index(&self, position: Position) -> &StackVersion {
+        &self.versions[position.0]
+    }
 }
 
 impl<'a> VersionTimeline<'a> {
@@ -203,63 +228,83 @@ impl<'a> VersionTimeline<'a> {
         })
     }
 
-    /// Returns the index of the newest version before `index` that Docker accepts to at least this degree.
-    pub(super) fn deployable_before(&mut self, index: usize, least: Acceptance) -> Option<usize> {
-        for older in index + 1..=index + MAX_VERSIONS {
-            if older == self.versions.len() {
+    /// Returns the newest version before `version` that Docker accepts to at least this degree.
+    pub(super) fn deployable_before(
+        &mut self,
+        version: Position,
+        least: Acceptance,
+    ) -> Option<Position> {
+        let mut candidate = version.older();
+        while candidate.is_within_reach_of(version) {
+            if candidate.0 == self.versions.len() {
                 self.read_older()?;
             }
-            if self.versions[older].acceptance() >= least {
-                return Some(older);
+            if self[candidate].acceptance() >= least {
+                return Some(candidate);
             }
+            candidate = candidate.older();
         }
         None
     }
 
-    /// Returns the index of the newest version before `index` that could have updated a service.
-    pub(super) fn previous(&mut self, index: usize) -> Option<usize> {
-        self.deployable_before(index, Acceptance::Partial)
+    /// Returns the newest version before `version` that could have updated a service.
+    pub(super) fn previous(&mut self, version: Position) -> Option<Position> {
+        self.deployable_before(version, Acceptance::Partial)
     }
 
-    /// Returns the index of the version to which the one at `index` returns, if all between them have this `failure`.
-    pub(super) fn restored_by(&mut self, index: usize, failure: &FailureKey) -> Option<usize> {
-        let mut oldest_skipped = None;
-        let mut restored = self.previous(index)?;
-        while self.transition(restored, index).has(failure) {
-            if index == NEW && restored == LAST_LIKELY_REVERT && self.is_base_established(failure) {
+    /// Returns the version that `version` goes back to, if it reverts commits that all have this `failure`.
+    ///
+    /// ```text
+    /// position   2             1 (BASE)      0 (NEW)
+    /// image      postgres:16   postgres:17   postgres:16
+    /// ```
+    ///
+    /// Deploying 0 after 1 looks like a downgrade. But 1 fails in the same way after 2, so it probably never ran, and
+    /// the answer is 2.
+    pub(super) fn revert_target(
+        &mut self,
+        version: Position,
+        failure: &FailureKey,
+    ) -> Option<Position> {
+        // Go back to the first version that `version` can follow without the failure.
+        let mut target = self.previous(version)?;
+        let mut oldest_reverted = None;
+        while self.transition(target, version).has(failure) {
+            let is_long_search = version == NEW && target == LAST_LIKELY_REVERT;
+            if is_long_search && self.is_base_established(failure) {
                 return None;
             }
-            oldest_skipped = Some(restored);
-            restored = self.previous(restored).filter(|it| *it <= index + 1 + MAX_VERSIONS)?;
+            oldest_reverted = Some(target);
+            target = self.previous(target).filter(|it| it.is_within_reach_of(version.older()))?;
         }
+        let oldest_reverted = oldest_reverted?;
 
-        let oldest_skipped = oldest_skipped?;
-        // To revert a revert is to try the failed change again.
-        let is_revert = self.all_fail_after(restored, index + 1, failure)
-            && self.restored_by(oldest_skipped, failure).is_none();
-        is_revert.then_some(restored)
+        if !self.all_fail_after(target, version.older(), failure) {
+            return None;
+        }
+        // To revert a revert, as in 16, 17, 16, 17, is to try the failed change again.
+        let is_retry = self.revert_target(oldest_reverted, failure).is_some();
+        (!is_retry).then_some(target)
     }
 
-    /// Returns the index of the version whose specs the one at `index` restores, if Docker might have stopped the deploy
-    /// of the version between them. Unlike [`Self::restored_by`], the two deploys need not fail in the same way.
-    pub(super) fn restored_exactly_by(&mut self, index: usize) -> Option<usize> {
-        let skipped = self.previous(index)?;
-        let restored = self.previous(skipped).filter(|it| *it <= MAX_VERSIONS)?;
-        let is_revert = self.versions[index].state.specs() == self.versions[restored].state.specs()
-            && self.transition(restored, skipped).may_stop
+    /// Returns the version whose specs `version` restores, if Docker might have stopped the deploy of the one between
+    /// them. Unlike in [`Self::revert_target`], the two deploys need not fail in the same way.
+    pub(super) fn exact_revert_target(&mut self, version: Position) -> Option<Position> {
+        let reverted = self.previous(version)?;
+        let target = self.previous(reverted).filter(|it| it.is_within_reach_of(NEW))?;
+        let is_revert = self[version].state.specs() == self[target].state.specs()
+            && self.transition(target, reverted).may_stop
             // To revert a revert is to try the failed change again.
-            && self.restored_exactly_by(skipped).is_none();
-        is_revert.then_some(restored)
+            && self.exact_revert_target(reverted).is_none();
+        is_revert.then_some(target)
     }
 
     /// Whether the oldest version within reach is like the base: the base can follow it, and the new version cannot.
     /// After twenty patch releases of PostgreSQL 16, this shows that 17 is no revert without reading them all.
     fn is_base_established(&self, failure: &FailureKey) -> bool {
         let transitions = self.after_oldest.get_or_init(|| {
-            let oldest = self.before(&self.versions[BASE], MAX_VERSIONS)?;
-            Some(
-                [NEW, BASE].map(|it| judge(&oldest.state, &self.versions[it].loaded, &self.filter)),
-            )
+            let oldest = self.before(&self[BASE], MAX_VERSIONS)?;
+            Some([NEW, BASE].map(|it| judge(&oldest.state, &self[it].loaded, &self.filter)))
         });
         transitions.as_ref().is_some_and(|[new, base]| new.has(failure) && !base.has(failure))
     }
@@ -268,32 +313,31 @@ impl<'a> VersionTimeline<'a> {
     /// accepts the failure with a comment does not, so it counts as deployed.
     pub(super) fn all_fail_after(
         &mut self,
-        old: usize,
-        newest: usize,
+        old: Position,
+        newest: Position,
         failure: &FailureKey,
     ) -> bool {
-        (newest..old).all(|new| {
-            self.versions[new].acceptance() == Acceptance::Rejected
-                || self.transition(old, new).has(failure)
+        (newest.0..old.0).map(Position).all(|new| {
+            self[new].acceptance() == Acceptance::Rejected || self.transition(old, new).has(failure)
         })
     }
 
     /// Whether Docker stops before it updates any service, if one version is deployed after another.
-    pub(super) fn stops_early(&mut self, old: usize, new: usize) -> bool {
+    pub(super) fn stops_early(&mut self, old: Position, new: Position) -> bool {
         self.transition(old, new).stops_early
     }
 
     /// Judges one version after another. No report may quote the findings, because their secrets are not located.
-    pub(super) fn transition(&mut self, old: usize, new: usize) -> &Transition {
-        let judge = || judge(&self.versions[old].state, &self.versions[new].loaded, &self.filter);
+    pub(super) fn transition(&mut self, old: Position, new: Position) -> &Transition {
+        let judge =
+            || judge(&self.versions[old.0].state, &self.versions[new.0].loaded, &self.filter);
         self.transitions.entry((old, new)).or_insert_with(judge)
     }
 
     /// Judges the new version after an older one, for a report.
-    pub(super) fn reportable_transition(&self, old: usize) -> Transition {
-        let old =
-            OldState::revision(self.versions[old].loaded.clone(), "", PreparationDepth::Secrets);
-        let new = &self.versions[NEW].loaded;
+    pub(super) fn reportable_transition(&self, old: Position) -> Transition {
+        let old = OldState::revision(self[old].loaded.clone(), "", PreparationDepth::Secrets);
+        let new = &self[NEW].loaded;
 
         let mut transition = judge(&old, new, &self.filter);
         // The versions are read without an inventory, so only the stack files have the same IDs as in the report.
@@ -302,18 +346,18 @@ impl<'a> VersionTimeline<'a> {
     }
 
     /// Returns the commit that replaced a version before the base.
-    pub(super) fn commit_replacing(&self, index: usize) -> &'a CommitChanges {
-        &self.branch.steps()[self.versions[index].age - 1]
+    pub(super) fn commit_replacing(&self, version: Position) -> &'a CommitChanges {
+        &self.branch.steps()[self[version].age - 1]
     }
 
     /// Returns the hash of the last commit that has a version before the base.
-    pub(super) fn last_commit_with(&self, index: usize) -> &'a str {
-        &self.commit_replacing(index).parent
+    pub(super) fn last_commit_with(&self, version: Position) -> &'a str {
+        &self.commit_replacing(version).parent
     }
 
     /// Returns the history that starts at a version.
-    pub(super) fn history_from(&self, index: usize) -> StackHistory {
-        let StackVersion { loaded: LoadedStack { inputs, .. }, age, .. } = &self.versions[index];
+    pub(super) fn history_from(&self, version: Position) -> StackHistory {
+        let StackVersion { loaded: LoadedStack { inputs, .. }, age, .. } = &self[version];
         StackHistory {
             branch: Arc::clone(self.branch),
             deploy: inputs.deploy.clone(),
@@ -334,30 +378,33 @@ impl<'a> VersionTimeline<'a> {
         Some(())
     }
 
-    /// Reads the version that is `distance` versions older than a `later` one, or else the oldest.
+    /// Reads the version that is `distance` versions older than a `later` one, or else the oldest. Only a commit that
+    /// touches an input of the stack makes a new version. Returns `None` if the stack did not exist before.
     fn before(&self, later: &StackVersion, distance: usize) -> Option<StackVersion> {
         let BaseBranch { base, commits, .. } = &**self.branch;
+        // The steps are the commits that lead to the base, newest first. Undoing `age` of them gives a version.
         let steps = self.branch.steps();
         let touching = (later.age..steps.len()).filter(|it| steps[*it].touches(&self.files));
-        let index = touching.take(distance).last()?;
-        let undone = &steps[later.age..=index];
-        let step = &steps[index];
-        let commit = commits.get(&step.parent, || base.before_steps(&steps[..=index]))?;
+        let age = touching.take(distance).last()? + 1;
+        let undone = &steps[later.age..age];
+        let oldest_undone = undone.last()?;
+        let commit = commits.get(&oldest_undone.parent, || base.before_steps(&steps[..age]))?;
 
         let later = &later.loaded.inputs;
-        let missing = commit.missing_stack_files(&later.deploy);
-        let creates_stack = missing == later.deploy.source.files.len() && !step.may_rename();
-        if creates_stack {
+        let missing_files = commit.missing_stack_files(&later.deploy);
+        let lacks_all_files = missing_files == later.deploy.source.files.len();
+        if lacks_all_files && !oldest_undone.may_rename() {
             return None;
         }
 
+        // Discovery is slow, so it only runs if the commit can have deployed the stack in another way.
         let deploy_files = deploy_files(&later.deploy);
-        let deploy = if missing > 0 || undone.iter().any(|it| it.touches(&deploy_files)) {
+        let deploy = if missing_files > 0 || undone.iter().any(|it| it.touches(&deploy_files)) {
             commits.discover(&commit, later)
         } else {
             later.deploy.clone()
         };
-        StackVersion::read(deploy, commit.tree.clone(), index + 1, self.filter.depth)
+        StackVersion::read(deploy, commit.tree.clone(), age, self.filter.depth)
     }
 }
 

@@ -12,7 +12,7 @@ use crate::analysis::{DeployAnalysis, PreparationDepth};
 use crate::change::history::StackHistory;
 use crate::change::history::rejected::{Acceptance, FixedRejection};
 use crate::change::history::timeline::{
-    BASE, FailureFilter, FailureKey, NEW, VersionTimeline, changed_object,
+    BASE, FailureFilter, FailureKey, NEW, Position, VersionTimeline, changed_object,
 };
 use crate::change::old_state::OldState;
 use crate::deploy::DeployInputs;
@@ -29,8 +29,27 @@ pub(in crate::change) struct UncertainBase {
     pub specs: Specs,
 }
 
+/// A change that goes back to an earlier version, after which the later ones probably never ran.
+#[derive(Clone, Copy)]
+enum Revert {
+    /// The later versions fail in the same way as the change. That says nothing about their other objects.
+    OfObject(Position),
+    /// The change restores all specs, and Docker might have stopped the one deploy in between.
+    OfStack(Position),
+}
+
+impl Revert {
+    fn find(timeline: &mut VersionTimeline, failure: &FailureKey) -> Option<Self> {
+        let of_object = timeline.revert_target(NEW, failure).map(Self::OfObject);
+        of_object.or_else(|| timeline.exact_revert_target(NEW).map(Self::OfStack))
+    }
+}
+
 impl UncertainBase {
-    /// Checks the `outcome` of deploying `new` after `old` against the history. Git is only asked if one of them fails.
+    /// Checks the `outcome` of deploying `new` after `old` against the history. Returns `None` if the findings stand.
+    ///
+    /// The base may not be what runs if Docker rejects it, if Docker stops partway through it, or if it failed CI and
+    /// the change reverts it. Git is only asked if one of the two deploys fails.
     pub(in crate::change) fn find(
         new: &DeployInputs,
         old: &OldState,
@@ -97,26 +116,22 @@ impl UncertainBase {
 
         for finding in failing {
             let failure = FailureKey::of(finding, diff);
-            // Look for the version that this change returns to. There are two signs that the versions after it never
-            // ran. The first is that they fail in the same way as this change. The second is that the change restores
-            // the specs exactly, and Docker might have stopped the one deploy in between. Without either sign, the
-            // error stands.
-            let with_same_failure = timeline.restored_by(NEW, &failure);
-            let restored = with_same_failure.or_else(|| timeline.restored_exactly_by(NEW));
-            let Some(restored_index) = restored else { continue };
-            let reverted_commit = &timeline.commit_replacing(restored_index).commit;
-            let restored_specs = timeline.versions[restored_index].state.specs();
+            // Without a sign that the reverted versions never ran, the error stands.
+            let Some(revert) = Revert::find(&mut timeline, &failure) else { continue };
+            let (Revert::OfObject(target) | Revert::OfStack(target)) = revert;
 
-            let message_prefix = format!(
+            let reverted_commit = &timeline.commit_replacing(target).commit;
+            let condition = format!(
                 "this reverts {reverted_commit:.8}, which fails this check and probably never ran; if it did"
             );
-            self.add_warning(finding, &message_prefix);
-            // The first sign only concerns the failing object, which gets its earlier spec if Docker would reject its
-            // update. With the second, the whole restored version is taken to run.
-            if with_same_failure.is_some() {
-                self.assume_not_updated(changed_object(finding, diff), restored_specs);
-            } else {
-                self.specs.clone_from(restored_specs);
+            self.add_warning(finding, &condition);
+
+            let restored_specs = timeline[target].state.specs();
+            match revert {
+                Revert::OfObject(_) => {
+                    self.assume_not_updated(changed_object(finding, diff), restored_specs);
+                }
+                Revert::OfStack(_) => self.specs.clone_from(restored_specs),
             }
         }
     }
@@ -136,15 +151,15 @@ impl UncertainBase {
         let filter = FailureFilter::from_level(Severity::Warning);
         let Some(mut timeline) = VersionTimeline::new(new, history, filter) else { return };
         // Only a change that Docker accepts in full is judged after both versions.
-        let change_fixes_deploy = timeline.versions[NEW].acceptance() == Acceptance::Accepted;
+        let change_fixes_deploy = timeline[NEW].acceptance() == Acceptance::Accepted;
         if !change_fixes_deploy {
             return;
         }
-        let Some(accepted_index) = timeline.deployable_before(BASE, Acceptance::Accepted) else {
+        let Some(last_accepted) = timeline.deployable_before(BASE, Acceptance::Accepted) else {
             return;
         };
         // These are the failures that deploying `new` would have if that accepted version were what runs.
-        let accepted_to_new = timeline.reportable_transition(accepted_index);
+        let accepted_to_new = timeline.reportable_transition(last_accepted);
 
         // Some errors occur only if the base runs. A warning will replace each of them. The caller then simulates the
         // deploy again, so the object also gets its accepted spec, which keeps that simulation from failing.
@@ -159,7 +174,7 @@ impl UncertainBase {
                 );
                 self.assume_not_updated(
                     changed_object(finding, diff),
-                    timeline.versions[accepted_index].state.specs(),
+                    timeline[last_accepted].state.specs(),
                 );
             }
         }
@@ -167,7 +182,7 @@ impl UncertainBase {
         // Add the problems that occur only if the accepted version still runs.
         let message_prefix = format!(
             "Docker stops partway through the previous version; if commit {:.8} still runs",
-            timeline.last_commit_with(accepted_index)
+            timeline.last_commit_with(last_accepted)
         );
         for (_, finding) in &accepted_to_new.failures {
             let is_already_reported = findings.iter().any(|it| it.is_at_place_of(finding));
@@ -234,8 +249,8 @@ fn specs_before_rejected_base(
     };
     let mut timeline = VersionTimeline::new(new, history, filter)?;
     let previous = timeline.previous(BASE)?;
-    let specs = timeline.versions[previous].state.specs();
-    (specs == timeline.versions[NEW].state.specs()).then(|| specs.clone())
+    let specs = timeline[previous].state.specs();
+    (specs == timeline[NEW].state.specs()).then(|| specs.clone())
 }
 
 /// Whether a finding about a change fails `diff`. The hook reports the same finding as a warning.
