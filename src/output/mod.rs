@@ -80,8 +80,8 @@ pub(crate) use diagnosis::{TaskLog, WatchEvidence, abbreviated, has_log};
 pub(crate) use diff::GateReport;
 pub(crate) use diff::{
     CommitVerdict, ComparedChange, ComparedStack, DeployLikelihood, DiffReview, EffectsIfAccepted,
-    JsonShape, LastCommits, Problem, RejectedComparison, ReportOptions, ReviewedComparison,
-    StackState, UndeclaredObjects, WrittenVersions,
+    JsonShape, LastCommits, OldSideKind, OldSpecs, Problem, RejectedComparison, ReportOptions,
+    ReviewedComparison, StackState, UndeclaredObjects, WrittenVersions,
 };
 pub use diff::{Comparison, View, service_lines};
 pub(crate) use finding_metadata::FindingMetadata;

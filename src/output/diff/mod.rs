@@ -30,7 +30,9 @@ pub(crate) use report::{
     ComparedChange, ComparedStack, DeployLikelihood, DiffReport, EffectsIfAccepted, Problem,
     ReportOptions, StackState, WrittenVersions,
 };
-pub(crate) use review::{DiffReview, RejectedComparison, ReviewedComparison};
+pub(crate) use review::{
+    DiffReview, OldSideKind, OldSpecs, RejectedComparison, ReviewedComparison,
+};
 pub use view::View;
 
 use std::io;

@@ -42,10 +42,8 @@ pub(crate) struct DiffReview {
     pub unexplained: Option<ProblemAssessment>,
     /// Why an image changes although the file does not, by the name of the service in the swarm.
     pub image_reasons: BTreeMap<String, &'static str>,
-    /// Whether Docker refuses the old stack files, so that all services count as new.
-    pub is_old_refused: bool,
-    /// Whether Docker refuses the old stack files, and their valid parts are assumed to run.
-    pub is_old_guessed: bool,
+    pub old_side: OldSideKind,
+    pub old_specs: OldSpecs,
     /// Whether Docker rejects the base of the change, but not the new version.
     pub fixes_rejection: bool,
     /// Why it rejects the base. This is the summary of a rule, because the secrets of a skipped base are not masked.
@@ -61,8 +59,6 @@ pub(crate) struct DiffReview {
     /// Sentences about the findings that comments ignore without naming them. Secrets are not masked yet.
     pub asides: Vec<String>,
     pub not_checked: NotChecked,
-    /// What was not checked before the change either; `None` unless the old side is a revision.
-    pub old_gaps: Option<NotChecked>,
     pub external_objects: BTreeMap<(GapKind, String), ExternalObject>,
     /// The variables that the old files don't need.
     pub new_variables: BTreeSet<String>,
@@ -83,7 +79,33 @@ pub(crate) struct DiffReview {
     pub facts: SpecFacts,
 }
 
+/// The source of the state that the new files are compared with.
+#[derive(Clone, Debug, Default)]
+pub(crate) enum OldSideKind {
+    /// A swarm, a snapshot or files outside Git.
+    #[default]
+    Given,
+    /// A Git revision, with the `gaps` that were not checked before the change either.
+    Revision { gaps: NotChecked },
+}
+
+/// How far the specs of the old side can be trusted.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum OldSpecs {
+    #[default]
+    Exact,
+    /// Docker rejects the old stack files, and their valid parts are assumed to run.
+    FromValidParts,
+    /// Docker cannot load the old stack files, so all services count as new.
+    Unavailable,
+}
+
 impl DiffReview {
+    /// Whether the old side is a Git revision.
+    pub(crate) fn compares_with_revision(&self) -> bool {
+        matches!(self.old_side, OldSideKind::Revision { .. })
+    }
+
     /// Returns the keys of the services whose new tasks get a node, but do not work.
     pub(crate) fn failing_services(&self) -> impl Iterator<Item = &str> {
         let stopping = self.status_findings.iter().filter(|it| {

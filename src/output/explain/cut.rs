@@ -83,10 +83,7 @@ fn explain_start(
         if !entry.context.fits(input, &(0..visible.len()), &words) {
             return None;
         }
-        let mut explained = entry.explain_part(swarm, &input.text, &words);
-        // These sentences are complete without the number of nodes.
-        explained.explanation.means = explained.explanation.means.replace(" (COUNT)", "");
-        Some(explained)
+        Some(entry.explain_part(swarm, &input.text, &words))
     })
 }
 

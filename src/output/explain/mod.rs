@@ -45,6 +45,8 @@ pub struct Entry {
     #[serde(default)]
     also: Vec<String>,
     means: String,
+    /// The value that `{detail}` stands for in `means`.
+    detail: Option<Detail>,
     /// The cause, if the message has only one.
     #[serde(default)]
     why: String,
@@ -83,6 +85,27 @@ pub struct Entry {
     pub examples: Vec<String>,
     #[serde(skip)]
     patterns: Vec<MessagePattern>,
+}
+
+/// A value from the message, without which the sentence that explains the message is still complete.
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum Detail {
+    /// The rest of the message, which follows the sentence after a colon.
+    Quote,
+    /// The number of nodes, in parentheses.
+    NodeCount,
+}
+
+impl Detail {
+    /// Returns the template that replaces `{detail}`. It leaves out a value that is not among the captured `words`.
+    fn template(self, words: &Captures) -> &'static str {
+        let (name, whole, cut_off) = match self {
+            Self::Quote => ("what", ": {what}", "."),
+            Self::NodeCount => ("count", " ({count})", ""),
+        };
+        if pattern::whole_value(words, name).is_some() { whole } else { cut_off }
+    }
 }
 
 /// The explanation of one error message found in the input.
@@ -238,19 +261,8 @@ impl Entry {
         text: &str,
         words: &Captures,
     ) -> ExplanationMatch {
-        let stand_ins: Vec<_> =
-            pattern::placeholders(&self.says).map(|it| (it, it.to_uppercase())).collect();
-        let all = words
-            .iter()
-            .copied()
-            .chain(stand_ins.iter().map(|(name, value)| (*name, value.as_str())));
-        let mut explained = self.explain(swarm, text, &all.collect());
-
-        // A sentence that ends by quoting the detail of the message is complete without it.
-        if let Some(sentence) = explained.explanation.means.strip_suffix(": WHAT") {
-            explained.explanation.means = format!("{sentence}.");
-        }
-        explained
+        let cut_off = pattern::placeholders(&self.says).map(|name| (name, pattern::CUT_OFF));
+        self.explain(swarm, text, &words.iter().copied().chain(cut_off).collect())
     }
 
     /// Builds the explanation of an error message `text` from the templates of this entry: what it means, why it
@@ -274,9 +286,10 @@ impl Entry {
             .replace("{logs}", &log_command(swarm, None));
         // `cost` warns that the remedy removes, restarts or moves something.
         remedy.extend(self.cost.iter().flat_map(|it| [" ", it]));
+        let detail = self.detail.map_or("", |it| it.template(words));
         let explanation = Explanation {
             text: pattern::unquoted(text).to_owned(),
-            means: fill(&self.means),
+            means: fill(&self.means.replace("{detail}", detail)),
             why,
             todo: fill(&remedy),
             rule: self.rule.as_deref(),

@@ -193,6 +193,15 @@ fn is_command(text: &str) -> bool {
         .is_some_and(|(at, it)| at % 2 == 1 && it.starts_with("docker "))
 }
 
+/// The sign with which Docker ends a message that it has cut off.
+pub(super) const CUT_OFF: &str = "…";
+
+/// Returns the value of the placeholder `name`, unless it was not captured or Docker has cut it off.
+pub(super) fn whole_value<'a>(words: &Captures<'a>, name: &str) -> Option<&'a str> {
+    let (_, value) = words.iter().find(|(it, _)| *it == name)?;
+    (!value.contains(CUT_OFF)).then_some(value)
+}
+
 /// Replaces the placeholders in `text` with captured values. Values inside a command are quoted for
 /// the shell.
 pub(super) fn fill(text: &str, words: &Captures) -> String {
@@ -207,7 +216,7 @@ pub(super) fn fill(text: &str, words: &Captures) -> String {
 
         match word.char_indices().nth(MAX_VALUE_CHARS) {
             // Docker has cut the value off, so it names nothing.
-            _ if word.contains('…') => filled.push_str(&name.to_uppercase()),
+            _ if word.contains(CUT_OFF) => filled.push_str(&name.to_uppercase()),
             Some((end, _)) => filled.extend([&word[..end], "…"]),
             None if is_command(&filled) => filled.push_str(&shell::argument(plain)),
             None => filled.push_str(plain),

@@ -25,8 +25,8 @@ use crate::output::needs::required_variables;
 use crate::output::views::order::{OrderSections, SafeDeployOrder};
 use crate::output::views::{connections, outside_inputs, replaced_contents, status_findings};
 use crate::output::{
-    Comparison, DiffReview, EffectsIfAccepted, RejectedComparison, ReviewedComparison,
-    StackDiagnostics, WrittenVersions,
+    Comparison, DiffReview, EffectsIfAccepted, OldSideKind, OldSpecs, RejectedComparison,
+    ReviewedComparison, StackDiagnostics, WrittenVersions,
 };
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::TrackedFinding;
@@ -176,8 +176,7 @@ fn review(
     let change = outcome.report.change.clone().unwrap_or_default();
     let gaps = not_checked(inputs, old, &prepared.stack, sources, diff, &change, plan.is_some());
 
-    // Docker rejects the old files, so all services count as new.
-    let is_old_refused = old.stack.as_ref().is_some_and(|it| it.is_refused);
+    let old_specs = old_specs(old);
     // Decide how much each finding counts in the verdict.
     let weighed = options.scale(inputs, old).weigh(outcome, diff);
     let findings =
@@ -219,13 +218,13 @@ fn review(
         unexplained: weighed.unexplained,
         connections: connections::describe(prepared, sources, to_mask, inputs, &[]),
         image_reasons: digests::reasons(prepared, &old.running),
-        is_old_refused,
-        // Docker rejects the old files, and their valid parts are assumed to run.
-        is_old_guessed: old.stack.as_ref().is_some_and(OldStack::is_guessed)
-            || old.fixed_rejection == Some(FixedRejection::WithoutHistory),
+        old_specs,
         base_note: change.base_note.clone(),
 
-        old_gaps: old.impact.as_ref().map(|it| it.old_gaps.clone()),
+        old_side: match &old.impact {
+            Some(impact) => OldSideKind::Revision { gaps: impact.old_gaps.clone() },
+            None => OldSideKind::Given,
+        },
         is_untouched: old.impact.as_ref().is_some_and(|it| !it.is_touched),
         shares_files: prepared.stack.may_share_files(),
         // If no swarm confirms a guessed stack name, suggested commands have a placeholder for it.
@@ -246,11 +245,24 @@ fn review(
         fixed_error: change.fixed_error(),
         facts: prepared.facts.clone(),
         // Docker rejected the old version, and accepts the new one. Replacing one rejection with another is no fix.
-        fixes_rejection: (is_old_refused
+        fixes_rejection: (old_specs == OldSpecs::Unavailable
             || old.fixed_rejection.is_some()
             || change.fixes_rejection())
             && diff.succeeds()
             && !outcome.report.findings.iter().any(|it| it.is_new() && it.is_rejection()),
+    }
+}
+
+fn old_specs(old: &OldState) -> OldSpecs {
+    let stack = old.stack.as_ref();
+    if stack.is_some_and(|it| it.is_refused) {
+        OldSpecs::Unavailable
+    } else if stack.is_some_and(OldStack::is_guessed)
+        || old.fixed_rejection == Some(FixedRejection::WithoutHistory)
+    {
+        OldSpecs::FromValidParts
+    } else {
+        OldSpecs::Exact
     }
 }
 

@@ -74,6 +74,8 @@ pub(crate) struct Effect {
     pub fails: bool,
     /// The words after the names. `{will}`, `{has}`, `{is}` and `{it}` stand for the words that depend on the subject.
     template: String,
+    /// Whether the words give a reason, which [`Self::because`] adds.
+    has_reason: bool,
 }
 
 impl EffectKind {
@@ -126,7 +128,7 @@ impl EffectKind {
 impl Effect {
     pub(super) fn new(kind: EffectKind, template: impl Into<String>) -> Self {
         let fails = matches!(kind, EffectKind::Fails | EffectKind::Stalls);
-        Self { kind, fails, template: template.into() }
+        Self { kind, fails, template: template.into(), has_reason: false }
     }
 
     /// Returns the effect for an object whose deploy we cannot predict.
@@ -168,7 +170,19 @@ impl Effect {
     /// Joins two effects on one service. The verdict counts the `main` one.
     pub(super) fn both(first: &Self, main: &Self) -> Self {
         let template = format!("{}, and {}", first.template, main.template);
-        Self { kind: main.kind, fails: first.fails || main.fails, template }
+        let has_reason = first.has_reason || main.has_reason;
+        Self { kind: main.kind, fails: first.fails || main.fails, template, has_reason }
+    }
+
+    /// Adds the reason for the effect, such as "it has 0 replicas".
+    pub(super) fn because(self, reason: &str) -> Self {
+        Self { has_reason: true, ..self.followed_by(&format!(" because {reason}")) }
+    }
+
+    /// Returns the words that lead from the effect to the names of the services that it affects.
+    pub(super) fn link_to_affected(&self) -> &'static str {
+        // "Which" would refer to the reason.
+        if self.has_reason { "; this affects" } else { ", which affects" }
     }
 
     pub(super) fn followed_by(self, text: &str) -> Self {
@@ -231,8 +245,8 @@ impl ReviewedComparison<'_> {
             }
             // It stays at 0 replicas, so even a new image has no task to replace.
             Outcome::Restart | Outcome::InPlace if self.changes_absent_tasks(change) => {
-                let text = "{will} be updated without a restart, because {it} {has} 0 replicas";
-                Effect::new(EffectKind::Updated, text)
+                Effect::new(EffectKind::Updated, "{will} be updated without a restart,")
+                    .because("{it} {has} 0 replicas")
             }
             _ if matches!(words::scaling(change), Some((0, 1..))) => {
                 self.with_failure(change, Effect::new(EffectKind::Starts, "{will} start"))
@@ -312,10 +326,8 @@ impl ReviewedComparison<'_> {
             |text: &str| Effect::new(EffectKind::Restarts, format!("{{will}} restart{text}"));
         let Some(spec) = self.spec(change) else { return restart_with("") };
         if change.remarks.contains(&Remark::RunsAgain) {
-            return Effect::new(
-                EffectKind::RunsAgain,
-                "{will} run again, because each deploy repeats a job",
-            );
+            return Effect::new(EffectKind::RunsAgain, "{will} run again,")
+                .because("each deploy repeats a job");
         }
 
         let impact = self.restart(change);
@@ -335,9 +347,8 @@ impl ReviewedComparison<'_> {
             // `true` says that the stall is certain.
             RestartImpact::Stuck => return stalled_update(true),
             RestartImpact::RemovedFirst => {
-                let text =
-                    "{will} restart with downtime, because the deploy removes the stack first";
-                return Effect::new(EffectKind::Downtime, text);
+                return Effect::new(EffectKind::Downtime, "{will} restart with downtime,")
+                    .because("the deploy removes the stack first");
             }
             RestartImpact::AlreadyDown => restart_with(", and {is} not running now"),
             // Without a forecast, `pace` still says how many tasks restart together, as in "one task at a time".
@@ -351,7 +362,7 @@ impl ReviewedComparison<'_> {
                 UpdateEffect::Seamless => restart_with(" without downtime"),
                 // No loss of requests is known. With `start-first`, that depends on when a new task counts as ready.
                 UpdateEffect::Rolling if forecast.starts_first => {
-                    restart_with(self.readiness(spec))
+                    self.start_first_effect(spec, restart_with(""))
                 }
                 UpdateEffect::Rolling => restart_with(&pace(spec, change)),
             },
@@ -384,55 +395,51 @@ impl ReviewedComparison<'_> {
         findings.any(|it| it.service == change.key && rules::definition(it.rule).cuts_service_off)
     }
 
-    /// Returns the words for an update that starts each new task before it stops the old one.
-    fn readiness(&self, spec: &ServiceSpec) -> &'static str {
+    /// Completes the `restart` of a service that starts each new task before it stops the old one.
+    fn start_first_effect(&self, spec: &ServiceSpec, restart: Effect) -> Effect {
         let entrance = self.review.connections.entrances.of(spec);
         match entrance.has_health_check {
-            _ if entrance.way == RequestPath::None => " without downtime",
-            Some(false) => ", and requests might fail because {it} {has} no health check",
-            _ => " without downtime if the image has a health check",
+            _ if entrance.way == RequestPath::None => restart.followed_by(" without downtime"),
+            Some(false) => restart
+                .followed_by(", and requests might fail")
+                .because("{it} {has} no health check"),
+            _ => restart.followed_by(" without downtime if the image has a health check"),
         }
     }
 }
 
 /// Returns the effect of a restart that loses requests: either the whole service is down, or only some requests fail.
 fn effect_of_downtime(downtime: &Downtime) -> Effect {
-    let cause = match *downtime {
-        Downtime::Whole(None) => {
-            return Effect::new(EffectKind::Downtime, "{will} restart with downtime");
-        }
+    let some_fail =
+        Effect::new(EffectKind::FailedRequests, "{will} restart, and some requests {will} fail");
+    match *downtime {
+        Downtime::Whole(None) => Effect::new(EffectKind::Downtime, "{will} restart with downtime"),
         Downtime::Whole(_) | Downtime::UntilRefresh(_) | Downtime::UntilRestartOf(_) => {
-            return Effect::new(
-                EffectKind::Downtime,
-                format!("{{will}} restart and be {downtime}"),
-            );
+            Effect::new(EffectKind::Downtime, format!("{{will}} restart and be {downtime}"))
         }
-        Downtime::OnEachNode(length) => format!(
-            "because a port in host mode closes for {} on each node",
+        Downtime::OnEachNode(length) => some_fail.because(&format!(
+            "a port in host mode closes for {} on each node",
             length.map_or("a while".to_owned(), format_duration)
-        ),
-        Downtime::PortMoves => "because a port in host mode moves to another node".to_owned(),
+        )),
+        Downtime::PortMoves => some_fail.because("a port in host mode moves to another node"),
         Downtime::StaleRoutes { refresh, .. } => {
-            format!("because Traefik refreshes only every {}", format_duration(refresh))
+            some_fail.because(&format!("Traefik refreshes only every {}", format_duration(refresh)))
         }
         Downtime::RoutedPortChanges => {
-            "because Traefik uses the new port for the old tasks too".to_owned()
+            some_fail.because("Traefik uses the new port for the old tasks too")
         }
-        Downtime::OldAddress(StaleCall { ref caller, ref lost }) => match lost {
-            LostAddress::PortOf(server) => {
-                format!("while old tasks of {caller} call the old port of {server}")
-            }
-            LostAddress::Name(name) => {
-                format!("while old tasks of {caller} call the old name {name}")
-            }
-        },
-        Downtime::Unready => "because {it} {has} no health check".to_owned(),
-        Downtime::Partial(length) => format!("for {}", format_duration(length)),
-    };
-    Effect::new(
-        EffectKind::FailedRequests,
-        format!("{{will}} restart, and some requests {{will}} fail {cause}"),
-    )
+        Downtime::OldAddress(StaleCall { ref caller, ref lost }) => {
+            let address = match lost {
+                LostAddress::PortOf(server) => format!("port of {server}"),
+                LostAddress::Name(name) => format!("name {name}"),
+            };
+            some_fail.followed_by(&format!(" while old tasks of {caller} call the old {address}"))
+        }
+        Downtime::Unready => some_fail.because("{it} {has} no health check"),
+        Downtime::Partial(length) => {
+            some_fail.followed_by(&format!(" for {}", format_duration(length)))
+        }
+    }
 }
 
 fn scaling(change: &Change) -> Option<Effect> {

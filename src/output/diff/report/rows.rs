@@ -18,7 +18,7 @@ use crate::output::diff::report::effect::{Effect, EffectKind, replaces_tasks};
 use crate::output::diff::report::line::{EditLine, Mark};
 use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
 use crate::output::diff::report::{unedited, written};
-use crate::output::diff::{ReviewedComparison, words};
+use crate::output::diff::{OldSpecs, ReviewedComparison, words};
 use crate::output::text::join_abbreviated;
 use crate::rules::advice::dependents::Dependents;
 use crate::rules::framework::change::WrittenEdit;
@@ -91,10 +91,13 @@ pub(super) fn of_comparison(
     let shows_locations = options.view.shows_all();
     let writer =
         EditWriter { versions: &review.written, sources: reviewed.sources, mask, shows_locations };
-    // If Docker rejects the old files, there are two ways to compare. With `is_old_refused`, the specs count all
-    // services as new, which would hide the edits. With `is_old_guessed`, the valid parts of the old files are assumed
-    // to run, but after a syntax error those parts are unreliable. In these two cases, ignore the specs.
-    if review.is_old_refused || review.is_old_guessed && !writer.is_fully_read() {
+    let can_compare_specs = match review.old_specs {
+        OldSpecs::Exact => true,
+        // After a syntax error, even the parts that look valid are unreliable.
+        OldSpecs::FromValidParts => writer.is_fully_read(),
+        OldSpecs::Unavailable => false,
+    };
+    if !can_compare_specs {
         let rows = as_written(writer);
         // Such rows claim no effect. If Docker accepts the new files, they can say that services will be deployed.
         return if review.fixes_rejection { of_repair(rows) } else { rows };
@@ -105,9 +108,8 @@ pub(super) fn of_comparison(
     let changes = reviewed.diff.changes().zip(document.steps.iter().flat_map(|it| &it.changes));
     let mut rows: Vec<_> =
         changes.filter_map(|(change, shown)| builder.row(change, shown)).collect();
-    // Each deploy runs its jobs again. If that is all, a comparison with a Git revision, which is the kind that has
-    // `old_gaps`, should say "no changes". `-v` still lists the jobs.
-    if review.old_gaps.is_some()
+    // Each deploy runs its jobs again. If that is all, a commit has "no changes". `-v` still lists the jobs.
+    if review.compares_with_revision()
         && !options.view.shows_all()
         && rows.iter().all(|it| it.effect.kind == EffectKind::RunsAgain && it.edits.is_empty())
     {
@@ -116,7 +118,7 @@ pub(super) fn of_comparison(
 
     // With guessed old specs, only the rows of services are kept. Those of networks and other declarations come from
     // the files instead.
-    if review.is_old_guessed {
+    if review.old_specs == OldSpecs::FromValidParts {
         let declarations =
             as_written(writer).into_iter().filter(|it| it.kind != ObjectKind::Service);
         rows.retain(|it| it.kind == ObjectKind::Service);
@@ -257,7 +259,8 @@ impl RowBuilder<'_> {
             (_, Outcome::None | Outcome::Delete) => Vec::new(),
             // Docker rejects the old files, so the old spec is a guess. Compare the files as they are written instead.
             (Some(key), _)
-                if self.reviewed.review.is_old_guessed && change.object == Object::Service =>
+                if self.reviewed.review.old_specs == OldSpecs::FromValidParts
+                    && change.object == Object::Service =>
             {
                 self.writer.as_written("services", key)
             }
@@ -340,7 +343,7 @@ impl RowBuilder<'_> {
             _ if change.is_unread() && change.fields.len() == 1 => false,
             // Docker rejects the old files, so the old spec is a guess, and can differ where nothing was edited. Trust
             // the files instead.
-            _ if review.is_old_guessed && is_service => {
+            _ if review.old_specs == OldSpecs::FromValidParts && is_service => {
                 change.key.as_ref().is_none_or(|it| self.writer.is_edited(it))
             }
             // A restart without a changed field, such as the next run of a job, is only news if the deploy succeeds.

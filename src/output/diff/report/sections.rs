@@ -195,10 +195,7 @@ impl<'a> RowFolder<'a> {
         if !affected.is_empty() {
             let most = if self.shows_all { usize::MAX } else { MAX_AFFECTED };
             let names = join_at_most(&Vec::from_iter(affected), most, "and");
-            // "Which" would refer to the cause.
-            let link =
-                if predicate.contains("because") { "; this affects" } else { ", which affects" };
-            predicate = format!("{predicate}{link} {names}");
+            predicate = format!("{predicate}{} {names}", row.effect.link_to_affected());
         }
 
         let (edits, omitted) = self.shortened_edits(row, stack);

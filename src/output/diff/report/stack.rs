@@ -22,7 +22,9 @@ use crate::output::diff::report::subject::ObjectKind;
 use crate::output::diff::report::{
     DeployLikelihood, EffectsIfAccepted, ReportOptions, counts, unedited,
 };
-use crate::output::diff::{RejectedComparison, ReviewedComparison, View, leftover_objects, words};
+use crate::output::diff::{
+    OldSideKind, RejectedComparison, ReviewedComparison, View, leftover_objects, words,
+};
 use crate::output::needs;
 use crate::output::plan::{UpdateChart, left_out, lost_managers, placement_table};
 use crate::output::table::ColumnTable;
@@ -324,7 +326,7 @@ impl ComparedStack {
         let unread = reviewed.diff.changes().filter(|it| it.is_unread() && it.fields.len() == 1);
         let unread: Vec<_> = unread.map(|it| Gap::new(it.name.clone(), cause, None)).collect();
         // A commit cannot edit a file that Git does not have.
-        if reviewed.review.old_gaps.is_none() {
+        if !reviewed.review.compares_with_revision() {
             self.hiding_gaps.add(GapKind::UnreadParts, unread.clone());
         }
         self.all_gaps.add(GapKind::UnreadParts, unread);
@@ -363,9 +365,10 @@ impl ComparedStack {
         self.notes.extend(unedited::placement_caveat(&self.rows, reviewed).map(str::to_owned));
 
         // A deploy without changes can still restart tasks, as when a tag has a new image. That is true of every
-        // commit, so it is left to `-v` if the old side is a Git revision (which has `old_gaps`), or if the change does
-        // not touch this stack.
-        if reviewed.review.old_gaps.is_none() && !reviewed.review.is_untouched || view.shows_all() {
+        // commit, so it is left to `-v` for a Git revision, or if the change does not touch this stack.
+        if !reviewed.review.compares_with_revision() && !reviewed.review.is_untouched
+            || view.shows_all()
+        {
             self.notes.extend(restarts_without_change(reviewed).map(str::to_owned));
         }
     }
@@ -376,7 +379,8 @@ fn needs(reviewed: &ReviewedComparison, mask: &Mask) -> NotChecked {
     let review = reviewed.review;
     let mut needs = NotChecked::default();
     for (kind, gap) in review.not_checked.each().filter(|(kind, _)| needs::KINDS.contains(kind)) {
-        let is_new = review.old_gaps.as_ref().is_some_and(|old| !old.has(kind, gap));
+        let is_new =
+            matches!(&review.old_side, OldSideKind::Revision { gaps } if !gaps.has(kind, gap));
         // A rotated secret keeps its key, and gets another name.
         match review.external_objects.get(&(kind, gap.name.clone())) {
             _ if review.is_untouched => {}

@@ -12,7 +12,7 @@ use crate::output::diff::report::effect::{Effect, EffectKind};
 use crate::output::diff::report::rows::Row;
 use crate::output::diff::report::stack::ComparedStack;
 use crate::output::diff::report::subject::ObjectKind;
-use crate::output::diff::{ReviewedComparison, words};
+use crate::output::diff::{OldSpecs, ReviewedComparison, words};
 use crate::output::text::join_at_most;
 
 /// The most services, and the most variables, that a caveat names.
@@ -31,8 +31,9 @@ pub(super) fn add_fresh_restarts(rows: &mut Vec<Row>, reviewed: &ReviewedCompari
             FreshValue::Clock => "the time of the deploy",
         };
         let restart = reviewed.plain_restart(&variable.service);
-        let effect =
-            restart.followed_by(&format!(", because {} is {source}", mask.redact(&variable.name)));
+        let effect = restart
+            .followed_by(",")
+            .because(&format!("{} is {source}", mask.redact(&variable.name)));
         match rows.iter_mut().find(|it| it.is_of_service(&variable.service)) {
             Some(row) if row.effect.kind == EffectKind::Scales => {
                 row.effect = Effect::both(&row.effect, &effect);
@@ -143,7 +144,7 @@ pub(super) fn placement_caveat(
     };
 
     // If Docker rejects the old files, the specs can differ where nothing was edited.
-    let has_reliable_specs = !reviewed.review.is_old_refused && !reviewed.review.is_old_guessed;
+    let has_reliable_specs = reviewed.review.old_specs == OldSpecs::Exact;
     let may_add_requirement = |row: &Row| {
         row.effect.kind == EffectKind::Created
             || row.edits.iter().any(|it| it.key.starts_with("deploy"))
