@@ -54,13 +54,13 @@ pub(crate) struct OldState {
     pub fixed_rejection: Option<FixedRejection>,
     /// The nodes with `running` on them, built on first use.
     swarm: OnceLock<Cluster>,
-    /// The same with the other stacks of the swarm, if the state comes from stack files.
+    /// Like `swarm`, but with the other stacks of the swarm too, if the state comes from stack files.
     earlier: OnceLock<EarlierSwarm>,
     /// The nodes of a snapshot, if the deploy is placed on those of an inventory instead.
     saved_nodes: Option<Cluster>,
     /// The swarm that `running` is taken from, if `diff` compares with a real one.
     real: Option<Arc<RealSwarm>>,
-    /// The same state with hashes, if `running` has values that no report may show.
+    /// A copy of this state with hashes instead of values, if `running` has values that no report may show.
     shown: Option<Box<Self>>,
 }
 
@@ -106,13 +106,16 @@ impl OldStack {
         self.rejected_inputs.is_some()
     }
 
-    /// Returns the state, called `name`, that the valid parts of the files would give.
+    /// Returns the state, called `name`, that the valid parts of the files would give. If Docker rejects the files,
+    /// this is the best guess at what is running.
     pub(super) fn as_if_accepted(&self, name: &str) -> OldState {
         let mut specs = self.specs.clone();
         // A key with the wrong indentation can look like a service, and one with an invalid name has never run.
-        specs.services.retain(|key, it| {
-            !it.task_template.container_spec.image.is_empty()
-                && key.chars().all(|it| it.is_ascii_alphanumeric() || "._-".contains(it))
+        specs.services.retain(|key, service| {
+            let has_image = !service.task_template.container_spec.image.is_empty();
+            let has_valid_name =
+                key.chars().all(|it| it.is_ascii_alphanumeric() || "._-".contains(it));
+            has_image && has_valid_name
         });
         let stack = Self {
             specs,
@@ -209,9 +212,14 @@ impl OldState {
     }
 
     /// Builds the state that deploying the earlier files in `inputs` would give, and returns Docker's error if it cannot
-    /// load them. Reports call the state `name`. `loaded` saves parsing the files again. `unversioned` has the paths of
-    /// the configs and secrets whose earlier content is unknown, for example because Git ignores them. `depth` says
-    /// whether to build only the specs, or also to read the files that the stack names and find the secrets to mask.
+    /// load them.
+    ///
+    /// - `loaded` saves parsing the files again.
+    /// - `name` is the name of the state in reports.
+    /// - `unversioned` has the paths of the configs and secrets whose earlier content is unknown, for example because
+    ///   Git ignores them.
+    /// - `depth` says whether to build only the specs, or also to read the files that the stack names and find the
+    ///   secrets to mask.
     fn of_earlier_files(
         inputs: &DeployInputs,
         loaded: Option<(Sources, Stack)>,
@@ -372,24 +380,30 @@ impl OldState {
             }
 
             let mut running = self.running.clone();
-            // Docker rejects new content for an existing config or secret. Avoid that error if the old object
-            // probably had another name, as with `name: site-${VERSION}` or a renamed stack.
-            if let Some(old_inputs) = self.stack.as_ref().and_then(|it| it.inputs.as_ref()) {
-                old_inputs.rename_earlier_versions(&mut running, inputs);
-                if let Some(name) =
-                    self.impact.as_ref().and_then(|it| it.facts.earlier_name.as_ref())
-                {
-                    inputs.return_edited_objects(&mut running, name);
-                }
-            }
+            self.restore_earlier_names(&mut running, inputs);
             self.adjust_other_stacks(&mut running, inputs);
             Cluster { running: Some(Box::new(running)), ..cluster }
         })
     }
 
+    /// Keeps Docker from seeming to reject the deploy of `inputs` for an update, such as new content for a config, if
+    /// the object in `state` probably had another name, as with `name: site-${VERSION}` or a renamed stack.
+    fn restore_earlier_names(&self, state: &mut DeployedState, inputs: &DeployInputs) {
+        let Some(old_inputs) = self.stack.as_ref().and_then(|it| it.inputs.as_ref()) else {
+            return;
+        };
+        old_inputs.rename_earlier_versions(state, inputs);
+
+        let earlier_stack_name = self.impact.as_ref().and_then(|it| it.facts.earlier_name.as_ref());
+        if let Some(name) = earlier_stack_name {
+            inputs.return_edited_objects(state, name);
+        }
+    }
+
     /// Gives `state` the services that other stacks leave behind, and frees the ports of the stacks that the deploy of
     /// `inputs` removes first.
     fn adjust_other_stacks(&self, state: &mut DeployedState, inputs: &DeployInputs) {
+        // If `shop` is now deployed as `store`, the services of `shop` keep running.
         if let Some(specs) = self.former_specs() {
             state.services.extend(running("", specs).services);
         }
@@ -398,6 +412,7 @@ impl OldState {
             state.services.entry(service.spec.name.clone()).or_insert_with(|| service.clone());
         }
 
+        // After `docker stack rm blog`, the ports of `blog` are free.
         for stack in &inputs.deploy.source.method.removed_stacks {
             let specs = state.services.values_mut().map(|it| &mut it.spec);
             for spec in specs.filter(|it| belongs_to_stack(&it.labels, stack)) {

@@ -2,10 +2,10 @@
 //! content of filtered files. Today's stand in for both.
 
 use std::cell::LazyCell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
-use swarm_plan_core::cluster::running::{Content, DeployedState};
+use swarm_plan_core::cluster::running::{Content, DeployedState, RunningObject};
 use swarm_plan_core::source::{Files, Named, Sources, Span};
 use swarm_plan_core::stack::model::{FileObject, text};
 use swarm_plan_core::stack::{Stack, VariableUse};
@@ -21,9 +21,39 @@ use crate::deploy::{DeployInputs, StackDeploy, full_path, variables};
 use crate::deploy_tools::shell_file;
 use crate::repository::disk::{Disk, is_in_index};
 
+/// The kinds of objects whose content Docker cannot change.
+#[derive(Clone, Copy)]
+enum FileObjectKind {
+    Config,
+    Secret,
+}
+
+impl FileObjectKind {
+    /// Both kinds.
+    const ALL: [Self; 2] = [Self::Config, Self::Secret];
+
+    /// Returns the objects of this kind that a stack declares.
+    fn declared_in(self, stack: &Stack) -> &[Named<FileObject>] {
+        match self {
+            Self::Config => &stack.configs,
+            Self::Secret => &stack.secrets,
+        }
+    }
+
+    /// Returns the objects of this kind that exist in a swarm, by their names.
+    fn existing_in(self, running: &DeployedState) -> &BTreeMap<String, RunningObject> {
+        match self {
+            Self::Config => &running.configs,
+            Self::Secret => &running.secrets,
+        }
+    }
+}
+
 impl DeployInputs {
     /// Finds the edits since `old` that have no effect: the repository has a new value or default for a variable, but
     /// the caller overrides it. Returns the first use of each such variable.
+    ///
+    /// For example, a commit changes `${TAG:-1}` to `${TAG:-2}`, but the shell has `TAG=3`.
     pub(crate) fn overridden_edits(&self, stack: &Stack, old: &Self) -> Vec<VariableUse> {
         let shell = variables::of_process();
         // A variable can be overridden if it is set in the shell or an `--env-file` is given. The sign of that is that
@@ -101,29 +131,22 @@ impl DeployInputs {
         let is_outside_git =
             |variable: &str, value: &String| is_encrypted || committed.get(variable) != Some(value);
 
-        for (is_secret, objects, old_declarations) in [
-            (false, &mut running.configs, &old_stack.configs),
-            (true, &mut running.secrets, &old_stack.secrets),
-        ] {
-            for declaration in old_declarations {
+        for kind in FileObjectKind::ALL {
+            for declaration in kind.declared_in(&old_stack) {
                 // A name without a variable from outside Git, such as `config-v1`, has no replacement.
                 let Some(replacement) = self.earlier_name(declaration, &old_stack, is_outside_git)
                 else {
                     continue;
                 };
                 let name = text(declaration.value.name.as_ref());
-                let new_declarations =
-                    if is_secret { &new_stack.secrets } else { &new_stack.configs };
-                let is_edited = objects
-                    .get(name)
+                let new_declarations = kind.declared_in(&new_stack);
+                let existing = kind.existing_in(running).get(name);
+                let is_edited = existing
                     .is_some_and(|old| new.edits_content(new_declarations, name, &old.content));
 
                 // An object with the same content keeps its name, so that it does not look like a change.
-                if is_edited && let Some(object) = objects.remove(name) {
-                    for service in running.services.values_mut() {
-                        rename_references(&mut service.spec, is_secret, name, &replacement);
-                    }
-                    objects.insert(replacement, object);
+                if is_edited {
+                    rename_object(running, kind, name, replacement);
                 }
             }
         }
@@ -139,8 +162,13 @@ impl DeployInputs {
     /// still compared.
     pub(super) fn return_edited_objects(&self, running: &mut DeployedState, earlier_name: &str) {
         let stack = self.clone().load();
-        // Docker cannot change the mode of a service, as from `replicated` to `global`. Drop the old service, so that
-        // the new one is created.
+        self.remove_services_with_other_mode(running, &stack);
+        self.move_edited_objects(running, &stack, earlier_name);
+    }
+
+    /// Removes the `running` services whose mode `stack` changes, as from `replicated` to `global`. Docker cannot
+    /// update the mode, but it can create such a service.
+    fn remove_services_with_other_mode(&self, running: &mut DeployedState, stack: &Stack) {
         for service in &stack.services {
             let name = Namespace(&self.name).qualify(&service.name.value);
             let mode = service.deploy.as_ref().and_then(|it| it.mode.as_ref());
@@ -152,25 +180,22 @@ impl DeployInputs {
                 running.services.remove(&name);
             }
         }
+    }
 
-        // Docker cannot change the content of a config or secret. If `site` is edited, rename the old `store_site` to
-        // `shop_site`, also in the services that use it, so that `store_site` is created.
-        for (is_secret, objects, declarations) in [
-            (false, &mut running.configs, &stack.configs),
-            (true, &mut running.secrets, &stack.secrets),
-        ] {
-            for declaration in declarations {
+    /// Moves the `running` configs and secrets whose content `stack` edits to the stack called `earlier_name`.
+    ///
+    /// If `shop` becomes `store` and `site` is edited, the old `store_site` is renamed to `shop_site`, so that the
+    /// deploy creates `store_site`.
+    fn move_edited_objects(&self, running: &mut DeployedState, stack: &Stack, earlier_name: &str) {
+        for kind in FileObjectKind::ALL {
+            for declaration in kind.declared_in(stack) {
                 let key = &declaration.name.value;
                 let name = Namespace(&self.name).qualify(key);
-                let is_edited = objects.get(&name).is_some_and(|old| {
+                let is_edited = kind.existing_in(running).get(&name).is_some_and(|old| {
                     self.read_content(declaration).is_some_and(|new| new != old.content)
                 });
-                if is_edited && let Some(object) = objects.remove(&name) {
-                    let old_object_name = Namespace(earlier_name).qualify(key);
-                    for service in running.services.values_mut() {
-                        rename_references(&mut service.spec, is_secret, &name, &old_object_name);
-                    }
-                    objects.insert(old_object_name, object);
+                if is_edited {
+                    rename_object(running, kind, &name, Namespace(earlier_name).qualify(key));
                 }
             }
         }
@@ -224,13 +249,29 @@ impl DeployInputs {
     }
 }
 
+/// Renames a config or secret in `running`, and in the services that use it.
+fn rename_object(running: &mut DeployedState, kind: FileObjectKind, from: &str, to: String) {
+    let objects = match kind {
+        FileObjectKind::Config => &mut running.configs,
+        FileObjectKind::Secret => &mut running.secrets,
+    };
+    let Some(object) = objects.remove(from) else { return };
+    for service in running.services.values_mut() {
+        rename_references(&mut service.spec, kind, from, &to);
+    }
+    objects.insert(to, object);
+}
+
 /// Makes a service use the config or secret `to` wherever it uses `from`.
-fn rename_references(service: &mut ServiceSpec, is_secret: bool, from: &str, to: &str) {
+fn rename_references(service: &mut ServiceSpec, kind: FileObjectKind, from: &str, to: &str) {
     let container = &mut service.task_template.container_spec;
-    let references: Vec<_> = if is_secret {
-        container.secrets.iter_mut().map(|it| (&mut it.name, &mut it.id)).collect()
-    } else {
-        container.configs.iter_mut().map(|it| (&mut it.name, &mut it.id)).collect()
+    let references: Vec<_> = match kind {
+        FileObjectKind::Config => {
+            container.configs.iter_mut().map(|it| (&mut it.name, &mut it.id)).collect()
+        }
+        FileObjectKind::Secret => {
+            container.secrets.iter_mut().map(|it| (&mut it.name, &mut it.id)).collect()
+        }
     };
 
     for (name, id) in references.into_iter().filter(|(name, _)| *name == from) {

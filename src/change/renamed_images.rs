@@ -12,13 +12,16 @@ use crate::change::base::{ChangeBase, Predecessor};
 use crate::deploy::footprint::{Footprint, LoadPurpose};
 use crate::deploy::report::StacksToCheck;
 
-/// Tells each stack of the `base` that the change edits which images its services have today.
+/// Copies today's images of each edited stack to its version in the `base`, as `later_images`. Both sides then make the
+/// same guess about which stacks are copies of each other. `relations` has an entry for each of `today`'s chosen
+/// stacks.
 pub(super) fn share_with_base(
     base: &mut ChangeBase,
     today: &StacksToCheck,
     relations: &[ChangeProximity],
 ) {
-    if today.chosen.len() + today.others.len() < 2 {
+    let has_several_stacks = today.chosen.len() + today.others.len() > 1;
+    if !has_several_stacks {
         return;
     }
 
@@ -31,11 +34,11 @@ pub(super) fn share_with_base(
     });
 
     for (index, stack) in stacks {
-        if let Some(Predecessor::SameStack(old)) = base.predecessors.get(index) {
+        if let Some(Predecessor::SameStack(old_index)) = base.predecessors.get(index) {
             let services = stack.services.iter().map(|it| &it.service);
             let images =
                 services.map(|it| (it.name.value.clone(), text(it.image.as_ref()).to_owned()));
-            base.stacks.chosen[*old].swarm.later_images = images.collect();
+            base.stacks.chosen[*old_index].swarm.later_images = images.collect();
         }
     }
 }

@@ -17,13 +17,16 @@ use crate::rules::framework::change::FormerStack;
 impl ChangeBase {
     /// Returns the stack that was deployed from the same files as `today`'s new stack with this index.
     /// Returns `None` unless that stack will still be running on the same swarm.
+    ///
+    /// For example, `docker stack deploy -c stack.yml shop` becomes `docker stack deploy -c stack.yml store`. Docker
+    /// then creates `store`, and leaves `shop` running.
     pub(super) fn former_stack(
         &self,
         index: usize,
         today: &[StackDeploy],
     ) -> Option<Arc<FormerStack>> {
-        let Predecessor::SharedFile(sharing) = self.predecessors[index] else { return None };
-        let files = &self.stacks.chosen[sharing].source.files;
+        let Predecessor::SharedFile(old_index) = self.predecessors[index] else { return None };
+        let files = &self.stacks.chosen[old_index].source.files;
         let new = &today[index];
 
         // Several stacks can be deployed from the same files, each to its own swarm.
@@ -33,6 +36,7 @@ impl ChangeBase {
         })?;
 
         let mut specs = loose_findings::specs(old, &self.stacks);
+        // Use full names such as `shop_web` as keys, because the new stack has a `web` too.
         specs.services = specs.services.into_values().map(|it| (it.name.clone(), it)).collect();
         Some(Arc::new(FormerStack { name: old.stack_name(), specs }))
     }
@@ -40,22 +44,29 @@ impl ChangeBase {
 
 /// Returns the name of the running stack that a `new` one replaces, if the rename is already committed. It has the same
 /// services and volumes, and the repository no longer deploys it.
+///
+/// For example, the swarm runs `shop`, but the repository now deploys the same services as `store`.
 pub(super) fn abandoned_stack(new: &StackDeploy, diff: &Diff) -> Option<String> {
     let swarm = diff.running;
-    if !swarm.is_real_swarm() || swarm.services_of(diff.name).next().is_some() {
+    let is_already_deployed = || swarm.services_of(diff.name).next().is_some();
+    if !swarm.is_real_swarm() || is_already_deployed() {
         return None;
     }
 
-    let wanted = data_by_service(diff.name, diff.specs.services.values());
-    let stacks: BTreeSet<_> =
+    let new_data = data_by_service(diff.name, diff.specs.services.values());
+    let running_stacks: BTreeSet<_> =
         swarm.services.values().filter_map(|it| it.spec.labels.get(NAMESPACE_LABEL)).collect();
-    let mut abandoned =
-        stacks.into_iter().filter(|it| new.source.repository_names.may_have_renamed(it, diff.name));
-    abandoned
-        .find(|name| {
-            data_by_service(name, swarm.services_of(name).map(|(_, it)| &it.spec)) == wanted
-        })
-        .cloned()
+    let repository_names = &new.source.repository_names;
+    for old_name in running_stacks {
+        if !repository_names.may_have_renamed(old_name, diff.name) {
+            continue;
+        }
+        let old_specs = swarm.services_of(old_name).map(|(_, service)| &service.spec);
+        if data_by_service(old_name, old_specs) == new_data {
+            return Some(old_name.clone());
+        }
+    }
+    None
 }
 
 /// Returns the sources and targets of the mounts with data for each service, all without the name of their stack.

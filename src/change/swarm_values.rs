@@ -15,9 +15,9 @@ use swarm_plan_core::value::sha256::hashed;
 /// A running or saved swarm, as the old side of a comparison.
 #[derive(Debug)]
 pub(crate) struct RealSwarm {
-    /// What a report may show.
+    /// The state that reports may show. Values that might be secret are replaced with their hashes.
     pub shown: DeployedState,
-    /// The same with the values behind its hashes. `None` if they are not known, or not hidden.
+    /// Like `shown`, but with the real values instead of hashes. `None` if the values are unknown, or are not hidden.
     pub(super) revealed: Option<DeployedState>,
     pub(super) configs: ConfigContents,
 }
@@ -77,18 +77,23 @@ impl ConfigContents {
     }
 }
 
-/// Returns the texts that a finding must not quote from the running services in `diff`: their secrets, and the values of
-/// the variables that the deploy changes or removes. A value is no secret if it is among the `committed` ones, which
-/// are keyed by their hashes.
+/// Returns the strings that a finding must not quote from the running services in `diff`: their secrets, and the values
+/// of the variables that the deploy changes or removes.
+///
+/// For example, if `DB_URL` changes, neither its old value nor the host in it may be quoted. A value is not secret if
+/// it is among the `committed` ones, which are keyed by their hashes.
 pub(crate) fn unquotable(diff: &Diff, committed: &BTreeMap<String, String>) -> Vec<String> {
-    let kept: BTreeSet<&String> = diff.specs.services.values().flat_map(variables).collect();
-    let services = diff.running.services_of(diff.name).map(|(_, it)| it);
+    let new_assignments: BTreeSet<&String> =
+        diff.specs.services.values().flat_map(variables).collect();
+    let services = diff.running.services_of(diff.name).map(|(_, service)| service);
+    let current_and_previous_specs =
+        services.flat_map(|it| [Some(&it.spec), it.previous.as_ref()]).flatten();
 
     let mut texts = BTreeSet::new();
-    for spec in services.flat_map(|it| [Some(&it.spec), it.previous.as_ref()]).flatten() {
+    for spec in current_and_previous_specs {
         texts.extend(hide::secrets_in_spec(spec));
 
-        let changed = variables(spec).iter().filter(|it| !kept.contains(it));
+        let changed = variables(spec).iter().filter(|it| !new_assignments.contains(it));
         for (_, value) in changed.filter_map(|it| it.split_once('=')) {
             if !committed.contains_key(&hashed(value.as_bytes())) {
                 texts.extend(quotable_parts(value).map(str::to_owned));
