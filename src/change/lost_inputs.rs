@@ -33,20 +33,28 @@ fn is_missing(checkout: &Checkout, root: &Path, path: &Path) -> bool {
 }
 
 /// Returns the files that a stack needs, and that Git neither has nor ignores. No clone can deploy it.
+///
+/// For example, a commit adds a config with `file: ./nginx.conf`, but the user has forgotten `git add nginx.conf`.
 pub(super) fn untracked_files(
     stack: &StackReport,
     checkout: &Checkout,
     root: &Path,
 ) -> Vec<LostInput> {
-    let files = stack.files.iter().filter(|it| it.starts_with(root) && checkout.size(it).is_ok());
-    let (added, others): (Vec<_>, Vec<_>) = files.partition(|it| {
-        checkout.is_in_git(it) || it.canonicalize().is_ok_and(|it| checkout.is_in_git(&it))
+    let existing =
+        stack.files.iter().filter(|it| it.starts_with(root) && checkout.size(it).is_ok());
+    let (tracked, untracked): (Vec<_>, Vec<_>) = existing.partition(|file| {
+        let links_to_tracked_file = || file.canonicalize().is_ok_and(|it| checkout.is_in_git(&it));
+        checkout.is_in_git(file) || links_to_tracked_file()
     });
 
-    // A stack without a tracked file is part of the commit only if it was found there.
-    let is_part = !added.is_empty() || checkout.tree_of(root).is_some();
-    let others = others.into_iter().filter(|it| is_part && !checkout.is_ignored(it));
-    others.map(|it| LostInput::Untracked(display_path(it))).collect()
+    // A stack without a tracked file is part of the commit only if it was found in Git's tree instead of on the disk.
+    let is_part_of_commit = !tracked.is_empty() || checkout.tree_of(root).is_some();
+    if !is_part_of_commit {
+        return Vec::new();
+    }
+
+    let forgotten = untracked.into_iter().filter(|it| !checkout.is_ignored(it));
+    forgotten.map(|it| LostInput::Untracked(display_path(it))).collect()
 }
 
 /// A command that deploys a missing file. Paths are as the user sees them.
@@ -65,7 +73,7 @@ pub(super) struct BrokenCommand {
     pub is_generated: bool,
 }
 
-/// Returns the commands of `today` that deploy a missing file, unless they did so in vain before.
+/// Returns the commands of `today` that deploy a missing file, unless they already did so in the `base`.
 pub(super) fn broken_commands(
     earlier: &EarlierProject,
     base: &Revision,
@@ -77,11 +85,13 @@ pub(super) fn broken_commands(
         .filter_map(|command| broken_command(command, earlier.project(), base, today))
         .collect();
 
-    // Several targets or jobs can reach one command.
+    // Several targets or jobs can reach one command. It is listed once, and is certain if it is for any of them.
     commands.dedup_by(|later, first| {
         let is_same =
             later.script == first.script && later.line == first.line && later.file == first.file;
-        first.is_certain |= is_same && later.is_certain;
+        if is_same && later.is_certain {
+            first.is_certain = true;
+        }
         is_same
     });
     commands
@@ -334,41 +344,50 @@ fn lost_files(
     candidates.iter().filter(|file| is_missing(checkout, root, file)).map(describe).collect()
 }
 
-/// Whether a deploy loads an env file only if that exists.
+/// Whether a deploy can do without an absent env `file`, as with `[ -f .env ] && . ./.env`.
 fn is_optional_for(deploy: &StackDeploy, file: &Path, checkout: &Checkout) -> bool {
+    let method = &deploy.source.method;
     let is_among = |files: &[String]| files.iter().any(|it| deploy.source.root.join(it) == file);
-    let pipeline = deploy.source.method.pipeline.as_ref();
-    let is_default_of_compose =
+    // Without `--env-file`, Compose reads `.env` only if that exists.
+    let pipeline = method.pipeline.as_ref();
+    let is_compose_default =
         pipeline.is_some_and(|it| !it.names_env_files && is_among(&it.absent_env_files));
-    if is_default_of_compose && !is_among(&deploy.source.method.absent_env_files) {
+    let is_also_loaded_by_script = is_among(&method.absent_env_files);
+    if is_compose_default && !is_also_loaded_by_script {
         return true;
     }
 
     let name = file.file_name().unwrap_or_default().to_string_lossy();
+    // The test can be in any file that the deploy runs. The name of a run begins with the path of its first file.
     let callers = deploy.source.routes.iter().filter_map(|it| it.run.split(' ').next());
-    let libraries = deploy.source.method.loaded_env_files.files.iter().map(|it| it.path.as_str());
-    callers.chain(deploy.script()).chain(libraries).any(|script| {
+    let sourced_files = method.loaded_env_files.files.iter().map(|it| it.path.as_str());
+    callers.chain(deploy.script()).chain(sourced_files).any(|script| {
         let text = read::bytes(checkout, &deploy.source.root.join(script)).unwrap_or_default();
         is_optional(&name, script, &String::from_utf8_lossy(&text))
     })
 }
 
 /// Returns the env files outside the repository that only one version of a deploy loads, if the stack has variables.
+///
+/// For example, the script stops loading a `.env` that is not in Git. That file might have set any variable.
 pub(super) fn unread_env_files(old: ReportedVersion, new: ReportedVersion) -> Vec<UnreadEnvFile> {
-    if new.report.variables.is_empty() || old.deploy.script().and(new.deploy.script()).is_none() {
+    let both_have_scripts = old.deploy.script().is_some() && new.deploy.script().is_some();
+    if new.report.variables.is_empty() || !both_have_scripts {
         return Vec::new();
     }
 
-    let root = &new.deploy.source.root;
+    let only_loaded_by = |version: ReportedVersion, other: ReportedVersion| {
+        let mut loaded_by_other = other.absent_env_files(&new.deploy.source.root);
+        loaded_by_other.extend(other.deploy.all_env_files().map(|it| full_path(it)));
+        version.absent_env_files_except(&loaded_by_other, other)
+    };
 
     let mut files = Vec::new();
-    for (own, other, is_loaded_now) in [(new, old, true), (old, new, false)] {
-        let mut of_other = other.absent_env_files(root);
-        of_other.extend(other.deploy.all_env_files().map(|it| full_path(it)));
-        let unread = own.absent_env_files_except(&of_other, other);
-        files.extend(
-            unread.iter().map(|file| UnreadEnvFile { path: display_path(file), is_loaded_now }),
-        );
+    for file in only_loaded_by(new, old) {
+        files.push(UnreadEnvFile { path: display_path(&file), is_loaded_now: true });
+    }
+    for file in only_loaded_by(old, new) {
+        files.push(UnreadEnvFile { path: display_path(&file), is_loaded_now: false });
     }
     files
 }

@@ -250,8 +250,6 @@ impl ChangedPaths {
         context: &ChangeContext,
         workspace: &Workspace,
     ) -> ChangeProximity {
-        let mut changed_stack_files =
-            deploy.source.files.iter().filter(|it| self.has(it)).peekable();
         // For the Git hook, and without a base, any edit of the deploy script counts. Otherwise, `ChangeBase::relation`
         // compares what the two versions of the script do.
         let is_script_changed = match &deploy.source.origin {
@@ -260,18 +258,13 @@ impl ChangedPaths {
             }
             _ => false,
         };
+        let is_stack_file_changed = deploy.source.files.iter().any(|it| self.has(it));
+        if is_stack_file_changed && self.is_given_unedited_stack_file(deploy) {
+            return ChangeProximity::CountsInFull;
+        }
         // A stack from a pipe cannot be read again to find its inputs, so it counts as touched.
-        if changed_stack_files.peek().is_some() || is_script_changed || !deploy.is_repeatable() {
-            // `has` is true for each file that the hook was given, and `differs` only for one that was really edited.
-            // If a stack file is given but unedited, the user has run `pre-commit run --all-files`, and expects all
-            // findings. In a merge, that does not follow, because `differs` compares with only one of the parents.
-            let names_unchanged_file =
-                !self.is_merge && changed_stack_files.any(|it| !self.differs(it));
-            return if names_unchanged_file {
-                ChangeProximity::CountsInFull
-            } else {
-                ChangeProximity::Touched
-            };
+        if is_stack_file_changed || is_script_changed || !deploy.is_repeatable() {
+            return ChangeProximity::Touched;
         }
 
         let is_reconfigured = deploy.configuration_files().any(|it| self.has(&it));
@@ -282,6 +275,13 @@ impl ChangedPaths {
         } else {
             by_other_inputs
         }
+    }
+
+    /// Whether the hook was given a stack file of `deploy` that is the same in the base. The user has then run
+    /// `pre-commit run --all-files`, and expects all findings.
+    fn is_given_unedited_stack_file(&self, deploy: &StackDeploy) -> bool {
+        // In a merge, that does not follow, because `differs` compares with only one of the parents.
+        !self.is_merge && deploy.source.files.iter().any(|it| self.has(it) && !self.differs(it))
     }
 
     /// Returns how closely the change affects a deploy through its other inputs, such as an env file or the file of a
@@ -315,21 +315,24 @@ impl ChangedPaths {
         relation
     }
 
-    /// Returns the relation to a stack that asks this about `path`, if the change can alter the answer.
-    fn relation_by_access(&self, question: FileAccess, path: &Path) -> Option<ChangeProximity> {
-        match question {
+    /// Returns how closely the change affects a stack whose loading makes this `access` to `path`. Returns `None` if
+    /// the change cannot alter the result of the access.
+    fn relation_by_access(&self, access: FileAccess, path: &Path) -> Option<ChangeProximity> {
+        match access {
+            // Such a file can explain a finding, but is not an input of the deploy.
             FileAccess::Hint => self.has(path).then_some(ChangeProximity::Bystander),
             FileAccess::IsIgnored => {
-                let mut above =
+                let mut parents =
                     path.ancestors().skip(1).take_while(|it| it.starts_with(&self.root));
-                above
-                    .any(|it| self.has(&it.join(".gitignore")))
-                    .then_some(ChangeProximity::Bystander)
+                let is_gitignore_changed = parents.any(|it| self.has(&it.join(".gitignore")));
+                is_gitignore_changed.then_some(ChangeProximity::Bystander)
             }
             FileAccess::Names => {
-                let old = self.base.iter().flat_map(|it| it.file_names(path));
-                let mut names = self.searched.file_names(path).into_iter().chain(old);
-                names.any(|it| self.has(&path.join(it))).then_some(ChangeProximity::Touched)
+                // Only the base lists a file that the change deletes from the directory.
+                let old_names = self.base.iter().flat_map(|it| it.file_names(path));
+                let mut names = self.searched.file_names(path).into_iter().chain(old_names);
+                let has_changed_entry = names.any(|it| self.has(&path.join(it)));
+                has_changed_entry.then_some(ChangeProximity::Touched)
             }
             FileAccess::Content | FileAccess::Size | FileAccess::IsTracked => {
                 self.has(path).then_some(ChangeProximity::Touched)
@@ -337,11 +340,13 @@ impl ChangedPaths {
         }
     }
 
-    /// Whether a file has changed that only the deploy or a container reads.
+    /// Whether a file has changed that only a container or the deploy script reads, such as a bind-mounted
+    /// `nginx.conf`, or `VERSION` in `TAG=$(cat VERSION)`.
     fn has_unread_input(&self, deploy: ChangedDeploy, stack: &Stack) -> bool {
         let old = self.base.as_deref().map(|it| it as &dyn Files);
-        let mut mounts = deploy.mounted(stack, old, &|_| false).into_iter();
-        if mounts.any(|it| it.starts_with(&self.root) && self.is_given_below(&it)) {
+        let has_given_path =
+            |source: &PathBuf| source.starts_with(&self.root) && self.is_given_below(source);
+        if deploy.bind_mount_sources(stack, old).iter().any(has_given_path) {
             return true;
         }
 
@@ -350,8 +355,12 @@ impl ChangedPaths {
             return false;
         }
 
-        let is_given = self.given.is_some();
-        let changed = deploy.unfollowed_changes(stack, base, &|_| is_given);
-        changed.iter().any(|it| !is_given || self.has(Path::new(it)))
+        let indirect_inputs = deploy.changed_indirect_inputs(stack, base);
+        if self.given.is_some() {
+            // Only the given paths count as changed, and those in mounts are covered above.
+            return indirect_inputs.iter().any(|it| self.has(Path::new(&it.path)));
+        }
+        let edited_mounts = deploy.edited_mount_sources(stack, base);
+        !edited_mounts.is_empty() || !indirect_inputs.is_empty()
     }
 }

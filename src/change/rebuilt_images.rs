@@ -34,20 +34,22 @@ impl StackImpact {
 
         let (_, stack) = workspace.parse_cache.load(inputs);
         let deploy_files = files_of_deploy(inputs, &stack);
-        let has_edited_source = |service: &Service| {
-            source_paths(service, &stack, inputs).iter().any(|source| {
-                let mut edited = changed
-                    .range(source.clone()..)
-                    .map_while(|file| Some((file, file.strip_prefix(source).ok()?)));
-                edited.any(|(file, inside)| !deploy_files.contains(file) && may_be_source(inside))
-            })
+        let has_edit_below = |source: &PathBuf| {
+            // The set is sorted, so the files at or below `source` are adjacent.
+            let from_source = changed.range(source.clone()..);
+            let mut edited =
+                from_source.map_while(|file| Some((file, file.strip_prefix(source).ok()?)));
+            edited.any(|(file, relative)| !deploy_files.contains(file) && may_be_source(relative))
         };
+        let has_edited_source =
+            |service: &Service| source_paths(service, &stack, inputs).iter().any(has_edit_below);
         let running = stack.services.iter().filter(|it| known_replica_count(it) != Some(0));
         running.filter(|it| has_edited_source(it)).map(|it| it.name.value.clone()).collect()
     }
 }
 
-/// Returns the build contexts and Dockerfiles of a service's image, if the repository pushes it under a moving tag.
+/// Returns the build contexts and Dockerfiles of a service's image, if the repository pushes it under a moving tag,
+/// such as `latest`. They come from the build commands of its scripts, and from `build:` in the stack file.
 fn source_paths(service: &Service, stack: &Stack, inputs: &DeployInputs) -> Vec<PathBuf> {
     let Some(written) = &service.image else { return Vec::new() };
     let image = placeholder::replace(&written.value, "*");

@@ -36,21 +36,11 @@ const MAX_FILES: usize = 2000;
 const MAX_DEPTH: usize = 32;
 
 impl ChangedDeploy<'_> {
-    /// Returns the paths of the files that differ from the commit `old`, and that a service of `stack` mounts
-    /// or that can set one of its variables, or whose old content a Git filter hides.
-    /// The mounts of services that `restarts` accepts are left out.
-    pub(crate) fn unfollowed_changes(
-        &self,
-        stack: &Stack,
-        old: &dyn Files,
-        restarts: &dyn Fn(&str) -> bool,
-    ) -> Vec<String> {
-        let mounted = self.mounted(stack, Some(old), restarts).into_iter();
-        let mounted = mounted.filter_map(|it| self.edits_below(&it, old, 1).pop());
-        mounted
-            .map(|it| self.shown_path(it))
-            .chain(self.changed_indirect_inputs(stack, old).into_iter().map(|it| it.path))
-            .collect()
+    /// Returns the sources of the bind mounts of `stack` that have a file that differs from the commit `old`.
+    pub(super) fn edited_mount_sources(&self, stack: &Stack, old: &dyn Files) -> BTreeSet<PathBuf> {
+        let mut sources = self.bind_mount_sources(stack, Some(old));
+        sources.retain(|source| !self.edits_below(source, old, 1).is_empty());
+        sources
     }
 
     /// Records the files that have changed since the tree `old`, and whose effect `diff` does not show:
@@ -102,32 +92,15 @@ impl ChangedDeploy<'_> {
                 }
 
                 let shown_path = self.shown_path(path.clone());
-                // This says whether the running program notices the edit by itself, keeps the old content, or might do
-                // either.
-                let uptake = file.uptake(stack);
                 let name = &service.name.value;
-                // Whether a command of the deploy script makes the service read this file again.
-                let applies_edit = |reload| match reload {
-                    ReloadKind::Restart => true,
-                    // A reload without a restart fails for a file that is mounted alone: Git replaces the file, and the
-                    // container keeps the old one. A request such as `/-/reload` must also be enabled in the program.
-                    ReloadKind::Signal => !file.is_alone,
-                    ReloadKind::Request => !file.is_alone && file.accepts_reload_request(stack),
-                };
-                // The tasks pick up the edit themselves, or a script runs `docker service update --force shop_web`.
-                if uptake == ConfigUptake::Applied || reloads.of(name).any(applies_edit) {
-                    continue;
-                }
-
-                // The file counts as stale if the program keeps its old settings, and no command with an unknown
-                // target, such as `docker restart "$id"`, might reload it. Otherwise, the effect of the edit is
-                // unknown.
-                let is_certainly_stale = uptake == ConfigUptake::Stale
-                    && !reloads.of_unknown_service().any(applies_edit);
-                if is_certainly_stale {
-                    facts.stale_configs.entry(name.clone()).or_default().push(shown_path);
-                } else {
-                    services_by_edited_file.entry(shown_path).or_default().insert(name);
+                match uptake_after_reloads(&file, stack, &reloads) {
+                    ConfigUptake::Applied => {}
+                    ConfigUptake::Stale => {
+                        facts.stale_configs.entry(name.clone()).or_default().push(shown_path);
+                    }
+                    ConfigUptake::Unknown => {
+                        services_by_edited_file.entry(shown_path).or_default().insert(name);
+                    }
                 }
             }
         }
@@ -170,31 +143,37 @@ impl ChangedDeploy<'_> {
         }
     }
 
-    /// Returns the changed files that can set a variable, whose old content a Git filter hides, that a script
-    /// stores in a secret or config, or that might render differently.
-    fn changed_indirect_inputs(&self, stack: &Stack, old: &dyn Files) -> Vec<UncheckedFile> {
-        let because = |reason: &'static str| {
-            move |path: PathBuf| (path, UncheckedReason::Obstacle(reason.to_owned()))
+    /// Returns the changed files, other than mounted ones, that might affect the deploy in a way that the specs do not
+    /// show. Each comes with the reason, such as that `VERSION` sets a variable in `TAG=$(cat VERSION)`.
+    pub(super) fn changed_indirect_inputs(
+        &self,
+        stack: &Stack,
+        old: &dyn Files,
+    ) -> Vec<UncheckedFile> {
+        let mut files = Vec::new();
+        let mut add = |path: PathBuf, reason: UncheckedReason| {
+            files.push(UncheckedFile { path: self.shown_path(path), reason });
         };
-        let filtered = self.needed_files(stack).into_iter().filter(|it| old.hides_change(it));
-        let filtered = filtered.map(because("a Git filter hides the earlier content"));
-        let supplier = self
-            .changed_supplier(stack, old)
-            .map(|path| (path, "It might affect a part that the stack file lacks".to_owned()));
-        let templates = self.altered_templates(old).into_iter();
-        let templates = templates.map(because("swarm-plan does not run template statements"));
 
-        let with_effects = self
-            .edited_object_sources(stack, old)
-            .into_iter()
-            .chain(self.changes_behind_unknowns(stack, old))
-            .chain(supplier)
-            .map(|(path, effect)| (path, UncheckedReason::Effect(effect)));
-        filtered
-            .chain(with_effects)
-            .chain(templates)
-            .map(|(path, reason)| UncheckedFile { path: self.shown_path(path), reason })
-            .collect()
+        for path in self.needed_files(stack).into_iter().filter(|it| old.hides_change(it)) {
+            let obstacle = "a Git filter hides the earlier content";
+            add(path, UncheckedReason::Obstacle(obstacle.to_owned()));
+        }
+        for (path, effect) in self.edited_object_sources(stack, old) {
+            add(path, UncheckedReason::Effect(effect));
+        }
+        for (path, effect) in self.changes_behind_unknowns(stack, old) {
+            add(path, UncheckedReason::Effect(effect));
+        }
+        if let Some(path) = self.changed_supplier(stack, old) {
+            let effect = "It might affect a part that the stack file lacks";
+            add(path, UncheckedReason::Effect(effect.to_owned()));
+        }
+        for path in self.altered_templates(old) {
+            let obstacle = "swarm-plan does not run template statements";
+            add(path, UncheckedReason::Obstacle(obstacle.to_owned()));
+        }
+        files
     }
 
     /// Returns the changed files from which the script tries to recreate a secret or config that is in use.
@@ -262,21 +241,21 @@ impl ChangedDeploy<'_> {
             .changes()
             .filter(|it| it.object != Object::Service && it.outcome == Outcome::Create)
             .collect();
-        let created = created.iter();
-        let spans: BTreeSet<_> = created.clone().filter_map(|it| it.span).collect();
-        // An object whose name the deploy computes anew, as in `site_${new HASH}`, has no location.
-        let names: BTreeSet<_> = created.map(|it| it.name.replace("${new ", "${")).collect();
+        let created_spans: BTreeSet<_> = created.iter().filter_map(|it| it.span).collect();
+        // An object whose name the deploy computes again, as in `site_${new HASH}`, has no span. It is matched by the
+        // name in the stack file, `site_${HASH}`.
+        let created_names: BTreeSet<_> =
+            created.iter().map(|it| it.name.replace("${new ", "${")).collect();
 
-        let objects = stack.configs.iter().chain(&stack.secrets);
-        objects
-            .filter_map(|it| {
-                let file = it.value.file.as_ref()?;
-                let is_created =
-                    spans.contains(&file.span()) || names.contains(text(it.value.name.as_ref()));
-                is_created.then_some(file)
-            })
-            .map(|file| self.shown_path(normalize_path(&self.working_dir.join(&file.value))))
-            .collect()
+        let mut files = BTreeSet::new();
+        for object in stack.configs.iter().chain(&stack.secrets) {
+            let Some(file) = &object.value.file else { continue };
+            let name = text(object.value.name.as_ref());
+            if created_spans.contains(&file.span()) || created_names.contains(name) {
+                files.insert(self.shown_path(normalize_path(&self.working_dir.join(&file.value))));
+            }
+        }
+        files
     }
 
     /// Returns the file that seems to complete a partial stack, if its settings have changed.
@@ -386,40 +365,75 @@ impl ChangedDeploy<'_> {
         self.deploy.source.files.iter().map(read).collect()
     }
 
-    /// Returns the sources of the bind mounts, except those of the services that `restarts` accepts.
-    pub(super) fn mounted(
+    /// Returns the paths in the repository that the services of `stack` mount.
+    pub(super) fn bind_mount_sources(
         &self,
         stack: &Stack,
         old: Option<&dyn Files>,
-        restarts: &dyn Fn(&str) -> bool,
     ) -> BTreeSet<PathBuf> {
-        let services = stack.services.iter().filter(|it| !restarts(&it.name.value));
-        services.flat_map(|it| &it.volumes).filter_map(|it| self.source_of(it, old)).collect()
+        let mounts = stack.services.iter().flat_map(|it| &it.volumes);
+        mounts.filter_map(|it| self.source_of(it, old)).collect()
     }
 
-    /// Returns the source of a bind mount in the repository.
-    ///
-    /// Nodes often have a checkout, so `/srv/shop/conf/nginx.conf` can mean `conf/nginx.conf`. A path outside the
-    /// repository is mapped to its longest suffix that exists in the commit `old` and has at least two components.
+    /// Returns the source of a bind mount in the repository. A path on a node can only be matched with the commit
+    /// `old`.
     fn source_of(&self, mount: &Mount, old: Option<&dyn Files>) -> Option<PathBuf> {
-        let root = &self.deploy.source.root;
         let source = mount.source.as_ref()?;
         let path = Path::new(&source.value);
-        if !source.place.is_unset() && path.starts_with(root) {
+        let is_in_repository =
+            !source.place.is_unset() && path.starts_with(&self.deploy.source.root);
+        if is_in_repository {
             return mount.has_type(MountType::Bind).then(|| path.to_owned());
         }
+        self.counterpart_in_repository(path, old?)
+    }
 
-        let old = old?;
-        let parts: Vec<_> = path.iter().collect();
-        let starts = (1..parts.len().saturating_sub(1)).take(MAX_DEPTH);
-        let mut ends = starts.map(|at| root.join(parts[at..].iter().collect::<PathBuf>()));
-        let before = ends.clone().find(|it| !old.committed(it).is_empty())?;
+    /// Returns the path in the repository that a path on a node probably is a copy of.
+    ///
+    /// Nodes often have a checkout, so `/srv/shop/conf/nginx.conf` can mean `conf/nginx.conf`. The path is mapped to
+    /// its longest suffix that exists in the commit `old` and has at least two components.
+    fn counterpart_in_repository(&self, path_on_node: &Path, old: &dyn Files) -> Option<PathBuf> {
+        let root = &self.deploy.source.root;
+        let parts: Vec<_> = path_on_node.iter().collect();
+        let suffix_starts = (1..parts.len().saturating_sub(1)).take(MAX_DEPTH);
+        let mut candidates =
+            suffix_starts.map(|at| root.join(parts[at..].iter().collect::<PathBuf>()));
+        let counterpart = candidates.clone().find(|it| !old.committed(it).is_empty())?;
 
         // If the change moves the files to another suffix, the node still has the same ones.
-        let is_moved =
-            ends.any(|after| after != before && is_moved(&before, &after, old, self.tree()));
-        (!is_moved).then_some(before)
+        let is_only_moved =
+            candidates.any(|it| it != counterpart && is_moved(&counterpart, &it, old, self.tree()));
+        (!is_only_moved).then_some(counterpart)
     }
+}
+
+/// Returns whether a service that keeps its tasks gets the edit of a mounted `file`, either because its program notices
+/// the edit, or because a deploy script runs a command such as `docker service update --force shop_web`.
+///
+/// `reloads` has those commands. It is lazy, because the scripts only need to be searched in the second case.
+fn uptake_after_reloads(
+    file: &MountedFile,
+    stack: &Stack,
+    reloads: &LazyCell<ScriptedReloads, impl FnOnce() -> ScriptedReloads>,
+) -> ConfigUptake {
+    let without_reload = file.uptake(stack);
+    let applies_edit = |reload: ReloadKind| match reload {
+        ReloadKind::Restart => true,
+        // A reload without a restart fails for a file that is mounted alone: Git replaces the file, and the container
+        // keeps the old one. A request such as `/-/reload` must also be enabled in the program.
+        ReloadKind::Signal => !file.is_alone,
+        ReloadKind::Request => !file.is_alone && file.accepts_reload_request(stack),
+    };
+    if without_reload == ConfigUptake::Applied
+        || reloads.of(&file.service.name.value).any(applies_edit)
+    {
+        return ConfigUptake::Applied;
+    }
+
+    // A command with an unknown target, such as `docker restart "$id"`, might reload this service too.
+    let is_certainly_stale =
+        without_reload == ConfigUptake::Stale && !reloads.of_unknown_service().any(applies_edit);
+    if is_certainly_stale { ConfigUptake::Stale } else { ConfigUptake::Unknown }
 }
 
 /// Whether all files at or below `before` in the tree `old` are at `after` in the tree `new` instead, with the same content.

@@ -12,13 +12,15 @@ use crate::change::read;
 use crate::deploy::{StackDeploy, full_path};
 
 /// The text of a stack's files, in which every variable and network that it uses has to appear.
+/// It is `None` if the stack might use names that the text lacks.
 pub(super) struct StackText(Option<String>);
 
 impl StackText {
+    /// Reads the stack files of `deploy` from `tree`, and keeps their text if it shows every name that the stack uses.
     pub(super) fn of(deploy: &StackDeploy, tree: &dyn Files) -> Self {
         let method = &deploy.source.method;
         // A step such as `envsubst` or `docker compose config` can add uses that the text does not have.
-        let is_whole = deploy.source.unknown.steps.is_empty()
+        let is_deployed_as_written = deploy.source.unknown.steps.is_empty()
             && deploy.source.unknown.partial.is_none()
             && deploy.source.unknown.substitution_markers.is_empty()
             && deploy.source.rendering.rewritten_by.is_none()
@@ -28,7 +30,8 @@ impl StackText {
         let text: Option<String> =
             deploy.source.files.iter().map(|file| text_of(file, tree)).collect();
         // A bare name in an `env_file` also takes its value from the deploy.
-        Self(text.filter(|it| is_whole && !it.contains("env_file")))
+        let has_env_file = text.as_ref().is_some_and(|it| it.contains("env_file"));
+        if is_deployed_as_written && !has_env_file { Self(text) } else { Self(None) }
     }
 
     /// Whether the stack might use the variable or the object with this name.
