@@ -1,5 +1,7 @@
 //! Sets the ages of the findings that `diff` gets from judging the deploy of one stack.
 
+use std::borrow::Cow;
+
 use rustc_hash::FxHashSet;
 use swarm_plan_core::plan::diff::{Diff, Object};
 use swarm_plan_core::source::Sources;
@@ -38,22 +40,9 @@ pub(in crate::change) fn set_ages(
     }
 
     if let Some(old_files) = &old.stack {
-        // `diff` must agree with `check --new`, so start from `decided`: the findings of `check`, already marked as new
-        // or existing. If the old side is a revision, `impact` has them. For `diff old.yml new.yml`, they are computed
-        // here, and only if there is an inventory.
-        let (on_listed_nodes, since_deployable);
-        let mut decided: Vec<_> = if let Some(impact) = &old.impact {
-            let findings = impact.findings.iter().map(|it| &it.tracked);
-            if matches!(old.fixed_rejection, Some(FixedRejection::ComparedWith(_))) {
-                since_deployable = compared_with_deployable(findings, old_files);
-                since_deployable.iter().collect()
-            } else {
-                findings.collect()
-            }
-        } else {
-            on_listed_nodes = findings_on_listed_nodes(inputs, old_files);
-            on_listed_nodes.iter().collect()
-        };
+        // `diff` must agree with `check --new`, so start from the ages that `check` has decided.
+        let check_findings = findings_of_check(old, old_files, inputs);
+        let mut decided: Vec<&TrackedFinding> = check_findings.iter().map(Cow::as_ref).collect();
         // The deploy can have findings that `check` lacks, such as those of the simulation. Look for those in the old
         // files. Then carry over the new findings of `check`, which the deploy may lack or not have marked.
         compare_remaining(findings, &decided, old_files, least);
@@ -61,13 +50,42 @@ pub(in crate::change) fn set_ages(
         adopt_new_findings(findings, &decided, &report.silenced);
     } else {
         let edits = SwarmEdits::new(diff, sources, inputs, old.config_contents());
-        // `highest_level` is the severity that a finding gets if it turns out to be new.
-        for finding in findings.iter_mut().filter(|it| it.highest_level() >= least) {
-            finding.lead_with(|part| matches!(edits.age_of(part), Age::New(_)));
-            // A finding of a rule about changes is new from the start, and stays so.
-            let age = if finding.is_new() { finding.age } else { edits.age_of(finding) };
-            finding.settle_age(age);
-        }
+        set_ages_from_edits(findings, &edits, least);
+    }
+}
+
+/// Sets the ages of the `findings` of a deploy to a running swarm, except those that stay below the severity `least`.
+fn set_ages_from_edits(findings: &mut [TrackedFinding], edits: &SwarmEdits, least: Severity) {
+    // `highest_level` is the severity that a finding gets if it turns out to be new.
+    for finding in findings.iter_mut().filter(|it| it.highest_level() >= least) {
+        finding.lead_with(|part| matches!(edits.age_of(part), Age::New(_)));
+        // A finding of a rule about changes is new from the start, and stays so.
+        let age = if finding.is_new() { finding.age } else { edits.age_of(finding) };
+        finding.settle_age(age);
+    }
+}
+
+/// Returns the findings that `check` has for the new files, each marked as new or existing. `old_files` are the stack
+/// files of the `old` state.
+///
+/// If that state is a revision, the comparison of the repository has already found them. For `diff old.yml new.yml`,
+/// they are computed here, and only if there is an inventory.
+fn findings_of_check<'a>(
+    old: &'a OldState,
+    old_files: &OldStack,
+    inputs: &DeployInputs,
+) -> Vec<Cow<'a, TrackedFinding>> {
+    let Some(impact) = &old.impact else {
+        return findings_on_listed_nodes(inputs, old_files).into_iter().map(Cow::Owned).collect();
+    };
+
+    let findings = impact.findings.iter().map(|it| &it.tracked);
+    let replaces_rejected_base =
+        matches!(old.fixed_rejection, Some(FixedRejection::ComparedWith(_)));
+    if replaces_rejected_base {
+        compared_with_deployable(findings, old_files).into_iter().map(Cow::Owned).collect()
+    } else {
+        findings.map(Cow::Borrowed).collect()
     }
 }
 

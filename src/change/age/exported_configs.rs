@@ -31,25 +31,28 @@ impl<'a> ExportedConfigs<'a> {
         running: &'a ConfigContents,
         repository: &'a dyn Files,
     ) -> [Self; 2] {
-        let sent = |name: &str| {
-            let config = diff.specs.configs.iter().find(|it| it.name == name);
-            config.map_or_else(|| running.get(name, diff), |it| Some(&it.data))
+        let content_before = |name: &str| running.get(name, diff);
+        // A config that the deploy does not send, such as an external one, keeps its content.
+        let content_after = |name: &str| {
+            let sent = diff.specs.configs.iter().find(|it| it.name == name);
+            sent.map_or_else(|| running.get(name, diff), |config| Some(&config.data))
         };
-        let old = diff.running.services_of(diff.name).flat_map(|(_, it)| mounted(&it.spec));
-        let old: Vec<_> = old.map(|(target, name)| (target, running.get(name, diff))).collect();
-        let new = diff.specs.services.values().flat_map(mounted);
-        let new: Vec<_> = new.map(|(target, name)| (target, sent(name))).collect();
+        let old_mounts =
+            diff.running.services_of(diff.name).flat_map(|(_, service)| mounted(&service.spec));
+        let new_mounts = diff.specs.services.values().flat_map(mounted);
+        let old: Vec<_> = old_mounts.map(|(target, name)| (target, content_before(name))).collect();
+        let new: Vec<_> = new_mounts.map(|(target, name)| (target, content_after(name))).collect();
 
         let is_unknown =
             |data: Option<&Data>| data.is_none_or(|it| it.is_empty() || *it == Data::unknown());
-        let unknown: BTreeSet<Target> = old
+        let unknown_targets: BTreeSet<Target> = old
             .iter()
             .chain(&new)
-            .filter(|(_, it)| is_unknown(*it))
-            .map(|(it, _)| it.clone())
+            .filter(|(_, data)| is_unknown(*data))
+            .map(|(target, _)| target.clone())
             .collect();
         [old, new].map(|side| {
-            let known = side.into_iter().filter(|(target, _)| !unknown.contains(target));
+            let known = side.into_iter().filter(|(target, _)| !unknown_targets.contains(target));
             let contents = known.filter_map(|(target, data)| Some((target, data?))).collect();
             Self { contents, repository }
         })
@@ -64,10 +67,9 @@ impl<'a> ExportedConfigs<'a> {
                 let Some(file) = &config.file else { continue };
                 let target = (service.clone(), file.name.clone());
                 if self.contents.contains_key(&target) {
-                    config.name = format!(
-                        "{service}_{}",
-                        file.name.replace(|it: char| !it.is_ascii_alphanumeric(), "_")
-                    );
+                    let path_as_name =
+                        file.name.replace(|it: char| !it.is_ascii_alphanumeric(), "_");
+                    config.name = format!("{service}_{path_as_name}");
                     files.insert(config.name.clone(), path_of(&target));
                 }
             }
@@ -75,8 +77,11 @@ impl<'a> ExportedConfigs<'a> {
         files
     }
 
+    /// Returns the content of the config at `path`, or `None` if the path is not that of an exported config.
     fn content(&self, path: &Path) -> Option<&Data> {
-        path.starts_with(DIRECTORY).then_some(())?;
+        if !path.starts_with(DIRECTORY) {
+            return None;
+        }
         self.contents.iter().find(|(target, _)| path_of(target) == path).map(|(_, it)| *it)
     }
 }
@@ -84,8 +89,9 @@ impl<'a> ExportedConfigs<'a> {
 /// Returns the targets of the configs of a service, each with the name of the config.
 fn mounted(spec: &ServiceSpec) -> impl Iterator<Item = (Target, &str)> {
     let configs = spec.task_template.container_spec.configs.iter();
-    configs.filter_map(|it| {
-        Some(((spec.name.clone(), it.file.as_ref()?.name.clone()), it.name.as_str()))
+    configs.filter_map(|config| {
+        let target = (spec.name.clone(), config.file.as_ref()?.name.clone());
+        Some((target, config.name.as_str()))
     })
 }
 

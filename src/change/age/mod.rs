@@ -53,7 +53,8 @@ impl RepositoryChange {
         }
     }
 
-    /// Returns the age of a finding before the base is checked. `relation` says how the change affects its stack.
+    /// Returns the age of a finding before the base is checked. `relation` says how the change affects its stack, and
+    /// `least` is the lowest severity of interest.
     ///
     /// A finding that could be new gets `AbsentFromBase`, which a later step takes back if the base has it too.
     /// Checking the base is slow, so findings that cannot be new, or whose age does not matter, are marked as existing
@@ -76,8 +77,6 @@ impl RepositoryChange {
             {
                 Age::Existing(WhyExisting::FilesAreUnchanged)
             }
-            // The user has accepted this finding in a baseline, and the next is below `least`, the lowest severity of
-            // interest.
             ChangeProximity::Bystander if finding.is_accepted => {
                 Age::Existing(WhyExisting::AcceptedByBaseline)
             }
@@ -92,13 +91,17 @@ impl RepositoryChange {
         }
     }
 
-    /// Applies the baseline to the remaining candidates, and makes their ages final.
+    /// Applies the baseline to the findings that are still new, and makes their ages final.
+    ///
+    /// A finding that the baseline accepts counts as existing, unless the change has replaced the accepted password
+    /// with another one. Stacks whose findings all count are left alone.
     pub(super) fn finish_ages(&self, report: &mut RepositoryReport) {
-        let compared = report
+        let compared_stacks = report
             .stacks
             .iter_mut()
-            .filter(|it| self.relations[it.index] < ChangeProximity::CountsInFull);
-        for finding in compared.flat_map(|stack| &mut stack.findings).filter(|it| it.is_new()) {
+            .filter(|stack| self.relations[stack.index] != ChangeProximity::CountsInFull);
+        let findings = compared_stacks.flat_map(|stack| &mut stack.findings);
+        for finding in findings.filter(|it| it.is_new()) {
             let age = if !finding.is_accepted {
                 finding.age
             } else if finding.is_other_secret {
@@ -144,25 +147,29 @@ fn age_in_base(is_absent: bool) -> Age {
     }
 }
 
-/// Adds the findings about deploying a stack after its base to the stack's report, as new ones. If both have a finding
-/// of one rule in one location, the more severe one is kept.
+/// Adds `consequences`, the findings about deploying a stack on top of its base, to the stack's report as new ones.
+///
+/// If the report already has a finding of the same rule in the same location, the more severe one is kept. On a tie,
+/// that of the report stays.
 pub(crate) fn add_consequences(stack: &mut StackReport, consequences: Vec<TrackedFinding>) {
     let age = Age::New(WhyNew::CausedByUpdate);
     let mut added = Vec::new();
     for mut consequence in consequences {
-        let is_duplicate = |known: &&mut RepositoryFinding| {
+        let covers_consequence = |known: &&mut RepositoryFinding| {
             known.is_at_place_of(&consequence) && known.severity >= consequence.severity
         };
-        match stack.findings.iter_mut().find(is_duplicate) {
-            Some(known) if consequence.origin == FindingOrigin::Change => known.age = age,
-            Some(_) => {}
-            None => {
-                consequence.age = age;
-                added.push(RepositoryFinding::new(consequence, &stack.label));
+        if let Some(known) = stack.findings.iter_mut().find(covers_consequence) {
+            // The known finding now also reports what the update causes, so it is new even if the base has it.
+            if consequence.origin == FindingOrigin::Change {
+                known.age = age;
             }
+        } else {
+            consequence.age = age;
+            added.push(RepositoryFinding::new(consequence, &stack.label));
         }
     }
 
+    // A known finding in the location of an added one is milder, or it would have covered that one.
     stack.findings.retain(|known| !added.iter().any(|it| it.is_at_place_of(known)));
     // The spans stay valid, because both analyses add the same files to their sources in the same order.
     stack.findings.extend(added);

@@ -229,7 +229,8 @@ fn is_edited(change: &Change, field: &Field, diff: &Diff) -> bool {
     field.outcome != diff::Outcome::Unknown && (!is_of_image(field) || old != new)
 }
 
-/// Exports the stack of `inputs` from a state, and runs the rules on it.
+/// Exports the stack of `inputs` from a `state` of the swarm to a stack file in memory, and runs the rules on it.
+/// The deploy's variables and nodes are left out.
 fn analyze_export(
     mut state: DeployedState,
     configs: &ExportedConfigs,
@@ -237,7 +238,8 @@ fn analyze_export(
 ) -> AnalyzedDeploy {
     let mut sources = inputs.sources.clone();
     let config_files = configs.rename_in(&mut state);
-    let text = Exporter::with_defaults(state, config_files).export(&inputs.name, true);
+    let show_secrets = true;
+    let text = Exporter::with_defaults(state, config_files).export(&inputs.name, show_secrets);
     let request = Request {
         files: &[sources.add("export", text)],
         environment: &Environment::default(),

@@ -106,44 +106,49 @@ impl ChangeBase {
         earlier
     }
 
-    /// Returns the indexes of the earlier stacks that have no version today, or one that is more than a bystander.
+    /// Returns the indexes of the earlier stacks on which all rules must run: those that the change removes, edits or
+    /// reconfigures. Any of their findings can be gone today, or can have moved to another stack.
     fn needing_all_rules(
         &self,
         compared: &[&StackReport],
         relations: &[ChangeProximity],
     ) -> BTreeSet<usize> {
-        let mut indexes: BTreeSet<usize> = (0..self.stacks.chosen.len()).collect();
-        for past in &self.predecessors {
-            if let Predecessor::SameStack(index) = past {
-                indexes.remove(index);
+        let mut removed: BTreeSet<usize> = (0..self.stacks.chosen.len()).collect();
+        for predecessor in &self.predecessors {
+            if let Predecessor::SameStack(old_index) = predecessor {
+                removed.remove(old_index);
             }
         }
 
-        let changed = compared.iter().filter(|it| relations[it.index] > ChangeProximity::Bystander);
-        indexes.extend(changed.filter_map(|it| self.predecessors[it.index].index()));
-        indexes
+        let edited_or_reconfigured = compared
+            .iter()
+            .filter(|stack| relations[stack.index] > ChangeProximity::Bystander)
+            .filter_map(|stack| self.predecessors[stack.index].index());
+        removed.into_iter().chain(edited_or_reconfigured).collect()
     }
 
-    /// Returns the rules of the findings that may be new, by the index of the earlier stack that may have them.
+    /// Returns the rules of today's findings that may be new, by the index of the earlier stack that may have them.
+    ///
+    /// That is the earlier version of the finding's own stack. For a conflict, such as two stacks that publish the same
+    /// port, it is also the other stack, because the base can report the conflict there.
     fn wanted_rules(&self, compared: &[&StackReport]) -> BTreeMap<usize, BTreeSet<&'static str>> {
         let mut wanted: BTreeMap<usize, BTreeSet<&'static str>> = BTreeMap::new();
-        let mut conflicts: BTreeMap<&str, BTreeSet<&'static str>> = BTreeMap::new();
+        let mut conflict_rules_by_stack: BTreeMap<&str, BTreeSet<&'static str>> = BTreeMap::new();
         for stack in compared {
-            let Some(index) = self.predecessors[stack.index].index() else { continue };
+            let Some(old_index) = self.predecessors[stack.index].index() else { continue };
             for finding in stack.findings.iter().filter(|it| it.is_new()) {
-                wanted.entry(index).or_default().insert(finding.rule);
+                wanted.entry(old_index).or_default().insert(finding.rule);
                 if let Some(FindingSubject::Shared { stacks, .. }) = finding.conflict() {
                     for name in stacks {
-                        conflicts.entry(name).or_default().insert(finding.rule);
+                        conflict_rules_by_stack.entry(name).or_default().insert(finding.rule);
                     }
                 }
             }
         }
 
-        // The base can have a conflict on its other side.
-        for (index, old) in self.stacks.chosen.iter().enumerate() {
-            if let Some(rules) = conflicts.get(old.stack_name().as_str()) {
-                wanted.entry(index).or_default().extend(rules);
+        for (old_index, old) in self.stacks.chosen.iter().enumerate() {
+            if let Some(rules) = conflict_rules_by_stack.get(old.stack_name().as_str()) {
+                wanted.entry(old_index).or_default().extend(rules);
             }
         }
         wanted

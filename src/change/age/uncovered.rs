@@ -57,6 +57,8 @@ impl RepositoryChange {
         }
     }
 
+    /// Returns for each finding of `stack` whether the last commit that Docker accepts lacks it, or `None` if no such
+    /// commit is found.
     fn added_since_deployable(
         &self,
         stack: &StackReport,
@@ -70,25 +72,38 @@ impl RepositoryChange {
     }
 }
 
-/// Decides without a history whether a finding is old: the base has its line, and a mistake that could hide it.
+/// Guesses without a history whether a finding is old. It is if the `old` file has its line, and a mistake that could
+/// hide it. For example, a change that only repairs the indentation of `image: nginx` does not add that line.
 fn was_hidden(finding: &Finding, new: &StackReport, old: &StackReport) -> bool {
     let source = new.sources.get(finding.span.source);
     let Some((_, old_source)) = old.sources.all().find(|(_, it)| it.name == source.name) else {
         return false;
     };
 
-    // With wrong indentation, a service can become a key of the one above it, and a key can become a service.
+    let line = source.text[source.line_range(source.line_of(finding.span.start()))].trim();
+    let occurrences_in = |text: &str| text.lines().filter(|it| it.trim() == line).count();
+    // The lines are counted, because the change can copy an old line to another service.
+    has_mistake_that_could_hide(finding, new, old)
+        && occurrences_in(&old_source.text) >= occurrences_in(&source.text)
+}
+
+/// Whether the `old` stack has a mistake that Docker rejects, and that might be in the service of `finding`.
+fn has_mistake_that_could_hide(finding: &Finding, new: &StackReport, old: &StackReport) -> bool {
+    // With wrong indentation, a service can become a key of the one above it, and a key can become a service. So a name
+    // can only be trusted if both versions have it.
     let is_in_both = |name: &&String| {
-        [old, new].iter().all(|it| it.services.as_ref().is_some_and(|all| all.contains(*name)))
+        [old, new]
+            .iter()
+            .all(|stack| stack.services.as_ref().is_some_and(|services| services.contains(*name)))
     };
     let own_service = finding.service.as_ref().filter(is_in_both);
-    let mut mistakes = old.findings.iter().filter(|it| rules::is_refusal(it.rule, it.severity));
-    let could_be_hidden = mistakes.any(|mistake| {
-        let services = mistake.service.as_ref().filter(is_in_both).zip(own_service);
-        services.is_none_or(|(broken, own)| broken == own)
-    });
 
-    let line = source.text[source.line_range(source.line_of(finding.span.start()))].trim();
-    let count = |text: &str| text.lines().filter(|it| it.trim() == line).count();
-    could_be_hidden && count(&old_source.text) >= count(&source.text)
+    let mut mistakes = old.findings.iter().filter(|it| rules::is_refusal(it.rule, it.severity));
+    mistakes.any(|mistake| {
+        let broken_service = mistake.service.as_ref().filter(is_in_both);
+        match (broken_service, own_service) {
+            (Some(broken), Some(own)) => broken == own,
+            _ => true,
+        }
+    })
 }
