@@ -37,14 +37,17 @@ impl ParsedCommand {
         }
     }
 
-    /// Returns the commands of the first `$(…)` in a value.
+    /// Returns the commands of the first `$(…)` in a value, such as `cat` and `tr` for `$(cat VERSION | tr . -)`.
+    /// Commands inside a block, such as an `if`, are left out.
     pub(super) fn substituted_in(value: &str) -> Vec<Self> {
         let Some(dollar) = value.find("$(") else { return Vec::new() };
-        let rest = &value[dollar..];
-        let script = rest.get("$(".len()..quote::step(rest)).unwrap_or_default();
+        let from_dollar = &value[dollar..];
+        let substitution_end = quote::step(from_dollar);
+        let script = from_dollar.get("$(".len()..substitution_end).unwrap_or_default();
+        let script = script.strip_suffix(')').unwrap_or(script);
 
         let mut commands = Vec::new();
-        for command in &parse(script.strip_suffix(')').unwrap_or(script)).commands {
+        for command in &parse(script).commands {
             match command {
                 ShellCommand::Pipe(stages) => {
                     commands.extend(stages.iter().filter_map(simple).map(Self::of));
@@ -125,14 +128,16 @@ impl ParsedCommand {
         is_test || is_optional_in_make || silences_failure
     }
 
-    /// Returns the paths that the command is known to write.
+    /// Returns the paths that the command is known to write, such as `out.yml` for `render > out.yml`,
+    /// `render -o out.yml`, `cp live.yml out.yml` and `tee out.yml`.
     pub(in crate::change) fn written_paths(&self) -> Vec<String> {
         let arguments = self.arguments();
         let mut targets: Vec<&str> = self.outputs.iter().map(String::as_str).collect();
         for (index, word) in arguments.iter().enumerate() {
             if word == "-o" || word.starts_with("--output") {
-                let attached = word.split_once('=').map(|(_, value)| value);
-                targets.extend(attached.or(arguments.get(index + 1).map(String::as_str)));
+                let attached_value = word.split_once('=').map(|(_, value)| value);
+                let next_word = arguments.get(index + 1).map(String::as_str);
+                targets.extend(attached_value.or(next_word));
             }
         }
 

@@ -50,6 +50,8 @@ impl ScriptOutline {
         self.limit_to_block(start, start..self.statements.len());
     }
 
+    /// Makes the shell variables among `assignments` end with the block that runs from the index `start` to the last
+    /// statement. A variable of an inner block keeps its shorter lifetime.
     fn limit_to_block(&mut self, start: usize, assignments: impl IntoIterator<Item = usize>) {
         let block = start..self.statements.len();
         for index in assignments {
@@ -60,7 +62,10 @@ impl ScriptOutline {
         }
     }
 
-    /// Marks the shell variables that `command` sets. Its assignments are the statements from the index `start` on.
+    /// Gives a lifetime to the shell variables that `command` sets, as `local TAG=1`, `export TAG=1` and
+    /// `TAG=1 ./up.sh` do. The `TAG=1` in `echo TAG=1` is only text, and stays [`Lifetime::Unlimited`].
+    ///
+    /// The command's assignments are already in the outline, as the statements from the index `start` on.
     pub(super) fn record_variables(
         &mut self,
         command: &SimpleCommand,
@@ -69,16 +74,17 @@ impl ScriptOutline {
     ) {
         let Some((program, arguments)) = command.words.split_first() else { return };
         let is_declaration = LOCAL_DECLARATIONS.contains(&program.as_str());
-        let words = if is_declaration || matches!(program.as_str(), "export" | "readonly" | "read")
-        {
+        let sets_its_arguments =
+            is_declaration || matches!(program.as_str(), "export" | "readonly" | "read");
+        let words = if sets_its_arguments {
             arguments
         } else {
-            let assignments = command.words.iter().take_while(|it| it.contains('='));
-            &command.words[..assignments.count()]
+            let leading_assignments = command.words.iter().take_while(|it| it.contains('='));
+            &command.words[..leading_assignments.count()]
         };
         // `-g` declares a global variable, and `-n` another name for one.
-        let is_local = is_declaration
-            && !words.iter().any(|it| it.starts_with('-') && it.contains(['g', 'n']));
+        let is_nonlocal_option = |word: &String| word.starts_with('-') && word.contains(['g', 'n']);
+        let is_local = is_declaration && !words.iter().any(is_nonlocal_option);
 
         for name in words.iter().filter_map(|it| it.split(['=', '+']).next()) {
             if is_local && let Some(function) = &mut self.function {

@@ -15,8 +15,18 @@ const MAX_LINES: usize = 200;
 /// minified JSON is not copied once for each key.
 const MAX_FULL_VALUES: usize = 32;
 
+/// The number of characters that remain of a truncated value.
+const TRUNCATED_VALUE_CHARS: usize = 64;
+
 /// The starts of lines that make the more indented lines below them conditional.
 const CONDITIONS: [&str; 6] = ["if ", "ifeq", "ifneq", "elif", "else", "case "];
+
+/// A line such as `if [ -n "$CI" ]`, which applies until a line is no longer indented below it.
+struct OpenCondition {
+    indent: usize,
+    /// The scope of the lines below it.
+    scope: StatementScope,
+}
 
 impl ScriptOutline {
     /// Reads text in an unknown format line by line. The lines of a script are also parsed as shell commands.
@@ -27,30 +37,43 @@ impl ScriptOutline {
         }
     }
 
-    /// Adds each value with the lines that continue it, under the conditions that its indentation shows.
+    /// Adds the assignments in a text of any language, such as `TAG=1` and `"TAG": 1`, each with the lines that
+    /// continue its value.
+    ///
+    /// The syntax is unknown, so an assignment counts as conditional if it is indented below a line such as `if …`.
     pub(super) fn add_settings(&mut self, text: &str, scope: &StatementScope) {
         let lines: Vec<_> = text.lines().map(without_comment).filter(|it| !it.is_empty()).collect();
-        let mut conditions: Vec<(usize, StatementScope)> = Vec::new();
+        let mut conditions: Vec<OpenCondition> = Vec::new();
         for (index, line) in lines.iter().enumerate() {
-            let depth = indentation(line);
-            conditions.retain(|(outer, _)| *outer < depth);
-            let scope = conditions.last().map_or(scope, |(_, scope)| scope);
+            let indent = indentation(line);
+            conditions.retain(|condition| condition.indent < indent);
+            let scope = conditions.last().map_or(scope, |innermost| &innermost.scope);
 
-            // Finding the assignments of a line takes far longer than looking for the wanted name in it.
-            let may_be_wanted = self.wanted.as_ref().is_none_or(|it| line.contains(it));
-            let found = may_be_wanted.then(|| assignments(line)).into_iter().flatten();
-            for (count, (name, value)) in found.enumerate() {
-                if self.wanted.as_ref().is_some_and(|it| it != name) {
-                    continue;
-                }
-                // Only the first two names of a line can continue below it. In `- name: TAG`, `TAG` is the second.
-                let following = if count < 2 { &lines[index + 1..] } else { &[] };
-                self.add_assignment(name, with_continuation_lines(value, depth, following), scope);
-            }
+            self.add_settings_of_line(line, &lines[index + 1..], scope);
 
-            if CONDITIONS.iter().any(|it| line[depth..].starts_with(it)) {
-                conditions.push((depth, scope.with_condition(&line[depth..])));
+            let unindented = &line[indent..];
+            if CONDITIONS.iter().any(|it| unindented.starts_with(it)) {
+                let scope = scope.with_condition(unindented);
+                conditions.push(OpenCondition { indent, scope });
             }
+        }
+    }
+
+    /// Adds the assignments that start in `line`. Their values can continue in `lines_below`.
+    fn add_settings_of_line(&mut self, line: &str, lines_below: &[&str], scope: &StatementScope) {
+        // Finding the assignments of a line takes far longer than looking for the wanted name in it.
+        if self.wanted.as_ref().is_some_and(|wanted| !line.contains(wanted)) {
+            return;
+        }
+
+        let indent = indentation(line);
+        for (position, (name, value)) in assignments(line).enumerate() {
+            if self.wanted.as_ref().is_some_and(|wanted| wanted != name) {
+                continue;
+            }
+            // Only the first two names of a line can continue below it. In `- name: TAG`, `TAG` is the second.
+            let following = if position < 2 { lines_below } else { &[] };
+            self.add_assignment(name, with_continuation_lines(value, indent, following), scope);
         }
     }
 
@@ -70,9 +93,9 @@ fn assignments(line: &str) -> impl Iterator<Item = (&str, &str)> {
         is_assigned(&line[..at], name, after).then_some((name, after))
     });
 
-    found.enumerate().map(|(count, (name, value))| {
-        if count >= MAX_FULL_VALUES
-            && let Some((end, _)) = value.char_indices().nth(64)
+    found.enumerate().map(|(position, (name, value))| {
+        if position >= MAX_FULL_VALUES
+            && let Some((end, _)) = value.char_indices().nth(TRUNCATED_VALUE_CHARS)
         {
             return (name, &value[..end]);
         }

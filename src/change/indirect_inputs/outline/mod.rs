@@ -185,7 +185,8 @@ pub(super) struct ScriptOutline {
 }
 
 impl ScriptOutline {
-    /// Builds the outline of `text`, in the format that the path `file` suggests.
+    /// Builds the outline of `text`, in the format that the path `file` suggests. `is_script` says whether the file has
+    /// commands, and not only settings.
     pub(super) fn of(file: &str, text: &str, is_script: bool) -> Self {
         let mut outline = Self { is_script, ..Self::default() };
         let is_posix = !matches!(file.rsplit('.').next(), Some("ps1" | "bat" | "cmd"));
@@ -200,6 +201,7 @@ impl ScriptOutline {
             _ => outline.add_lines(text, &StatementScope::default()),
         }
 
+        // The outline is incomplete, so start again. The default is not a script, so this only finds assignments.
         if outline.exceeds_size_limit() {
             outline = Self::default();
             outline.add_lines(text, &StatementScope::default());
@@ -252,9 +254,8 @@ impl ScriptOutline {
         let mut scope_by_target = FxHashMap::default();
         for recipe in recipes(kind, text) {
             for (line_number, command) in &recipe.commands {
-                for line in
-                    global_lines.iter_mut().skip(line_number - 1).take(command.lines().count())
-                {
+                let line_count = command.lines().count();
+                for line in global_lines.iter_mut().skip(line_number - 1).take(line_count) {
                     *line = "";
                 }
             }

@@ -112,7 +112,7 @@ impl ScriptOutline {
         for command in commands {
             let start = self.statements.len();
             match command {
-                ShellCommand::Simple(it) => self.add_simple_pipeline(&[it], scope),
+                ShellCommand::Simple(only) => self.add_simple_pipeline(&[only], scope),
                 ShellCommand::Pipe(stages) => self.add_pipeline(stages, scope),
                 ShellCommand::If { arms, otherwise } => self.add_branches(arms, otherwise, scope),
                 ShellCommand::Case { word, arms } => {
@@ -243,6 +243,7 @@ impl ScriptOutline {
             self.record_variables(stage, start, scope);
         }
         self.add_pipeline_statement(&stages_without_scripts, strongest_file_use, scope);
+        // The variables that `ssh manager 'TAG=1; ./up.sh'` sets end with the remote shell.
         if matches!(stages, [only] if has_script_for_other_shell(only)) {
             self.end_subshell(start);
         }
@@ -416,20 +417,21 @@ fn has_script_for_other_shell(command: &SimpleCommand) -> bool {
 }
 
 /// Classifies how a program uses the files among its arguments. `exports_output` says that its output becomes
-/// variables.
+/// variables, as it does inside `export $(…)`. Each variant of [`FileUse`] has an example.
 fn classify_file_use(program: &str, arguments: &[String], exports_output: bool) -> FileUse {
     // `pip install x` gets a package instead of a file, and `TAG := 1` is an assignment in another language.
-    let is_unknown = arguments.first().is_some_and(|it| it != "install" && !it.ends_with('='))
-        && !exports_arguments(program)
-        && !only_reads(program, arguments);
-    if !is_unknown {
+    let may_get_files = arguments.first().is_some_and(|it| it != "install" && !it.ends_with('='));
+    let is_unknown_program =
+        may_get_files && !exports_arguments(program) && !only_reads(program, arguments);
+    if !is_unknown_program {
         return if exports_output { FileUse::LoadsVariables } else { FileUse::Reads };
     }
 
-    // A wrapper can add variables, as in `with-settings live.conf -- docker stack deploy`.
-    let before_docker = arguments.windows(2).position(|it| it == ["docker", "stack"]);
+    // A wrapper can add variables, as in `with-settings live.conf -- docker stack deploy`. One without a word of its
+    // own, as in `retry 3 docker stack deploy`, names nothing to take them from.
+    let docker_index = arguments.windows(2).position(|it| it == ["docker", "stack"]);
     let is_wrapper =
-        before_docker.is_some_and(|at| arguments[..at].concat().contains(char::is_alphabetic));
+        docker_index.is_some_and(|index| arguments[..index].concat().contains(char::is_alphabetic));
     // `sed`, `envsubst` and `xargs` only pass on the variables in their input, as in `export $(xargs < .env)`.
     let is_filter = matches!(
         ProgramAction::of(program),

@@ -43,7 +43,8 @@ impl ScriptOutline {
             let mut sources = Sources::default();
             let id = sources.add(file, rest);
             let document = yaml::parse(id, rest);
-            if !document.guessed.is_empty() {
+            let has_syntax_errors = !document.guessed.is_empty();
+            if has_syntax_errors {
                 break;
             }
             self.add_document(&document.root, |offset| {
@@ -58,25 +59,26 @@ impl ScriptOutline {
         self.add_lines(rest, &StatementScope::default());
     }
 
-    /// Adds the jobs of a YAML document, and the entries that apply to all. `line_at` takes a byte offset.
+    /// Adds the jobs of a YAML document, and the entries that apply to all jobs, such as a top-level `env:`. `line_at`
+    /// converts a byte offset in the document to a line of the file.
     fn add_document(&mut self, root: &Node, line_at: impl Fn(usize) -> usize) {
-        let all = StatementScope::default();
-        let Some(map) = root.as_map() else { return self.add_node(root, "", &all, 0) };
+        let all_jobs = StatementScope::default();
+        // An Ansible playbook is a list, and has no jobs.
+        let Some(map) = root.as_map() else { return self.add_node(root, "", &all_jobs, 0) };
 
         for entry in &map.entries {
-            let jobs = match (entry.key.text.as_str(), entry.node.as_map()) {
-                ("jobs" | "tasks", Some(jobs)) => &jobs.entries[..],
+            match (entry.key.text.as_str(), entry.node.as_map()) {
+                // A GitHub workflow or a Taskfile.
+                ("jobs" | "tasks", Some(jobs)) => {
+                    for job in &jobs.entries {
+                        self.add_yaml_job(&job.key.text, &job.node, line_at(job.key.span.start()));
+                    }
+                }
                 // GitLab's jobs are top-level keys. The `runs:` of a composite GitHub action only looks like one.
                 (key, Some(job)) if key != "runs" && is_job_or_step(job) => {
-                    std::slice::from_ref(entry)
+                    self.add_yaml_job(key, &entry.node, line_at(entry.key.span.start()));
                 }
-                (key, _) => {
-                    self.add_node(&entry.node, key, &all, 0);
-                    continue;
-                }
-            };
-            for job in jobs {
-                self.add_yaml_job(&job.key.text, &job.node, line_at(job.key.span.start()));
+                (key, _) => self.add_node(&entry.node, key, &all_jobs, 0),
             }
         }
     }
@@ -84,22 +86,15 @@ impl ScriptOutline {
     /// Adds a job that starts at `line`, with its statements and its references to other jobs.
     fn add_yaml_job(&mut self, name: &str, job: &Node, line: usize) {
         let text = node_text(job);
-        let refers_to_job = |line: &&str| {
-            ["needs.", "extends:", "task:", "deps:"].iter().any(|it| line.contains(it))
-        };
-
         // In GitLab, any job can extend a hidden job such as `.base`, and a `dotenv` report passes variables to all
         // later jobs. So both apply to every job.
-        let scope =
-            if name.starts_with('.') || text.contains("reports:") && text.contains("dotenv:") {
-                StatementScope::default()
-            } else {
-                self.add_job(
-                    name,
-                    line,
-                    text.lines().filter(refers_to_job).collect::<Vec<_>>().join(" "),
-                )
-            };
+        let is_hidden = name.starts_with('.');
+        let has_dotenv_report = text.contains("reports:") && text.contains("dotenv:");
+        let scope = if is_hidden || has_dotenv_report {
+            StatementScope::default()
+        } else {
+            self.add_job(name, line, text_naming_other_jobs(&text))
+        };
         self.add_node(job, "", &scope, 0);
     }
 
@@ -189,6 +184,7 @@ impl ScriptOutline {
     /// Adds a GitHub step with `uses:` as a command. If the step has an `id`, its outputs count as computed from its
     /// inputs.
     fn add_action(&mut self, action: &str, step: &Node, scope: &StatementScope) {
+        // The `script` of an action is code, which `add_node` adds command by command.
         let inputs = step.get("with").filter(|it| it.get("script").is_none());
         let inputs = inputs.map(node_text).unwrap_or_default();
         if let Some(id) = step.get("id").and_then(Node::as_text) {
@@ -207,6 +203,13 @@ impl ScriptOutline {
             scope,
         );
     }
+}
+
+/// Returns the lines of a job that refer to other jobs, such as `extends: .base`, joined by spaces.
+fn text_naming_other_jobs(job_text: &str) -> String {
+    let refers_to_job =
+        |line: &&str| ["needs.", "extends:", "task:", "deps:"].iter().any(|it| line.contains(it));
+    job_text.lines().filter(refers_to_job).collect::<Vec<_>>().join(" ")
 }
 
 fn is_job_or_step(map: &Map) -> bool {
@@ -231,8 +234,9 @@ fn node_text_at_depth(node: &Node, depth: usize) -> String {
             let entries =
                 map.entries.iter().filter(|it| !METADATA_KEYS.contains(&it.key.text.as_str()));
             entries
-                .map(|it| {
-                    ["\n", &it.key.text, ": ", &node_text_at_depth(&it.node, depth + 1)].concat()
+                .map(|entry| {
+                    let value = node_text_at_depth(&entry.node, depth + 1);
+                    ["\n", &entry.key.text, ": ", &value].concat()
                 })
                 .collect()
         }
@@ -243,18 +247,27 @@ fn node_text_at_depth(node: &Node, depth: usize) -> String {
 /// Rewrites `{{ x }}`, GitLab's `$[[ x ]]` and `<< parameters.x >>` in GitHub's form `${{ … }}`, which the shell parser
 /// reads as one word.
 pub(super) fn normalize_template_expressions(text: &str) -> String {
-    let mut text = text.replace("${{", "{{");
-    for (open, close) in [("$[[", "]]"), ("<< p", ">>"), ("{{", "}}")] {
-        let mut pieces = text.split(open);
-        let mut done = pieces.next().unwrap_or_default().to_owned();
-        for piece in pieces {
-            match piece.split_once(close) {
-                Some((inner, after)) if open == "{{" => done.extend(["${{", inner, "}}", after]),
-                Some((inner, after)) => done.extend(["{{", inner, "}}", after]),
-                None => done.extend([open, piece]),
-            }
+    // All forms become `{{ … }}` first, so that each gets exactly one `$`.
+    let text = text.replace("${{", "{{");
+    let text = replace_delimiters(&text, ["$[[", "]]"], ["{{", "}}"]);
+    // The `p` of `parameters` tells the expression from a here-document such as `<< END`.
+    let text = replace_delimiters(&text, ["<< p", ">>"], ["{{", "}}"]);
+    replace_delimiters(&text, ["{{", "}}"], ["${{", "}}"])
+}
+
+/// Replaces each pair of `open` and `close` in `text`. An `open` that is not closed before the next one stays.
+fn replace_delimiters(
+    text: &str,
+    [open, close]: [&str; 2],
+    [new_open, new_close]: [&str; 2],
+) -> String {
+    let mut pieces = text.split(open);
+    let mut replaced = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        match piece.split_once(close) {
+            Some((inner, after)) => replaced.extend([new_open, inner, new_close, after]),
+            None => replaced.extend([open, piece]),
         }
-        text = done;
     }
-    text
+    replaced
 }
