@@ -113,26 +113,33 @@ impl ChainFile {
         })
     }
 
-    /// Adds the jobs that `call` names, and the jobs that they depend on. Returns those that were not yet in the chain.
+    /// Adds the jobs that `call` names in either version of the file, and the jobs that they depend on. Returns those
+    /// that were not yet in the chain.
+    ///
+    /// For the call `make deploy` and the rule `deploy: build`, these are `deploy` and `build`.
     fn add_called_jobs(&mut self, versions: &FileVersions, call: &str) -> BTreeSet<Arc<str>> {
         let old = versions.old_outline();
         let new = versions.outline();
-        let lacks = |outline: &ScriptOutline, name: &str| {
-            outline.jobs_named_in(name).all(|it| *it.name != *name)
+        let has_job = |outline: &ScriptOutline, name: &str| {
+            outline.jobs_named_in(name).any(|job| *job.name == *name)
         };
 
         let mut added = BTreeSet::new();
-        let mut pending = vec![call];
-        let mut removed = old.jobs.iter().filter(|it| lacks(new, &it.name));
-        while let Some(call) = pending.pop() {
-            let jobs = versions.outlines().iter().flat_map(|it| it.jobs_named_in(call));
-            for job in jobs.filter(|it| !self.jobs.contains(&it.name)).collect::<Vec<_>>() {
+        let mut pending_calls = vec![call];
+        let mut removed_jobs = old.jobs.iter().filter(|job| !has_job(new, &job.name));
+        while let Some(call) = pending_calls.pop() {
+            let called = versions.outlines().iter().flat_map(|it| it.jobs_named_in(call));
+            let unvisited: Vec<_> = called.filter(|job| !self.jobs.contains(&job.name)).collect();
+            for job in unvisited {
                 self.jobs.insert(Arc::clone(&job.name));
                 added.insert(Arc::clone(&job.name));
-                pending.push(&job.prerequisites);
-                // A new job may be an old one under another name.
-                if lacks(old, &job.name) {
-                    pending.extend(removed.by_ref().map(|it| &*it.name));
+                pending_calls.push(&job.prerequisites);
+
+                // A new job may be a removed one under another name. The first new job uses up `removed_jobs`, so they
+                // are queued only once.
+                let is_new_job = !has_job(old, &job.name);
+                if is_new_job {
+                    pending_calls.extend(removed_jobs.by_ref().map(|removed| &*removed.name));
                 }
             }
         }
@@ -343,14 +350,17 @@ impl ChangeReach {
         // Skip the program, and a wrapped `docker stack deploy`, whose words could match a directory such as `deploy/`.
         let words = statement.paths.iter().skip(1).take_while(|it| *it != "docker");
         // In a substitution, a directory needs a slash. `$(cd scripts/ && pwd)` reads no files.
-        let directories =
-            words.filter(|it| !is_substitution || it.contains('/') && !statement.runs("cd"));
+        let may_be_read_as_directory =
+            |word: &&String| !is_substitution || (word.contains('/') && !statement.runs("cd"));
 
         let mut found = Vec::new();
-        for directory in directories {
-            for folder in ["", path::folder(script)].map(|it| path::join(it, directory) + "/") {
-                let later = self.changed.range(folder.clone()..);
-                found.extend(later.take_while(|it| it.starts_with(&folder)).cloned());
+        for directory in words.filter(may_be_read_as_directory) {
+            // The command can run at the root, or in the directory of the script.
+            for working_directory in ["", path::folder(script)] {
+                let prefix = path::join(working_directory, directory) + "/";
+                // `self.changed` is sorted, so the paths with this prefix are adjacent.
+                let from_prefix = self.changed.range(prefix.clone()..);
+                found.extend(from_prefix.take_while(|it| it.starts_with(&prefix)).cloned());
             }
         }
         found
@@ -430,9 +440,10 @@ impl ChangeReach {
             return Vec::new();
         }
 
-        let known = written.trim_start_matches('/').split('*').max_by_key(|it| it.len());
-        let known = memchr::memmem::Finder::new(known.unwrap_or_default());
-        self.files().filter(|it| known.find(it.as_bytes()).is_some()).collect()
+        let literal_parts = written.trim_start_matches('/').split('*');
+        let longest_part = literal_parts.max_by_key(|it| it.len()).unwrap_or_default();
+        let finder = memchr::memmem::Finder::new(longest_part);
+        self.files().filter(|file| finder.find(file.as_bytes()).is_some()).collect()
     }
 }
 

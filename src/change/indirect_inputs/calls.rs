@@ -24,7 +24,8 @@ struct CallSignature<'a> {
 }
 
 impl ChangeReach {
-    /// Whether the change edits a command of `script` that calls a deploy script, and that was not followed.
+    /// Whether the change edits or adds a call of a deploy script that discovery has not followed, as when
+    /// `ssh manager "./up.sh shop"` in `script` becomes `ssh manager "./up.sh market"`.
     pub(super) fn has_changed_call(&self, script: &str) -> bool {
         if self.runs.contains(script) || self.is_sample_or_unused(script) {
             return false;
@@ -37,9 +38,13 @@ impl ChangeReach {
             return false;
         }
 
+        let old_calls = self.unfollowed_calls(script, versions.old_outline());
         // A first call is just another way to start the deploy that we know.
-        let old = self.unfollowed_calls(script, versions.old_outline());
-        !old.is_empty() && !self.unfollowed_calls(script, versions.outline()).is_subset(&old)
+        if old_calls.is_empty() {
+            return false;
+        }
+        let new_calls = self.unfollowed_calls(script, versions.outline());
+        !new_calls.is_subset(&old_calls)
     }
 
     /// Whether `script` has a deploy command whose stack file was not found.
@@ -91,10 +96,10 @@ impl ChangeReach {
         }
 
         self.referenced_paths(script, statement).files.iter().any(|callee| {
-            if self.runs.contains(callee)
-                || self.deploy_scripts.contains(callee)
-                    && detect_script_format(callee) == Some(ScriptFormat::Shell)
-            {
+            let deploys_whenever_run = self.runs.contains(callee)
+                || (self.deploy_scripts.contains(callee)
+                    && detect_script_format(callee) == Some(ScriptFormat::Shell));
+            if deploys_whenever_run {
                 return true;
             }
             // `make test` uses the same Makefile as `make deploy`.

@@ -215,6 +215,7 @@ impl ChangeReach {
         // A file that the user has excluded is never reported.
         let excluded = project.left_out.iter().filter(|it| it.reason == Reason::Excluded);
         let excluded: BTreeSet<_> = excluded.map(|it| &it.path).collect();
+        // A file keeps the first reason that it gets, so the order of the loops below matters.
         let mut found = BTreeMap::new();
         let mut add = |path: PathBuf, reason: UncheckedReason| {
             let file = project.relative(&path);
@@ -240,6 +241,8 @@ impl ChangeReach {
                 add(self.root.join(file), UncheckedReason::Obstacle(reason));
             }
         }
+
+        // As for a known deploy, an edit of `VERSION` matters if the script has `export TAG=$(cat VERSION)`.
         for deploy in unfollowed_deploys {
             let command = format!("{}:{}", deploy.script, deploy.line);
             for (path, _) in self.of_deploy(&self.unknowns_of(deploy)) {
@@ -247,6 +250,8 @@ impl ChangeReach {
                 add(path, UncheckedReason::Obstacle(reason));
             }
         }
+
+        // As when `ssh manager "./up.sh shop"` becomes `ssh manager "./up.sh market"`.
         for script in self.changed_scripts.iter().filter(|it| self.has_changed_call(it)) {
             let effect = "It affects the arguments of a deploy script".to_owned();
             add(self.root.join(script), UncheckedReason::Effect(effect));
@@ -267,10 +272,11 @@ impl ChangeReach {
             && is_stack_template(file, &self.text(self.base.later(), file))
     }
 
-    /// Describes a deploy command whose stack could not be loaded.
+    /// Lists what is unknown about a deploy command whose stack could not be loaded, such as
+    /// `render | docker stack deploy -c - shop`. The files that the command reads are treated as its stack files.
     fn unknowns_of(&self, gap: &DeployGap) -> DeployUnknowns {
         // An input that contains `image:` is probably the template of the stack, so its variables are traced.
-        let texts: Vec<_> = gap
+        let templates: Vec<_> = gap
             .reads
             .iter()
             .map(|it| self.text(self.base.later(), it))
@@ -281,7 +287,7 @@ impl ChangeReach {
             deploy_command: Some((gap.script.clone(), gap.line)),
             runs: gap.runs.clone(),
             stack_files: gap.reads.iter().cloned().collect(),
-            variables: texts.iter().flat_map(|it| referenced_variables(it)).collect(),
+            variables: templates.iter().flat_map(|it| referenced_variables(it)).collect(),
             generated_files: gap.products.clone(),
             is_stack_source_unknown: gap.reads.is_empty(),
             ..DeployUnknowns::default()
@@ -291,19 +297,24 @@ impl ChangeReach {
     /// Returns the changed files that might set a variable even if no command refers to them, such as `.envrc`.
     fn changed_settings(&self) -> &[Arc<FileVersions>] {
         self.changed_settings.get_or_init(|| {
-            let files = self.changed.iter().filter(|file| {
-                let is_known =
+            let candidates = self.changed.iter().filter(|file| {
+                let belongs_to_known_deploy =
                     self.env_files.contains(*file) || self.deploy_scripts.contains(*file);
-                !is_known && !is_application_file(file) && !self.is_sample_or_unused(file)
+                !belongs_to_known_deploy
+                    && !is_application_file(file)
+                    && !self.is_sample_or_unused(file)
             });
 
             // The variables of a script such as `bench.sh` stay in its process. They matter only if the script might
             // contain a deploy command that we did not recognize.
-            let may_set = |it: &Arc<FileVersions>| {
-                !it.is_script || it.text().contains("deploy") || it.text().contains("stack")
+            let may_reach_deploy = |file: &Arc<FileVersions>| {
+                !file.is_script || file.text().contains("deploy") || file.text().contains("stack")
             };
-            let files = files.map(|it| self.versions(it)).filter(may_set);
-            files.filter(|it| it.is_changed() && !it.is_container_manifest).collect()
+            candidates
+                .map(|file| self.versions(file))
+                .filter(may_reach_deploy)
+                .filter(|file| file.is_changed() && !file.is_container_manifest)
+                .collect()
         })
     }
 
@@ -333,10 +344,14 @@ impl ChangeReach {
             all
         });
 
-        let wanted = FxBuildHasher.hash_one(name);
-        let later = by_name[by_name.partition_point(|(hash, _)| *hash < wanted)..].iter();
-        let found = later.take_while(move |(hash, _)| *hash == wanted);
-        found.filter_map(|(_, at)| self.files().nth(*at)).filter(move |it| path::name(it) == name)
+        let wanted_hash = FxBuildHasher.hash_one(name);
+        let first_match = by_name.partition_point(|(hash, _)| *hash < wanted_hash);
+        by_name[first_match..]
+            .iter()
+            .take_while(move |(hash, _)| *hash == wanted_hash)
+            .filter_map(|(_, index)| self.files().nth(*index))
+            // Different names can have the same hash.
+            .filter(move |file| path::name(file) == name)
     }
 
     /// Reads a file without its byte order mark and carriage returns. An unreadable or oversized file gives an empty

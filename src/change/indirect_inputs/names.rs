@@ -33,29 +33,33 @@ pub(super) fn referenced_variables(text: &str) -> Vec<String> {
 
 /// Adds the names after each `$`. `$(A)` can be a function of a shell or a variable of Make, so it counts as both.
 fn add_shell_references(text: &str, found: &mut Vec<String>) {
-    for after in text.split('$').skip(1) {
-        let inner = after.strip_prefix(['{', '(']).unwrap_or(after);
-        let (name, rest) =
-            inner.split_at(inner.find(|it| !is_in_name(it) && it != '.').unwrap_or(inner.len()));
+    for after_dollar in text.split('$').skip(1) {
+        let inner = after_dollar.strip_prefix(['{', '(']).unwrap_or(after_dollar);
+        let name_end = inner.find(|it| !is_in_name(it) && it != '.').unwrap_or(inner.len());
+        let (dotted_name, rest) = inner.split_at(name_end);
 
-        let is_call = after.starts_with('(');
-        if is_call {
-            found.push(format!("{name}()"));
+        let may_be_call = after_dollar.starts_with('(');
+        if may_be_call {
+            found.push(format!("{dotted_name}()"));
         }
-        if !is_call || rest.starts_with(')') {
+        // With arguments, as in `$(version web)`, it can only be a call.
+        let may_be_variable = !may_be_call || rest.starts_with(')');
+        if may_be_variable {
             // `${var.size}` refers to `size`, but `$NAME.yml` refers to `NAME`.
-            let keys = name.split('.').take(if after.starts_with('{') { 3 } else { 1 });
-            found.extend(keys.last().map(str::to_owned));
+            let max_keys = if after_dollar.starts_with('{') { 3 } else { 1 };
+            let last_key = dotted_name.split('.').take(max_keys).last();
+            found.extend(last_key.map(str::to_owned));
         }
     }
 }
 
-/// Adds the names in each `{{ … }}`.
+/// Adds the names in each `{{ … }}`, such as `size` for `${{ fromJSON(matrix.size) }}`.
 fn add_expression_references(text: &str, found: &mut Vec<String>) {
     let expressions = text.split("{{").skip(1).filter_map(|it| it.split_once("}}"));
     let paths = expressions
         .flat_map(|(inner, _)| inner.split(|it| !is_in_name(it) && !"-.'(".contains(it)));
 
+    // The name of a function, such as `fromJSON(`, is not a variable.
     for path in paths.filter_map(|it| it.rsplit('(').next()) {
         match path.split('.').collect::<Vec<_>>()[..] {
             // These are literals, such as `'live'` and `3`.
@@ -73,10 +77,12 @@ fn add_expression_references(text: &str, found: &mut Vec<String>) {
 /// Returns the words that may be paths, with each variable replaced by `*`. A default such as the one in
 /// `${FILE:-live.env}` is kept.
 pub(super) fn paths(text: &str) -> Vec<String> {
+    /// Matches `${{ a }}`, `{{ a }}`, `${A}`, `{A}`, `$(A)` and `$A`. A `${…}` with a dot might hold a file name, and
+    /// does not match.
     static VARIABLE: LazyLock<Option<Regex>> = LazyLock::new(|| {
         Regex::new(r"\$?\{\{[^{}(]*\}\}|\$\{[^{}.]*\}|(?-u:\{\w+\}|\$\(\w+\)|\$\w+)").ok()
     });
-    let plain = if text.contains(['$', '{'])
+    let with_wildcards = if text.contains(['$', '{'])
         && let Some(variable) = &*VARIABLE
     {
         variable.replace_all(text, "*").replace('"', "")
@@ -85,7 +91,7 @@ pub(super) fn paths(text: &str) -> Vec<String> {
     };
 
     let is_in_path = |it: char| it.is_alphanumeric() || matches!(it, '_' | '.' | '/' | '*' | '-');
-    plain
+    with_wildcards
         .split(|it| !is_in_path(it))
         .map(without_path_prefix)
         .filter(|it| (2..200).contains(&it.len()) && !it.contains("**"))

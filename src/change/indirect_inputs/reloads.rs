@@ -96,7 +96,10 @@ impl ScriptedReloads {
             .flat_map(|it| words(&it.text))
             .filter_map(|(_, word)| {
                 // A request such as `curl localhost:9090/-/reload` names the service by its published port.
-                let by_port = || publisher(word, stack).filter(|_| kind == ReloadKind::Request);
+                let by_port = || match kind {
+                    ReloadKind::Request => publisher(word, stack),
+                    ReloadKind::Restart | ReloadKind::Signal => None,
+                };
                 stack.service(without_stack_prefix(word, stack_name)).or_else(by_port)
             })
             .collect();
@@ -113,8 +116,9 @@ impl ScriptedReloads {
 /// Returns the service that publishes a port, such as the `9090` of `localhost:9090`.
 fn publisher<'s>(word: &str, stack: &'s Stack) -> Option<&'s Named<Service>> {
     let number: u32 = word.parse().ok()?;
-    let is_it = |port: &Port| port.published.as_ref().is_some_and(|it| it.value == number);
-    stack.services.iter().find(|service| service.ports.iter().any(is_it))
+    let publishes_number =
+        |port: &Port| port.published.as_ref().is_some_and(|it| it.value == number);
+    stack.services.iter().find(|service| service.ports.iter().any(publishes_number))
 }
 
 /// Returns `web` for `shop_web`, and for the `_web` that follows `${STACK}`.
@@ -143,14 +147,17 @@ fn reload_kind(command: &ParsedCommand, statement: &Statement) -> Option<ReloadK
     // The remaining commands act on a container. That of a task has a random name, so the command must look it up, as
     // with `$(docker ps -q …)` or `xargs`. `docker restart shop_web` finds none, and neither does Compose.
     let looks_up_container = statement.text.contains(['$', '`']) || statement.runs("xargs");
-    if !looks_up_container || has(&["compose"]) || command.program() == "docker-compose" {
+    let is_compose = has(&["compose"]) || command.program() == "docker-compose";
+    if !looks_up_container || is_compose {
         return None;
     }
 
     // As in `docker kill -s HUP "$id"` and `docker exec "$id" nginx -s reload`.
     let names_signal =
         command.arguments().iter().any(|it| it.starts_with("-s") || it.starts_with("--signal"));
-    if has(&["kill"]) && names_signal || has(&["exec"]) && has(&["kill", "reload", "graceful"]) {
+    let sends_signal = has(&["kill"]) && names_signal;
+    let reloads_from_inside = has(&["exec"]) && has(&["kill", "reload", "graceful"]);
+    if sends_signal || reloads_from_inside {
         return Some(ReloadKind::Signal);
     }
     // A plain `docker kill` counts as a restart, because Swarm normally replaces the task.

@@ -35,20 +35,18 @@ impl ChangeReach {
             return None;
         }
 
-        let first_in = |tree: &dyn Files| {
+        let first_broken_line_in = |tree: &dyn Files| {
             let path = self.root.join(file);
             let bytes = read::if_readable(tree.read_hint(&path), &path)?;
-            // A carriage return does no harm at the end of a comment, except in the `#!` line.
-            let breaks =
-                |line: &str| line.starts_with("#!") || without_comment(line).trim() == line.trim();
-            String::from_utf8_lossy(&bytes)
-                .split('\n')
-                .position(|line| line.ends_with('\r') && breaks(line))
+            String::from_utf8_lossy(&bytes).split('\n').position(has_harmful_carriage_return)
         };
-        let index = first_in(self.base.later())?;
+        let index = first_broken_line_in(self.base.later())?;
+        let was_already_broken = first_broken_line_in(&*self.base).is_some();
         // With `core.autocrlf`, only the work tree has CRLF, and the server gets a script that works.
-        (first_in(&*self.base).is_none() && is_stored_with_cr(&self.root, file))
-            .then_some(index + 1)
+        if was_already_broken || !is_stored_with_cr(&self.root, file) {
+            return None;
+        }
+        Some(index + 1)
     }
 
     /// Returns the one-based line of a merge conflict marker or a shell syntax error in a changed file.
@@ -59,23 +57,29 @@ impl ChangeReach {
             return None;
         }
         if let Some(index) = conflict::first_line(text) {
-            // The stacks that it still deploys have a finding for that.
-            return (!self.is_of_known_deploy(file)).then_some(index + 1);
+            // The stacks that it still deploys have a finding for the conflict.
+            let is_reported_elsewhere = self.is_of_known_deploy(file);
+            return if is_reported_elsewhere { None } else { Some(index + 1) };
         }
         if self.sourced.contains(file) || detect_script_format(file) == Some(ScriptFormat::Shell) {
             return syntax_error(file, text);
         }
+
+        // What remains are files with embedded scripts, such as pipelines and Makefiles.
+        let may_deploy = versions.is_script && versions.any(mentions_deploy);
         // The steps of a workflow with `shell: pwsh` do not use POSIX syntax.
-        if !versions.is_script || !versions.any(mentions_deploy) || text.contains("pwsh") {
+        if !may_deploy || text.contains("pwsh") {
             return None;
         }
 
         // The commands of a job might be written for another shell, so errors count only if their number has grown.
         let errors = errors_near_deploys(versions.outline());
         let old_errors = errors_near_deploys(versions.old_outline());
-        errors.get(old_errors.len()).map(|it| it.line(text))
+        let first_additional_error = errors.get(old_errors.len())?;
+        Some(first_additional_error.line(text))
     }
 
+    /// Whether discovery has found that a file contains a deploy command, starts a deploy, or is sourced by one.
     fn is_of_known_deploy(&self, file: &str) -> bool {
         self.deploy_scripts.contains(file)
             || self.runs.contains(file)
@@ -95,10 +99,17 @@ impl ChangeReach {
             return true;
         }
 
+        // A run is a file with an optional job, such as `deploy.sh` or `Makefile release`.
         let runs = self.runs.iter().map(|it| it.split_once(' ').unwrap_or((it, "")));
         let entry_points = runs.map(|(script, job)| (script.to_owned(), job.to_owned())).collect();
         self.call_chain(&entry_points).files.contains_key(file)
     }
+}
+
+/// Whether a line ends in a carriage return that the shell takes for a part of the last word.
+fn has_harmful_carriage_return(line: &str) -> bool {
+    // A carriage return does no harm at the end of a comment, except in the `#!` line.
+    line.ends_with('\r') && (line.starts_with("#!") || without_comment(line).trim() == line.trim())
 }
 
 /// Returns the syntax errors of the jobs or targets that deploy.

@@ -101,26 +101,31 @@ struct Readers {
 }
 
 impl Readers {
-    /// Returns the input of the deploy that a definition of `dependency` leads to, or `None` if its `audience` has no
-    /// reader.
+    /// Returns the input of the deploy that a definition of `dependency` leads to. If the stack uses `${TAG}` and a
+    /// script has `TAG=$version`, that is `TAG` for a definition of either variable.
+    ///
+    /// `audience` is what can see the definition, or `None` if anything might. Returns `None` if no reader can see it.
     fn input_behind(
         &self,
         dependency: &TracedDependency,
         audience: Option<&Audience>,
     ) -> Option<TracedDependency> {
-        let is_input = match dependency {
+        let is_visible_to_deploy = audience.is_none_or(|it| it.has_deploy);
+        let is_input_itself = match dependency {
             TracedDependency::Variable(name) => {
-                self.stack_variables.contains(name) && audience.is_none_or(|it| it.has_deploy)
+                self.stack_variables.contains(name) && is_visible_to_deploy
             }
+            // If no statement has added it to the work list, the search has started from it.
             _ => !self.by_dependency.contains_key(dependency),
         };
-        if is_input {
+        if is_input_itself {
             return Some(dependency.clone());
         }
 
-        let mut readers = self.by_dependency.get(dependency)?.iter();
-        let (_, input) = readers
-            .find(|(reader, _)| audience.is_none_or(|it| it.statements.contains(*reader)))?;
+        let is_visible_to =
+            |reader: &StatementId| audience.is_none_or(|it| it.statements.contains(reader));
+        let readers = self.by_dependency.get(dependency)?;
+        let (_, input) = readers.iter().find(|&(reader, _)| is_visible_to(reader))?;
         Some(input.clone())
     }
 }
@@ -287,20 +292,32 @@ impl<'a> Trace<'a> {
         }
 
         let reach = self.reach;
+        // The env files of this deploy are entry points, so an env file that gets here belongs to another stack.
+        if reach.env_files.contains(file) {
+            return true;
+        }
+
         let name = path::name(file);
         // In a loop over stacks, `$stack/settings.conf` matches a file of each one. Only this stack's copy matters.
         let has_own_copy = || {
             let folder = self.unknowns.stack_files.first().map_or("", |it| path::folder(it));
             reach.overview.files.binary_search(&[folder, "/", name].concat()).is_ok()
         };
+        if self.is_beside_other_stack(file) && (!usage.is_shared || has_own_copy()) {
+            return true;
+        }
 
-        // The env files of this deploy are entry points, so an env file that gets here belongs to another stack.
-        reach.env_files.contains(file)
-            || self.is_beside_other_stack(file) && (!usage.is_shared || has_own_copy())
-            // A script that deploys another stack keeps its variables to itself.
-            || reach.deploy_scripts.contains(file) && detect_script_format(file) == Some(ScriptFormat::Shell)
-            || ["example", "sample"].iter().any(|it| name.contains(it))
-            || (is_application_file(file) || detect_script_format(file) == Some(ScriptFormat::Document)) && !reach.changed.contains(file)
+        // A script that deploys another stack keeps its variables to itself.
+        let deploys_other_stack = reach.deploy_scripts.contains(file)
+            && detect_script_format(file) == Some(ScriptFormat::Shell);
+        let is_sample = ["example", "sample"].iter().any(|it| name.contains(it));
+        if deploys_other_stack || is_sample {
+            return true;
+        }
+
+        let is_application_or_document =
+            is_application_file(file) || detect_script_format(file) == Some(ScriptFormat::Document);
+        is_application_or_document && !reach.changed.contains(file)
     }
 
     /// Whether a file is in the directory of another stack, as `blog/live.env` is for a deploy of `shop/stack.yml`.
@@ -364,7 +381,10 @@ impl<'a> Trace<'a> {
         }
     }
 
-    /// Runs the search. It starts again if it finds a reader for an assignment that it has already skipped.
+    /// Traces `stack_variables` and the deploy's other unknowns through `chain_files`.
+    ///
+    /// An assignment such as `local version=1` is skipped if no known reader can see it, but the same round can find
+    /// such a reader later. The search then starts again, with the readers that it has found so far.
     fn trace_dependencies(
         &mut self,
         stack_variables: &BTreeSet<String>,
@@ -375,19 +395,23 @@ impl<'a> Trace<'a> {
 
         for round in 0..=MAX_ROUNDS {
             self.trace_once(stack_variables, chain_files);
-            let mut skipped = self.skipped.iter();
-            if skipped.all(|(variable, audience)| {
-                self.readers.input_behind(variable, Some(audience)).is_none()
-            }) {
+            if !self.has_skipped_visible_assignment() {
                 return;
             }
 
-            *self = Self {
-                readers: std::mem::take(&mut self.readers),
-                visibility: self.visibility.take().filter(|_| round + 1 < MAX_ROUNDS),
-                ..Self::new(self.reach, self.unknowns)
-            };
+            // The last round counts all assignments, so that it cannot miss one.
+            let is_next_round_last = round + 1 >= MAX_ROUNDS;
+            let visibility = if is_next_round_last { None } else { self.visibility.take() };
+            let readers = std::mem::take(&mut self.readers);
+            *self = Self { readers, visibility, ..Self::new(self.reach, self.unknowns) };
         }
+    }
+
+    /// Whether a reader has been found for an assignment that this round skipped.
+    fn has_skipped_visible_assignment(&self) -> bool {
+        self.skipped.iter().any(|(variable, audience)| {
+            self.readers.input_behind(variable, Some(audience)).is_some()
+        })
     }
 
     /// Fills the work list with `stack_variables` and the deploy's other unknowns, and traces each
@@ -500,12 +524,18 @@ impl<'a> Trace<'a> {
                 continue;
             };
 
-            let is_variable = matches!(dependency, TracedDependency::Variable(_));
-            let visibility = self.visibility.as_mut().filter(|_| is_variable);
-            let audience =
-                visibility.and_then(|it| it.audience(statement, outline, &file.path, usage));
+            // Only a variable has a limited audience. Anything might read a file that the statement writes.
+            let audience = match (dependency, &mut self.visibility) {
+                (TracedDependency::Variable(_), Some(visibility)) => {
+                    visibility.audience(statement, outline, &file.path, usage)
+                }
+                _ => None,
+            };
             let Some(input) = self.readers.input_behind(dependency, audience.as_deref()) else {
-                self.skipped.extend(audience.map(|it| (dependency.clone(), it)));
+                // A reader might still turn up, which `trace_dependencies` checks after this round.
+                if let Some(audience) = audience {
+                    self.skipped.push((dependency.clone(), audience));
+                }
                 continue;
             };
 
@@ -564,13 +594,17 @@ impl<'a> Trace<'a> {
 
     /// Whether a statement of `script` might concern this deploy. `render blog.yml` does not concern `shop.yml`.
     fn concerns_deploy(&self, script: &str, statement: &Statement) -> bool {
-        let named = &self.reach.referenced_paths(script, statement).stacks;
-        let is_named = |own: &String| {
-            named
-                .iter()
-                .any(|it| own.ends_with(it) && Path::new(own).ends_with(it) || it.ends_with(own))
+        let named_stacks = &self.reach.referenced_paths(script, statement).stacks;
+        let is_named = |own_file: &String| {
+            named_stacks.iter().any(|named| {
+                // `stack.yml` can mean `shop/stack.yml`. Comparing strings first saves the slower comparison of paths.
+                let is_shorter_path =
+                    own_file.ends_with(named) && Path::new(own_file).ends_with(named);
+                // A longer path, such as `/srv/repo/shop/stack.yml`, can mean it too.
+                is_shorter_path || named.ends_with(own_file)
+            })
         };
-        named.is_empty()
+        named_stacks.is_empty()
             || self.unknowns.is_stack_source_unknown
             || self.unknowns.stack_files.iter().any(is_named)
     }
@@ -682,10 +716,12 @@ impl<'a> Trace<'a> {
             files.retain(|(file, _)| !file.path.ends_with(callee));
         }
 
-        for (helper, own) in files.clone().into_iter().filter(|(it, _)| it.is_script) {
-            let statements = helper.outline().statements.iter().filter(|it| own.includes(it));
-            for named in statements.map(|it| reach.referenced_paths(&helper.path, it)) {
-                let changed = named.files.iter().filter(|it| reach.changed.contains(*it));
+        let named_scripts: Vec<_> =
+            files.iter().copied().filter(|(file, _)| file.is_script).collect();
+        for (script, usage) in named_scripts {
+            for statement in script.outline().statements.iter().filter(|it| usage.includes(it)) {
+                let referenced = reach.referenced_paths(&script.path, statement);
+                let changed = referenced.files.iter().filter(|it| reach.changed.contains(*it));
                 files.extend(changed.filter_map(find_in_chain));
             }
         }

@@ -31,14 +31,18 @@ pub(crate) struct FileVersions {
 }
 
 impl FileVersions {
+    /// Classifies the file at `path` from its text before and after the change.
+    ///
     /// `old` is `None` if the file has not changed. A file in which only comments differ also counts as unchanged.
     pub(crate) fn new(path: &str, old: Option<String>, new: String) -> Self {
-        let old = old.filter(|it| it.is_empty() || !lines(it).eq(lines(&new)));
+        // An added file has an empty old text. It counts as changed even if it has only comments.
+        let old = old.filter(|old| old.is_empty() || !code_lines(old).eq(code_lines(&new)));
         let texts: Vec<_> = old.into_iter().chain([new]).collect();
         let has_containers = |text: &String| {
-            ["\nservices:", "\napiVersion:"]
-                .iter()
-                .any(|it| text.starts_with(&it[1..]) || text.contains(it))
+            ["\nservices:", "\napiVersion:"].iter().any(|key_after_newline| {
+                let key = &key_after_newline[1..];
+                text.starts_with(key) || text.contains(key_after_newline)
+            })
         };
         let is_script = texts.iter().any(|it| is_script(path, it));
 
@@ -103,13 +107,17 @@ impl FileVersions {
         self.mentions(name) && self.outline().assignments_by_name.contains_key(name)
     }
 
-    /// Whether a changed line sets a variable.
+    /// Whether the change adds, removes or edits an assignment to the variable `name`, or a condition around one.
     pub(super) fn changes(&self, name: &str) -> bool {
         let [old, new] = &self.texts[..] else { return false };
         cached(&self.changes, name, || {
             // A script defines `version()` with a function, and `steps.build` with a step whose ID is `build`.
-            let written = name.trim_end_matches("()").trim_start_matches("steps.");
-            if !self.mentions(if self.is_script { written } else { name }) {
+            let name_as_written = if self.is_script {
+                name.trim_end_matches("()").trim_start_matches("steps.")
+            } else {
+                name
+            };
+            if !self.mentions(name_as_written) {
                 return false;
             }
             if self.is_script || old.len().max(new.len()) <= MAX_OUTLINED {
@@ -128,7 +136,8 @@ impl FileVersions {
 
     /// Whether each changed line sets a variable whose name is in upper case.
     pub(super) fn changes_only_assignments(&self) -> bool {
-        let [old, new] = [&self.texts[0], self.text()].map(|it| lines(it).collect::<BTreeSet<_>>());
+        let [old, new] =
+            [&self.texts[0], self.text()].map(|it| code_lines(it).collect::<BTreeSet<_>>());
         old != new
             && old.symmetric_difference(&new).all(|line| {
                 let assignment = line.trim_start_matches("export ").split_once(['=', ':']);
@@ -137,7 +146,8 @@ impl FileVersions {
     }
 }
 
-fn lines(text: &str) -> impl Iterator<Item = &str> {
+/// Returns the lines of `text` without comments and blank lines.
+fn code_lines(text: &str) -> impl Iterator<Item = &str> {
     // Jenkinsfiles and JavaScript start a comment with `//`, and batch files with `REM`.
     let is_comment =
         |line: &str| ["// ", "REM "].iter().any(|it| line.trim_start().starts_with(it));

@@ -65,6 +65,9 @@ impl<'a> Visibility<'a> {
     }
 
     /// Returns what can see an `assignment` in the `outline` of `file`, or `None` if anything might.
+    ///
+    /// For `local TAG=1`, that is the enclosing function and all that it calls. For `TAG=1` in a script that is only
+    /// started as `./build.sh`, it is that script and all that it calls. If the script is sourced, anything might.
     pub(super) fn audience(
         &mut self,
         assignment: &Statement,
@@ -72,16 +75,18 @@ impl<'a> Visibility<'a> {
         file: &'a str,
         usage: &ChainFile,
     ) -> Option<Rc<Audience>> {
-        let is_child = !usage.is_entry_point
+        let runs_in_child_process = !usage.is_entry_point
             && !usage.may_be_sourced
             && detect_script_format(file) == Some(ScriptFormat::Shell);
-        // A script that only has lines such as `export TAG=1` is read as a file of settings.
+        // A script that only has lines such as `export TAG=1` is read as a file of settings, so its assignments are
+        // `Unlimited` although they are shell variables.
         let only_sets_variables =
             !self.scripts.contains_key(file) && file.rsplit('.').next() == Some("sh");
+        let whole_file = &outline.statements[..];
         let block = match &assignment.lifetime {
             Lifetime::Block(indexes) => &outline.statements[indexes.clone()],
-            Lifetime::Process if is_child => &outline.statements[..],
-            Lifetime::Unlimited if is_child && only_sets_variables => &outline.statements[..],
+            Lifetime::Process if runs_in_child_process => whole_file,
+            Lifetime::Unlimited if runs_in_child_process && only_sets_variables => whole_file,
             Lifetime::Process | Lifetime::Unlimited => return None,
         };
 
@@ -93,7 +98,9 @@ impl<'a> Visibility<'a> {
         audience
     }
 
-    /// Collects the statements of a `block` of `file`, and of all that it calls. Returns `None` if that is not known.
+    /// Collects the statements of a `block` of `file`, and of all the functions and scripts that it calls.
+    ///
+    /// Returns `None` if they cannot be listed, as with `eval "$step"`, or once [`MAX_STATEMENTS`] have been followed.
     fn follow_calls(
         &mut self,
         file: &'a str,
@@ -103,19 +110,18 @@ impl<'a> Visibility<'a> {
         // Without a known deploy command, any program might be the deploy.
         let (deploy_script, _) = self.unknowns.deploy_command.as_ref()?;
         // A caller of that script might get there through any program too, as in `npm run release`.
-        let mut audience = Audience {
-            has_deploy: usage.is_entry_point && file != deploy_script,
-            ..Audience::default()
-        };
+        let may_call_deploy_script = usage.is_entry_point && file != deploy_script;
+        let mut audience = Audience { has_deploy: may_call_deploy_script, ..Audience::default() };
 
         let mut called_functions = FxHashSet::default();
         let mut called_scripts = FxHashSet::default();
         let mut pending: Vec<_> = block.iter().map(|it| (file, it)).collect();
         while let Some((file, statement)) = pending.pop() {
             self.remaining_statements = self.remaining_statements.checked_sub(1)?;
-            // `${!name}` can read any variable.
-            if statement.commands.iter().any(has_computed_program) || statement.text.contains("${!")
-            {
+            let may_call_anything = statement.commands.iter().any(has_computed_program);
+            // As in `${!name}`.
+            let may_read_any_variable = statement.text.contains("${!");
+            if may_call_anything || may_read_any_variable {
                 return None;
             }
             audience.statements.insert(ptr::from_ref(statement));
@@ -125,15 +131,17 @@ impl<'a> Visibility<'a> {
                 || referenced.files.contains(deploy_script)
                 || self.may_feed_deploy(statement);
 
-            let scripts =
-                referenced.files.iter().filter_map(|it| self.scripts.get(it.as_str()).copied());
-            pending.extend(
-                scripts
-                    .filter(|it| called_scripts.insert(it.path.as_str()))
-                    .flat_map(statements_of),
-            );
-            for name in possible_calls(statement).filter(|it| called_functions.insert(*it)) {
-                pending.extend_from_slice(self.function(name));
+            for named_file in &referenced.files {
+                if let Some(&script) = self.scripts.get(named_file.as_str())
+                    && called_scripts.insert(script.path.as_str())
+                {
+                    pending.extend(statements_of(script));
+                }
+            }
+            for name in possible_calls(statement) {
+                if called_functions.insert(name) {
+                    pending.extend_from_slice(self.statements_of_function(name));
+                }
             }
         }
         Some(audience)
@@ -155,7 +163,7 @@ impl<'a> Visibility<'a> {
     }
 
     /// Returns the statements of the functions with this name, in any version of any script.
-    fn function(&mut self, name: &str) -> &[(&'a str, &'a Statement)] {
+    fn statements_of_function(&mut self, name: &str) -> &[(&'a str, &'a Statement)] {
         let functions = self.functions.get_or_insert_with(|| {
             let mut functions: FxHashMap<_, Vec<_>> = FxHashMap::default();
             for (file, statement) in self.scripts.values().copied().flat_map(statements_of) {
