@@ -81,18 +81,20 @@ pub(crate) fn hashed_settings(diff: &Diff, stack: &Stack, calls: &ServiceCalls) 
         let settings = ProgramSetting::all(service);
         let has_mounts = !update.old.task_template.container_spec.mounts.is_empty();
         let is_address = |name: &str| {
-            let mut own = calls.connections().filter(|it| it.caller.service == service.name.value);
-            own.any(|it| it.setting == name && it.target().is_some())
+            let mut outgoing =
+                calls.connections().filter(|it| it.caller.service == service.name.value);
+            outgoing.any(|it| it.setting == name && it.target().is_some())
         };
 
         for name in update.hashed_variables() {
-            // A removed variable has no new value that shows what it is for.
-            let new = settings.iter().find(|it| it.name == name);
-            let is_read = may_set_port(&name, new.map_or("", |it| &it.value))
-                || has_mounts && new.map_or_else(|| may_name_path(&name), ProgramSetting::is_path)
-                || is_traefik(service) && name.starts_with("TRAEFIK_")
-                || is_address(&name);
-            if is_read {
+            // A removed variable has no new value that shows what it is for, so only its name can be used.
+            let new_setting = settings.iter().find(|it| it.name == name);
+            let may_be_port = may_set_port(&name, new_setting.map_or("", |it| &it.value));
+            let may_be_path =
+                new_setting.map_or_else(|| may_name_path(&name), ProgramSetting::is_path);
+            let may_locate_data = has_mounts && may_be_path;
+            let configures_traefik = || is_traefik(service) && name.starts_with("TRAEFIK_");
+            if may_be_port || may_locate_data || configures_traefik() || is_address(&name) {
                 names.push(name);
             }
         }

@@ -18,10 +18,10 @@ use crate::models::traefik::swarm_state::RoutingState;
 use crate::rules::framework::rule::FailureScope;
 
 /// The changed routes, by the indexes of today's stacks that cause them.
-type Changes = BTreeMap<usize, Vec<RouteChange>>;
+type RouteChangesByStack = BTreeMap<usize, Vec<RouteChange>>;
 
 /// A stack whose labels or proxies may have changed.
-struct Edited<'a> {
+struct EditedStack<'a> {
     name: String,
     deploy: &'a StackDeploy,
     report: &'a StackReport,
@@ -39,7 +39,7 @@ fn load(deploy: &StackDeploy, workspace: &Workspace) -> Option<(Stack, Neighbors
     Some((stack, deploy.swarm.neighbors.all()))
 }
 
-impl Edited<'_> {
+impl EditedStack<'_> {
     /// Whether one of its services is Traefik. Such a stack has no hash of its routing, because Traefik's files count too.
     fn runs_proxy(&self) -> bool {
         self.report.routing.is_none()
@@ -62,16 +62,16 @@ impl ChangeBase {
         today: &StacksToCheck,
         report: &mut RepositoryReport,
         relations: &[ChangeProximity],
-    ) -> Changes {
+    ) -> RouteChangesByStack {
         let touched =
             report.stacks.iter().filter(|it| relations[it.index] == ChangeProximity::Touched);
         let mut pending: Vec<_> =
-            touched.filter_map(|it| self.edited(it, earlier, today)).collect();
+            touched.filter_map(|it| self.if_routes_may_differ(it, earlier, today)).collect();
         // One Traefik stack can serve both staging and production, so an application gives the more precise view of its
         // swarm. Sort the applications to the end, where they are popped first.
         pending.sort_by_key(|stack| !stack.runs_proxy());
 
-        let mut changes = Changes::new();
+        let mut changes = RouteChangesByStack::new();
         while let Some(stack) = pending.pop() {
             self.compare_swarm(&stack, &mut pending, &today.workspace, &mut changes);
         }
@@ -81,30 +81,31 @@ impl ChangeBase {
     }
 
     /// Returns the stack of `report`, unless its routes are certainly the same, or cannot be compared.
-    fn edited<'a>(
+    fn if_routes_may_differ<'a>(
         &self,
         report: &'a StackReport,
         earlier: &'a RepositoryReport,
         today: &'a StacksToCheck,
-    ) -> Option<Edited<'a>> {
+    ) -> Option<EditedStack<'a>> {
         let earlier = match self.predecessors[report.index] {
             Predecessor::SameStack(index) => Some(earlier.stack(index)?),
             _ => None,
         };
 
-        // `routing` is a hash of the Traefik labels, which is 0 if there are none.
-        let is_same =
-            report.routing.is_some() && report.routing == earlier.map_or(Some(0), |it| it.routing);
-        // Docker does not get a file that it refuses, and the mistake can hide the labels.
-        let is_refused = |it: &RepositoryFinding| {
-            it.is_new() && it.stops == FailureScope::Deploy && it.is_certain
+        // `routing` is a hash of the Traefik labels. It is 0 without labels, and `None` if the stack runs Traefik,
+        // whose files can change the routes too.
+        let old_routing = earlier.map_or(Some(0), |it| it.routing);
+        let has_same_routes = report.routing.is_some() && report.routing == old_routing;
+        // A file that Docker rejects is not deployed, and the mistake can hide the labels.
+        let is_new_rejection = |finding: &RepositoryFinding| {
+            finding.is_new() && finding.stops == FailureScope::Deploy && finding.is_certain
         };
-        if is_same || report.findings.iter().any(is_refused) {
+        if has_same_routes || report.findings.iter().any(is_new_rejection) {
             return None;
         }
 
         let deploy = &today.chosen[report.index];
-        Some(Edited { name: deploy.stack_name(), deploy, report, earlier })
+        Some(EditedStack { name: deploy.stack_name(), deploy, report, earlier })
     }
 
     /// Finds the Traefik routes that a change adds, alters or takes down, by comparing the old and the new routing
@@ -115,10 +116,10 @@ impl ChangeBase {
     /// else owns the route. Secrets in lost routes are masked.
     fn compare_swarm<'a>(
         &self,
-        stack: &Edited<'a>,
-        pending: &mut Vec<Edited<'a>>,
+        stack: &EditedStack<'a>,
+        pending: &mut Vec<EditedStack<'a>>,
         new_workspace: &Workspace,
-        changes_by_stack: &mut Changes,
+        changes_by_stack: &mut RouteChangesByStack,
     ) {
         let Some((files, neighbors)) = load(stack.deploy, new_workspace) else { return };
         let old_workspace = &self.stacks.workspace;
@@ -135,7 +136,7 @@ impl ChangeBase {
         } else {
             Vec::new()
         };
-        let compared: BTreeMap<&str, &Edited> =
+        let compared: BTreeMap<&str, &EditedStack> =
             with_same_table.iter().chain([stack]).map(|it| (it.name.as_str(), it)).collect();
         // Without `--prune`, a service that is removed from its file keeps running, and so keeps its routes.
         let is_pruned =
@@ -147,23 +148,17 @@ impl ChangeBase {
             let owner = change.route.owner.as_ref().and_then(|it| compared.get(it.stack.as_str()));
 
             // The stack that causes a change should report it. Without a known cause, that is `stack`.
-            let reporter = if let Some(causing) = causing {
-                causing
-            } else {
+            let reporter = match (causing, owner) {
+                (Some(causing), _) => causing,
                 // The cause is a stack outside this comparison, as when an edit of `proxy` breaks a route of `shop`.
-                // Skip the change if that stack is still to be compared, or if a change with this cause has been
-                // reported. Otherwise, it falls to the stack that owns the route.
-                let will_be_reported = pending.iter().any(|it| it.name == *causing_name);
-                let was_reported = changes_by_stack
-                    .values()
-                    .flatten()
-                    .any(|reported| reported.cause == change.cause);
-                if will_be_reported || was_reported {
-                    continue;
+                (None, Some(owner)) => {
+                    if is_reported_elsewhere(&change, causing_name, pending, changes_by_stack) {
+                        continue;
+                    }
+                    owner
                 }
                 // A route that no compared stack causes or owns does not concern them.
-                let Some(owner) = owner else { continue };
-                owner
+                (None, None) => continue,
             };
 
             // A lost route comes from the old files, and can contain secrets that only the old reports know.
@@ -177,10 +172,23 @@ impl ChangeBase {
     }
 }
 
+/// Whether another comparison covers a `change` that the stack called `causing_name` causes: either that stack is still
+/// `pending`, or a change with the same cause has already been `reported`.
+fn is_reported_elsewhere(
+    change: &RouteChange,
+    causing_name: &str,
+    pending: &[EditedStack],
+    reported: &RouteChangesByStack,
+) -> bool {
+    let will_be_reported = pending.iter().any(|it| it.name == causing_name);
+    let was_reported = reported.values().flatten().any(|it| it.cause == change.cause);
+    will_be_reported || was_reported
+}
+
 /// Lets each new finding take over the changed routes that it explains, as a misspelled middleware explains a lost
 /// login. This updates both the finding and the route, so that the problem is reported once.
 fn attach_routes_to_findings(
-    changes: &mut Changes,
+    changes: &mut RouteChangesByStack,
     report: &mut RepositoryReport,
     today: &StacksToCheck,
 ) {
@@ -201,29 +209,29 @@ fn attach_routes_to_findings(
 /// Removes and returns the `pending` stacks whose routes are all in `table`, and which therefore need no comparison
 /// of their own. `table` was built from the stack called `compared_name` and that stack's `neighbors`.
 fn take_stacks_with_same_table<'a>(
-    pending: &mut Vec<Edited<'a>>,
+    pending: &mut Vec<EditedStack<'a>>,
     compared_name: &str,
     table: &RoutingState,
     neighbors: &Neighbors,
-) -> Vec<Edited<'a>> {
+) -> Vec<EditedStack<'a>> {
     let proxy_stacks: BTreeSet<String> = table.proxy_ids().into_iter().map(|it| it.stack).collect();
     let neighbors_per_name = count_names(neighbors);
     let stack_count = |Neighbors(stacks): &Neighbors| stacks.len();
 
     // The table identifies stacks by name, and cannot tell `shop (staging)` from `shop (production)`.
-    let is_unambiguous_neighbor = |other: &Edited| {
+    let is_unambiguous_neighbor = |other: &EditedStack| {
         let is_unique_in_table =
             other.name != compared_name && neighbors_per_name.get(other.name.as_str()) == Some(&1);
         let shares_name_in_repository = other.deploy.source.qualifier.is_some();
         is_unique_in_table && !shares_name_in_repository
     };
-    let are_proxies_in_table = |other: &Edited| {
+    let are_proxies_in_table = |other: &EditedStack| {
         let mut proxies = other.deploy.swarm.neighbors.services(ProxyKind::Traefik);
         proxies.all(|proxy| proxy_stacks.contains(&proxy.stack.name))
     };
     // If a Traefik stack has more neighbors than the compared stack, the table lacks some of those neighbors. This
     // happens when one Traefik serves both staging and production.
-    let serves_stacks_outside_table = |other: &Edited| {
+    let serves_stacks_outside_table = |other: &EditedStack| {
         other.runs_proxy()
             && stack_count(&other.deploy.swarm.neighbors.all()) > stack_count(neighbors)
     };

@@ -67,7 +67,7 @@ impl PartialEq for Setting {
 }
 
 impl WrittenStack {
-    /// Merges the files of a stack.
+    /// Merges the files of a stack, so that a service that both `base.yml` and `prod.yml` declare is one object.
     pub(crate) fn of(stack: &Stack, sources: &Sources) -> Self {
         let mut written =
             Self { marks: stack.unknown.substitution_markers.clone(), ..Self::default() };
@@ -137,7 +137,10 @@ impl Setting {
         Self { value, span }
     }
 
-    /// Applies the same setting of a later file.
+    /// Applies the value that a `later` file has for this setting, whose path is `key`.
+    ///
+    /// Mappings are merged by key, and lists such as `ports` gain the items that they lack. Any other value is
+    /// replaced, including a list such as `command`. A key without a value changes nothing.
     fn merge(&mut self, later: Self, key: &str) {
         match (&mut self.value, later.value) {
             (_, SettingValue::Empty) => {}
@@ -191,14 +194,14 @@ fn merge_entry<K: std::hash::Hash + Eq>(
     }
 }
 
-/// Splits a list item such as `LEVEL=debug`.
+/// Splits a list item such as `LEVEL=debug` into its name and its value. A bare `LEVEL` has an empty value.
 fn named_item(node: &Node) -> Option<(String, Setting)> {
-    // Docker rejects `- LEVEL: debug`, but it is an edit all the same.
+    // Docker rejects `- LEVEL: debug`, but it is still an edit.
     if let Some(entry) = node.as_map().and_then(|it| it.entries.first()) {
-        let value = entry
-            .node
-            .as_text()
-            .map_or(SettingValue::Empty, |it| SettingValue::Text(it.to_owned()));
+        let value = match entry.node.as_text() {
+            Some(text) => SettingValue::Text(text.to_owned()),
+            None => SettingValue::Empty,
+        };
         return Some((entry.key.text.clone(), Setting { value, span: node.span() }));
     }
 
@@ -269,38 +272,47 @@ pub(crate) fn edits<'a>(
         return entry_edits;
     }
 
-    // Anything but a list, and any command, is shown as one edit of the whole value.
-    let (Some(before), Some(after), false) = (items(old), items(new), is_command(key)) else {
-        return vec![edit(None, old, new)];
-    };
+    match (items(old), items(new)) {
+        (Some(before), Some(after)) if !is_command(key) => list_edits(key, before, after),
+        _ => vec![edit(None, old, new)],
+    }
+}
+
+/// Returns the items that only one version of the list at `key` has.
+fn list_edits<'a>(key: &str, before: &'a [Setting], after: &'a [Setting]) -> Vec<SettingEdit<'a>> {
+    let edit = |old, new| SettingEdit { key: key.to_owned(), name: None, old, new };
     let removed: Vec<_> = before.iter().filter(|it| !after.contains(it)).collect();
     let added: Vec<_> = after.iter().filter(|it| !before.contains(it)).collect();
     // If `80:80` goes and `8080:80` comes, that is shown as one edited item.
     if let ([old], [new]) = (&removed[..], &added[..]) {
-        return vec![edit(None, Some(*old), Some(*new))];
+        return vec![edit(Some(*old), Some(*new))];
     }
-    let removed = removed.into_iter().map(|it| edit(None, Some(it), None));
-    removed.chain(added.into_iter().map(|it| edit(None, None, Some(it)))).collect()
+    let removed = removed.into_iter().map(|it| edit(Some(it), None));
+    removed.chain(added.into_iter().map(|it| edit(None, Some(it)))).collect()
 }
 
-/// Returns the entries of two mappings, unless the setting is better shown as one value. That applies to a mapping that
-/// is added or removed as a whole, such as a health check.
+/// Returns the names of the entries in two versions of the mapping at `key`, so that each can be compared separately.
+///
+/// Returns `None` if the setting is not a mapping, or is better shown as one value. For example, a new `healthcheck`
+/// with `test` and `interval` is one edit, but a new `environment` has one for each variable.
 fn names_to_compare<'a>(
     key: &str,
     old: Option<&'a Setting>,
     new: Option<&'a Setting>,
 ) -> Option<Vec<&'a str>> {
-    let names = |it: &'a Setting| Some(it.entries()?.keys().map(String::as_str));
     match (old, new) {
         (Some(old), Some(new)) => {
-            let removed =
-                names(old)?.filter(|it| new.entries().is_some_and(|all| !all.contains_key(*it)));
-            Some(removed.chain(names(new)?).collect())
+            let (old_entries, new_entries) = (old.entries()?, new.entries()?);
+            let removed = old_entries.keys().filter(|it| !new_entries.contains_key(it.as_str()));
+            Some(removed.chain(new_entries.keys()).map(String::as_str).collect())
         }
-        (Some(only), None) | (None, Some(only)) => {
-            let names: Vec<_> = names(only)?.collect();
+        (Some(added_or_removed), None) | (None, Some(added_or_removed)) => {
+            let names: Vec<_> = added_or_removed.entries()?.keys().map(String::as_str).collect();
+            // The empty key is a whole object, such as a service.
             let has_unrelated_keys = ["", "deploy", "deploy.placement"].contains(&key);
-            (has_unrelated_keys || has_named_entries(key) || names.len() == 1).then_some(names)
+            let is_shown_by_entry =
+                has_unrelated_keys || has_named_entries(key) || names.len() == 1;
+            is_shown_by_entry.then_some(names)
         }
         (None, None) => None,
     }

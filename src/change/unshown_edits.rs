@@ -70,7 +70,10 @@ impl DeployInputs {
         unshown
     }
 
-    /// Pairs each stack file with the one of `old` that has its name, or else its position.
+    /// Returns the old and the new text of each stack file that `old` has too.
+    ///
+    /// Files are paired by name. If both deploys have equally many, a file with a new name is taken to be the renamed
+    /// file at the same position, as when `-c stack.yml` becomes `-c shop.yml`.
     fn versions_of_files<'a>(&'a self, old: &'a Self) -> Vec<(YamlText<'a>, YamlText<'a>)> {
         let text = |inputs: &'a Self, id: SourceId| YamlText {
             id,
@@ -80,11 +83,13 @@ impl DeployInputs {
 
         let mut pairs = Vec::new();
         for (position, &id) in self.files.iter().enumerate() {
-            let namesake =
-                old.files.iter().find(|it| old.sources.get(**it).name == self.sources.get(id).name);
-            let renamed =
+            let name = &self.sources.get(id).name;
+            let with_same_name = old.files.iter().find(|it| old.sources.get(**it).name == *name);
+            let at_same_position =
                 if old.files.len() == self.files.len() { old.files.get(position) } else { None };
-            pairs.extend(namesake.or(renamed).map(|&earlier| (text(old, earlier), text(self, id))));
+            if let Some(&old_id) = with_same_name.or(at_same_position) {
+                pairs.push((text(old, old_id), text(self, id)));
+            }
         }
         pairs
     }
@@ -176,20 +181,27 @@ fn is_shown_at_line(edit: &WrittenEdit, diff: &Diff) -> bool {
 }
 
 /// Whether the diff creates or removes the object of an edit, or changes the setting that the edit is under.
+///
+/// For example, an edit under `services`, `web`, `image` is shown if the diff has a change of the image of `web`.
 fn is_shown_by_key(edit: &WrittenEdit, diff: &Diff) -> bool {
     let [section, name, settings @ ..] = &edit.keys[..] else { return false };
     let is_service = section == "services";
-    let mut changes = diff.changes().filter(|it| (it.object == Object::Service) == is_service);
+    let is_in_section = |object: &Object| {
+        if is_service { *object == Object::Service } else { *object != Object::Service }
+    };
+    let mut changes = diff.changes().filter(|it| is_in_section(&it.object));
     let Some(change) = changes.find(|it| it.key.as_ref() == Some(name)) else {
         // The object is gone, has a placeholder in its name, or shows only in the services that use it, as a volume does.
+        // Any entry of the diff might then be its effect.
         return !diff.is_empty() || !diff.left.is_empty();
     };
 
     // `deploy` has many unrelated settings, so a change of `deploy.replicas` does not show one of `deploy.labels`.
     let depth = if settings.first().is_some_and(|it| it == "deploy") { 2 } else { 1 };
     let setting = settings[..depth.min(settings.len())].join(".");
-    let has_setting = |field: &Field| !is_service || field.name.starts_with(&setting);
-    change.outcome == Outcome::Create || change.fields.iter().any(has_setting)
+    // For an object such as a network, any changed field counts.
+    let shows_edit = |field: &Field| !is_service || field.name.starts_with(&setting);
+    change.outcome == Outcome::Create || change.fields.iter().any(shows_edit)
 }
 
 /// Returns a deploy of a `file` that belongs to no stack, if the `tree` has it with a `services:` section.
