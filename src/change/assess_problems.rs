@@ -11,7 +11,7 @@ use crate::analysis::DeployAnalysis;
 use crate::analysis::outcome::{self, DeployStatus, StatusFinding, starts_tasks};
 use crate::analysis::verdict::{Blame, Effect, ProblemAssessment};
 use crate::change::existing_failures::{
-    ExistingOutage, accepts_new_failure, has_only_old_failures,
+    ExistingOutage, accepts_new_failure, has_only_old_failures, is_new_reason_to_fail,
 };
 use crate::change::old_state::{OldStack, OldState};
 use crate::deploy::StackDeploy;
@@ -41,17 +41,16 @@ pub(crate) struct Scale<'o> {
 }
 
 /// What the old side is, compared with the new one.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy)]
 enum OldSide {
     /// With `excuses_outage`, services that are already down and stay as they are count as failures of the past.
-    Swarm {
-        excuses_outage: bool,
-    },
+    Swarm { excuses_outage: bool },
     /// A single stack file.
     File,
-    Revision {
-        is_same: bool,
-    },
+    /// A revision of the repository, since which the change has touched the stack.
+    DifferentRevision,
+    /// A revision of the repository in which the stack is the same as today.
+    SameRevision,
 }
 
 impl<'o> Scale<'o> {
@@ -65,7 +64,8 @@ impl<'o> Scale<'o> {
         let old_side = match (&old.stack, &old.impact) {
             (None, _) => OldSide::Swarm { excuses_outage },
             (Some(_), None) => OldSide::File,
-            (Some(_), Some(impact)) => OldSide::Revision { is_same: !impact.is_touched },
+            (Some(_), Some(impact)) if impact.is_touched => OldSide::DifferentRevision,
+            (Some(_), Some(_)) => OldSide::SameRevision,
         };
         Self { old_side, old_files: old.stack.as_ref(), least, ..Self::of_unchanged(deploy) }
     }
@@ -73,7 +73,7 @@ impl<'o> Scale<'o> {
     /// Returns the scale for a stack that the change does not touch.
     pub(crate) fn of_unchanged(deploy: &StackDeploy) -> Self {
         Self {
-            old_side: OldSide::Revision { is_same: true },
+            old_side: OldSide::SameRevision,
             is_guess: deploy.source.evidence == DeployEvidence::Resembles
                 && deploy.source.origin.is_some(),
             old_files: None,
@@ -91,19 +91,10 @@ impl<'o> Scale<'o> {
     /// A failure that no finding reports, as when its rule is turned off, is returned as `unexplained`, so that it
     /// still counts.
     pub(crate) fn weigh<'a>(self, outcome: &'a DeployAnalysis, diff: &Diff) -> WeighedDeploy<'a> {
-        let is_against_swarm = matches!(self.old_side, OldSide::Swarm { .. });
-        // With `diff --live --new`, find the services that are already down and that the deploy leaves alone. That
-        // needs the state of a whole swarm. In all other cases, `outage` is empty.
-        let outage = if self.old_side == (OldSide::Swarm { excuses_outage: true })
-            && diff.running.is_real_swarm()
-        {
-            ExistingOutage::of(diff)
-        } else {
-            ExistingOutage::default()
-        };
+        let outage = self.excused_outage(diff);
         // Whether the deploy fails only for reasons that were there before. A swarm shows that by its outage, and old
         // files by having the same findings.
-        let failed_before = if is_against_swarm {
+        let failed_before = if self.is_against_swarm() {
             outage.is_only_failure(outcome)
         } else {
             has_only_old_failures(outcome)
@@ -113,42 +104,28 @@ impl<'o> Scale<'o> {
         let mut findings = Vec::new();
         for StatusFinding { finding, status } in self.candidates(outcome) {
             // A finding that an existing outage explains is not the fault of the change, even if it is marked as new.
-            let blame = match (outage.explains(finding), finding.is_new()) {
-                (true, _) => Blame::Past,
-                (false, true) => Blame::Change,
-                (false, false) => blame_if_not_new,
+            let blame = if outage.explains(finding) {
+                Blame::Past
+            } else if finding.is_new() {
+                Blame::Change
+            } else {
+                blame_if_not_new
             };
-            let mut weight = ProblemAssessment::in_deploy(finding, status, blame);
-            // The diff can raise or lower a risk. It is raised if Docker might reject the update of the object that it
-            // is about. It is dropped if it `is_aside`: it is old, and does not endanger tasks that this deploy starts.
-            // That is only done between two versions of the files, where the edit is under review and not the state of
-            // the swarm.
-            if weight.effect() == Effect::Risk && might_stop(finding, diff) {
-                weight = weight.with_effect(Effect::MightStop);
-            } else if weight.effect() == Effect::Risk
-                && !is_against_swarm
-                && is_aside(finding, diff)
-            {
-                weight = weight.with_effect(Effect::None);
-            }
-            findings.push((finding, weight));
+            let weight = ProblemAssessment::in_deploy(finding, status, blame);
+            findings.push((finding, self.adjust_risk(weight, finding, diff)));
         }
 
         // This is set if the diff or the simulation shows a worse failure than any of the findings does.
         let mut failure = unexplained_failure(outcome, diff, &findings);
         // A service that the deploy leaves alone still makes it fail if its tasks find no node. Its finding only
         // counted as a risk above, so promote it to the first problem instead of leaving the failure unexplained.
-        let mut all_findings = outcome.report.findings.iter();
         if failure == Some(Effect::Breaks)
-            && let Some(cause) =
-                all_findings.find(|it| it.fails_deploy() && it.keeps_tasks_pending())
+            && let Some(cause) = cause_of_pending_tasks(outcome)
         {
-            failure = None;
+            let weight = ProblemAssessment::in_deploy(cause, DeployStatus::Fails, blame_if_not_new);
             findings.retain(|(it, _)| !std::ptr::eq(*it, cause));
-            findings.insert(
-                0,
-                (cause, ProblemAssessment::in_deploy(cause, DeployStatus::Fails, blame_if_not_new)),
-            );
+            findings.insert(0, (cause, weight));
+            failure = None;
         }
 
         let unexplained = failure.map(|effect| {
@@ -160,6 +137,46 @@ impl<'o> Scale<'o> {
         WeighedDeploy { findings, unexplained }
     }
 
+    /// Whether the old side is a running or saved swarm, instead of an earlier version of the files.
+    fn is_against_swarm(self) -> bool {
+        matches!(self.old_side, OldSide::Swarm { .. })
+    }
+
+    /// With `diff --live --new`, returns the services that are already down and that the deploy leaves alone. That
+    /// needs the state of a whole swarm. In all other cases, the result is empty.
+    fn excused_outage<'d>(self, diff: &'d Diff) -> ExistingOutage<'d> {
+        let excuses_outage = matches!(self.old_side, OldSide::Swarm { excuses_outage: true });
+        if excuses_outage && diff.running.is_real_swarm() {
+            ExistingOutage::of(diff)
+        } else {
+            ExistingOutage::default()
+        }
+    }
+
+    /// Raises or drops the `weight` of a finding that is a risk, depending on what the deploy changes.
+    ///
+    /// A risk is raised if Docker might reject the update of the object that it is about. An old risk that does not
+    /// concern this deploy is dropped, but only between two versions of the files, where the edit is under review and
+    /// not the state of the swarm.
+    fn adjust_risk(
+        self,
+        weight: ProblemAssessment,
+        finding: &TrackedFinding,
+        diff: &Diff,
+    ) -> ProblemAssessment {
+        if weight.effect() != Effect::Risk {
+            return weight;
+        }
+
+        if might_stop(finding, diff) {
+            weight.with_effect(Effect::MightStop)
+        } else if !self.is_against_swarm() && is_unrelated_old_risk(finding, diff) {
+            weight.with_effect(Effect::None)
+        } else {
+            weight
+        }
+    }
+
     /// Lists the problems of a stack whose files Docker cannot load: the new findings, and the old mistakes.
     ///
     /// Each problem is weighed by its effect and by whether the change is to blame, so that `diff --new` can pass an
@@ -167,19 +184,13 @@ impl<'o> Scale<'o> {
     /// returned as `unexplained`.
     pub(crate) fn weigh_rejected<'a>(self, outcome: &'a DeployAnalysis) -> WeighedDeploy<'a> {
         let candidates = self.candidates(outcome);
-        // A new finding is a reason to fail if it certainly fails the deploy, or is a refusal of at least warning
-        // level. The latter covers a refusal that was lowered because a variable or a step of the deploy might avoid
-        // it.
-        let adds_reason_to_fail = candidates.iter().map(|it| it.finding).any(|it| {
-            it.is_new()
-                && (it.fails_deploy()
-                    || it.stops == FailureScope::Deploy && it.severity >= Severity::Warning)
-        });
+        let adds_reason_to_fail = candidates.iter().any(|it| is_new_reason_to_fail(it.finding));
         // Without such a reason, the earlier revision must have been rejected too, so its mistakes belong to the past.
         // This excuse is only given against a revision, and not against a running swarm or a single old file.
-        let blame_if_not_new = self.blame_for_existing(
-            !adds_reason_to_fail && matches!(self.old_side, OldSide::Revision { .. }),
-        );
+        let is_against_revision =
+            matches!(self.old_side, OldSide::DifferentRevision | OldSide::SameRevision);
+        let failed_before = is_against_revision && !adds_reason_to_fail;
+        let blame_if_not_new = self.blame_for_existing(failed_before);
 
         let weigh = |StatusFinding { finding, status }: StatusFinding<'a>| {
             let blame = if finding.is_new() { Blame::Change } else { blame_if_not_new };
@@ -192,8 +203,8 @@ impl<'o> Scale<'o> {
         let rejects = |(_, weight): &(_, ProblemAssessment)| weight.effect() == Effect::Rejects;
         if !findings.iter().any(rejects) {
             // The report counts the old mistakes of an edited stack. For any other, one reason is enough.
-            let most = if blame_if_not_new == Blame::Past { usize::MAX } else { 1 };
-            findings.extend(old_findings.into_iter().filter(rejects).take(most));
+            let max_listed = if blame_if_not_new == Blame::Past { usize::MAX } else { 1 };
+            findings.extend(old_findings.into_iter().filter(rejects).take(max_listed));
         }
         let is_explained = findings.iter().any(rejects);
         let unexplained = (!is_explained)
@@ -209,22 +220,25 @@ impl<'o> Scale<'o> {
             candidates.retain(|it| it.finding.is_new() || it.status == DeployStatus::Fails);
         }
 
-        let known: FxHashSet<_> =
+        // A finding has no ID, so its address identifies it.
+        let listed: FxHashSet<_> =
             candidates.iter().map(|it| std::ptr::from_ref(it.finding)).collect();
-        let others = outcome.report.findings.iter().filter(|it| {
-            it.is_new() && it.severity >= self.least && !known.contains(&std::ptr::from_ref(*it))
-        });
-        candidates.extend(others.map(StatusFinding::without_effect));
+        for finding in &outcome.report.findings {
+            let is_listed = listed.contains(&std::ptr::from_ref(finding));
+            if finding.is_new() && finding.severity >= self.least && !is_listed {
+                candidates.push(StatusFinding::without_effect(finding));
+            }
+        }
         candidates
     }
 
     /// Returns the blame for a problem that is not new. The deploy `failed_before` if the change adds no reason to fail.
     fn blame_for_existing(self, failed_before: bool) -> Blame {
-        match (self.old_side == OldSide::Revision { is_same: true }, self.is_guess) {
-            (true, true) => Blame::UnchangedGuess,
-            (true, false) => Blame::UnchangedStack,
-            (false, _) if failed_before => Blame::Past,
-            (false, _) => Blame::Deploy,
+        match self.old_side {
+            OldSide::SameRevision if self.is_guess => Blame::UnchangedGuess,
+            OldSide::SameRevision => Blame::UnchangedStack,
+            _ if failed_before => Blame::Past,
+            _ => Blame::Deploy,
         }
     }
 }
@@ -240,16 +254,22 @@ fn might_stop(finding: &TrackedFinding, diff: &Diff) -> bool {
 }
 
 /// Whether a risk existed before, and does not make the deploy of a changed service fail, stall or lose data.
-fn is_aside(finding: &TrackedFinding, diff: &Diff) -> bool {
+fn is_unrelated_old_risk(finding: &TrackedFinding, diff: &Diff) -> bool {
     let is_deployed = || diff.changes().any(|it| is_about(finding, it) && starts_tasks(it));
     !(finding.is_new() || finding.affects_new_tasks() && is_deployed())
 }
 
+/// Whether a finding is about the service or other object that `change` affects.
 fn is_about(finding: &TrackedFinding, change: &Change) -> bool {
     match &finding.service {
         Some(_) => change.object == Object::Service && change.key == finding.service,
         None => change.span == Some(finding.span),
     }
+}
+
+/// Returns the first finding that fails the deploy because tasks get no node.
+fn cause_of_pending_tasks<'a>(outcome: &'a DeployAnalysis) -> Option<&'a TrackedFinding> {
+    outcome.report.findings.iter().find(|it| it.fails_deploy() && it.keeps_tasks_pending())
 }
 
 /// Returns how the deploy fails, unless one of the `findings` says so.
@@ -261,11 +281,16 @@ fn unexplained_failure(
     let worst = findings.iter().map(|(_, weight)| weight.effect()).max().unwrap_or(Effect::None);
 
     // The plan is no more certain than the inventory and the findings that it rests on.
-    let is_half_read = outcome.report.change.as_ref().is_some_and(|it| it.is_inventory_half_read);
-    let doubted = findings.iter().filter_map(|(finding, _)| outcome::doubted_service(finding));
-    let plan =
-        outcome.plan.as_ref().filter(|it| !is_half_read && !outcome::fails_only_for(it, doubted));
-    failure_beyond(worst, diff, plan)
+    let is_inventory_half_read =
+        outcome.report.change.as_ref().is_some_and(|it| it.is_inventory_half_read);
+    let doubted_services =
+        findings.iter().filter_map(|(finding, _)| outcome::doubted_service(finding));
+    let reliable_plan = if is_inventory_half_read {
+        None
+    } else {
+        outcome.plan.as_ref().filter(|plan| !outcome::fails_only_for(plan, doubted_services))
+    };
+    failure_beyond(worst, diff, reliable_plan)
 }
 
 /// Returns how a deploy fails, if that is more serious than the `worst` effect of its findings.

@@ -15,23 +15,27 @@ use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::framework::rule::{FailureScope, Group};
 
-/// Whether nothing keeps a deploy from succeeding that did not do so before the change, or that a comment accepts.
+/// Whether a deploy has a reason to fail, and each such reason existed before the change or is accepted by a comment.
 pub(crate) fn has_only_old_failures(outcome: &DeployAnalysis) -> bool {
-    let findings = outcome.report.findings.iter();
-    let causes: Vec<_> =
-        findings.filter(|it| can_fail(it, it.stops) || it.fails_deploy()).collect();
-    let has_new_failure = causes
-        .iter()
-        .any(|it| it.is_new() && (it.fails_deploy() || it.stops == FailureScope::Deploy));
-    if has_new_failure {
+    let findings = &outcome.report.findings;
+    if findings.iter().any(is_new_reason_to_fail) {
         return false;
     }
 
-    let has_old_failure = causes.iter().any(|it| !it.is_new() && it.fails_deploy());
+    let has_old_failure = findings.iter().any(|it| !it.is_new() && it.fails_deploy());
     has_old_failure || accepted_failures(outcome).next().is_some()
 }
 
-/// Whether a comment accepts a failure that the `old` files did not have.
+/// Whether a finding is new, and either certainly fails the deploy or is a rejection of at least warning level. The
+/// latter covers a rejection that was lowered because a variable or a step of the deploy might avoid it.
+pub(super) fn is_new_reason_to_fail(finding: &TrackedFinding) -> bool {
+    let may_be_rejected =
+        finding.stops == FailureScope::Deploy && finding.severity >= Severity::Warning;
+    finding.is_new() && (finding.fails_deploy() || may_be_rejected)
+}
+
+/// Whether a comment accepts a failure that the `old` files did not have. Two failures count as the same if they have
+/// the same rule and service, whether or not a comment accepted the old one.
 pub(super) fn accepts_new_failure(outcome: &DeployAnalysis, old: &OldStack) -> bool {
     // Checking the old files is slow, and usually unnecessary.
     if accepted_failures(outcome).next().is_none() {
@@ -41,11 +45,12 @@ pub(super) fn accepts_new_failure(outcome: &DeployAnalysis, old: &OldStack) -> b
 
     let analyzed =
         analysis::findings_of(vec![(&mut inputs.sources.clone(), inputs.context())]).pop();
-    let report = analyzed.unwrap_or_default().report;
-    let listed = report.findings.iter().map(|it| &it.diagnostic);
-    let silenced = report.silenced.iter().map(|it| &it.diagnostic);
-    let earlier: FxHashSet<_> = listed.chain(silenced).map(|it| (it.rule, &it.service)).collect();
-    accepted_failures(outcome).any(|it| !earlier.contains(&(it.rule, &it.service)))
+    let old_report = analyzed.unwrap_or_default().report;
+    let listed = old_report.findings.iter().map(|it| &it.diagnostic);
+    let silenced = old_report.silenced.iter().map(|it| &it.diagnostic);
+    let old_problems: FxHashSet<_> =
+        listed.chain(silenced).map(|it| (it.rule, &it.service)).collect();
+    accepted_failures(outcome).any(|it| !old_problems.contains(&(it.rule, &it.service)))
 }
 
 /// Returns the findings that can make a deploy fail, and that a comment silences.
@@ -54,6 +59,7 @@ fn accepted_failures<'a>(outcome: &'a DeployAnalysis) -> impl Iterator<Item = &'
     silenced.filter(|it| can_fail(it, rules::definition(it.rule).impact.stops()))
 }
 
+/// Whether a finding is at least a warning, and is about something that can stop a deploy or its tasks.
 fn can_fail(finding: &Diagnostic, stops: FailureScope) -> bool {
     finding.severity >= Severity::Warning
         && (stops != FailureScope::Nothing || rules::definition(finding.rule).depends_on_capacity())
@@ -78,32 +84,15 @@ impl<'a> ExistingOutage<'a> {
     /// still blamed if it gets in the way of a pending task. `stopped` has the crashing services that the deploy scales
     /// to zero: it does change them, but their clients lose nothing.
     pub(crate) fn of(diff: &'a Diff) -> Self {
-        // A service is left alone if none of its fields changes. The exception is a paused update, which a deploy can
-        // resume without changing any field, and is then responsible for.
-        let resumes_update = |it: &Remark| matches!(it, Remark::Resumes { .. } | Remark::MayResume);
-        let is_left_alone =
-            |it: &&Change| it.fields.is_empty() && !it.remarks.iter().any(resumes_update);
-        let is_down = |change: &&Change| {
-            diff.running.services.get(&change.name).is_some_and(|service| {
-                // It has too few working tasks, is a server that has exited, or is a script waiting for its next run.
-                service.shortfall_among(None, Some(diff.running)).is_some()
-                    || change.remarks.iter().any(|it| matches!(it, Remark::NotRunning { .. }))
-                    || rules::ended_server(service, diff).is_some()
-                    || is_between_runs(service)
-            })
-        };
-
         let services = diff.changes().filter(|it| it.object == diff::Object::Service);
-        let down: Vec<&Change> = services.filter(is_left_alone).filter(is_down).collect();
-        // These have a pending task that Swarm would start as soon as a node has room, even without a deploy.
-        let waiting = down.iter().filter(|change| {
-            let tasks = diff.running.services.get(&change.name).and_then(|it| it.tasks.as_ref());
-            tasks.is_some_and(|it| it.wanted().any(|it| it.lacks_node() && !it.may_be_forgotten()))
-        });
-        // These are crashing, and the deploy scales them to zero.
+        let down: Vec<&Change> =
+            services.filter(|it| is_left_alone(it) && is_down(it, diff)).collect();
+        let waiting = down.iter().filter(|it| has_waiting_task(it, diff));
         let stopped = diff.specs.services.iter().filter(|(_, spec)| {
             let running = diff.running.services.get(&spec.name);
-            matches!(&spec.mode, Mode::Replicated(it) if it.replicas == Some(0))
+            let scales_to_zero =
+                matches!(&spec.mode, Mode::Replicated(mode) if mode.replicas == Some(0));
+            scales_to_zero
                 && running.is_some_and(|it| it.versions().current() == VersionState::Failed)
         });
 
@@ -114,7 +103,8 @@ impl<'a> ExistingOutage<'a> {
         }
     }
 
-    /// Whether a finding only says that one of these services does not run, or why.
+    /// Whether a finding only says that one of these services does not run, or why. For a crashing service that the
+    /// deploy scales to zero, this covers the findings about its clients, which could not reach it before either.
     pub(crate) fn explains(&self, finding: &TrackedFinding) -> bool {
         if self.is_made_worse_by(finding) {
             return false;
@@ -129,10 +119,9 @@ impl<'a> ExistingOutage<'a> {
         let is_about_clients =
             finding.can_be_planned() && matches!(group, Some(Group::Network | Group::References));
 
-        finding.service.as_deref().is_some_and(|key| {
-            is_about_tasks && self.keys.contains(key)
-                || is_about_clients && self.stopped.contains(key)
-        })
+        let Some(key) = finding.service.as_deref() else { return false };
+        (is_about_tasks && self.keys.contains(key))
+            || (is_about_clients && self.stopped.contains(key))
     }
 
     /// Whether a finding says that the deploy prolongs the outage, or destroys the way out of it.
@@ -144,22 +133,49 @@ impl<'a> ExistingOutage<'a> {
 
     /// Whether there is an outage, and nothing else keeps the deploy from succeeding.
     pub(crate) fn is_only_failure(&self, outcome: &DeployAnalysis) -> bool {
-        !self.keys.is_empty()
-            && outcome.diff.as_ref().is_some_and(Diff::succeeds)
-            && outcome
-                .status_findings()
-                .iter()
-                .all(|it| it.status < DeployStatus::Fails || self.explains(it.finding))
-            && outcome
-                .plan
-                .iter()
-                .all(|plan| failures(plan).into_iter().all(|it| self.causes(it, plan)))
+        let has_outage = !self.keys.is_empty();
+        if !has_outage || !outcome.diff.as_ref().is_some_and(Diff::succeeds) {
+            return false;
+        }
+
+        let status_findings = outcome.status_findings();
+        let mut failing = status_findings.iter().filter(|it| it.status == DeployStatus::Fails);
+        let causes_all_failures =
+            |plan: &Plan| failures(plan).into_iter().all(|it| self.causes(it, plan));
+        failing.all(|it| self.explains(it.finding))
+            && outcome.plan.as_ref().is_none_or(causes_all_failures)
     }
 
+    /// Whether a `problem` of the simulation is a pending or rejected task of a service that is already down.
     fn causes(&self, problem: Problem, plan: &Plan) -> bool {
         matches!(problem.cause, Cause::Pending | Cause::Rejected)
             && plan.services[problem.at].key.is_some_and(|it| self.keys.contains(it))
     }
+}
+
+/// Whether a deploy leaves a service as it is. It can resume a paused update without changing any field, and is then
+/// responsible for that update.
+fn is_left_alone(change: &Change) -> bool {
+    let resumes_update = |it: &Remark| matches!(it, Remark::Resumes { .. } | Remark::MayResume);
+    change.fields.is_empty() && !change.remarks.iter().any(resumes_update)
+}
+
+/// Whether the service of a `change` has too few working tasks before the deploy, is a server that has exited, or is a
+/// script waiting for its next run.
+fn is_down(change: &Change, diff: &Diff) -> bool {
+    let Some(service) = diff.running.services.get(&change.name) else { return false };
+    service.shortfall_among(None, Some(diff.running)).is_some()
+        || change.remarks.iter().any(|it| matches!(it, Remark::NotRunning { .. }))
+        || rules::ended_server(service, diff).is_some()
+        || is_between_runs(service)
+}
+
+/// Whether the service of a `change` has a pending task that Swarm would start as soon as a node has room, even without
+/// a deploy.
+fn has_waiting_task(change: &Change, diff: &Diff) -> bool {
+    let service = diff.running.services.get(&change.name);
+    let Some(tasks) = service.and_then(|it| it.tasks.as_ref()) else { return false };
+    tasks.wanted().any(|task| task.lacks_node() && !task.may_be_forgotten())
 }
 
 /// Whether a scheduled script is waiting for its next run. If its node is down, no deploy makes that any worse.
