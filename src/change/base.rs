@@ -83,21 +83,8 @@ impl ChangeBase {
         // Pairing marks old stacks as matched. Without this call, the stacks that the user did not select would look removed.
         earlier.pair(&today.others);
 
-        // `missing` has the indexes of the old stacks in the requested directory that have no counterpart today.
-        let mut missing = if let Some(directory) = &request.directory {
-            earlier.unmatched_below(directory)
-        } else {
-            // With `-c shop.yml`, only the named stack is compared, and the stack that it replaces under a new name.
-            let mut unmatched = earlier.unmatched_below(&earlier.project().root);
-            unmatched.retain(|index| {
-                let mut stacks = predecessors.iter().zip(&today.chosen);
-                stacks.any(|(past, new)| {
-                    *past == Predecessor::SharedFile(*index)
-                        && scripts_name_both(&old_deploys[*index], new, request)
-                })
-            });
-            unmatched
-        };
+        let mut missing =
+            missing_stacks(&earlier, &old_deploys, &predecessors, &today.chosen, request);
 
         let mut removed = Vec::new();
         if let Some(project) = project_if_first_parent {
@@ -114,17 +101,7 @@ impl ChangeBase {
                 }
             }
             missing = still_missing;
-
-            // The rest are removed, unless one of today's stacks has taken over the name. If one only might have,
-            // `may_keep_name` keeps the report from suggesting `docker stack rm`.
-            for &index in &missing {
-                match name_reuse(&old_deploys[index], today, &predecessors, project) {
-                    NameReuse::No => removed.push(Removed { index, may_keep_name: false }),
-                    NameReuse::Possible => removed.push(Removed { index, may_keep_name: true }),
-                    // The stack still exists, and is now deployed from other files.
-                    NameReuse::Certain => {}
-                }
-            }
+            removed = removed_stacks(&missing, &old_deploys, &predecessors, today, project);
         }
 
         // Missing stacks are checked too, because their findings can have moved to another stack and are then not new.
@@ -288,28 +265,18 @@ fn find_predecessors(
     chosen: &mut [StackDeploy],
     request: &ChangeRequest,
 ) -> Result<Vec<Predecessor>, InputError> {
-    let has_explicit_files = request.directory.is_none();
     let mut predecessors = Vec::new();
     let pairs = earlier.pair(chosen);
-    let existing = || chosen.iter().zip(&pairs).filter(|(_, old)| old.is_some());
-    let has_existing_twin = |(new, old): (&StackDeploy, &Option<usize>)| {
-        old.is_none() && existing().any(|(other, _)| is_further_command(new, other))
-    };
-    let are_further_commands: Vec<_> = chosen.iter().zip(&pairs).map(has_existing_twin).collect();
+    let are_further_commands = further_commands(chosen, &pairs);
 
-    for ((mut old_index, new), is_further) in
-        pairs.into_iter().zip(chosen).zip(are_further_commands)
-    {
-        // With `-c draft.yml`, the old version of that file counts even if discovery did not take it for a stack. So
-        // it does for a second script that deploys an existing stack.
-        if old_index.is_none()
-            && (has_explicit_files || is_further || earlier.only_guessed_otherwise(new))
-            && (is_further
-                || !earlier
-                    .sharing_a_file(new)
-                    .is_some_and(|it| scripts_name_both(&old_deploys[it], new, request)))
-            && let Some(old) = earlier.deploy_of_same_files(new)?
-        {
+    for (new_index, new) in chosen.iter_mut().enumerate() {
+        let mut old_index = pairs[new_index];
+        // A stack without a match is not always new. A second script can deploy an existing stack, or discovery may not
+        // have taken the old files for a stack.
+        let may_have_old_version = old_index.is_none()
+            && (are_further_commands[new_index]
+                || may_be_undiscovered_in_base(new, earlier, old_deploys, request));
+        if may_have_old_version && let Some(old) = earlier.deploy_of_same_files(new)? {
             old_index = Some(old_deploys.len());
             old_deploys.push(old);
         }
@@ -329,29 +296,111 @@ fn find_predecessors(
     Ok(predecessors)
 }
 
-/// Whether `new` is only another command for the stack that `other` deploys. It is unless their environments, targets
-/// or inventories are known to differ.
+/// Whether the files of `new`, which has no match in the base, count as its old version although discovery did not take
+/// them for that stack. They do with `-c draft.yml`, and if only discovery's guess about the files has changed.
+fn may_be_undiscovered_in_base(
+    new: &StackDeploy,
+    earlier: &EarlierProject,
+    old_deploys: &[StackDeploy],
+    request: &ChangeRequest,
+) -> bool {
+    let has_explicit_files = request.directory.is_none();
+    let belonged_to_other_stack = || {
+        let old_index = earlier.sharing_a_file(new);
+        old_index.is_some_and(|index| scripts_name_both(&old_deploys[index], new, request))
+    };
+    (has_explicit_files || earlier.was_skipped_by_guess(new)) && !belonged_to_other_stack()
+}
+
+/// Returns for each of today's `chosen` stacks whether the base lacks it, but it is only another command for a stack
+/// that the base has. `pairs` has the index of each stack's match in the base.
+fn further_commands(chosen: &[StackDeploy], pairs: &[Option<usize>]) -> Vec<bool> {
+    let stacks = || chosen.iter().zip(pairs);
+    let repeats_matched_stack = |new: &StackDeploy| {
+        stacks().any(|(other, old_index)| old_index.is_some() && is_further_command(new, other))
+    };
+    stacks().map(|(new, old_index)| old_index.is_none() && repeats_matched_stack(new)).collect()
+}
+
+/// Whether `new` is only another command for the stack that `other` deploys, as when a pipeline is added for a stack
+/// that `deploy.sh` already deploys. It is unless their environments, targets or inventories are known to differ.
 fn is_further_command(new: &StackDeploy, other: &StackDeploy) -> bool {
-    let only_names_command =
-        |it: &StackDeploy| it.source.qualifier.as_ref().is_some_and(|it| it.names_command);
+    // A qualifier tells stacks of the same name apart. It names the command only if nothing else does that.
+    let is_qualified_by_command =
+        |deploy: &StackDeploy| deploy.source.qualifier.as_ref().is_some_and(|it| it.names_command);
+    let has_same_name_and_files =
+        || new.source.name == other.source.name && new.source.files == other.source.files;
+    let adds_env_file =
+        || new.all_env_files().any(|file| !other.all_env_files().any(|it| it == file));
     let has_other_value = |(name, value): (&String, &String)| {
         other.source.method.variables.get(name).is_some_and(|it| it != value)
     };
-    // `ssh "$1"` can reach the host that a pipeline has in a secret.
-    let has_open_target = |deploy: &StackDeploy| {
+
+    is_qualified_by_command(new)
+        && is_qualified_by_command(other)
+        && has_same_name_and_files()
+        && !adds_env_file()
+        && !new.source.method.variables.iter().any(has_other_value)
+        && may_reach_same_swarm(new, other)
+}
+
+/// Whether two commands might deploy to the same swarm. Even if their targets look different, `ssh "$1"` can reach the
+/// host that a pipeline has in a secret, unless their inventories differ too.
+fn may_reach_same_swarm(new: &StackDeploy, other: &StackDeploy) -> bool {
+    if !new.site().is_apart_from(other.site()) {
+        return true;
+    }
+    let has_variable_target = |deploy: &StackDeploy| {
         deploy.source.routes.iter().any(|it| it.target.selects_swarm() && !it.target.is_fixed())
     };
-    let may_share_swarm = || {
-        !new.site().is_apart_from(other.site())
-            || new.swarm.nodes == other.swarm.nodes
-                && (has_open_target(new) || has_open_target(other))
+    let has_same_inventory = new.swarm.nodes == other.swarm.nodes;
+    has_same_inventory && (has_variable_target(new) || has_variable_target(other))
+}
+
+/// Returns the indexes of the `old_deploys` that the user asks about, and that have no counterpart today.
+/// `predecessors` has an entry for each of today's `chosen` stacks.
+fn missing_stacks(
+    earlier: &EarlierProject,
+    old_deploys: &[StackDeploy],
+    predecessors: &[Predecessor],
+    chosen: &[StackDeploy],
+    request: &ChangeRequest,
+) -> Vec<usize> {
+    if let Some(directory) = &request.directory {
+        return earlier.unmatched_below(directory);
+    }
+
+    // With `-c shop.yml`, only the named stack is compared, and the stack that it replaces under a new name.
+    let is_replaced = |old_index: usize| {
+        predecessors.iter().zip(chosen).any(|(predecessor, new)| {
+            *predecessor == Predecessor::SharedFile(old_index)
+                && scripts_name_both(&old_deploys[old_index], new, request)
+        })
     };
-    only_names_command(new)
-        && only_names_command(other)
-        && (&new.source.name, &new.source.files) == (&other.source.name, &other.source.files)
-        && new.all_env_files().all(|file| other.all_env_files().any(|it| it == file))
-        && !new.source.method.variables.iter().any(has_other_value)
-        && may_share_swarm()
+    let mut unmatched = earlier.unmatched_below(&earlier.project().root);
+    unmatched.retain(|index| is_replaced(*index));
+    unmatched
+}
+
+/// Returns the stacks that the change removes: the `missing` ones among `old_deploys`, unless one of `today`'s stacks
+/// has taken over the name. If one only might have, `may_keep_name` keeps the report from suggesting `docker stack rm`.
+fn removed_stacks(
+    missing: &[usize],
+    old_deploys: &[StackDeploy],
+    predecessors: &[Predecessor],
+    today: &StacksToCheck,
+    project: &Project,
+) -> Vec<Removed> {
+    let mut removed = Vec::new();
+    for &index in missing {
+        match name_reuse(&old_deploys[index], today, predecessors, project) {
+            NameReuse::No => removed.push(Removed { index, may_keep_name: false }),
+            NameReuse::Possible => removed.push(Removed { index, may_keep_name: true }),
+            // The stack still exists, and is now deployed from other files.
+            NameReuse::Certain => {}
+        }
+    }
+    removed
 }
 
 /// Prepares the `deploys` of a commit for a report on those with the `wanted` indexes. Applies the options of the

@@ -5,7 +5,8 @@ use crate::deploy_tools::Tool;
 use crate::repository::discovery::DeployRoute;
 use crate::rules::framework::change::NewDestination;
 
-/// Returns the destination that replaces one of the `old` deploy. A further way to deploy the stack is no move.
+/// Returns the old and the new destination if a script now deploys a stack somewhere else, as when `--context staging`
+/// becomes `--context prod`. Returns `None` if a destination is only added or only removed.
 pub(super) fn between(old: &StackDeploy, new: &StackDeploy) -> Option<NewDestination> {
     let script = old.script().and(new.script())?;
     let from = &exclusive_route(old, new)?.target;
@@ -13,17 +14,20 @@ pub(super) fn between(old: &StackDeploy, new: &StackDeploy) -> Option<NewDestina
 
     // `DOCKER_HOST=ssh://${HOST}` might still be the same swarm.
     let has_variable = [from, to].iter().filter_map(|it| it.name()).any(|it| it.contains("${"));
+    let names_other_swarm = from.differs_from(to);
+    // Without a name, a deploy goes wherever the Docker client points.
+    let leaves_default = from.name().is_none() && to.selects_swarm();
+    let returns_to_default = to.name().is_none() && from.selects_swarm();
     // A play always has hosts, so a role without any only means that we cannot tell which play runs it.
-    let changes_default = new.source.method.tool() != Tool::Ansible
-        && old.script() == new.script()
-        && (from.name().is_none() && to.selects_swarm()
-            || to.name().is_none() && from.selects_swarm());
+    let is_ansible = new.source.method.tool() == Tool::Ansible;
+    let is_same_script = old.script() == new.script();
+    let changes_default = !is_ansible && is_same_script && (leaves_default || returns_to_default);
 
     Some(NewDestination {
-        is_known: !has_variable && (from.differs_from(to) || changes_default),
+        is_known: !has_variable && (names_other_swarm || changes_default),
         old: from.name().cloned(),
         new: to.name().cloned(),
-        is_certain: from.differs_from(to) && !has_variable,
+        is_certain: !has_variable && names_other_swarm,
         script: relativize_path(new.source.root.join(script)).display().to_string(),
     })
 }

@@ -18,19 +18,25 @@ pub(crate) fn has_same_commands(old: &[u8], new: &[u8]) -> bool {
     commands(old).eq(commands(new)) && has_both(old) == has_both(new)
 }
 
-/// Returns the lines that may have a command.
+/// Returns the lines of a document that may have a command: those in fenced or indented code blocks, and those that
+/// mention a command, such as "Then run `docker stack deploy`".
 fn commands(text: &str) -> impl Iterator<Item = &str> {
-    let mut is_fenced = false;
-    text.lines().filter(move |line| {
-        let start = line.trim_start();
-        let is_fence = |mark: &&str| start.strip_prefix(mark).is_some_and(|it| !it.contains(mark));
-        is_fenced ^= ["```", "~~~"].iter().any(is_fence);
+    const COMMAND_WORDS: [&str; 5] = ["docker", "compose ", "stack deploy", "stack up", "cd "];
 
-        is_fenced
-            || line.starts_with("    ")
-            || line.starts_with('\t')
-            || ["docker", "compose ", "stack deploy", "stack up", "cd "]
-                .iter()
-                .any(|it| line.contains(it))
+    let mut is_in_fenced_block = false;
+    text.lines().filter(move |line| {
+        if is_fence(line) {
+            is_in_fenced_block = !is_in_fenced_block;
+        }
+        let is_indented = line.starts_with("    ") || line.starts_with('\t');
+        is_in_fenced_block || is_indented || COMMAND_WORDS.iter().any(|word| line.contains(word))
     })
+}
+
+/// Whether a line opens or closes a fenced code block. A line that repeats the mark does both, so it doesn't count.
+fn is_fence(line: &str) -> bool {
+    let line = line.trim_start();
+    let starts_with_only =
+        |mark: &str| line.strip_prefix(mark).is_some_and(|it| !it.contains(mark));
+    starts_with_only("```") || starts_with_only("~~~")
 }

@@ -84,6 +84,7 @@ impl Likeness {
         }
     }
 
+    /// Whether two stacks with the same [`Self::key`] also meet the other conditions.
     fn applies(self, old: &Identity, new: &Identity) -> bool {
         match self {
             Self::LabelAndFiles | Self::NameAndFiles => true,
@@ -147,6 +148,7 @@ impl EarlierProject {
         remove_hidden(root, &mut files);
         let tree = Tree::new(root.to_owned(), files.clone(), &*revision);
         let project = Project::open_before(&tree, SettingsCache::new(settings), later)?;
+        // If Git could not supply a file, the search may have missed a stack, which would then look new.
         if let Some(path) = revision.lost.get() {
             return Err(InputError::Git(revision.lacks(path).to_string()));
         }
@@ -203,7 +205,7 @@ impl EarlierProject {
 
     /// Whether `new` is a guessed stack whose files are unchanged, and were skipped by another guess. For example, a
     /// Compose file stops being the local twin of a stack once the pipeline of that stack is removed.
-    pub(super) fn only_guessed_otherwise(&self, new: &StackDeploy) -> bool {
+    pub(super) fn was_skipped_by_guess(&self, new: &StackDeploy) -> bool {
         let was_skipped = |path: &String| {
             let mut left_out = self.project.left_out.iter();
             left_out.any(|it| {
@@ -218,18 +220,17 @@ impl EarlierProject {
     #[expect(clippy::disallowed_methods, reason = "paths are relative to where the user is")]
     fn old_paths(&self, deploy: &StackDeploy) -> Vec<String> {
         let absolute = deploy.source.files.iter().filter_map(|it| std::path::absolute(it).ok());
-        let old = |path: String| match self.files.binary_search(&path) {
-            Ok(_) => path,
-            Err(_) => self
-                .revision
-                .staged()
-                .renamed()
-                .get(&path)
-                .or_else(|| self.moved_from(&path))
-                .cloned()
-                .unwrap_or(path),
-        };
-        absolute.map(|it| old(self.project.relative(&it))).collect()
+        absolute.map(|it| self.old_path(self.project.relative(&it))).collect()
+    }
+
+    /// Returns the path that one of today's files had in the revision. It only differs if the file has moved.
+    fn old_path(&self, path: String) -> String {
+        let exists_in_revision = self.files.binary_search(&path).is_ok();
+        if exists_in_revision {
+            return path;
+        }
+        let before_staged_move = self.revision.staged().renamed().get(&path);
+        before_staged_move.or_else(|| self.moved_from(&path)).cloned().unwrap_or(path)
     }
 
     /// Returns the removed stack file that had the same name and content as a new one. Git only knows staged moves.
@@ -245,8 +246,9 @@ impl EarlierProject {
         })
     }
 
-    /// The earlier version of a deploy that is paired with the stack at `index`; `None` if the stack is new. If the
-    /// user `names_stacks`, their files count even if nothing deployed them then.
+    /// Returns the earlier version of today's deploy `new`, ready to be compared with it, or `None` if the stack is
+    /// new. `index` is its match from [`Self::pair`]. Without a match, the old files still count if
+    /// `has_explicit_files`, which means that the user chose them, even if nothing deployed them then.
     ///
     /// A deploy whose name is unknown gets the name that its files were deployed with.
     ///
@@ -257,11 +259,11 @@ impl EarlierProject {
         &mut self,
         index: Option<usize>,
         new: &mut StackDeploy,
-        names_stacks: bool,
+        has_explicit_files: bool,
     ) -> Result<Option<StackDeploy>, InputError> {
         let old = match index {
             Some(index) => Some(self.deploy(index)?),
-            None if names_stacks => self.deploy_of_same_files(new)?,
+            None if has_explicit_files => self.deploy_of_same_files(new)?,
             None => None,
         };
         if let Some(old) = &old {
@@ -277,26 +279,32 @@ impl EarlierProject {
     }
 
     /// Returns the index of the earlier stack for each of today's, and marks these stacks as matched.
-    /// Better evidence is used first, so that a new stack cannot take the past of another one.
+    ///
+    /// There is one round for each [`Likeness`], the strongest first, so that a new stack cannot take the past of
+    /// another one. If `prod` and a new `staging` both use `stack.yml`, the old `prod` is matched by its name and files
+    /// before the files alone are tried.
     pub(super) fn pair(&mut self, deploys: &[StackDeploy]) -> Vec<Option<usize>> {
         let today: Vec<_> = deploys.iter().map(|it| self.identity_today(it)).collect();
         let earlier: Vec<_> =
             (0..self.project.stacks.len()).map(|it| self.identity_at(it)).collect();
 
-        let mut matches = vec![None; today.len()];
-        for evidence in Likeness::STRONGEST_FIRST {
-            let mut candidates: FxHashMap<_, Vec<usize>> = FxHashMap::default();
+        let mut matches: Vec<Option<usize>> = vec![None; today.len()];
+        for likeness in Likeness::STRONGEST_FIRST {
+            let mut unmatched_by_key: FxHashMap<_, Vec<usize>> = FxHashMap::default();
             for &index in &self.unmatched {
-                candidates.entry(evidence.key(&earlier[index])).or_default().push(index);
+                unmatched_by_key.entry(likeness.key(&earlier[index])).or_default().push(index);
             }
 
-            for (new, found) in today.iter().zip(&mut matches).filter(|(_, found)| found.is_none())
-            {
-                let Some(indices) = candidates.get_mut(&evidence.key(new)) else { continue };
-                let position = indices.iter().position(|it| evidence.applies(&earlier[*it], new));
-                *found = position.map(|it| indices.remove(it));
+            for (new, old_index) in today.iter().zip(&mut matches) {
+                if old_index.is_none()
+                    && let Some(candidates) = unmatched_by_key.get_mut(&likeness.key(new))
+                    && let Some(position) =
+                        candidates.iter().position(|it| likeness.applies(&earlier[*it], new))
+                {
+                    *old_index = Some(candidates.remove(position));
+                }
             }
-            self.unmatched = candidates.into_values().flatten().collect();
+            self.unmatched = unmatched_by_key.into_values().flatten().collect();
         }
         matches
     }

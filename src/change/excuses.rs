@@ -23,28 +23,46 @@ use crate::rules;
 use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::framework::rule::FailureScope;
 
-/// Withdraws the excuses of each edited stack that has [`unexcused_rejections`].
+/// The excuses that an edited stack loses, in both of its versions.
+struct Withdrawal {
+    /// The index of the stack among the chosen ones of the base.
+    old_index: usize,
+    /// Its index among today's chosen stacks.
+    new_index: usize,
+    excuses: Vec<Excuse>,
+}
+
+impl Withdrawal {
+    /// Returns the excuses that one of `today`'s chosen stacks loses, or `None` if it is new, cannot be read or has no
+    /// [`unexcused_rejections`].
+    fn for_stack(new_index: usize, base: &ChangeBase, today: &StacksToCheck) -> Option<Self> {
+        let Predecessor::SameStack(old_index) = base.predecessors[new_index] else { return None };
+        if !today.chosen[new_index].may_have_excuse() {
+            return None;
+        }
+
+        let new = read_inputs(&today.chosen[new_index], &today.workspace)?;
+        let old = read_inputs(&base.stacks.chosen[old_index], &base.stacks.workspace)?;
+        let (_, stack) = &*today.workspace.parse_cache.load_shared(&new);
+        if unexcused_rejections(&old, &new, stack).is_empty() {
+            return None;
+        }
+        Some(Self { old_index, new_index, excuses: unearned_excuses(&old, &new) })
+    }
+}
+
+/// Withdraws the excuses of each edited stack that has [`unexcused_rejections`], so that these are reported as errors.
 pub(super) fn withdraw_from_edited(
     base: &mut ChangeBase,
     today: &mut StacksToCheck,
     relations: &[ChangeProximity],
 ) {
     let edited = (0..relations.len()).filter(|it| relations[*it] == ChangeProximity::Touched);
-    let mistaken = in_parallel(edited.collect(), |index: usize| {
-        let Predecessor::SameStack(old_index) = base.predecessors[index] else { return None };
-        if !today.chosen[index].may_have_excuse() {
-            return None;
-        }
+    let withdrawals =
+        in_parallel(edited.collect(), |index| Withdrawal::for_stack(index, base, today));
 
-        let new = read(&today.chosen[index], &today.workspace)?;
-        let old = read(&base.stacks.chosen[old_index], &base.stacks.workspace)?;
-        let (_, stack) = &*today.workspace.parse_cache.load_shared(&new);
-        let is_mistake = !unexcused_rejections(&old, &new, stack).is_empty();
-        is_mistake.then(|| (old_index, index, unearned_excuses(&old, &new)))
-    });
-
-    for (old_index, index, excuses) in mistaken.into_iter().flatten() {
-        let deploy = &mut today.chosen[index];
+    for Withdrawal { old_index, new_index, excuses } in withdrawals.into_iter().flatten() {
+        let deploy = &mut today.chosen[new_index];
         log::debug!(
             "no guess excuses a rejection of {}, because Docker accepted it before this change",
             deploy.source.files[0].display()
@@ -55,13 +73,19 @@ pub(super) fn withdraw_from_edited(
     }
 }
 
-fn read(deploy: &StackDeploy, workspace: &Workspace) -> Option<DeployInputs> {
-    let repeatable = deploy.is_repeatable().then(|| deploy.without_lookups())?;
-    repeatable.read_from(workspace).or_log("a new rejection can remain a warning")
+/// Reads the inputs of a deploy. Returns `None` if that fails, or if they come from a pipe, which cannot be reread.
+fn read_inputs(deploy: &StackDeploy, workspace: &Workspace) -> Option<DeployInputs> {
+    if !deploy.is_repeatable() {
+        return None;
+    }
+    deploy.without_lookups().read_from(workspace).or_log("a new rejection can remain a warning")
 }
 
 /// Returns the errors for which Docker rejects the `new` version of a `stack`, if only a guess would excuse them, and
 /// the `old` version disproves that guess.
+///
+/// For example, an edit uses an undeclared network. `check` may guess that another file declares it. But if Docker
+/// accepted the old version as it was written, and the deploy is the same as before, there is no sign of such a file.
 pub(crate) fn unexcused_rejections(
     old: &DeployInputs,
     new: &DeployInputs,
@@ -70,11 +94,13 @@ pub(crate) fn unexcused_rejections(
     // If `rewritten-by` names a program, the user has confirmed that it changes the files.
     let has_declared_step = new.deploy.source.rendering.rewritten_by.is_some();
     let excuses = unearned_excuses(old, new);
-    if !excuses.iter().any(|it| it.applies(&stack.unknown, &stack.env_placeholders))
-        || has_declared_step
-        || !is_deployed_alike(old, new)
-        || moves_missing_pieces(old, new, stack)
-    {
+    let relies_on_guess =
+        excuses.iter().any(|it| it.applies(&stack.unknown, &stack.env_placeholders));
+    if !relies_on_guess || has_declared_step {
+        return Vec::new();
+    }
+    // The old version disproves nothing if the change itself can have added the help that the new one needs.
+    if !is_deployed_alike(old, new) || moves_missing_pieces(old, new, stack) {
         return Vec::new();
     }
 
@@ -85,11 +111,13 @@ pub(crate) fn unexcused_rejections(
     }
 
     // That the swarm lacks an external object doesn't show that the files need repairing.
-    let earlier = rejections_without(&excuses, old);
-    if !earlier.iter().all(|it| rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule)) {
+    let old_rejections = rejections_without(&excuses, old);
+    let already_needed_help =
+        old_rejections.iter().any(|it| !rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule));
+    if already_needed_help {
         return Vec::new();
     }
-    let are_new = FindingTally::of(&earlier).lacks(rejections.iter());
+    let are_new = FindingTally::of(&old_rejections).lacks(rejections.iter());
     rejections.into_iter().zip(are_new).filter_map(|(it, is_new)| is_new.then_some(it)).collect()
 }
 
@@ -102,13 +130,13 @@ fn unearned_excuses(old: &DeployInputs, new: &DeployInputs) -> Vec<Excuse> {
         // The evidence would be that Docker rejects the old version, which `unexcused_rejections` tests.
         Excuse::Repaired => false,
         Excuse::FileElsewhere => {
-            !old.deploy.source.unknown.files.guessed.is_empty()
-                || new.deploy.script().is_some_and(is_script_edited)
+            let already_lacked_file = !old.deploy.source.unknown.files.guessed.is_empty();
+            already_lacked_file || new.deploy.script().is_some_and(is_script_edited)
         }
         Excuse::FilledIn => {
+            let already_had_placeholders = !old.deploy.source.method.env_placeholders.0.is_empty();
             let mut steps = new.deploy.source.method.env_placeholders.unresolved_steps();
-            !old.deploy.source.method.env_placeholders.0.is_empty()
-                || steps.any(|it| is_script_edited(&it.script))
+            already_had_placeholders || steps.any(|it| is_script_edited(&it.script))
         }
     };
     Excuse::ALL.into_iter().filter(|it| !has_evidence(*it)).collect()
@@ -120,11 +148,11 @@ fn unearned_excuses(old: &DeployInputs, new: &DeployInputs) -> Vec<Excuse> {
 /// volume before this change, `blog.yml` may now do so too.
 fn is_left_to_generator(rejection: &TrackedFinding, old: &DeployInputs) -> bool {
     let source = &old.deploy.source;
-    let (Some(Doubt::GeneratedCopy(_)), Some(candidates)) =
-        (&source.unknown.doubt, &source.unknown.candidates)
-    else {
+    let deploys_generated_copy = matches!(source.unknown.doubt, Some(Doubt::GeneratedCopy(_)));
+    if !deploys_generated_copy {
         return false;
-    };
+    }
+    let Some(candidates) = &source.unknown.candidates else { return false };
     let Some((_, section)) =
         rules::id::UNDECLARED_IN_SECTION.iter().find(|(rule, _)| *rule == rejection.rule)
     else {

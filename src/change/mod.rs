@@ -238,10 +238,11 @@ impl RepositoryChange {
         let mut reasons = BTreeMap::new();
         // There is no directory if the user asks only about specific stacks, as in `diff -c shop.yml`.
         if let Some(directory) = &request.directory {
-            let files = files_without_stack.into_iter().filter(|(it, _)| it.starts_with(directory));
-            reasons.extend(
-                files.map(|(it, reason)| (relativize_path(it).display().to_string(), reason)),
-            );
+            for (file, reason) in files_without_stack {
+                if file.starts_with(directory) {
+                    reasons.insert(relativize_path(file).display().to_string(), reason);
+                }
+            }
         }
         let mut gaps = NotChecked::default();
         gaps.add(GapKind::ChangedFiles, reasons.keys());
@@ -294,39 +295,52 @@ impl RepositoryChange {
         Ok(())
     }
 
-    /// Raises the relations of the stacks that the first base deploys or judges in another way, and of their neighbors.
+    /// Compares how each stack is deployed in the first base and `today`, and raises its relation if that differs, as
+    /// when a script passes another variable. Then marks the bystanders.
+    ///
+    /// In between, this corrects the assumptions of `check` that the base disproves, such as that two stacks with the
+    /// same port are on different swarms.
     fn relate_to_first_base(&mut self, today: &mut StacksToCheck) {
         let Some(base) = self.bases.first_mut() else { return };
-        for (relation, to_base) in self.relations.iter_mut().zip(base.relations(today, &self.paths))
-        {
-            *relation = to_base.max(*relation);
+        let relations_by_deploy = base.relations(today, &self.paths);
+        for (relation, by_deploy) in self.relations.iter_mut().zip(relations_by_deploy) {
+            *relation = by_deploy.max(*relation);
         }
 
-        base.reuse(today, |at| self.relations[at] == ChangeProximity::Unaffected);
+        base.reuse(today, |index| self.relations[index] == ChangeProximity::Unaffected);
         disputed_ports::mark_disputed_ports(base, today, &self.relations);
         renamed_images::share_with_base(base, today, &self.relations);
         excuses::withdraw_from_edited(base, today, &self.relations);
 
-        // The stacks that are not chosen were not asked what they read.
+        // A stack that is already a bystander differs in one of its own inputs. So might the stacks that are not
+        // chosen, because their inputs were not compared.
         self.only_neighbors_differ &=
             today.others.is_empty() && !self.relations.contains(&ChangeProximity::Bystander);
         self.add_bystanders(today);
     }
 
-    /// Makes each unaffected stack a bystander, unless it is known to be on another swarm than all changed stacks.
+    /// Makes each unaffected stack a bystander, so that it is checked for new findings such as a port that a changed
+    /// stack now takes. This spares a stack that is known to be on another swarm than all changed stacks.
+    ///
+    /// A stack that is not part of the commit becomes unaffected, whatever its relation was.
     fn add_bystanders(&mut self, today: &StacksToCheck) {
-        let changed =
-            (0..today.chosen.len()).filter(|it| self.relations[*it] > ChangeProximity::Unaffected);
-        let changed: Vec<_> = changed
-            .flat_map(|it| self.bases[0].version(it).into_iter().chain([&today.chosen[it]]))
-            .collect();
+        // Both versions count, because the change can move a stack to another swarm.
+        let mut changed_deploys: Vec<&StackDeploy> = Vec::new();
+        for (index, deploy) in today.chosen.iter().enumerate() {
+            if self.relations[index] > ChangeProximity::Unaffected {
+                changed_deploys.extend(self.bases[0].version(index));
+                changed_deploys.push(deploy);
+            }
+        }
 
         for (relation, deploy) in self.relations.iter_mut().zip(&today.chosen) {
             if self.paths.leave_out(deploy) {
                 *relation = ChangeProximity::Unaffected;
-            } else if !self.only_neighbors_differ
-                || !changed.iter().all(|it| it.site().is_apart_from(deploy.site()))
-            {
+                continue;
+            }
+            let is_out_of_reach = self.only_neighbors_differ
+                && changed_deploys.iter().all(|it| it.site().is_apart_from(deploy.site()));
+            if !is_out_of_reach {
                 *relation = ChangeProximity::Bystander.max(*relation);
             }
         }
