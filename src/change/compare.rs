@@ -116,7 +116,7 @@ fn deploy_after<T>(
         context: context_after(inputs, old, in_swarm.as_ref(), scope),
         scope,
         allows_rejection: false,
-        observe: &|prepared, diff| observe(inputs, old, prepared, diff, diff),
+        observe: &|prepared, diff| collect_change_facts(inputs, old, prepared, diff, diff),
     };
     trial
         .run(work)
@@ -163,7 +163,11 @@ pub(super) fn judge_versions<T>(
             for_change_review(ChangeFacts { routes, ..ChangeFacts::default() })
         },
     };
-    trial.run(|_, outcome, _| Some(work(&outcome.diff?, outcome.report.findings))).ok().flatten()
+    let judged = trial.run(|_, outcome, _| {
+        let diff = outcome.diff?;
+        Some(work(&diff, outcome.report.findings))
+    });
+    judged.ok().flatten()
 }
 
 /// Marks `facts` as those of a change that is itself under review, as in `diff`. In contrast, `check --live` has a diff
@@ -172,7 +176,8 @@ fn for_change_review(facts: ChangeFacts) -> ChangeFacts {
     ChangeFacts { is_asked: true, ..facts }
 }
 
-/// Returns the context of a deploy after an old state, in which it has the place `in_swarm`.
+/// Returns the context for judging a deploy after an `old` state. `in_swarm` is the stack's entry in a simulated swarm
+/// that starts from that state, if there is one.
 fn context_after<'a>(
     inputs: &'a DeployInputs,
     old: &'a OldState,
@@ -180,8 +185,8 @@ fn context_after<'a>(
     scope: JudgmentScope,
 ) -> DeployContext<'a> {
     // The shared simulation of the swarm can be used if it starts from this old state, or from the real swarm.
-    let can_reuse_simulation =
-        in_swarm.is_some() || old.stack.is_none() && inputs.context().running().is_some();
+    let starts_from_real_swarm = || old.stack.is_none() && inputs.context().running().is_some();
+    let can_reuse_simulation = in_swarm.is_some() || starts_from_real_swarm();
     // The analysis of the files alone has found their secrets.
     let depth = if scope.rules == RulesToRun::AssumedChange {
         WITHOUT_SECRET_SEARCH
@@ -236,7 +241,7 @@ pub(crate) fn judge_refused<T>(
         observe: &|prepared, diff| {
             // `diff` lacks the rejected services, and takes the others for new. It cannot say which would restart.
             let if_accepted = prepared.compare_with(&assumed.running, assumed.facts());
-            observe(inputs, old, prepared, diff, &if_accepted)
+            collect_change_facts(inputs, old, prepared, diff, &if_accepted)
         },
     };
     let result = trial.run(|prepared, outcome, _| {
@@ -267,10 +272,12 @@ fn valid_parts(old: &OldState) -> Option<OldState> {
     Some(old.stack.as_ref().filter(|it| it.is_refused)?.as_if_accepted(&old.running.name))
 }
 
-/// Returns the findings for stack files that Docker cannot load, with their ages.
+/// Returns the findings for stack files that Docker cannot load, each marked as new or existing. If Docker rejects the
+/// `old` files too, this includes the findings about the change between their valid parts.
 pub(crate) fn judge_rejected(inputs: &DeployInputs, old: &OldState) -> DeployAnalysis<'static> {
     let mut outcome = DeployAnalysis::default();
     outcome.report.findings = if let Some(impact) = &old.impact {
+        // The comparison of the whole repository has already checked the files, and marked the findings.
         impact.findings.iter().map(|it| it.tracked.clone()).collect()
     } else {
         let analyzed =
@@ -287,7 +294,7 @@ pub(crate) fn judge_rejected(inputs: &DeployInputs, old: &OldState) -> DeployAna
 
 /// Collects the effects of a deploy that the `diff` of its specs does not show, for the rules about a change.
 /// `if_accepted` is the comparison behind the rows of the report, which differs if Docker rejects both sides.
-fn observe(
+fn collect_change_facts(
     inputs: &DeployInputs,
     old: &OldState,
     prepared: &PreparedDeploy,
@@ -337,21 +344,21 @@ fn add_edits_outside_specs(
     }
 }
 
-/// Returns what a deploy does to the routes, with the secrets of the old files masked.
+/// Returns what a deploy does to Traefik's routes, with the secrets of the old files masked.
 fn changed_routes(
     inputs: &DeployInputs,
     old: &OldState,
     stack: &Stack,
     diff: &Diff,
 ) -> Vec<RouteChange> {
-    let earlier = match &old.stack {
-        Some(files) => files.routing.clone(),
+    let old_routing = match &old.stack {
+        Some(old_files) => old_files.routing.clone(),
         None => traefik::read_running(diff, stack, inputs.tree()),
     };
-    let mut routes = route_change::of_deploy(diff, &earlier, old.others.as_ref(), stack);
-    if let Some(old) = &old.stack {
+    let mut routes = route_change::of_deploy(diff, &old_routing, old.others.as_ref(), stack);
+    if let Some(old_files) = &old.stack {
         for route in &mut routes {
-            route.hide(&old.hidden);
+            route.hide(&old_files.hidden);
         }
     }
     routes

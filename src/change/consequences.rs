@@ -39,22 +39,30 @@ pub(crate) struct Consequences {
 }
 
 impl Consequences {
-    /// Picks the consequences from the `outcome` of a deploy. Findings about the state count only if it `has_nodes`.
+    /// Picks the consequences from the `outcome` of a deploy.
+    ///
+    /// The findings about the change, such as a renamed volume, always count. Those about the resulting state, such as
+    /// a lack of memory, count only if they affect the deploy's status, and it `has_nodes` from an inventory.
     fn of(outcome: &DeployAnalysis, has_nodes: bool) -> Self {
         let report = &outcome.report;
-        let of_change = report.findings.iter().filter(|it| it.is_consequence());
-        let status_findings = outcome.status_findings().into_iter().map(|it| it.finding);
-        let of_nodes = status_findings.filter(|it| has_nodes && it.origin == FindingOrigin::State);
+        let mut findings: Vec<TrackedFinding> =
+            report.findings.iter().filter(|it| it.is_consequence()).cloned().collect();
+        if has_nodes {
+            let status_findings = outcome.status_findings().into_iter().map(|it| it.finding);
+            findings
+                .extend(status_findings.filter(|it| it.origin == FindingOrigin::State).cloned());
+        }
 
         let changes = outcome.diff.iter().flat_map(Diff::changes);
         let idle = changes.filter(|it| it.object == Object::Service && !starts_tasks(it));
+        let no_findings = [];
+        let status = status_of_deploy(outcome.diff.as_ref(), outcome.plan.as_ref(), no_findings);
 
         Self {
-            findings: of_change.chain(of_nodes).cloned().collect(),
+            findings,
             accepted: report.silenced.iter().map(|it| it.diagnostic.clone()).collect(),
             unnamed_impacts: report.unnamed_impacts.clone(),
-            fails: status_of_deploy(outcome.diff.as_ref(), outcome.plan.as_ref(), [])
-                == DeployStatus::Fails,
+            fails: status == DeployStatus::Fails,
             idle: idle.filter_map(|it| it.key.clone()).collect(),
         }
     }
@@ -62,15 +70,23 @@ impl Consequences {
     /// Moves the findings and the unnamed impacts to the report of their `stack`, so that it has each fault once.
     fn move_findings_to(&mut self, stack: &mut StackReport, relation: ChangeProximity) {
         let mut findings = std::mem::take(&mut self.findings);
-        let is_old = |own: &TrackedFinding| {
-            relation == ChangeProximity::CountsInFull
-                || stack.findings.iter().any(|it| !it.is_new() && it.is_at_place_of(own))
+        // A finding about the state is only a consequence if the change brings that state about. That can't be shown if
+        // all findings count as new.
+        let counts_in_full = relation == ChangeProximity::CountsInFull;
+        let existed_before = |consequence: &TrackedFinding| {
+            stack.findings.iter().any(|it| !it.is_new() && it.is_at_place_of(consequence))
         };
-        findings.retain(|it| it.origin == FindingOrigin::Change || !is_old(it));
-        findings.retain(|it| !stack.findings.iter().any(|own| it.is_other_end_of(own)));
+        findings.retain(|consequence| {
+            consequence.origin == FindingOrigin::Change
+                || (!counts_in_full && !existed_before(consequence))
+        });
+        // A new port conflict in the report already points at the service that holds the port.
+        findings
+            .retain(|consequence| !stack.findings.iter().any(|it| consequence.is_other_end_of(it)));
 
-        let specific = || findings.iter().map(|it| &it.diagnostic).chain(&self.accepted);
-        stack.findings.retain(|own| !specific().any(|it| own.is_covered_by(it)));
+        // A consequence replaces a more general finding about the same fault, even if a comment accepts it.
+        let replacements = || findings.iter().map(|it| &it.diagnostic).chain(&self.accepted);
+        stack.findings.retain(|reported| !replacements().any(|it| reported.is_covered_by(it)));
 
         age::add_consequences(stack, findings);
         stack.unnamed_impacts.append(&mut self.unnamed_impacts);
@@ -118,8 +134,11 @@ pub(crate) fn consequences(
 }
 
 impl RepositoryChange {
-    /// Adds the consequences to each touched stack of `report`. In a merge, they must follow from every base.
-    /// Returns the rest of them, without the findings, by the indexes of the stacks.
+    /// Judges the update of each affected stack from the base, and adds the findings to `report`. In a merge, they must
+    /// follow from every base.
+    ///
+    /// Returns the rest of each stack's [`Consequences`], such as whether its deploy fails. Both that map and `facts`
+    /// use the indexes of `today`'s chosen stacks as keys.
     pub(crate) fn add_consequences(
         &self,
         today: &StacksToCheck,
@@ -133,7 +152,7 @@ impl RepositoryChange {
         let affected: Vec<_> =
             report.stacks.iter_mut().filter(|it| is_affected(it.index)).collect();
 
-        let all = in_parallel(affected, |stack: &mut StackReport| {
+        let by_index = in_parallel(affected, |stack: &mut StackReport| {
             let index = stack.index;
             let mut consequences = self.common_consequences(index, today, facts.get(&index))?;
             consequences.move_findings_to(stack, self.relations[index]);
@@ -141,17 +160,20 @@ impl RepositoryChange {
         });
 
         report.settle(&today.baselines);
-        all.into_iter().flatten().collect()
+        by_index.into_iter().flatten().collect()
     }
 
-    /// Returns what follows from every base for the stack with this index, or `None` if the first cannot be compared.
+    /// Returns the consequences for the stack with this index that follow from every base. A merge has several bases,
+    /// and is not to blame for an update that one of its parents already has.
+    ///
+    /// Returns `None` if the first base cannot be compared. Any other such base is skipped.
     fn common_consequences(
         &self,
         index: usize,
         today: &StacksToCheck,
         facts: Option<&ChangeFacts>,
     ) -> Option<Consequences> {
-        let after = |base: &ChangeBase, history| {
+        let consequences_after = |base: &ChangeBase, history| {
             let facts = facts.cloned().unwrap_or_default();
             let impact = StackImpact {
                 facts,
@@ -162,10 +184,13 @@ impl RepositoryChange {
             base.consequences(index, &today.chosen[index], impact, &today.workspace)
         };
 
-        let (first, others) = self.bases.split_first()?;
-        let mut common = after(first, self.history(index))?;
-        for other in others.iter().filter_map(|base| after(base, None)) {
-            common.keep_shared_with(&other);
+        let (first_base, other_bases) = self.bases.split_first()?;
+        let mut common = consequences_after(first_base, self.history(index))?;
+        // Only the history of the first base is searched.
+        for base in other_bases {
+            if let Some(other) = consequences_after(base, None) {
+                common.keep_shared_with(&other);
+            }
         }
         Some(common)
     }
@@ -208,7 +233,10 @@ impl ChangeBase {
     /// Whether the `old` deploy in this base and the `new` one get their nodes from a file with the same content.
     fn has_same_inventory(&self, old: &StackDeploy, new: &StackDeploy, today: &Workspace) -> bool {
         let content = |deploy: &StackDeploy, workspace: &Workspace| {
-            let path = deploy.swarm.nodes.as_ref().filter(|_| deploy.swarm.live.is_none())?;
+            if deploy.swarm.live.is_some() {
+                return None;
+            }
+            let path = deploy.swarm.nodes.as_ref()?;
             workspace.inventories.read(&disk::absolute(path).ok()?).ok()
         };
         content(old, &self.stacks.workspace).is_some_and(|it| Some(it) == content(new, today))

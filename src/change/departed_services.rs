@@ -51,7 +51,7 @@ impl DepartedServices {
     pub(super) fn services(&self) -> &[RunningService] {
         self.services.get_or_init(|| {
             let kept = self.kept.clone().or_else(|| services_today(&self.old, &self.today.0));
-            kept.map(|it| services(&self.old, &self.files.0, &it)).unwrap_or_default()
+            kept.map(|it| load_departed_services(&self.old, &self.files.0, &it)).unwrap_or_default()
         })
     }
 }
@@ -69,8 +69,9 @@ fn services_today(old: &StackDeploy, today: &SharedFileSource) -> Option<BTreeSe
     Some(stack.services.into_iter().map(|it| it.name.value).collect())
 }
 
-/// Returns the services with mounts that a stack had among `files`, except the `kept` ones.
-fn services(
+/// Loads the `old` stack from the `files` of its revision, and returns its services as if they were running, except the
+/// `kept` ones. Services without mounts are left out, because they leave no data behind.
+fn load_departed_services(
     old: &StackDeploy,
     files: &SharedFileSource,
     kept: &BTreeSet<String>,

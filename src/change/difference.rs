@@ -166,9 +166,10 @@ fn count_fixed_problems(gone: &[TallyEntry], report: &RepositoryReport) -> usize
     // A new mistake that makes Docker refuse the files can hide the other findings.
     let is_refusal =
         |it: &RepositoryFinding| it.is_new() && rules::is_refusal(it.rule, it.severity);
-    let is_repaired = |it: &&TallyEntry| {
-        it.severity >= Severity::Warning
-            && report.stack(it.home as usize).is_some_and(|it| !it.findings.iter().any(is_refusal))
+    let is_repaired = |entry: &&TallyEntry| {
+        let stack = report.stack(entry.home as usize);
+        entry.severity >= Severity::Warning
+            && stack.is_some_and(|it| !it.findings.iter().any(is_refusal))
     };
     gone.iter().filter(is_repaired).map(|it| (it.rule, it.identity)).collect::<BTreeSet<_>>().len()
 }
@@ -286,21 +287,23 @@ impl ChangeBase {
         })
     }
 
-    /// Returns the earlier stacks that are not chosen, or that lack a report in one of the two states.
+    /// Returns the stacks of the base whose services cannot be compared through the `earlier` report and today's
+    /// `report`: those that one of the two lacks, and those that are not chosen.
     fn stacks_lacking_report(
         &self,
         earlier: &RepositoryReport,
         report: &RepositoryReport,
     ) -> impl Iterator<Item = &StackDeploy> {
-        let judged: BTreeSet<usize> =
+        let with_both_reports: BTreeSet<usize> =
             self.pairs(earlier, report).map(|(old, _)| old.index).collect();
-        let chosen = self.predecessors.iter().filter_map(move |past| match past {
-            Predecessor::SameStack(index) if !judged.contains(index) => {
-                Some(&self.stacks.chosen[*index])
-            }
-            _ => None,
-        });
-        chosen.chain(&self.stacks.others)
+        let lacking_report =
+            self.predecessors.iter().filter_map(move |predecessor| match predecessor {
+                Predecessor::SameStack(index) if !with_both_reports.contains(index) => {
+                    Some(&self.stacks.chosen[*index])
+                }
+                _ => None,
+            });
+        lacking_report.chain(&self.stacks.others)
     }
 
     /// Records in `difference` how the deploy of each stack has changed, and what the `earlier` report could not check

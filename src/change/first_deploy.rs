@@ -11,6 +11,9 @@ use crate::rules::framework::change::ChangeFacts;
 
 /// Returns the keys of the services that a deploy creates, except those that may run already under another name or in
 /// another stack.
+///
+/// For example, if a change removes `db` and adds `database`, both with the image `postgres`, then `database` is not
+/// new: it probably continues `db`, and needs its data.
 pub(crate) fn new_services<'a>(
     diff: &'a Diff,
     old: &OldState,
@@ -21,26 +24,32 @@ pub(crate) fn new_services<'a>(
     let is_stack_renamed = facts.former_stack.is_some()
         || facts.abandoned_stack.is_some()
         || facts.earlier_name.is_some();
-    let services = || diff.changes().filter(|it| it.object == Object::Service);
-    let mut created = services().filter(|it| it.outcome == Outcome::Create).peekable();
-    if is_past_unknown || is_stack_renamed || created.peek().is_none() {
+    let services = diff.changes().filter(|it| it.object == Object::Service);
+    let created: Vec<&Change> = services.filter(|it| it.outcome == Outcome::Create).collect();
+    if is_past_unknown || is_stack_renamed || created.is_empty() {
         return BTreeSet::new();
     }
 
-    let left = diff.left.iter().filter(|it| it.object == Object::Service).map(|it| &it.name);
-    let pruned = services().filter(|it| it.outcome == Outcome::Delete).map(|it| &it.name);
-    let leaving_here = left.chain(pruned).filter_map(|it| diff.running.services.get(it));
-    let leaving_elsewhere = old.change_context().departed.iter().flat_map(|it| it.services());
-    let leaving_programs: BTreeSet<_> =
-        leaving_here.chain(leaving_elsewhere).map(|it| program(&it.spec)).collect();
-
+    let leaving_programs = leaving_programs(diff, old);
     let is_renamed =
         |change: &Change| change.remarks.iter().any(|it| matches!(it, Remark::RenamedFrom { .. }));
-    let has_predecessor = |key: &str| {
+    let may_have_predecessor = |key: &str| {
         diff.specs.services.get(key).is_none_or(|it| leaving_programs.contains(program(it)))
     };
-    let keys = created.filter(|it| !is_renamed(it)).filter_map(|it| it.key.as_deref());
-    keys.filter(|it| !has_predecessor(it)).collect()
+    let keys = created.into_iter().filter(|it| !is_renamed(it)).filter_map(|it| it.key.as_deref());
+    keys.filter(|it| !may_have_predecessor(it)).collect()
+}
+
+/// Returns the [`program`] of each service that the change takes out of this stack, whether it is pruned or keeps
+/// running, or out of another stack of the swarm.
+fn leaving_programs<'a>(diff: &'a Diff, old: &'a OldState) -> BTreeSet<&'a str> {
+    let left_running =
+        diff.left.iter().filter(|it| it.object == Object::Service).map(|it| &it.name);
+    let services = diff.changes().filter(|it| it.object == Object::Service);
+    let pruned = services.filter(|it| it.outcome == Outcome::Delete).map(|it| &it.name);
+    let leaving_here = left_running.chain(pruned).filter_map(|it| diff.running.services.get(it));
+    let leaving_elsewhere = old.change_context().departed.iter().flat_map(|it| it.services());
+    leaving_here.chain(leaving_elsewhere).map(|it| program(&it.spec)).collect()
 }
 
 /// Returns the image of a service without its tag.

@@ -43,7 +43,8 @@ struct Draft {
 }
 
 impl RepositoryChange {
-    /// Returns the findings about the broken `commands`, the removed stacks, and the changed files among the gaps.
+    /// Returns the findings that belong to none of `today`'s stacks. They are about a command that deploys a missing
+    /// file, a removed stack, a changed file with an unknown effect, or an entry of `min-available` without a service.
     pub(super) fn loose_findings(
         &self,
         request: &ChangeRequest,
@@ -107,12 +108,13 @@ impl RepositoryChange {
     /// Returns a finding for each entry of `min-available` that the change leaves without a service.
     fn lost_requirements(&self, today: &StacksToCheck) -> Vec<Draft> {
         let Some(base) = self.bases.first() else { return Vec::new() };
-        let earlier = LazyCell::new(|| base.stacks.unmatched_requirements());
+        // This loads the stacks of the base, which is only necessary if an entry is unmatched today.
+        let unmatched_before = LazyCell::new(|| base.stacks.unmatched_requirements());
 
         let lost = today
             .unmatched_requirements()
             .into_iter()
-            .filter(|entry| earlier.iter().all(|it| it.key != entry.key));
+            .filter(|entry| unmatched_before.iter().all(|it| it.key != entry.key));
         let drafts = lost.map(|entry| Draft {
             finding: rules::unmatched_requirement(entry.key, Span::default()),
             stack: None,
@@ -122,15 +124,16 @@ impl RepositoryChange {
         drafts.collect()
     }
 
-    /// Returns a finding for each changed file whose effect on the deploys is unknown.
+    /// Returns a finding for each changed file whose effect on the deploys is unknown. If the file is a script with an
+    /// error, the finding is on the line of that error.
     fn unknown_effects(&self, project: &Project) -> Vec<Draft> {
         let changed_files = self.gaps.iter().filter(|(kind, _)| *kind == GapKind::ChangedFiles);
 
         let mut drafts = Vec::new();
         for gap in changed_files.flat_map(|(_, gaps)| gaps) {
             let file = PathBuf::from(&gap.name);
-            let inside = project.relative(&full_path(&file));
-            let error = self.paths.reach.as_ref().and_then(|it| it.script_error(&inside));
+            let path_from_root = project.relative(&full_path(&file));
+            let error = self.paths.reach.as_ref().and_then(|it| it.script_error(&path_from_root));
             let reason = self.reasons.get(&gap.name).cloned().unwrap_or_else(|| {
                 UncheckedReason::Obstacle("it belongs to no known stack".to_owned())
             });
