@@ -102,11 +102,12 @@ fn as_shown(mut finding: RepositoryFinding, snapshot: &CheckSnapshot) -> Diagnos
 }
 
 /// Returns the hint for a file that looks like a stack file, but that `check` does not take for one.
-pub(super) fn not_checked(file_name: &str, range: Range) -> LspDiagnostic {
+/// `stack_files` are the files of that stack, relative to the file's directory.
+pub(super) fn not_checked(stack_files: Vec<String>, range: Range) -> LspDiagnostic {
     let message = &format!(
         "this file is not checked, because it belongs to no stack\n\
          help: if it is deployed to a swarm, run `{}` in its directory",
-        SuggestedCommand::add_stack([file_name], None)
+        SuggestedCommand::add_stack(stack_files, None)
     );
     LspDiagnostic {
         range,

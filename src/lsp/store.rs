@@ -17,6 +17,7 @@ use crate::lsp::server::Server;
 use crate::lsp::trees::ParsedStackFile;
 use crate::lsp::typing::{ChangedLines, hides_change, hides_part, is_half_typed};
 use crate::lsp::{diagnostics, unfinished};
+use crate::repository::discovery::{Completeness, UNKNOWN_BASE, with_base};
 use crate::repository::disk::discover::{self, Kind};
 
 /// Why the stored check of a stack is out of date.
@@ -257,8 +258,23 @@ impl Server {
         let is_needed = self.role(path) == DocumentRole::Draft
             && (discover::reason_to_pass(text, Kind::Compose).is_none()
                 || !is_compose && (document.is_edited || !self.files().is_tracked(path)));
-        (is_needed && !is_pipeline(text))
-            .then(|| diagnostics::not_checked(&name, lines.range(text, start..start + KEY.len())))
+        if !is_needed || is_pipeline(text) {
+            return None;
+        }
+
+        // An override cannot be deployed alone, so the command names its base too.
+        let directory = path.parent()?;
+        let from_directory = |file: String| match Path::new(&file).strip_prefix(directory) {
+            Ok(name) => name.to_string_lossy().into_owned(),
+            Err(_) if file == UNKNOWN_BASE => file,
+            Err(_) => format!("../{}", file.rsplit('/').next().unwrap_or_default()),
+        };
+        let absolute = path.to_string_lossy().replace('\\', "/");
+        let stack_files = with_base(&absolute, Completeness::Unknown, &self.files());
+        Some(diagnostics::not_checked(
+            stack_files.into_iter().map(from_directory).collect(),
+            lines.range(text, start..start + KEY.len()),
+        ))
     }
 
     /// Restores earlier diagnostics on unchanged lines, which a half-typed line may hide from the analysis.
