@@ -93,6 +93,22 @@ fn describes_a_limit_that_was_set_by_hand() {
 }
 
 #[test]
+fn names_each_key_of_a_lost_rollback_once() {
+    let service = |version: u8, replicas: u8| {
+        stack(&format!(
+            "image: \"web:1\", deploy: {{replicas: {replicas}}}, \
+             volumes: [\"/srv/a{version}:/a\", \"/srv/b{version}:/b\"]"
+        ))
+    };
+    let previous = Manager::with(&service(1, 1)).state().service("shop_web")["Spec"].clone();
+    let manager = Manager::with(&service(2, 1));
+    manager.state().task("shop_web.1 n1 running running");
+    manager.state().service("shop_web")["PreviousSpec"] = previous;
+    manager.folder.write("stack.yml", service(2, 2));
+    expect(&manager.run(&format!("{DIFF} --format json")), 0, &["the previous volumes."]);
+}
+
+#[test]
 fn compares_the_whole_swarm_with_a_repository() {
     let file = |tag: &str| {
         stack(&format!("image: \"web:{tag}\", configs: [site]"))
