@@ -38,7 +38,7 @@
 
 use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Absence, Check, Group, Grouping, Rule, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleImpact};
 use crate::rules::shared::traefik::report;
 
 pub(crate) const RULE: Rule = Rule {
@@ -48,7 +48,6 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::Breaks,
     check: Check::Stack(|stack, context| report(FaultTopic::NoPort, stack, context)),
-    grouping: Grouping::OneRemedy,
     absence: Absence::Specific,
     ..Rule::DEFAULT
 };
