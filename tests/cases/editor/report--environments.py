@@ -12,3 +12,7 @@ assert len(window.about("definition", position=window.at("web:\n"))) == 1
 window.change_on_disk("staging.env", "PORT=http\n")
 soon(lambda: ["staging" in it["message"] for it in window.diagnostics() if it["severity"] == 1 and it["range"]["start"]["line"] == 3], [True])
 soon(Window(can_pull=False).diagnostics, window.diagnostics())
+
+# The fix for staging is withheld if it would make Docker reject production.
+window.change_on_disk("production.yml", "services: {}\nnetworks: {frnt: {}}\n")
+soon(lambda: "Change to `front`" in window.actions("frnt"), False)

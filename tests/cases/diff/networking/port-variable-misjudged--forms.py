@@ -8,6 +8,8 @@ for image, port, variable in (
     ("quay.io/keycloak/keycloak:26.3", 8080, "KC_HTTP_PORT"),
     ("mariadb:11", 3306, "MYSQL_TCP_PORT"),
     ("ghost:5", 2368, "server__port"),
+    ("gitea/gitea:1.24", 3000, "GITEA__server__HTTP_PORT"),
+    ("lscr.io/linuxserver/sonarr:4.0.15", 8989, "SONARR__SERVER__PORT"),
 ):
     stack = web(f'ports: ["81:{port}"]', "environment: {TZ: UTC}", image=image)
     diff_of(stack, "TZ: UTC", f"{variable}: 4000").says(f"from port {port} to 4000")

@@ -23,3 +23,7 @@ holds 'report["spread"] == ["docker service update --force shop_web"] and len(re
 
 sed -i 's/start-first/stop-first/' stack.yml
 run plan --down w1; says 'service update --force'; lacks 'may not spread|service scale'
+
+# With one task for each of the two workers, a third has no place.
+sed -i 's/stop-first/start-first/; s/placement: {/placement: {max_replicas_per_node: 1, /' stack.yml
+run plan --maintenance; lacks 'service scale shop_web=3'
