@@ -91,7 +91,7 @@ pub fn fix(
 /// A fix that was not applied: the index of its finding, and the reason, which follows "not fixed: ".
 pub(crate) type Refusal = (usize, String);
 
-/// What the caller of [`fix_reviewed`] knows besides the stack that is being fixed.
+/// Lets the caller of [`fix_reviewed`] reject fixes for reasons outside their stack, such as a file that another stack uses.
 pub(crate) trait FixReview {
     /// Looks at the fixes in the `analysis` of some `texts` before each round. It marks those as unsafe that change a
     /// working deploy, and removes and returns those that must not be tried. `analyze` checks another version.

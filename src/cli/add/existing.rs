@@ -58,7 +58,7 @@ impl WantedStack<'_> {
             || lacks_env_file(entry)
     }
 
-    /// Gives the `draft` of an `entry` the stack files of this stack, and its env files in place of missing ones.
+    /// Replaces the stack files in the `draft` of an `entry` with those of this stack, and also its missing env files.
     fn with_own_paths(&self, mut draft: Draft, entry: SettingsEntry) -> Result<Draft, Error> {
         let written = |paths: &[PathBuf]| -> Vec<_> {
             paths.iter().map(|it| draft.document.written_path(it)).collect()

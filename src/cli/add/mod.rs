@@ -155,7 +155,10 @@ fn check_arguments(args: &Arguments, files: &[PathBuf]) -> Result<(), Error> {
     }
 
     // A program can make a stack from any kind of file.
-    for path in files.iter().filter(|_| args.rewritten_by.is_none()) {
+    if args.rewritten_by.is_some() {
+        return Ok(());
+    }
+    for path in files {
         if !may_be_stack_file(&deploy::read_text(path)?) {
             return Err(not_a_stack_file(path));
         }
@@ -251,7 +254,9 @@ fn advice(
         if !draft.has_key("rewritten-by") {
             sentences.push("If a program edits its files first, run this command again with `--rewritten-by PROGRAM`.".to_owned());
         }
-    } else if let Some(marker) = marker.as_ref().filter(|_| !draft.has_key("rewritten-by")) {
+    } else if let Some(marker) = &marker
+        && !draft.has_key("rewritten-by")
+    {
         sentences.push(format!(
             "If a program replaces {marker}, run this command again with `--rewritten-by PROGRAM`."
         ));

@@ -8,7 +8,7 @@ use swarm_plan_core::yaml;
 use crate::change::settings::SECTIONS;
 use crate::cli::error::{Error, path_for_display};
 
-/// Whether a text has a top-level key of a stack file. In a template, the key can be anywhere.
+/// Whether a file has a top-level key of a stack file, such as `services`. In a template, the key can be anywhere.
 pub(super) fn may_be_stack_file(text: &str) -> bool {
     let document = yaml::parse(SourceId::default(), text);
     let mut keys = SECTIONS.iter().chain(&["include", "version"]);

@@ -129,10 +129,12 @@ impl<'a> RepositoryFixer<'a> {
 
     /// Returns `sources` as the fixes of the earlier stacks leave them.
     fn with_earlier_fixes(&self, mut sources: Sources) -> Sources {
-        let edited =
-            sources.all().filter(|_| !self.edited.is_empty()).filter_map(|(file, source)| {
-                Some((file, self.edited.get(&real_path(Path::new(&source.name)))?))
-            });
+        if self.edited.is_empty() {
+            return sources;
+        }
+        let edited = sources.all().filter_map(|(file, source)| {
+            Some((file, self.edited.get(&real_path(Path::new(&source.name)))?))
+        });
         for (file, text) in edited.collect::<Vec<_>>() {
             sources.replace(file, text.as_str());
         }

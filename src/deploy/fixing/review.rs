@@ -22,7 +22,7 @@ use crate::rules::{self, id};
 pub(super) struct Review<'a> {
     fixer: &'a RepositoryFixer<'a>,
     pub inputs: &'a DeployInputs,
-    /// The same with the usual rules, if `--select` turns some off.
+    /// Like `inputs`, but with the usual rules, if `--select` turns some off.
     with_all_rules: Option<DeployInputs>,
     can_save: bool,
     /// The passwords with another problem, each as its service and its variable. They stay even once that is fixed, because
@@ -43,7 +43,7 @@ struct OtherStack<'a> {
     before: Option<Health>,
 }
 
-/// What a fix must not make worse in one version of a stack.
+/// The problems of one version of a stack, which a fix must not add to.
 #[derive(Default)]
 struct Health {
     /// For each rule and severity from warning on, the number of findings that are at least that severe.

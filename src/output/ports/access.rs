@@ -36,8 +36,10 @@ impl<'a> ClientAccess<'a> {
 
     /// Returns the networks of the inventory that may use the ports of a row, unless `--clients` overrides them.
     pub(super) fn own_limit(&self, row: &Row) -> Option<&Clients> {
-        let mut limits = self.limits.iter().filter(|_| self.given.is_everybody());
-        limits.find(|(ports, _)| *ports == row.ports).map(|(_, clients)| clients)
+        if !self.given.is_everybody() {
+            return None;
+        }
+        self.limits.iter().find(|(ports, _)| *ports == row.ports).map(|(_, clients)| clients)
     }
 
     /// Returns the networks that may use the ports of a row, or `None` if everyone may.
