@@ -84,9 +84,8 @@ impl<'o> Scale<'o> {
     /// Lists the problems of a deploy whose files Docker can load, each with a weight from which `diff` gets its
     /// verdict.
     ///
-    /// A weight has an effect on the deploy, and a blame. The `Change` is to blame for a new finding. An old one
-    /// belongs to the `Past` if the deploy only fails as it did before, which `diff --new` lets pass, and else normally
-    /// to this `Deploy`.
+    /// A weight has an effect on the deploy, and a [`Blame`]. A new finding is blamed on the change. If the deploy only
+    /// fails as it did before, old findings are blamed on the past, and `diff --new` lets them pass.
     ///
     /// A failure that no finding reports, as when its rule is turned off, is returned as `unexplained`, so that it
     /// still counts.
@@ -128,6 +127,7 @@ impl<'o> Scale<'o> {
             failure = None;
         }
 
+        // An ignore comment hides the finding of a failure that the change adds, so that failure looks like an old one.
         let unexplained = failure.map(|effect| {
             let is_accepted = blame_if_not_new == Blame::Past
                 && self.old_files.is_some_and(|old| accepts_new_failure(outcome, old));

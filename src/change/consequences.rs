@@ -53,8 +53,10 @@ impl Consequences {
                 .extend(status_findings.filter(|it| it.origin == FindingOrigin::State).cloned());
         }
 
+        // An old error in a service does no harm as long as the deploy starts no task of it.
         let changes = outcome.diff.iter().flat_map(Diff::changes);
         let idle = changes.filter(|it| it.object == Object::Service && !starts_tasks(it));
+        // `fails` is for a failure that only the comparison or the simulation shows, since findings report their own.
         let no_findings = [];
         let status = status_of_deploy(outcome.diff.as_ref(), outcome.plan.as_ref(), no_findings);
 

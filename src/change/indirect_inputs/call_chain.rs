@@ -165,7 +165,8 @@ impl ChangeReach {
         if let Some((script, line)) = &unknowns.deploy_command {
             entry_points.insert(self.call_of_job_at(script, *line));
 
-            // With `include:`, the job of the run `.gitlab-ci.yml release` can be defined in `script`.
+            // With `include:`, the job of the run `.gitlab-ci.yml release` can be defined in `script`. Any text that
+            // contains the name of the job selects it.
             let gitlab_runs = unknowns.runs.iter().filter(|run| run.contains("gitlab"));
             entry_points.extend(gitlab_runs.map(|run| call_jobs_named_in(run, script)));
 
