@@ -19,6 +19,7 @@ use crate::lsp::typing::{ChangedLines, hides_change, hides_part, is_half_typed};
 use crate::lsp::{diagnostics, unfinished};
 use crate::repository::discovery::{Completeness, UNKNOWN_BASE, with_base};
 use crate::repository::disk::discover::{self, Kind};
+use crate::rules::framework::diagnostic::Severity;
 
 /// Why the stored check of a stack is out of date.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,7 +64,10 @@ impl Server {
 
         for (key, stack) in &self.snapshots {
             let staleness = self.stale.entry(key.clone()).or_insert(Staleness::Neighbor);
-            let mut own_conflicts = stack.all_findings().filter_map(|it| it.conflict());
+            // A closed file lists only errors and warnings. Many stacks can share a mild conflict, as over the name
+            // `db` on one network, and an open inventory would have all of them checked at each pause.
+            let listed = stack.all_findings().filter(|it| it.severity >= Severity::Warning);
+            let mut own_conflicts = listed.filter_map(|it| it.conflict());
             if stack.source(path).is_some() || own_conflicts.any(|it| conflicts.contains(&it)) {
                 *staleness = Staleness::Inputs;
             }
