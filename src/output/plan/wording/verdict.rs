@@ -15,6 +15,7 @@ use crate::output::status_symbols::StatusSymbol;
 use crate::output::swarm_report::LONGEST_VERDICT;
 use crate::output::text::join_abbreviated;
 use crate::rules;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::FailureScope;
 
 /// The most characters in a part of a verdict that can be left out or shortened.
@@ -31,8 +32,26 @@ pub(in crate::output::plan) struct PlanConclusion {
 /// Returns the verdict on the plan of a swarm. It quotes the most serious problem.
 pub(in crate::output::plan) fn verdict(planned: &SwarmPlan) -> PlanConclusion {
     let causes = all_causes(planned);
-    let text = with_down_nodes(planned.plan, headline(planned, &causes));
+    let mut headline = headline(planned, &causes);
+    if causes.len() == 1
+        && let Some(variable) = variable_left_at_default(planned)
+    {
+        headline = format!("{headline}, assuming that the deploy does not set {variable}");
+    }
+    let text = with_down_nodes(planned.plan, headline);
     PlanConclusion { status: planned.status_with_rejected().into(), text, causes }
+}
+
+/// Returns the variable on whose default the problem in the simulation rests, as `MEM` in `memory: ${MEM:-64G}`.
+fn variable_left_at_default<'a>(planned: &SwarmPlan<'a>) -> Option<&'a str> {
+    let [finding] = planned.status_findings else { return None };
+    if !finding.is_in_plan(planned.plan) {
+        return None;
+    }
+    finding.assumptions.iter().find_map(|assumption| match assumption {
+        Assumption::Default { name, .. } => Some(name.as_str()),
+        _ => None,
+    })
 }
 
 /// Adds the nodes that are down to a headline.
