@@ -44,10 +44,15 @@ impl OwnNames {
     /// Takes the names out of a message or a help, so that it can be compared with that of another finding.
     pub(super) fn removed_from(&self, sentence: &str) -> String {
         let names = self.text.iter().chain(&self.subject).filter(|it| !it.is_empty());
-        // A full name, such as `shop_db`, ends with the key of the service.
-        names.fold(sentence.to_owned(), |rest, name| {
-            rest.replace(&format!("`{name}`"), "``").replace(&format!("_{name}`"), "_`")
-        })
+        // The key of a service also ends a full name, as in `shop_db`, and is in labels, as in `services.shop-db.port`.
+        let surroundings = [("`", "`"), ("_", "`"), ("-", "."), ("services.", ".")];
+        let mut rest = sentence.to_owned();
+        for name in names {
+            for (before, after) in surroundings {
+                rest = rest.replace(&format!("{before}{name}{after}"), &format!("{before}{after}"));
+            }
+        }
+        rest
     }
 
     /// Returns what tells the finding with these names and this `message` from the `first` of its group: its text or
