@@ -2,7 +2,7 @@
 
 #![expect(clippy::disallowed_methods, clippy::unwrap_used, reason = "tests read files, and panic")]
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode, Stdio};
 use std::sync::LazyLock;
@@ -148,15 +148,28 @@ fn kind_and_variant(case: &Path) -> (&str, &str) {
     name.split_once("--").unwrap_or((name, ""))
 }
 
-/// Returns one case of each kind: the first that shows the problem, rather than a `right` variant.
-fn sample(cases: &[PathBuf]) -> BTreeMap<&str, &PathBuf> {
+/// Returns the names of the cases in `slow.txt`, each of which must exist.
+fn slow_cases(cases: &[PathBuf]) -> BTreeSet<String> {
+    let text = fs::read_to_string(root().join("slow.txt")).unwrap();
+    let listed: BTreeSet<_> =
+        text.lines().filter(|it| !it.starts_with('#')).map(str::to_owned).collect();
+    let existing: BTreeSet<_> = cases.iter().map(|it| test_name(it)).collect();
+    let unknown: Vec<_> = listed.difference(&existing).collect();
+    assert!(unknown.is_empty(), "remove these from tests/cases/slow.txt: {unknown:?}");
+    listed
+}
+
+/// Returns one quick case of each kind: the first that shows the problem, rather than a `right` variant.
+fn sample(cases: &[PathBuf]) -> BTreeSet<&PathBuf> {
+    let slow = slow_cases(cases);
+    let quick = cases.iter().filter(|it| !slow.contains(&test_name(it)));
     let (guards, others): (Vec<_>, Vec<_>) =
-        cases.iter().partition(|it| kind_and_variant(it).1.starts_with("right"));
-    let mut sample = BTreeMap::new();
+        quick.partition(|it| kind_and_variant(it).1.starts_with("right"));
+    let mut by_kind = BTreeMap::new();
     for case in others.into_iter().chain(guards) {
-        sample.entry(kind_and_variant(case).0).or_insert(case);
+        by_kind.entry(kind_and_variant(case).0).or_insert(case);
     }
-    sample
+    by_kind.into_values().collect()
 }
 
 /// Whether to run every case instead of the sample.
@@ -184,13 +197,13 @@ fn main() -> ExitCode {
     let sample = (!runs_all(&arguments)).then(|| sample(&cases));
     if sample.is_some() {
         eprintln!(
-            "note: running one case of each kind; set SWARM_PLAN_SWEEP=all to run every case"
+            "note: running one quick case of each kind; set SWARM_PLAN_SWEEP=all to run every case"
         );
     }
 
     let uses_stub = env::var_os("SWARM_PLAN_STUB").is_some();
     let trials = cases.iter().cloned().map(|case| {
-        let is_skipped = sample.as_ref().is_some_and(|it| *it[kind_and_variant(&case).0] != case);
+        let is_skipped = sample.as_ref().is_some_and(|it| !it.contains(&case));
         let name = test_name(&case);
         let text = fs::read(script(&case)).unwrap();
         let text = String::from_utf8_lossy(&text);
