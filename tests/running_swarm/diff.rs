@@ -97,7 +97,7 @@ fn names_each_key_of_a_lost_rollback_once() {
     let service = |version: u8, replicas: u8| {
         stack(&format!(
             "image: \"web:1\", deploy: {{replicas: {replicas}}}, \
-             volumes: [\"/srv/a{version}:/a\", \"/srv/b{version}:/b\"]"
+             extra_hosts: [\"a:10.0.{version}.1\", \"b:10.0.{version}.2\"]"
         ))
     };
     let previous = Manager::with(&service(1, 1)).state().service("shop_web")["Spec"].clone();
@@ -105,7 +105,7 @@ fn names_each_key_of_a_lost_rollback_once() {
     manager.state().task("shop_web.1 n1 running running");
     manager.state().service("shop_web")["PreviousSpec"] = previous;
     manager.folder.write("stack.yml", service(2, 2));
-    expect(&manager.run(&format!("{DIFF} --format json")), 0, &["the previous volumes."]);
+    expect(&manager.run(&format!("{DIFF} --format json")), 0, &["the previous extra_hosts."]);
 }
 
 #[test]
