@@ -22,8 +22,9 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 HERE = Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent / "cases/support"))
-import agree
 from mocks import Engine, Json, attempt, commit, objects, record
+
+import agree
 
 JOB = ("check --live --strict --ignore placement,rollout --images=false", "diff --live --new --fail-on warning --images=false")
 # These rules are about the text of files or about Git. A swarm keeps neither, so the job cannot tell whether they are new.

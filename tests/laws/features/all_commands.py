@@ -5,6 +5,7 @@ import json
 import string
 
 from mocks import Engine
+
 from support.faults import EXTRA
 from support.scenes import (
     fault_added,
