@@ -329,7 +329,7 @@ fn keys_of_last_update(pair: &ServicePair, previous: &ServiceSpec) -> Vec<String
         ServicePair { old: &previous, new: &pair.old.spec, facts, written: None, ..*pair };
     let (fields, _) = last_update.fields();
 
-    // Several fields can have one key, as two edited mounts do.
+    // Several fields can have one key, as two edited `extra_hosts` do.
     let mut keys = Vec::new();
     for field in fields {
         let is_edit =
