@@ -26,4 +26,9 @@ run plan --down w1; says 'service update --force'; lacks 'may not spread|service
 
 # With one task for each of the two workers, a third has no place.
 sed -i 's/stop-first/start-first/; s/placement: {/placement: {max_replicas_per_node: 1, /' stack.yml
-run plan --maintenance; lacks 'service scale shop_web=3'
+run plan --maintenance; says 'shop_web'; lacks 'service scale'
+
+# Moving a task would leave its data behind, so neither command is offered.
+sed -i 's/max_replicas_per_node: 1, //; s,^    deploy:,    volumes: ["data:/srv/data"]\n&,' stack.yml
+echo 'volumes: {data: {}}' >> stack.yml
+run plan --maintenance; says 'shop_data. will stay'; lacks 'service scale|service update --force'
