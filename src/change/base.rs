@@ -325,7 +325,7 @@ fn further_commands(chosen: &[StackDeploy], pairs: &[Option<usize>]) -> Vec<bool
 /// Whether `new` is only another command for the stack that `other` deploys, as when a pipeline is added for a stack
 /// that `deploy.sh` already deploys. It is unless their environments, targets or inventories are known to differ.
 fn is_further_command(new: &StackDeploy, other: &StackDeploy) -> bool {
-    // A qualifier tells stacks of the same name apart. It names the command only if nothing else does that.
+    // Labels distinguish stacks of one name by their commands only if they have no other known difference.
     let is_qualified_by_command =
         |deploy: &StackDeploy| deploy.source.qualifier.as_ref().is_some_and(|it| it.names_command);
     let has_same_name_and_files =

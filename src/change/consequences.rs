@@ -166,7 +166,7 @@ impl RepositoryChange {
     }
 
     /// Returns the consequences for the stack with this index that follow from every base. A merge has several bases,
-    /// and is not to blame for an update that one of its parents already has.
+    /// and an update that one of its parents already has does not count.
     ///
     /// Returns `None` if the first base cannot be compared. Any other such base is skipped.
     fn common_consequences(

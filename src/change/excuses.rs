@@ -85,7 +85,7 @@ fn read_inputs(deploy: &StackDeploy, workspace: &Workspace) -> Option<DeployInpu
 /// the `old` version disproves that guess.
 ///
 /// For example, an edit uses an undeclared network. `check` may guess that another file declares it. But if Docker
-/// accepted the old version as it was written, and the deploy is the same as before, there is no sign of such a file.
+/// accepted the old files on their own, and the deploy is unchanged, such a file probably does not exist.
 pub(crate) fn unexcused_rejections(
     old: &DeployInputs,
     new: &DeployInputs,

@@ -282,7 +282,7 @@ impl<'a> VersionTimeline<'a> {
         if !self.all_fail_after(target, version.older(), failure) {
             return None;
         }
-        // To revert a revert, as in 16, 17, 16, 17, is to try the failed change again.
+        // In 16, 17, 16, 17, the last commit retries the failed upgrade, so it is not a revert.
         let is_retry = self.revert_target(oldest_reverted, failure).is_some();
         (!is_retry).then_some(target)
     }
@@ -294,7 +294,7 @@ impl<'a> VersionTimeline<'a> {
         let target = self.previous(reverted).filter(|it| it.is_within_reach_of(NEW))?;
         let is_revert = self[version].state.specs() == self[target].state.specs()
             && self.transition(target, reverted).may_stop
-            // To revert a revert is to try the failed change again.
+            // A commit that undoes a revert retries the failed change.
             && self.exact_revert_target(reverted).is_none();
         is_revert.then_some(target)
     }

@@ -65,7 +65,7 @@ impl ChangeReach {
             return syntax_error(file, text);
         }
 
-        // What remains are files with embedded scripts, such as pipelines and Makefiles.
+        // The remaining files have embedded scripts, as pipelines and Makefiles do.
         let may_deploy = versions.is_script && versions.any(mentions_deploy);
         // The steps of a workflow with `shell: pwsh` do not use POSIX syntax.
         if !may_deploy || text.contains("pwsh") {

@@ -83,7 +83,7 @@ pub(in crate::cli) struct Arguments {
     pub lists_old_findings: bool,
 }
 
-/// The version that `check` compares the files with, to tell which findings are new.
+/// The version that `check` compares the files with, to decide which findings are new.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(in crate::cli) enum NewSince {
     /// Without `--new`, all findings count.
@@ -98,7 +98,7 @@ pub(in crate::cli) enum NewSince {
 }
 
 impl NewSince {
-    /// Whether new findings are told from old ones.
+    /// Whether there is a version to compare with.
     pub(in crate::cli) fn is_set(&self) -> bool {
         *self != Self::Nothing
     }
@@ -144,7 +144,7 @@ impl Arguments {
         self
     }
 
-    /// Lets a CI job tell the new findings from those of its base, unless `--new` names another revision.
+    /// Makes a CI job compare with its base, unless `--new` names another revision.
     pub(in crate::cli) fn with_base_of_gate(mut self) -> Self {
         let base = &self.job.gate_base;
         if base.is_empty() {

@@ -37,7 +37,7 @@ impl ScriptOutline {
         }
     }
 
-    /// Adds the assignments in a text of any language, such as `TAG=1` and `"TAG": 1`, each with the lines that
+    /// Adds the assignments in a file of any language, such as `TAG=1` and `"TAG": 1`, each with the lines that
     /// continue its value.
     ///
     /// The syntax is unknown, so an assignment counts as conditional if it is indented below a line such as `if …`.

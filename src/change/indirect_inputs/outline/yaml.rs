@@ -250,7 +250,7 @@ pub(super) fn normalize_template_expressions(text: &str) -> String {
     // All forms become `{{ … }}` first, so that each gets exactly one `$`.
     let text = text.replace("${{", "{{");
     let text = replace_delimiters(&text, ["$[[", "]]"], ["{{", "}}"]);
-    // The `p` of `parameters` tells the expression from a here-document such as `<< END`.
+    // The `p` of `parameters` distinguishes the expression from a here-document such as `<< END`.
     let text = replace_delimiters(&text, ["<< p", ">>"], ["{{", "}}"]);
     replace_delimiters(&text, ["{{", "}}"], ["${{", "}}"])
 }
