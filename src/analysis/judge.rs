@@ -23,6 +23,7 @@ use crate::analysis::suppressions::{
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{
     PreparedDeploy, Request, cluster_rules, debug_log, manual_changes, merge_by_cause,
+    running_values,
 };
 use crate::rules;
 use crate::rules::framework::assumption::{self, Assumption, FindingVisibility};
@@ -90,18 +91,20 @@ pub(crate) fn judge<'a>(
     judge_all([(prepared, sources)], scope).pop().unwrap_or_default()
 }
 
-impl DeployAnalysis<'_> {
-    /// Returns its diff for another form of the same `running` state, such as one with hashes in place of values.
-    pub(crate) fn diff_from<'s>(
+impl PreparedDeploy<'_> {
+    /// Returns the outcome of this deploy, given the `report` of the rules about another form of it, such as one with
+    /// values in place of hashes.
+    pub(crate) fn outcome_with(
         &self,
-        running: &'s DeployedState,
-        prepared: &'s PreparedDeploy,
-    ) -> Diff<'s> {
-        let mut diff = prepared.compare_with(running, prepared.context.earlier);
-        if let Some(change) = &self.report.change {
-            manual_changes::note_scaling(&mut diff, &change.histories);
+        report: DeployFindings,
+        sources: &Sources,
+        scope: JudgmentScope,
+    ) -> DeployAnalysis<'_> {
+        let mut diff = self.diff();
+        if let Some((diff, change)) = diff.as_mut().zip(report.change.as_ref()) {
+            manual_changes::note_scaling(diff, &change.histories);
         }
-        diff
+        DeployAnalysis { diff, plan: self.plan(sources, scope), report }
     }
 }
 
@@ -304,7 +307,9 @@ impl<'a> Trial<'a, '_> {
         let unlisted = findings.iter().filter(|it| it.unlisted.is_some());
         let unlisted = unlisted.map(|it| it.as_unlisted()).collect();
         let findings = collected::listed(findings, rules::ONE_CAUSE);
-        DeployFindings { findings, unlisted, silenced, unnamed_impacts, change }
+        let mut report = DeployFindings { findings, unlisted, silenced, unnamed_impacts, change };
+        running_values::hide_unknown_variables(&mut report, prepared, sources);
+        report
     }
 
     /// Records what each finding assumes about broken lines, other files, unknown inputs and the old state.

@@ -10,6 +10,7 @@
 //! - Recording what a finding assumes: `certainty`, `defaults` and `unparsed`.
 //! - Joining, dropping and silencing findings: `indentation`, `merge_by_cause`, `filters` and `suppressions`.
 //! - Matching the findings of two versions: `identify` and `match_findings`.
+//! - Masking what a running swarm has: `running_values` and `vocabulary`.
 //!
 //! `settings` and `policy` read the user's configuration, `fix` applies fixes, and `verdict` decides whether a
 //! command fails.
@@ -43,6 +44,7 @@ mod problems;
 pub(crate) mod removed_services;
 pub(crate) mod requests;
 mod running_twin;
+pub(crate) mod running_values;
 pub mod settings;
 pub(crate) mod simulation;
 pub(crate) mod suppressions;
@@ -51,6 +53,7 @@ mod tool_findings;
 mod unparsed;
 pub(crate) mod value_origin;
 pub(crate) mod verdict;
+pub(crate) mod vocabulary;
 
 pub(crate) use contents::ContentLoading;
 pub(crate) use judge::{JudgmentScope, PlanRequest, RulesToRun, judge};

@@ -35,7 +35,7 @@ pub(crate) struct DeployAnalysis<'a> {
 }
 
 /// The findings of a deploy.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct DeployFindings {
     /// The findings, sorted by file and position.
     pub findings: Vec<TrackedFinding>,
@@ -47,6 +47,26 @@ pub(crate) struct DeployFindings {
     pub unnamed_impacts: Vec<Diagnostic>,
     /// What the rules that compare two states were told, if they ran.
     pub change: Option<Arc<ChangeFacts>>,
+}
+
+impl DeployFindings {
+    /// Passes the texts of the findings that are `chosen` through `redact`, also if a comment silences them.
+    pub(crate) fn redact(
+        &mut self,
+        chosen: impl Fn(&Diagnostic) -> bool,
+        redact: impl Fn(&str) -> String + Copy,
+    ) {
+        let Self { findings, silenced, unnamed_impacts, .. } = self;
+        for finding in findings.iter_mut().filter(|it| chosen(it)) {
+            finding.redact(redact);
+        }
+
+        let silenced = silenced.iter_mut().map(|it| &mut it.diagnostic);
+        let others = silenced.chain(unnamed_impacts).filter(|it| chosen(it));
+        for text in others.flat_map(Diagnostic::texts_mut) {
+            *text = redact(text);
+        }
+    }
 }
 
 /// How a deploy ends, from best to worst.

@@ -8,6 +8,7 @@ use std::sync::{Arc, LazyLock, Mutex, OnceLock};
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::plan::diff::{self, Diff, ExtraDiffInputs};
+use swarm_plan_core::plan::hash_assumed_values;
 use swarm_plan_core::source::{Sources, normalize_path};
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::stack::nodes::NodeSigns;
@@ -27,7 +28,7 @@ use crate::analysis::manual_changes::RevisionHistory;
 use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
 use crate::analysis::swarm::{StackInSwarm, SwarmMember};
 use crate::analysis::value_origin::VariableOrigins;
-use crate::analysis::{Request, adapt_specs, defaults, removed_services};
+use crate::analysis::{Request, adapt_specs, defaults, removed_services, running_values};
 use crate::deploy_tools::Tool;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::deploy_tools::compose::mounted_file;
@@ -153,6 +154,11 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> 
     }
 
     adapt_specs::adapt(&mut specs, &mut facts, &stack, &context);
+    if context.depth >= PreparationDepth::Secrets
+        && let Some(running) = context.running().filter(|it| it.is_real_swarm())
+    {
+        stack.context.running_texts = running_values::pair_with_files(&specs, &stack, running);
+    }
     // An unknown value, as in `image: app:${TAG}`, must not look like a change to the running service.
     let assumed = with_running_values(&specs, &mut facts, &stack, &context);
 
@@ -471,6 +477,33 @@ impl PreparedDeploy<'_> {
     /// Docker's error, if it refuses the files before it changes anything in the swarm.
     pub(crate) fn refusal(&self) -> Option<&Verdict> {
         self.verdict.as_ref().filter(|it| it.step < Step::Networks)
+    }
+
+    /// Returns this deploy on the `hashed` form of its swarm, in which hashes replace the values that might be secret.
+    /// Each unknown value that was taken from a running service becomes such a hash too.
+    pub(crate) fn on_hashed_swarm<'h>(&'h self, hashed: &'h Cluster) -> PreparedDeploy<'h> {
+        let request = Request { cluster: Some(hashed), ..self.context.request };
+        let context = DeployContext { request, ..self.context };
+
+        let mut assumed = self.assumed.clone();
+        if let (Some(assumed), Some(revealed), Some(hashed)) =
+            (&mut assumed, self.context.running(), context.running())
+        {
+            hash_assumed_values(assumed, &self.specs, revealed, hashed);
+        }
+        PreparedDeploy {
+            context,
+            stack: self.stack.clone(),
+            specs: self.specs.clone(),
+            assumed,
+            facts: self.facts.clone(),
+            verdict: self.verdict.clone(),
+            removed: self.removed.clone(),
+            swarm: swarm_at_start(&self.specs, &self.removed, &context),
+            stored: OnceCell::new(),
+            in_swarm: OnceCell::new(),
+            calls: self.calls.clone(),
+        }
     }
 
     /// Returns the calls of the stack, which was prepared with these sources.

@@ -22,12 +22,12 @@ use crate::analysis::contents::running;
 use crate::analysis::match_findings::FindingTally;
 use crate::analysis::swarm::StackInSwarm;
 use crate::analysis::swarm::earlier::EarlierSwarm;
-use crate::analysis::{self, ContentLoading, DeployContext};
+use crate::analysis::{self, ContentLoading, DeployContext, PreparedDeploy};
 use crate::change::StackImpact;
 use crate::change::context::ChangeContext;
 use crate::change::history::Acceptance;
 use crate::change::history::FixedRejection;
-use crate::change::swarm_values::{ConfigContents, RealSwarm};
+use crate::change::swarm_values::{ConfigContents, RealSwarm, hash_unknown_variables};
 use crate::deploy::DeployInputs;
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::rejected_files::RejectedFiles;
@@ -174,9 +174,18 @@ impl OldState {
         Self { real: Some(swarm), ..state }
     }
 
-    /// Returns what runs before the deploy of `inputs` as a report may show it, if rules see more than that.
-    pub(crate) fn shown_before(&self, inputs: &DeployInputs) -> Option<&DeployedState> {
-        self.shown.as_ref()?.swarm_before(inputs).running.as_deref()
+    /// Whether the rules see running values that no report may show.
+    pub(crate) fn has_revealed_values(&self) -> bool {
+        self.shown.is_some()
+    }
+
+    /// Returns the real swarm before a deploy as a report may show it: with hashes in place of possible secrets.
+    pub(crate) fn hashed_swarm(&self, inputs: &DeployInputs, prepared: &PreparedDeploy) -> Cluster {
+        let mut swarm = self.shown.as_deref().unwrap_or(self).swarm_before(inputs).clone();
+        if let Some(running) = &mut swarm.running {
+            hash_unknown_variables(running, prepared);
+        }
+        swarm
     }
 
     /// The contents of the running configs, as far as they are known.

@@ -9,8 +9,13 @@ use swarm_plan_core::cluster::hide;
 use swarm_plan_core::cluster::running::{Content, DeployedState};
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::plan::diff::Diff;
-use swarm_plan_core::swarm::spec::{Data, ServiceSpec};
-use swarm_plan_core::value::sha256::hashed;
+use swarm_plan_core::swarm::spec::Data;
+use swarm_plan_core::value::sha256::{digits, hashed};
+
+use crate::analysis::PreparedDeploy;
+use crate::analysis::running_values::{
+    all_variables, quotable_parts, unknown_variables, variables,
+};
 
 /// A running or saved swarm, as the old side of a comparison.
 #[derive(Debug)]
@@ -83,18 +88,15 @@ impl ConfigContents {
 /// For example, if `DB_URL` changes, neither its old value nor the host in it may be quoted. A value is not secret if
 /// it is among the `committed` ones, which are keyed by their hashes.
 pub(crate) fn unquotable(diff: &Diff, committed: &BTreeMap<String, String>) -> Vec<String> {
-    let new_assignments: BTreeSet<&String> =
-        diff.specs.services.values().flat_map(variables).collect();
-    let services = diff.running.services_of(diff.name).map(|(_, service)| service);
-    let current_and_previous_specs =
-        services.flat_map(|it| [Some(&it.spec), it.previous.as_ref()]).flatten();
+    let new_assignments: BTreeSet<_> =
+        diff.specs.services.values().flat_map(|it| variables(&it.task_template)).collect();
 
     let mut texts = BTreeSet::new();
-    for spec in current_and_previous_specs {
-        texts.extend(hide::secrets_in_spec(spec));
+    for (_, service) in diff.running.services_of(diff.name) {
+        texts
+            .extend(service.previous.iter().chain([&service.spec]).flat_map(hide::secrets_in_spec));
 
-        let changed = variables(spec).iter().filter(|it| !new_assignments.contains(it));
-        for (_, value) in changed.filter_map(|it| it.split_once('=')) {
+        for (_, value) in all_variables(service).filter(|it| !new_assignments.contains(it)) {
             if !committed.contains_key(&hashed(value.as_bytes())) {
                 texts.extend(quotable_parts(value).map(str::to_owned));
             }
@@ -103,12 +105,23 @@ pub(crate) fn unquotable(diff: &Diff, committed: &BTreeMap<String, String>) -> V
     texts.into_iter().collect()
 }
 
-fn variables(spec: &ServiceSpec) -> &Vec<String> {
-    &spec.task_template.container_spec.env
-}
+/// Hashes the running values of the variables that only the deploy knows. A snapshot that was saved with
+/// `--show-secrets` has them in plain text.
+pub(super) fn hash_unknown_variables(running: &mut DeployedState, prepared: &PreparedDeploy) {
+    for spec in prepared.specs.services.values() {
+        let Some(service) = running.services.get_mut(&spec.name) else { continue };
+        let unknown = unknown_variables(spec, &prepared.stack);
 
-/// Returns a value and the parts that a rule can pick from it, such as the host of a URL or a directory of a path.
-fn quotable_parts(value: &str) -> impl Iterator<Item = &str> {
-    let parts = value.split(|it: char| !it.is_alphanumeric() && !"-_.".contains(it));
-    parts.chain([value]).filter(|it| !it.is_empty())
+        let specs = service.previous.iter_mut().chain([&mut service.spec]);
+        let tasks = service.tasks.iter_mut().flat_map(|it| &mut it.all);
+        let templates = specs
+            .map(|it| &mut it.task_template)
+            .chain(tasks.filter_map(|it| it.template.as_deref_mut()));
+        for entry in templates.flat_map(|it| &mut it.container_spec.env) {
+            let Some((name, value)) = entry.split_once('=') else { continue };
+            if unknown.contains(name) && !value.is_empty() && digits(value).is_none() {
+                *entry = format!("{name}={}", hashed(value.as_bytes()));
+            }
+        }
+    }
 }

@@ -8,11 +8,12 @@ use std::sync::LazyLock;
 
 use clap::CommandFactory;
 
+use crate::analysis::vocabulary::VOCABULARY;
 use crate::cli::command::{Arguments, CliCommand};
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::usage;
 use crate::masking::mask::stream;
-use crate::output::{VOCABULARY, join_at_most};
+use crate::output::join_at_most;
 use crate::repository::disk::boundary::{self, NamedPaths};
 use crate::repository::disk::path_for_display;
 

@@ -14,6 +14,7 @@ use crate::stack::environment::Environment;
 use crate::stack::exposure::{self, Section};
 use crate::stack::model::Text;
 use crate::stack::public_names::NamingVariables;
+use crate::stack::running_text::RunningTexts;
 use crate::stack::{Service, Stack, StackProblemDetails};
 use crate::yaml::{Document, Node, Value};
 
@@ -38,6 +39,9 @@ pub struct Redactions {
 
 /// The maximum number of secrets to search for elsewhere.
 const MAX_SEARCHED_SECRETS: usize = 10_000;
+
+/// The minimum length in bytes of a running secret that is masked. Shorter strings occur in ordinary sentences.
+const SHORTEST_RUNNING: usize = 4;
 
 /// The number of bytes on each side of an error that are searched, in a file of which nothing was read.
 const AROUND_ERROR: usize = 64 << 10;
@@ -95,6 +99,7 @@ pub struct MaskingClues {
     naming: NamingVariables,
     /// The names and images of the stack, which stay readable even if one is also a password.
     names: String,
+    running: RunningTexts,
 }
 
 /// A value of a service into which variables were inserted. Its place can show that one of them is a secret.
@@ -229,6 +234,7 @@ impl MaskingClues {
             resolved: Resolved::all(stack, environment),
             naming,
             names: names_and_images(stack),
+            running: stack.context.running_texts.clone(),
         }
     }
 
@@ -290,8 +296,47 @@ impl MaskingClues {
         // What is masked in one place must not show in another.
         let mut values = self.values.clone();
         values.extend(resolved.into_iter().map(str::to_owned));
-        spans.extend(occurrences(sources, &self.searched_secrets(sources, &spans, &values)));
+        let searched = self.searched_secrets(sources, &spans, &values);
+        spans.extend(occurrences(sources, &searched));
+
+        let running = self.running_secrets(sources, searched, &values);
+        spans.extend(self.outside_stack_files(sources, &running));
+        values.extend(running.into_iter().map(str::to_owned));
         Redactions { spans: merge_spans(spans), values }
+    }
+
+    /// Returns what the running services have in the place of a secret. `searched` are the secrets that are masked
+    /// everywhere, and `values` are masked unless a stack file has the same text.
+    fn running_secrets<'a>(
+        &self,
+        sources: &Sources,
+        mut searched: BTreeSet<&'a str>,
+        values: &'a [String],
+    ) -> BTreeSet<&str> {
+        if self.running.is_empty() {
+            return BTreeSet::new();
+        }
+        let is_masked = |text: &&str| {
+            text.len() >= SHORTEST_RUNNING
+                && !self.files.iter().any(|it| sources.get(it.source).text.contains(text))
+        };
+        searched.extend(values.iter().map(String::as_str).filter(is_masked));
+        self.running.secrets(&searched).into_iter().filter(is_masked).collect()
+    }
+
+    /// Returns every place where another source than the stack files has one of the `secrets`. The answers of the
+    /// Engine are a source too, and a text that is readable there would count as public.
+    fn outside_stack_files(&self, sources: &Sources, secrets: &BTreeSet<&str>) -> Vec<Span> {
+        if secrets.is_empty() {
+            return Vec::new();
+        }
+        let Some(finder) = searcher(secrets, MultiSearchMode::Longest) else { return Vec::new() };
+
+        let others = sources.all().filter(|(id, _)| self.files.iter().all(|it| it.source != *id));
+        let found = others.flat_map(|(id, source)| {
+            finder.find_iter(&source.text).map(move |it| Span::new(id, it.start(), it.end()))
+        });
+        found.collect()
     }
 
     /// Returns the secrets that are masked wherever they appear. A value that is only suspected, as some of the

@@ -9,6 +9,7 @@ use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::environment::Environment;
 
 use crate::analysis::Analysis;
+use crate::analysis::vocabulary::VOCABULARY;
 use crate::deploy::DeployInputs;
 use crate::deploy::report::{Baseline, StackReport};
 use crate::lsp::commit::{self, SinceLastCommit};
@@ -18,7 +19,6 @@ use crate::lsp::neighbors::RelatedStacks;
 use crate::lsp::placement::{self, PlacementSummary};
 use crate::lsp::project::{CheckJob, ProjectCache};
 use crate::masking::mask::Mask;
-use crate::output::VOCABULARY;
 use crate::repository::disk::{AccessRecord, RecordingFiles};
 use crate::repository::phase::Phase;
 use crate::rules;

@@ -1,13 +1,13 @@
 //! Applies the [`Mask`] of a stack to its findings, whose messages can quote values from the files.
 
 use std::ops::Range;
-use std::sync::LazyLock;
 
 use swarm_plan_core::cluster::hide::distinctive_secrets;
 use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::secret;
 use swarm_plan_core::source::{SourceId, Span};
 
+use crate::analysis::vocabulary::VOCABULARY;
 use crate::masking::mask::Mask;
 use crate::output::Comparison;
 use crate::output::{ReportedFinding, StackDiagnostics};
@@ -15,12 +15,6 @@ use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Fix};
 use crate::rules::framework::finding::{Finding, JudgedFinding};
 use crate::rules::framework::suppression::Silenced;
-
-/// The words of our own messages: the pages of all rules, and the words of reports that no page has.
-pub(crate) static VOCABULARY: LazyLock<String> = LazyLock::new(|| {
-    let pages = rules::BUILT_IN.iter().map(|it| it.documentation() + "\n" + it.id + "\n");
-    pages.collect::<String>() + include_str!("report_words.txt")
-});
 
 /// The findings of a stack with its secrets masked.
 pub(super) struct MaskedFindings {

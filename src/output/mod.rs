@@ -86,8 +86,8 @@ pub(crate) use diff::{
 pub use diff::{Comparison, View, service_lines};
 pub(crate) use finding_metadata::FindingMetadata;
 pub use fingerprint::Prints;
+pub(crate) use mask::hidden_in_settings;
 pub use mask::masked;
-pub(crate) use mask::{VOCABULARY, hidden_in_settings};
 pub(crate) use plan::{
     AssumedNodes, MaintenanceReport, ManagerFacts, NodeRefusal, PlanReport, ShownSections,
     SwarmMaintenance, SwarmPlan, node_refusals,

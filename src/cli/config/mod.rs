@@ -13,6 +13,7 @@ use swarm_plan_core::stack;
 use swarm_plan_core::stack::environment::DeployTimeVariables;
 
 use crate::analysis::prepare;
+use crate::analysis::vocabulary::VOCABULARY;
 use crate::cli::args::{GlobalArgs, StackArgs};
 use crate::cli::choose;
 use crate::cli::error::Error;
@@ -23,7 +24,6 @@ use crate::cli::terminal::Terminal;
 use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::{DeployInputs, DeploySource, RunOptions, StackDeploy};
 use crate::masking::mask::Mask;
-use crate::output::VOCABULARY;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

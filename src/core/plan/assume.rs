@@ -63,6 +63,49 @@ pub fn assume(
     }
 }
 
+/// Replaces each string that [`assume`] has taken from the `revealed` swarm by its form in the `hashed` one. The `written`
+/// specs have the strings that come from the files.
+pub fn hash_assumed_values(
+    assumed: &mut Specs,
+    written: &Specs,
+    revealed: &DeployedState,
+    hashed: &DeployedState,
+) {
+    for (key, spec) in &mut assumed.services {
+        let services = revealed.services.get(&spec.name).zip(hashed.services.get(&spec.name));
+        let Some((revealed, hashed)) = services else { continue };
+        let [mut revealed, mut hashed] = [revealed, hashed].map(|it| to_json(&it.spec));
+        let mut written = to_json(&written.services.get(key));
+
+        // Hashing changes only the text of strings, so both specs list them in the same order.
+        let mut hashes: BTreeMap<_, _> =
+            strings(&mut revealed).into_iter().zip(strings(&mut hashed)).collect();
+        hashes.retain(|plain, hash| **plain != **hash);
+        for text in strings(&mut written) {
+            hashes.remove(&text);
+        }
+
+        let mut json = to_json(spec);
+        for text in strings(&mut json) {
+            if let Some(hash) = hashes.get(&text) {
+                text.clone_from(hash);
+            }
+        }
+        // The JSON was a spec, and only its strings have changed.
+        *spec = serde_json::from_value(json).unwrap_or_default();
+    }
+}
+
+/// Returns all strings of a JSON value, in order.
+fn strings(value: &mut Value) -> Vec<&mut String> {
+    match value {
+        Value::String(text) => vec![text],
+        Value::Array(items) => items.iter_mut().flat_map(strings).collect(),
+        Value::Object(fields) => fields.values_mut().flat_map(strings).collect(),
+        _ => Vec::new(),
+    }
+}
+
 fn rename(name: &mut String, new_names: &BTreeMap<String, String>) {
     if let Some(new) = new_names.get(name) {
         name.clone_from(new);

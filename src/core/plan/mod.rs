@@ -85,6 +85,8 @@ pub use address::{Addresses, INGRESS, addresses_of};
 pub use after_loss::after_loss;
 #[doc(hidden)]
 pub use assume::assume;
+#[doc(hidden)]
+pub use assume::hash_assumed_values;
 pub use assumptions::{Assumptions, WITHDRAWAL, usual};
 #[doc(hidden)]
 pub use budget::too_many_tasks;

@@ -18,6 +18,7 @@ use crate::stack::field::{has_unknown, known_items};
 use crate::stack::model::{FileObject, Mount, is_true, text};
 use crate::stack::neighborhood::Neighborhood;
 use crate::stack::nodes::SwarmNodes;
+use crate::stack::running_text::RunningTexts;
 use crate::stack::{Service, Stack, StackProblemDetails};
 use crate::value::env_file;
 use crate::value::inventory_facts::InventoryFacts;
@@ -70,6 +71,8 @@ pub struct StackContext {
     pub is_established: bool,
     /// The name of a running stack with the same services, if the name of this one is a guess.
     pub running_twin: Option<String>,
+    /// The strings in which a real swarm differs from the files.
+    pub running_texts: RunningTexts,
     pub nodes: SwarmNodes,
     /// The facts that come with the nodes, such as the directories that all of them mount.
     pub inventory: InventoryFacts,

@@ -55,6 +55,8 @@ pub mod problem;
 #[doc(hidden)]
 pub mod public_names;
 pub mod refused;
+#[doc(hidden)]
+pub mod running_text;
 mod search;
 mod show;
 #[doc(hidden)]

@@ -29,7 +29,8 @@ impl Placeholders {
         self.0.is_empty()
     }
 
-    fn ranges(&self, text: &str) -> impl Iterator<Item = Range<usize>> {
+    /// Returns the byte range of each unknown part of a text.
+    pub(crate) fn ranges(&self, text: &str) -> impl Iterator<Item = Range<usize>> {
         ranges(text).filter(|it| self.0.contains(&name(text, it).to_ascii_lowercase()))
     }
 

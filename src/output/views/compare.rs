@@ -73,8 +73,14 @@ pub(crate) fn compare<T>(
         let judged =
             outcome.diff.as_ref().expect("Docker reads the files, and the old state is known");
         // The rules have seen the values of a running swarm. The report only gets their hashes.
-        let hashed = old.shown_before(inputs).map(|it| outcome.diff_from(it, prepared));
-        let diff = hashed.as_ref().unwrap_or(judged);
+        let hides_values = old.stack.is_none() && !options.show_secrets;
+        let swarm = hides_values.then(|| old.hashed_swarm(inputs, prepared));
+        let hashed = swarm.as_ref().map(|it| prepared.on_hashed_swarm(it));
+        let hashed_outcome =
+            hashed.as_ref().map(|it| it.outcome_with(outcome.report.clone(), sources, scope));
+        let prepared = hashed.as_ref().unwrap_or(prepared);
+        let outcome = hashed_outcome.as_ref().unwrap_or(outcome);
+        let diff = outcome.diff.as_ref().unwrap_or(judged);
 
         let hidden = inputs.secrets(sources, &prepared.stack);
         let mut secrets =
@@ -102,7 +108,7 @@ pub(crate) fn compare<T>(
         };
         let new = NewSide { inputs, prepared, outcome, sources, hidden: &hidden };
         let mut review = review(new, old, comparison, options);
-        if hashed.is_some() {
+        if old.has_revealed_values() {
             hide_running_values(&mut review, judged, new);
         } else if diff.running.is_real_swarm() {
             let unchecked = hashed_settings(diff, &prepared.stack, prepared.calls(sources));

@@ -59,6 +59,24 @@ impl JudgedFinding {
     pub(crate) fn highest_level(&self) -> Severity {
         self.level_if_added.map_or(self.severity, |it| it.max(self.severity))
     }
+
+    /// Passes each text that a report can print through `redact`.
+    pub(crate) fn redact(&mut self, redact: impl Fn(&str) -> String + Copy) {
+        // A comment with stars in its key would accept nothing, so suggest one without the key.
+        if self.acceptance_keys.iter().any(|it| redact(it) != *it) {
+            self.remove_acceptance_keys();
+        }
+
+        let Self { stated, effects, outages, covered, .. } = self;
+        let Finding { diagnostic, further_steps, cause, .. } = stated;
+        for text in diagnostic.texts_mut().chain(further_steps).chain(effects).chain(outages) {
+            *text = redact(text);
+        }
+        cause.doubt = cause.doubt.map_paths(redact);
+        for finding in covered {
+            finding.redact(redact);
+        }
+    }
 }
 
 impl Deref for JudgedFinding {
