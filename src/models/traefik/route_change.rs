@@ -27,14 +27,33 @@ impl RouteChange {
 
     /// Keeps the secrets of an earlier state out of its name. Reports mask only those of today's files.
     pub(crate) fn hide(&mut self, hidden: &Redactions) {
-        self.hide_if(|rule| hidden.values.iter().any(|it| !it.is_empty() && rule.contains(it)));
+        if hidden.values.iter().any(|it| !it.is_empty() && self.route.rule.contains(it)) {
+            self.name_by_router();
+        }
     }
 
-    /// Names it by its router, if its rule `has_secret`.
-    pub(crate) fn hide_if(&mut self, has_secret: impl Fn(&str) -> bool) {
-        if has_secret(&self.route.rule) {
-            self.name = format!("{} (router)", self.route.router);
+    /// Masks the values of a running swarm in its rule and in the path of its address. The host stays readable.
+    pub(crate) fn mask_running_values(&mut self, mask: impl Fn(&str) -> String) {
+        if self.change != RouteEvent::Appears && public_name(&self.route) != self.route.address {
+            self.address = public_name(&self.route);
         }
+        let rule = mask(&self.route.rule);
+        if rule == self.route.rule {
+            return;
+        }
+
+        self.name_by_router();
+        self.route.rule = rule;
+        self.route.requests.path = self.route.requests.path.as_deref().map(&mask);
+        for address in [&mut self.address, &mut self.route.address] {
+            if let Some((host, path)) = address.split_once('/') {
+                *address = format!("{host}/{}", mask(path));
+            }
+        }
+    }
+
+    fn name_by_router(&mut self) {
+        self.name = format!("{} (router)", self.route.router);
     }
 
     /// Returns the services on which the address depends.

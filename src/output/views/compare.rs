@@ -147,7 +147,7 @@ fn hide_running_values(review: &mut DiffReview, judged: &Diff, new: NewSide) {
         *aside = mask.message(aside);
     }
     for route in &mut review.routes {
-        route.hide_if(|rule| mask.values(rule) != rule);
+        route.mask_running_values(|it| mask.values(it));
     }
 }
 
