@@ -7,9 +7,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 use serde_json::Value;
+use swarm_plan_core::plan::diff::Outcome;
 
 /// The placeholder that earlier releases saved if the snapshot had only a hash of a value.
 const NOT_SHOWN: &str = "(not shown)";
+
+/// The outcome of a field that depends on an unknown value.
+const UNKNOWN: &str = "unknown";
 
 /// The facts in the JSON diff of one stack.
 #[derive(Deserialize)]
@@ -108,20 +112,40 @@ fn is_same_step(step: &Counterparts<SavedStep>) -> bool {
     step.saved.done == step.unmasked.done && step.part(|it| &it.changes).all(is_same_change)
 }
 
+/// Whether an object gets the same edits. If one of them depends on an unknown value, releases differ in what they
+/// predict and in the order of the fields, so only the edits themselves are compared.
 fn is_same_change(change: &Counterparts<SavedChange>) -> bool {
-    change.saved.effect == change.unmasked.effect
+    let Counterparts { saved, masked, unmasked } = change;
+    let is_open = saved.fields.iter().chain(&unmasked.fields).any(|it| it.outcome == UNKNOWN);
+    let is_rejected = |it: &SavedChange| it.effect.outcome == Outcome::Fails.word();
+    let is_same_effect = if is_open && is_rejected(saved) == is_rejected(unmasked) {
+        (&saved.effect.object, saved.effect.tasks)
+            == (&unmasked.effect.object, unmasked.effect.tasks)
+    } else {
+        saved.effect == unmasked.effect
+    };
+
+    let mut current: Vec<_> = masked.fields.iter().zip(&unmasked.fields).collect();
+    let takes_current_field = |saved: &SavedField| {
+        let same = current.iter().position(|&(masked, unmasked)| {
+            (is_open || saved.outcome == unmasked.outcome)
+                && is_same_edit(&Counterparts { saved, masked, unmasked })
+        });
+        same.map(|at| current.remove(at)).is_some()
+    };
+    is_same_effect
         && is_same_value(&change.part(|it| &it.name))
-        && change.part(|it| &it.fields).all(is_same_field)
+        && saved.fields.len() == unmasked.fields.len()
+        && saved.fields.iter().all(takes_current_field)
 }
 
-fn is_same_field(field: &Counterparts<SavedField>) -> bool {
+fn is_same_edit(field: &Counterparts<SavedField>) -> bool {
     // An old value from a snapshot can be hashed in different ways. The service's version shows if it has changed.
-    let is_from_snapshot = has_hash(&field.saved.old) || has_hash(&field.unmasked.old);
+    let is_from_snapshot = || has_hash(&field.saved.old) || has_hash(&field.unmasked.old);
 
-    field.saved.outcome == field.unmasked.outcome
-        && is_same_value(&field.part(|it| &it.path))
+    is_same_value(&field.part(|it| &it.path))
         && is_same_value(&field.part(|it| &it.new))
-        && (is_from_snapshot || is_same_value(&field.part(|it| &it.old)))
+        && (is_from_snapshot() || is_same_value(&field.part(|it| &it.old)))
 }
 
 /// Whether a snapshot has hashed any part of a value. An image digest does not count.
