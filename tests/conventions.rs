@@ -228,6 +228,20 @@ fn reports_judge_nothing() {
     assert_eq!(found, [""; 0], "judge in src/deploy or src/change, and pass the result on");
 }
 
+/// The values of a running swarm are private to `src/change`. A report must not read a swarm by itself either.
+#[test]
+fn reports_reach_no_running_value() {
+    let examples = ["engine::read(", "RealSwarm::hiding(", "DeployedState::of_snapshot("];
+    let mut found = files_with(r"engine::read\(|\bRealSwarm\b|::of_snapshot\(", &examples);
+    found.retain(|it| it.starts_with("output/"));
+    assert_eq!(found, [""; 0], "take the swarm from `change::reportable`");
+
+    let mut found =
+        files_with(r"\.revealed_for\(|\bjudge_after\(", &[".revealed_for(", "judge_after("]);
+    found.retain(|it| !it.starts_with("change/"));
+    assert_eq!(found, [""; 0], "call `judge_for_report`, which hides the running values");
+}
+
 /// Other code only compares a status, or matches on it.
 #[test]
 fn only_the_analysis_builds_a_status() {

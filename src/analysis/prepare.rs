@@ -12,6 +12,7 @@ use swarm_plan_core::plan::hash_assumed_values;
 use swarm_plan_core::source::{Sources, normalize_path};
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::stack::nodes::NodeSigns;
+use swarm_plan_core::stack::running_text::RunningTexts;
 use swarm_plan_core::stack::{
     self, Object, Stack, StackProblemDetails, Step, Verdict, beside, exposure,
 };
@@ -491,9 +492,11 @@ impl PreparedDeploy<'_> {
         {
             hash_assumed_values(assumed, &self.specs, revealed, hashed);
         }
+        let mut stack = self.stack.clone();
+        stack.context.running_texts = RunningTexts::default();
         PreparedDeploy {
             context,
-            stack: self.stack.clone(),
+            stack,
             specs: self.specs.clone(),
             assumed,
             facts: self.facts.clone(),

@@ -61,13 +61,13 @@ impl<'o> Scale<'o> {
         least: Severity,
         excuses_outage: bool,
     ) -> Self {
-        let old_side = match (&old.stack, &old.impact) {
+        let old_side = match (old.stack(), old.impact()) {
             (None, _) => OldSide::Swarm { excuses_outage },
             (Some(_), None) => OldSide::File,
             (Some(_), Some(impact)) if impact.is_touched => OldSide::DifferentRevision,
             (Some(_), Some(_)) => OldSide::SameRevision,
         };
-        Self { old_side, old_files: old.stack.as_ref(), least, ..Self::of_unchanged(deploy) }
+        Self { old_side, old_files: old.stack(), least, ..Self::of_unchanged(deploy) }
     }
 
     /// Returns the scale for a stack that the change does not touch.

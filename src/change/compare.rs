@@ -46,7 +46,7 @@ const WITHOUT_SECRET_SEARCH: PreparationDepth = PreparationDepth::Surroundings;
 /// # Errors
 ///
 /// If Docker rejects the new stack files.
-pub(crate) fn judge_after<T>(
+pub(super) fn judge_after<T>(
     inputs: &DeployInputs,
     parsed: Option<(Sources, Stack)>,
     old: &OldState,
@@ -55,7 +55,8 @@ pub(crate) fn judge_after<T>(
     work: impl FnOnce(&PreparedDeploy, &DeployAnalysis, &Sources) -> T,
 ) -> Result<T, Box<RejectedFiles>> {
     deploy_after(inputs, parsed, old, scope, |prepared, mut outcome, sources| {
-        let Some(uncertain) = UncertainBase::find(inputs, old, &outcome) else {
+        let Some((files, uncertain)) = old.files().zip(UncertainBase::find(inputs, old, &outcome))
+        else {
             complete_outcome(&mut outcome, inputs, old, prepared, sources, min_compared_severity);
             return Ok(work(prepared, &outcome, sources));
         };
@@ -63,7 +64,7 @@ pub(crate) fn judge_after<T>(
         // Part of the base probably never ran, as when this change reverts a commit that failed CI. Judge the deploy
         // again, and keep the original errors only as warnings.
         debug_log::uncertain_base(&uncertain.warnings, sources);
-        let probable = &old.corrected(uncertain.specs);
+        let probable = &files.corrected(uncertain.specs).into();
         deploy_after(inputs, None, probable, scope, |prepared, mut outcome, sources| {
             replace_findings(&mut outcome.report.findings, uncertain.warnings);
             complete_outcome(
@@ -185,7 +186,7 @@ fn context_after<'a>(
     scope: JudgmentScope,
 ) -> DeployContext<'a> {
     // The shared simulation of the swarm can be used if it starts from this old state, or from the real swarm.
-    let starts_from_real_swarm = || old.stack.is_none() && inputs.context().running().is_some();
+    let starts_from_real_swarm = || old.stack().is_none() && inputs.context().running().is_some();
     let can_reuse_simulation = in_swarm.is_some() || starts_from_real_swarm();
     // The analysis of the files alone has found their secrets.
     let depth = if scope.rules == RulesToRun::AssumedChange {
@@ -205,7 +206,7 @@ fn context_after<'a>(
 /// If a rejected base was skipped, adds a note that names the commit used instead. The hook and the editor need it in
 /// each finding, because they print no summary of the change.
 fn name_compared_commit(findings: &mut [TrackedFinding], old: &OldState) {
-    let Some(note) = old.fixed_rejection.as_ref().and_then(FixedRejection::note) else { return };
+    let Some(note) = old.fixed_rejection().and_then(FixedRejection::note) else { return };
     for finding in findings.iter_mut().filter(|it| it.is_consequence()) {
         finding.note(note.clone());
     }
@@ -224,7 +225,7 @@ fn add_outages_to_new_findings(outcome: &mut DeployAnalysis, stack: &Stack) {
 /// Judges the change between two versions that Docker both rejects, and passes the findings about that change to `work`.
 /// People keep editing such files if a step of their deploy, such as `sed`, makes them valid. Returns `None` if Docker
 /// accepts the old version, or `old` is a running swarm.
-pub(crate) fn judge_refused<T>(
+pub(super) fn judge_refused<T>(
     inputs: &DeployInputs,
     old: &OldState,
     rules: RulesToRun,
@@ -240,7 +241,7 @@ pub(crate) fn judge_refused<T>(
         allows_rejection: true,
         observe: &|prepared, diff| {
             // `diff` lacks the rejected services, and takes the others for new. It cannot say which would restart.
-            let if_accepted = prepared.compare_with(&assumed.running, assumed.facts());
+            let if_accepted = prepared.compare_with(assumed.shown_services(), assumed.facts());
             collect_change_facts(inputs, old, prepared, diff, &if_accepted)
         },
     };
@@ -263,20 +264,20 @@ pub(crate) fn compare_valid_parts<T>(
     let mut sources = inputs.sources.clone();
     let context = DeployContext { depth: WITHOUT_SECRET_SEARCH, ..inputs.context() };
     let prepared = analysis::prepare(&mut sources, context);
-    let diff = prepared.compare_with(&assumed.running, assumed.facts());
+    let diff = prepared.compare_with(assumed.shown_services(), assumed.facts());
     Some(work(&prepared, &diff, &sources))
 }
 
 /// Returns the state that the valid parts of the `old` files would give, if Docker rejects those files.
 fn valid_parts(old: &OldState) -> Option<OldState> {
-    Some(old.stack.as_ref().filter(|it| it.is_refused)?.as_if_accepted(&old.running.name))
+    Some(old.stack().filter(|it| it.is_refused)?.as_if_accepted(old.name()).into())
 }
 
 /// Returns the findings for stack files that Docker cannot load, each marked as new or existing. If Docker rejects the
 /// `old` files too, this includes the findings about the change between their valid parts.
 pub(crate) fn judge_rejected(inputs: &DeployInputs, old: &OldState) -> DeployAnalysis<'static> {
     let mut outcome = DeployAnalysis::default();
-    outcome.report.findings = if let Some(impact) = &old.impact {
+    outcome.report.findings = if let Some(impact) = old.impact() {
         // The comparison of the whole repository has already checked the files, and marked the findings.
         impact.findings.iter().map(|it| it.tracked.clone()).collect()
     } else {
@@ -303,20 +304,20 @@ fn collect_change_facts(
 ) -> ChangeFacts {
     let stack = &prepared.stack;
     // A comparison of the whole repository, if there was one, has already found facts such as the changed routes.
-    let known_facts = old.impact.as_ref().map(|it| &it.facts);
+    let known_facts = old.impact().map(|it| &it.facts);
     let mut facts = for_change_review(known_facts.cloned().unwrap_or_default());
     facts.is_inventory_half_read = prepared.context.is_inventory_half_read;
-    facts.base_note = old.fixed_rejection.as_ref().and_then(FixedRejection::note);
+    facts.base_note = old.fixed_rejection().and_then(FixedRejection::note);
 
     // If Docker rejects the base and an older commit replaces it, the routes have to be compared again.
-    let has_other_base = matches!(old.fixed_rejection, Some(FixedRejection::ComparedWith(_)));
+    let has_other_base = matches!(old.fixed_rejection(), Some(FixedRejection::ComparedWith(_)));
     if known_facts.is_none() || has_other_base {
         facts.routes = changed_routes(inputs, old, stack, diff);
     }
     facts.stale_calls = stale::of_deploy(diff, stack, old.facts().stack.as_deref());
 
     // A running swarm and a new stack have no old files.
-    if let Some(old_inputs) = old.stack.as_ref().and_then(|it| it.inputs.as_ref()) {
+    if let Some(old_inputs) = old.stack().and_then(|it| it.inputs.as_ref()) {
         let new = ChangedDeploy { inputs, context: old.change_context() };
         // Comparing other files, such as a mounted `nginx.conf`, is too slow for each keystroke.
         if !new.in_editor {
@@ -351,12 +352,13 @@ fn changed_routes(
     stack: &Stack,
     diff: &Diff,
 ) -> Vec<RouteChange> {
-    let old_routing = match &old.stack {
+    let old_routing = match old.stack() {
         Some(old_files) => old_files.routing.clone(),
         None => traefik::read_running(diff, stack, inputs.tree()),
     };
-    let mut routes = route_change::of_deploy(diff, &old_routing, old.others.as_ref(), stack);
-    if let Some(old_files) = &old.stack {
+    let others = old.files().and_then(|it| it.others.as_ref());
+    let mut routes = route_change::of_deploy(diff, &old_routing, others, stack);
+    if let Some(old_files) = old.stack() {
         for route in &mut routes {
             route.hide(&old_files.hidden);
         }

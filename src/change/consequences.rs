@@ -12,7 +12,7 @@ use crate::analysis::outcome::{DeployStatus, starts_tasks, status_of_deploy};
 use crate::analysis::{DeployAnalysis, JudgmentScope, PlanRequest, PreparationDepth, RulesToRun};
 use crate::change::base::ChangeBase;
 use crate::change::compare::{judge_after, judge_refused};
-use crate::change::old_state::OldState;
+use crate::change::old_state::{OldFiles, OldState};
 use crate::change::read::OrLog;
 use crate::change::{ChangeProximity, RepositoryChange, StackImpact, age};
 use crate::deploy::footprint::LoadedStack;
@@ -254,8 +254,8 @@ impl ChangeBase {
         impact: StackImpact,
         today: &Workspace,
     ) -> Option<Consequences> {
-        let mut old = self.load_old_state(index, new, today)?;
-        old.impact = Some(impact);
+        let mut old =
+            OldState::from(self.load_old_files(index, new, today)?).with_impact(Some(impact));
 
         let LoadedStack { inputs, sources, stack } = LoadedStack::read(new.clone(), today)
             .or_log("the update from the base is not checked")?;
@@ -271,20 +271,20 @@ impl ChangeBase {
 
     /// Loads this base's version of today's stack `new` with this index. The state is empty if the change adds the stack.
     /// Returns `None` if the old files cannot be read.
-    fn load_old_state(
+    fn load_old_files(
         &self,
         index: usize,
         new: &StackDeploy,
         today: &Workspace,
-    ) -> Option<OldState> {
+    ) -> Option<OldFiles> {
         let label = "HEAD";
-        let Some(old) = self.before(index, new) else { return Some(OldState::absent(label)) };
+        let Some(old) = self.before(index, new) else { return Some(OldFiles::absent(label)) };
 
         // Read the old stack files with today's inventory, so that both versions run on the same nodes.
         let inventories = Arc::clone(&today.inventories);
         let on_same_nodes = Workspace { inventories, ..self.stacks.workspace.clone() };
         let loaded = LoadedStack::read(old, &on_same_nodes)
             .or_log("the update from the base is not checked")?;
-        Some(OldState::revision(loaded, label, PreparationDepth::Specs))
+        Some(OldFiles::revision(loaded, label, PreparationDepth::Specs))
     }
 }

@@ -20,7 +20,7 @@ pub(crate) fn new_services<'a>(
     facts: &ChangeFacts,
 ) -> BTreeSet<&'a str> {
     // If Docker rejects the old files, all services count as new, although an older version may run.
-    let is_past_unknown = old.stack.as_ref().is_some_and(|it| it.is_refused || it.is_guessed());
+    let is_past_unknown = old.stack().is_some_and(|it| it.is_refused || it.is_guessed());
     let is_stack_renamed = facts.former_stack.is_some()
         || facts.abandoned_stack.is_some()
         || facts.earlier_name.is_some();

@@ -12,7 +12,7 @@
 //!   scripts.
 //! - Step 2: `difference`, which also compares `routes` and finds `lost_inputs`.
 //! - Step 3: `old_state`, `compare` and `stack_version`. `history` searches Git if the base might never have been
-//!   deployed.
+//!   deployed. Reports get the result through `reportable`, which hides the values of a running swarm.
 //!
 //! `unfollowed_files`, `unshown_edits` and `outside_git` cover what the specs do not show, and `assess_problems` lists
 //! the problems for the verdict.
@@ -47,6 +47,7 @@ mod rebuilt_images;
 mod renamed_images;
 mod renamed_stack;
 mod repair;
+pub(crate) mod reportable;
 mod routes;
 pub(crate) mod settings;
 mod stack_version;

@@ -37,7 +37,7 @@ pub(crate) fn not_checked(
     // Failed registry lookups matter for all services, because a new digest restarts an otherwise unchanged one.
     gaps.add(GapKind::ImageLookups, lookups::failures(stack, sources));
     // Portainer's API hides the objects of other teams, so one that looks new might exist.
-    let engine_address = &old.running.name;
+    let engine_address = old.name();
     if may_hide_objects(engine_address) {
         let created = diff.changes().filter(|it| it.outcome == diff::Outcome::Create);
         gaps.add(GapKind::HiddenObjects, created.map(|it| &it.name));
@@ -48,7 +48,7 @@ pub(crate) fn not_checked(
     }
 
     // When files are compared with files, an inferred stack name is the same on both sides and does not matter.
-    if old.stack.is_some() {
+    if old.stack().is_some() {
         gaps.remove(GapKind::StackName);
     }
     // External objects only matter here for tasks that will start.
@@ -111,8 +111,8 @@ fn may_name_path(name: &str) -> bool {
 
 /// Whether `old` comes from stack files that Docker rejects. Such files do not show what is running.
 fn is_rejected_version(old: &OldState) -> bool {
-    let has_no_accepted_version = old.fixed_rejection == Some(FixedRejection::WithoutHistory);
-    let fails_to_load = old.stack.as_ref().is_some_and(|it| it.is_refused);
+    let has_no_accepted_version = old.fixed_rejection() == Some(&FixedRejection::WithoutHistory);
+    let fails_to_load = old.stack().is_some_and(|it| it.is_refused);
     has_no_accepted_version || fails_to_load
 }
 
@@ -130,7 +130,7 @@ fn add_unknown_switches(gaps: &mut NotChecked, inputs: &DeployInputs, old: &OldS
         gaps.add(GapKind::PruneSwitch, left.map(|it| &it.name));
     }
 
-    if flags.resolve_image.is_none() && old.stack.is_none() {
+    if flags.resolve_image.is_none() && old.stack().is_none() {
         let services = diff.changes().filter(|it| it.object == Object::Service);
         let kept = services.filter(|it| it.outcome < diff::Outcome::Create);
         gaps.add(GapKind::PullSwitch, kept.map(|it| &it.name));

@@ -19,11 +19,11 @@ pub(super) fn add_warnings_after_rejected_base(
     old: &OldState,
     findings: &mut Vec<TrackedFinding>,
 ) {
-    let Some(rejected) = old.stack.as_ref().filter(|it| it.is_refused) else { return };
-    let mut assumed_state = rejected.as_if_accepted(&old.running.name);
+    let Some(rejected) = old.stack().filter(|it| it.is_refused) else { return };
     // Keep what is known about the rest of the change, such as the services that leave other stacks.
-    assumed_state.impact =
-        Some(StackImpact { context: old.change_context().clone(), ..StackImpact::default() });
+    let impact = StackImpact { context: old.change_context().clone(), ..StackImpact::default() };
+    let assumed_state =
+        OldState::from(rejected.as_if_accepted(old.name())).with_impact(Some(impact));
 
     let trial_result = trial_after(&assumed_state, inputs).run(|_, outcome, new_sources| {
         let mut warnings = outcome.report.findings;

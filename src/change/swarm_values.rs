@@ -23,7 +23,7 @@ pub(crate) struct RealSwarm {
     /// The state that reports may show. Values that might be secret are replaced with their hashes.
     pub shown: DeployedState,
     /// Like `shown`, but with the real values instead of hashes. `None` if the values are unknown, or are not hidden.
-    pub(super) revealed: Option<DeployedState>,
+    revealed: Option<DeployedState>,
     pub(super) configs: ConfigContents,
 }
 
@@ -32,6 +32,11 @@ impl RealSwarm {
     pub(crate) fn as_it_is(snapshot: &Snapshot, name: String) -> Self {
         let shown = DeployedState { name, ..DeployedState::of_snapshot(snapshot) };
         Self { shown, revealed: None, configs: ConfigContents::of(snapshot) }
+    }
+
+    /// Takes a state whose values are hashes already.
+    pub(super) fn of_state(shown: DeployedState) -> Self {
+        Self { shown, revealed: None, configs: ConfigContents::default() }
     }
 
     /// Takes the values of a running swarm, and leaves only their hashes in the `snapshot`.
@@ -46,13 +51,18 @@ impl RealSwarm {
         Self { shown: DeployedState::of_snapshot(snapshot), revealed: Some(revealed), configs }
     }
 
-    /// Returns the state for the rules about a `stack`, if that has more than the shown one. The services of other
-    /// stacks keep their hashes, because a deploy doesn't change them.
-    pub(super) fn revealed_for(&self, stack: &str) -> Option<DeployedState> {
-        let own = self.revealed.as_ref()?.services_of(stack);
+    /// Returns the state for the rules about a `stack`. The services of other stacks keep their hashes, because a deploy
+    /// doesn't change them.
+    pub(super) fn revealed_for(&self, stack: &str) -> DeployedState {
+        let own = self.revealed.iter().flat_map(|it| it.services_of(stack));
         let mut state = self.shown.clone();
         state.services.extend(own.map(|(name, service)| (name.to_owned(), service.clone())));
-        Some(state)
+        state
+    }
+
+    /// Whether the rules see values of which the shown state has only hashes.
+    pub(super) fn has_revealed_values(&self) -> bool {
+        self.revealed.is_some()
     }
 }
 
@@ -87,7 +97,7 @@ impl ConfigContents {
 ///
 /// For example, if `DB_URL` changes, neither its old value nor the host in it may be quoted. A value is not secret if
 /// it is among the `committed` ones, which are keyed by their hashes.
-pub(crate) fn unquotable(diff: &Diff, committed: &BTreeMap<String, String>) -> Vec<String> {
+pub(super) fn unquotable(diff: &Diff, committed: &BTreeMap<String, String>) -> Vec<String> {
     let new_assignments: BTreeSet<_> =
         diff.specs.services.values().flat_map(|it| variables(&it.task_template)).collect();
 

@@ -186,7 +186,7 @@ impl CheckSnapshot {
     pub(super) fn mask(&self) -> Mask {
         let old = match self.known_past() {
             Some(SinceLastCommit::Different(old, _)) => {
-                old.stack.as_ref().map(|it| (&it.sources, &it.hidden))
+                old.stack().map(|it| (&it.sources, &it.hidden))
             }
             _ => None,
         };

@@ -13,7 +13,7 @@ use crate::analysis::PreparationDepth;
 use crate::change::consequences;
 use crate::change::earlier::EarlierProject;
 use crate::change::excuses::unexcused_rejections;
-use crate::change::old_state::OldState;
+use crate::change::old_state::{OldFiles, OldState};
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::{InputError, SharedFileSource, StackDeploy};
 use crate::lsp::check::CheckSnapshot;
@@ -184,7 +184,9 @@ pub(super) fn compare(
         return SinceLastCommit::Unknown;
     };
     // The commit lacks this stack, so all of its services are new.
-    let Some(deploy) = old else { return different(snapshot, Arc::new(OldState::absent("HEAD"))) };
+    let Some(deploy) = old else {
+        return different(snapshot, Arc::new(OldFiles::absent("HEAD").into()));
+    };
     if deploy.has_same_inputs(&snapshot.deploy) && reads_the_same(snapshot, &*files) {
         return SinceLastCommit::Same;
     }
@@ -198,10 +200,10 @@ pub(super) fn compare(
     let Ok(loaded) = LoadedStack::read(deploy.clone(), &workspace) else {
         return SinceLastCommit::Unknown;
     };
-    let mut state = OldState::revision(loaded, "HEAD", PreparationDepth::Secrets);
+    let mut state = OldFiles::revision(loaded, "HEAD", PreparationDepth::Secrets);
     state.others = lock(commit).other_stacks(snapshot);
 
-    let state = Arc::new(state);
+    let state = Arc::new(OldState::from(state));
     projects.old_states.keep(key.clone(), KeptState { head, deploy, state: Arc::clone(&state) });
     different(snapshot, state)
 }
@@ -267,7 +269,7 @@ fn different(snapshot: &CheckSnapshot, old: Arc<OldState>) -> SinceLastCommit {
             && !checked.iter().any(|it| it.is_at_place_of(new))
     });
 
-    if let Some(before) = old.stack.as_ref().and_then(|it| it.written_inputs()) {
+    if let Some(before) = old.stack().and_then(|it| it.written_inputs()) {
         found.extend(unexcused_rejections(before, snapshot, &snapshot.analysis.stack));
     }
     SinceLastCommit::Different(old, found)

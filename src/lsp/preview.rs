@@ -156,7 +156,8 @@ fn compare_with_baseline(
         }
         // `Unknown` can also mean that there is no readable commit. Without a saved swarm, `?` then returns `None`.
         (None, SinceLastCommit::Unknown) => {
-            let saved = OldState::swarm(snapshot.cluster.as_ref()?.running.as_deref()?.clone());
+            let saved =
+                OldState::of_hashed_swarm(snapshot.cluster.as_ref()?.running.as_deref()?.clone());
             compare_with(snapshot, snapshot, &saved, PreviewBaseline::SavedSwarm)
         }
     }

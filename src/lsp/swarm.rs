@@ -104,5 +104,5 @@ fn read_swarm() -> Result<(String, RunningSwarm), String> {
     let Some(running) = cluster.running.as_deref().cloned() else {
         return Err(format!("{target} does not show its services"));
     };
-    Ok((json, RunningSwarm { cluster, services: OldState::swarm(running) }))
+    Ok((json, RunningSwarm { cluster, services: OldState::of_hashed_swarm(running) }))
 }

@@ -35,11 +35,14 @@ pub(in crate::change) fn set_ages(
     let DeployAnalysis { diff: Some(diff), report, .. } = outcome else { return };
     let findings = &mut report.findings;
     // Only `check` knows whether another stack needs an ignore comment. Its new findings are adopted below.
-    if old.impact.is_some() {
+    if old.impact().is_some() {
         findings.retain(|it| it.rule != crate::rules::id::UNUSED_IGNORE);
     }
 
-    if let Some(old_files) = &old.stack {
+    if let OldState::Swarm(swarm) = old {
+        let edits = SwarmEdits::new(diff, sources, inputs, &swarm.real.configs);
+        set_ages_from_edits(findings, &edits, least);
+    } else if let Some(old_files) = old.stack() {
         // `diff` must agree with `check --new`, so start from the ages that `check` has decided.
         let check_findings = findings_of_check(old, old_files, inputs);
         let mut decided: Vec<&TrackedFinding> = check_findings.iter().map(Cow::as_ref).collect();
@@ -48,9 +51,6 @@ pub(in crate::change) fn set_ages(
         compare_remaining(findings, &decided, old_files, least);
         decided.retain(|it| !evicts_running_task(it, findings, diff));
         adopt_new_findings(findings, &decided, &report.silenced);
-    } else {
-        let edits = SwarmEdits::new(diff, sources, inputs, old.config_contents());
-        set_ages_from_edits(findings, &edits, least);
     }
 }
 
@@ -75,13 +75,13 @@ fn findings_of_check<'a>(
     old_files: &OldStack,
     inputs: &DeployInputs,
 ) -> Vec<Cow<'a, TrackedFinding>> {
-    let Some(impact) = &old.impact else {
+    let Some(impact) = old.impact() else {
         return findings_on_listed_nodes(inputs, old_files).into_iter().map(Cow::Owned).collect();
     };
 
     let findings = impact.findings.iter().map(|it| &it.tracked);
     let replaces_rejected_base =
-        matches!(old.fixed_rejection, Some(FixedRejection::ComparedWith(_)));
+        matches!(old.fixed_rejection(), Some(FixedRejection::ComparedWith(_)));
     if replaces_rejected_base {
         compared_with_deployable(findings, old_files).into_iter().map(Cow::Owned).collect()
     } else {

@@ -129,7 +129,7 @@ pub(crate) fn compare_with(earlier: &FindingTally, findings: &mut [TrackedFindin
 /// Sets the ages of the `findings` of a stack that Docker cannot load, if no revision can be compared with it. A swarm
 /// runs, so it cannot have the mistakes. Whether it has the other findings is not known.
 pub(super) fn of_rejected_stack(findings: &mut [TrackedFinding], old: &OldState) {
-    match &old.stack {
+    match old.stack() {
         Some(files) => compare_with(files.findings(), findings),
         None => {
             for finding in findings.iter_mut().filter(|it| it.is_rejection()) {

@@ -14,7 +14,7 @@ use crate::change::StackImpact;
 use crate::change::debug_log;
 use crate::change::history::StackHistory;
 use crate::change::history::timeline::{BASE, FailureFilter, NEW, Position, VersionTimeline};
-use crate::change::old_state::OldState;
+use crate::change::old_state::{OldFiles, OldState};
 use crate::change::read::{self, OrLog};
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::report::RepositoryFinding;
@@ -37,7 +37,7 @@ pub(in crate::change) enum Acceptance {
 impl Acceptance {
     /// Decides how far Docker would get with the stack files of a `state`. Only errors that `check` is certain of count.
     pub(super) fn of(state: &OldState) -> Self {
-        let Some(stack) = &state.stack else { return Self::Accepted };
+        let Some(stack) = state.stack() else { return Self::Accepted };
         match &stack.inputs {
             Some(inputs) if stack.may_be_rejected => {
                 *stack.acceptance.get_or_init(|| Self::of_inputs(inputs))
@@ -173,39 +173,45 @@ impl OldState {
             && let Some(deployable) = timeline.reportable_state(version, new)
         {
             self.replace_base(deployable, timeline.history_from(version), new);
-        } else if are_base_files_rejected {
+        } else if are_base_files_rejected && let Self::Files(base) = self {
             debug_log::stack(
                 &new.deploy,
                 "Docker rejects the base, and the history has no version that it accepts",
             );
-            self.fixed_rejection = Some(FixedRejection::WithoutHistory);
+            base.fixed_rejection = Some(FixedRejection::WithoutHistory);
         }
     }
 
     /// Makes the `deployable` version the base of the change to `new`. The impact of the change is kept, but further
     /// searches use `history`, which starts at that version.
-    fn replace_base(&mut self, mut deployable: Self, history: StackHistory, new: &DeployInputs) {
-        let commit = deployable.running.name.clone();
+    fn replace_base(
+        &mut self,
+        mut deployable: OldFiles,
+        history: StackHistory,
+        new: &DeployInputs,
+    ) {
+        let Self::Files(base) = self else { return };
+        let commit = deployable.name().to_owned();
         debug_log::stack(
             &new.deploy,
             format_args!("Docker rejects the base, so commit {commit} replaces it"),
         );
 
         let history = Some(Arc::new(history));
-        deployable.impact = self.impact.take().map(|it| StackImpact { history, ..it });
+        deployable.impact = base.impact.take().map(|it| StackImpact { history, ..it });
         deployable.fixed_rejection = Some(FixedRejection::ComparedWith(commit));
-        *self = deployable;
+        **base = deployable;
     }
 
     /// Returns the earlier versions, if the state is the base of a change to its stack.
     pub(super) fn edited_history(&self) -> Option<&Arc<StackHistory>> {
-        self.impact.as_ref()?.history.as_ref().filter(|it| it.is_edited)
+        self.impact()?.history.as_ref().filter(|it| it.is_edited)
     }
 
     /// Whether `new` renames a config or secret without editing its file. That is how people fix a commit that Docker
     /// rejected for changing the content under the old name.
     fn has_object_renamed_in(&self, new: &DeployInputs, workspace: &Workspace) -> bool {
-        let Some(old) = self.stack.as_ref().filter(|it| !it.object_names.is_empty()) else {
+        let Some(old) = self.stack().filter(|it| !it.object_names.is_empty()) else {
             return false;
         };
         let Some(old_files) = old.files() else { return false };
@@ -261,7 +267,7 @@ impl VersionTimeline<'_> {
         }
 
         let version = self.previous(BASE)?;
-        let deployable = self.reportable_state(version, new)?.stack?;
+        let deployable = self.reportable_state(version, new)?.stack;
         Some(deployable.findings().lacks(findings.iter().map(|it| &it.tracked)))
     }
 
@@ -278,7 +284,7 @@ impl VersionTimeline<'_> {
     }
 
     /// Reads a version as the old side of a report, with the rules and nodes of the `new` one.
-    fn reportable_state(&self, version: Position, new: &DeployInputs) -> Option<OldState> {
+    fn reportable_state(&self, version: Position, new: &DeployInputs) -> Option<OldFiles> {
         let old = &self[version].loaded.inputs;
         // This version can predate the deploy script. It gets the base's variables, so that they don't show as changes.
         let base = &self[BASE].loaded.inputs.deploy;
@@ -290,6 +296,6 @@ impl VersionTimeline<'_> {
         let name = format!("{:.8}", self.last_commit_with(version));
         let loaded = LoadedStack::read(deploy, &workspace)
             .or_log("the last deployable version cannot be the base")?;
-        Some(OldState::revision(loaded, &name, PreparationDepth::Secrets))
+        Some(OldFiles::revision(loaded, &name, PreparationDepth::Secrets))
     }
 }

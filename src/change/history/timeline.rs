@@ -13,7 +13,7 @@ use crate::analysis::PreparationDepth;
 use crate::change::compare::judge_versions;
 use crate::change::history::commits::{OpenCommits, comparable, deploy_files, input_files};
 use crate::change::history::rejected::Acceptance;
-use crate::change::old_state::OldState;
+use crate::change::old_state::{OldFiles, OldState};
 use crate::change::read::OrLog;
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::{DeployInputs, SharedFileSource, StackDeploy, Workspace};
@@ -173,7 +173,7 @@ impl StackVersion {
     ) -> Option<Self> {
         let loaded = LoadedStack::read(deploy, &Workspace::of(files))
             .or_log("the search of the history stops")?;
-        let state = OldState::revision(loaded.clone(), "", depth);
+        let state = OldFiles::revision(loaded.clone(), "", depth).into();
         Some(Self { loaded, state, age })
     }
 
@@ -336,7 +336,8 @@ impl<'a> VersionTimeline<'a> {
 
     /// Judges the new version after an older one, for a report.
     pub(super) fn reportable_transition(&self, old: Position) -> Transition {
-        let old = OldState::revision(self[old].loaded.clone(), "", PreparationDepth::Secrets);
+        let old =
+            OldFiles::revision(self[old].loaded.clone(), "", PreparationDepth::Secrets).into();
         let new = &self[NEW].loaded;
 
         let mut transition = judge(&old, new, &self.filter);

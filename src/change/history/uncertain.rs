@@ -62,7 +62,7 @@ impl UncertainBase {
             return Some(Self { warnings: Vec::new(), specs });
         }
 
-        if old.fixed_rejection == Some(FixedRejection::WithoutHistory) {
+        if old.fixed_rejection() == Some(&FixedRejection::WithoutHistory) {
             return Self::never_accepted(old, diff, findings);
         }
 
@@ -234,7 +234,7 @@ fn specs_before_rejected_base(
     history: &StackHistory,
     findings: &[TrackedFinding],
 ) -> Option<Specs> {
-    let is_repair = old.impact.as_ref().is_some_and(|it| it.facts.fixes_rejection());
+    let is_repair = old.impact().is_some_and(|it| it.facts.fixes_rejection());
     if !is_repair
         || !findings.iter().any(TrackedFinding::is_consequence)
         || findings.iter().any(would_fail)

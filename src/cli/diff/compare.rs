@@ -5,13 +5,14 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::PreparationDepth;
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::{DeployContext, PlanRequest, prepare};
 use crate::change::StackImpact;
-use crate::change::old_state::OldState;
+use crate::change::old_state::{OldFiles, OldState, OldSwarm};
 use crate::change::swarm_values::RealSwarm;
 use crate::cli::args::GlobalArgs;
 use crate::cli::diff::arguments::Arguments;
@@ -160,9 +161,9 @@ impl<'a> Comparer<'a> {
 
         check_size(inputs)?;
         let is_new_stack = matches!(old, OldSideSource::Revision { deploy: None, .. });
-        let mut old = old_state(old, inputs, workspace, self.args, self.global)?;
         let has_no_problem = impact.as_ref().is_some_and(|it| !has_status_finding(it));
-        old.impact = impact;
+        let mut old =
+            old_state(old, inputs, workspace, self.args, self.global)?.with_impact(impact);
         // A base that Docker rejects cannot be what runs, so look for the last version that it accepts.
         old.skip_rejected_versions(inputs, workspace);
         // An overview (`Count`) only counts a stack that has the same specs as before, and no finding that makes its
@@ -239,8 +240,8 @@ impl<'a> Comparer<'a> {
                 let prepared = prepare(&mut sources, inputs.context());
                 let refused = RejectedFiles::require_loadable(prepared, &sources).err()?;
 
-                let mut old = OldState::absent(old_name);
-                old.impact = Some(impact.clone());
+                let old =
+                    OldState::from(OldFiles::absent(old_name)).with_impact(Some(impact.clone()));
                 Some(self.rejected(inputs, *refused, &old, options))
             }
             None => None,
@@ -372,25 +373,18 @@ fn old_state(
     // The old side runs on the same nodes, but shares no loaded stack.
     let workspace = Workspace::of(workspace.inventories.clone());
     match old {
-        OldSideSource::Live(_, swarm) => of_swarm(swarm, new),
+        OldSideSource::Live(_, swarm) => of_swarm(swarm, None),
         OldSideSource::Snapshot(snapshot, path) => {
             let swarm = RealSwarm::as_it_is(&snapshot, path.display().to_string());
-            let state = of_swarm(Arc::new(swarm), new)?;
             let has_other_nodes = args.stack.nodes.is_some() && snapshot.nodes.is_some();
-            Ok(if has_other_nodes {
-                state.with_saved_nodes(live::cluster(&snapshot)?)
-            } else {
-                state
-            })
+            let saved_nodes = has_other_nodes.then(|| live::cluster(&snapshot)).transpose()?;
+            of_swarm(Arc::new(swarm), saved_nodes)
         }
-        OldSideSource::Revision { deploy: None, name, .. } => Ok(OldState::absent(&name)),
+        OldSideSource::Revision { deploy: None, name, .. } => Ok(OldFiles::absent(&name).into()),
         OldSideSource::Revision { deploy: Some(mut deploy), files, name } => {
             deploy.options.lookups = new.deploy.options.lookups.clone();
-            Ok(OldState::revision(
-                LoadedStack::read(*deploy, &workspace.with_files(files))?,
-                &name,
-                PreparationDepth::Secrets,
-            ))
+            let loaded = LoadedStack::read(*deploy, &workspace.with_files(files))?;
+            Ok(OldFiles::revision(loaded, &name, PreparationDepth::Secrets).into())
         }
         OldSideSource::File(path) => of_file(path, new.clone(), &workspace, args, global),
     }
@@ -412,10 +406,12 @@ fn of_file(
         report_shared_env_files(old.clone(), &new.service_env_files(&stack));
     }
 
-    OldState::deployed(&old, &name, &new.object_files(&stack)).map_err(|refused| {
-        terminal::complain(&refusal::describe(&old, *refused, args.stack.show_secrets));
-        Error::Told
-    })
+    OldFiles::deployed(&old, &name, &new.object_files(&stack)).map(OldState::from).map_err(
+        |refused| {
+            terminal::complain(&refusal::describe(&old, *refused, args.stack.show_secrets));
+            Error::Told
+        },
+    )
 }
 
 /// Warns of the env files that both sides read from the disk: their earlier content is lost.
@@ -429,10 +425,10 @@ fn report_shared_env_files(mut old: DeployInputs, new_files: &BTreeSet<PathBuf>)
     }
 }
 
-fn of_swarm(swarm: Arc<RealSwarm>, new: &DeployInputs) -> Result<OldState, Error> {
+fn of_swarm(swarm: Arc<RealSwarm>, saved_nodes: Option<Cluster>) -> Result<OldState, Error> {
     if swarm.shown.unseen.services {
         let name = &swarm.shown.name;
         return Err(Error::usage(format!("{name} does not contain the services of the swarm")));
     }
-    Ok(OldState::of_real_swarm(swarm, &new.name))
+    Ok(OldSwarm::new(swarm, saved_nodes).into())
 }

@@ -2,7 +2,7 @@
 
 use crate::analysis::{Analysis, PreparationDepth};
 use crate::change::consequences;
-use crate::change::old_state::OldState;
+use crate::change::old_state::OldFiles;
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::{StackDeploy, Workspace};
 use crate::output::join_abbreviated;
@@ -20,7 +20,7 @@ pub(super) fn left_running(
 ) -> Result<Option<String>, String> {
     let Ok(old) = LoadedStack::read(deploy.clone(), before) else { return Ok(None) };
     let Ok(new) = deploy.read_from(after) else { return Ok(None) };
-    let old = OldState::revision(old, "HEAD", PreparationDepth::Specs);
+    let old = OldFiles::revision(old, "HEAD", PreparationDepth::Specs).into();
     let findings = consequences(&new, None, &old, false).findings;
 
     let describe = |rule: &str| {

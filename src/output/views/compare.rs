@@ -2,21 +2,20 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::hidden::Redactions;
-use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
 use crate::analysis::not_checked::GapKind;
 use crate::analysis::verdict::ProblemAssessment;
-use crate::analysis::{DeployAnalysis, JudgmentScope, PlanRequest, PreparedDeploy};
+use crate::analysis::{JudgmentScope, PlanRequest};
 use crate::change::assess_problems::Scale;
-use crate::change::compare::{compare_valid_parts, judge_after, judge_rejected, judge_unchanged};
+use crate::change::compare::{compare_valid_parts, judge_rejected, judge_unchanged};
+use crate::change::first_deploy;
 use crate::change::history::FixedRejection;
 use crate::change::not_checked::{hashed_settings, not_checked};
 use crate::change::old_state::{OldStack, OldState};
+use crate::change::reportable::{ChangeQuestion, ReportableChange, judge_for_report};
 use crate::change::settings::WrittenStack;
-use crate::change::{first_deploy, swarm_values};
 use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::report::RepositoryFinding;
 use crate::deploy::{DeployInputs, digests, make_names_relative};
@@ -69,24 +68,15 @@ pub(crate) fn compare<T>(
     show: impl FnOnce(&ReviewedComparison) -> T,
 ) -> Result<T, Box<RejectedFiles>> {
     let scope = JudgmentScope { simulation: options.simulation, ..JudgmentScope::default() };
-    judge_after(inputs, None, old, scope, Some(options.least()), |prepared, outcome, sources| {
-        let judged =
-            outcome.diff.as_ref().expect("Docker reads the files, and the old state is known");
-        // The rules have seen the values of a running swarm. The report only gets their hashes.
-        let hides_values = old.stack.is_none() && !options.show_secrets;
-        let swarm = hides_values.then(|| old.hashed_swarm(inputs, prepared));
-        let hashed = swarm.as_ref().map(|it| prepared.on_hashed_swarm(it));
-        let hashed_outcome =
-            hashed.as_ref().map(|it| it.outcome_with(outcome.report.clone(), sources, scope));
-        let prepared = hashed.as_ref().unwrap_or(prepared);
-        let outcome = hashed_outcome.as_ref().unwrap_or(outcome);
-        let diff = outcome.diff.as_ref().unwrap_or(judged);
+    let question =
+        ChangeQuestion { scope, least: options.least(), show_secrets: options.show_secrets };
+    judge_for_report(inputs, old, question, |change| {
+        let ReportableChange { prepared, outcome, sources, hidden, .. } = change;
+        let diff = change.diff();
 
-        let hidden = inputs.secrets(sources, &prepared.stack);
-        let mut secrets =
-            vec![StackDiagnostics { hidden: &hidden, ..StackDiagnostics::new(sources, &[]) }];
+        let mut secrets = vec![StackDiagnostics { hidden, ..StackDiagnostics::new(sources, &[]) }];
         // The report prints old values too, so the secrets of both versions are masked.
-        if let Some(old) = &old.stack {
+        if let Some(old) = old.stack() {
             secrets.push(StackDiagnostics {
                 hidden: &old.hidden,
                 ..StackDiagnostics::new(&old.sources, &[])
@@ -106,11 +96,8 @@ pub(crate) fn compare<T>(
             sources: &display_sources,
             hidden: secrets,
         };
-        let new = NewSide { inputs, prepared, outcome, sources, hidden: &hidden };
-        let mut review = review(new, old, comparison, options);
-        if old.has_revealed_values() {
-            hide_running_values(&mut review, judged, new);
-        } else if diff.running.is_real_swarm() {
+        let mut review = review(inputs, change, old, comparison, options);
+        if change.is_judged_on_hashes && diff.running.is_real_swarm() {
             let unchecked = hashed_settings(diff, &prepared.stack, prepared.calls(sources));
             review.not_checked.add(GapKind::HashedValues, unchecked);
         }
@@ -123,62 +110,23 @@ pub(crate) fn compare<T>(
     })
 }
 
-/// Masks the running values that the findings about the `judged` diff quote, unless the files show them anyway.
-fn hide_running_values(review: &mut DiffReview, judged: &Diff, new: NewSide) {
-    if review.status_findings.is_empty() && review.asides.is_empty() && review.routes.is_empty() {
-        return;
-    }
-    let values = swarm_values::unquotable(judged, &review.committed_values);
-    let hidden = Redactions { values, spans: new.hidden.spans.clone() };
-    let mask = Mask::of(Some(&[StackDiagnostics {
-        hidden: &hidden,
-        ..StackDiagnostics::new(new.sources, &[])
-    }]));
-
-    for reported in &mut review.status_findings {
-        // A comment with stars in its key would accept nothing, so suggest one without the key.
-        if reported.finding.acceptance_keys.iter().any(|it| mask.redact(it) != *it) {
-            reported.finding.remove_acceptance_keys();
-            reported.accepted_by = reported.finding.intentional_name();
-        }
-        *reported = mask.reported(reported);
-    }
-    for aside in &mut review.asides {
-        *aside = mask.message(aside);
-    }
-    for route in &mut review.routes {
-        route.mask_running_values(|it| mask.values(it));
-    }
-}
-
-/// The judged deploy that a comparison leads to.
-#[derive(Clone, Copy)]
-struct NewSide<'a, 'p, 'j> {
-    inputs: &'a DeployInputs,
-    prepared: &'a PreparedDeploy<'p>,
-    outcome: &'a DeployAnalysis<'j>,
-    /// Its files, before their names are made relative.
-    sources: &'a Sources,
-    /// Its secrets.
-    hidden: &'a Redactions,
-}
-
 /// Collects what is reported together with a comparison, except for the order of the updates.
 ///
 /// The comparison only has the changes to the specs. The review adds the weighed findings, the routes and calls, the
 /// edits as they were written, and what was not checked.
 fn review(
-    new: NewSide,
+    inputs: &DeployInputs,
+    judged: ReportableChange,
     old: &OldState,
     comparison: Comparison,
     options: ComparisonOptions,
 ) -> DiffReview {
-    let NewSide { inputs, prepared, outcome, sources, hidden } = new;
+    let ReportableChange { prepared, outcome, sources, hidden, .. } = judged;
     let Comparison { diff, plan, sources: display_sources, .. } = comparison;
     let is_masked = !options.show_secrets;
     let to_mask = is_masked.then_some(hidden);
 
-    let old_variables = old.stack.as_ref().and_then(OldStack::environment);
+    let old_variables = old.stack().and_then(OldStack::environment);
     let change = outcome.report.change.clone().unwrap_or_default();
     let gaps = not_checked(inputs, old, &prepared.stack, sources, diff, &change, plan.is_some());
 
@@ -190,7 +138,7 @@ fn review(
     // Loading the files as they are written is only worth it if there are edits to show: the specs differ, only the
     // deploy can evaluate an edit, or an edit has repaired files that Docker rejected. The editor shows none.
     let has_edits =
-        !diff.is_empty() || !change.unshown_edits.is_empty() || old.fixed_rejection.is_some();
+        !diff.is_empty() || !change.unshown_edits.is_empty() || old.fixed_rejection().is_some();
     let written = if has_edits && !inputs.in_editor {
         written_versions(&prepared.stack, sources, old)
     } else {
@@ -209,7 +157,7 @@ fn review(
             .unwrap_or_default(),
         // The variables that can restart services besides the edits. A swarm has their values, so only a comparison
         // with old files needs them.
-        release_variables: if has_edits && old.stack.is_some() {
+        release_variables: if has_edits && old.stack().is_some() {
             let outside = inputs.outside_values(&prepared.stack);
             inputs.release_variables(&prepared.stack, sources, |name| outside.contains(name))
         } else {
@@ -223,15 +171,15 @@ fn review(
         ),
         unexplained: weighed.unexplained,
         connections: connections::describe(prepared, sources, to_mask, inputs, &[]),
-        image_reasons: digests::reasons(prepared, &old.running),
+        image_reasons: digests::reasons(prepared, old.shown_services()),
         old_specs,
         base_note: change.base_note.clone(),
 
-        old_side: match &old.impact {
+        old_side: match old.impact() {
             Some(impact) => OldSideKind::Revision { gaps: impact.old_gaps.clone() },
             None => OldSideKind::Given,
         },
-        is_untouched: old.impact.as_ref().is_some_and(|it| !it.is_touched),
+        is_untouched: old.impact().is_some_and(|it| !it.is_touched),
         shares_files: prepared.stack.may_share_files(),
         // If no swarm confirms a guessed stack name, suggested commands have a placeholder for it.
         is_name_guessed: prepared.stack.unknown.name && !diff.running.is_real_swarm(),
@@ -252,7 +200,7 @@ fn review(
         facts: prepared.facts.clone(),
         // Docker rejected the old version, and accepts the new one. Replacing one rejection with another is no fix.
         fixes_rejection: (old_specs == OldSpecs::Unavailable
-            || old.fixed_rejection.is_some()
+            || old.fixed_rejection().is_some()
             || change.fixes_rejection())
             && diff.succeeds()
             && !outcome.report.findings.iter().any(|it| it.is_new() && it.is_rejection()),
@@ -260,11 +208,11 @@ fn review(
 }
 
 fn old_specs(old: &OldState) -> OldSpecs {
-    let stack = old.stack.as_ref();
+    let stack = old.stack();
     if stack.is_some_and(|it| it.is_refused) {
         OldSpecs::Unavailable
     } else if stack.is_some_and(OldStack::is_guessed)
-        || old.fixed_rejection == Some(FixedRejection::WithoutHistory)
+        || old.fixed_rejection() == Some(&FixedRejection::WithoutHistory)
     {
         OldSpecs::FromValidParts
     } else {
@@ -292,13 +240,13 @@ fn with_fitting_help(
 
 /// Returns both versions of a stack as they are written.
 fn written_versions(stack: &Stack, sources: &Sources, old: &OldState) -> WrittenVersions {
-    let old_inputs = old.stack.as_ref().and_then(OldStack::written_inputs);
+    let old_inputs = old.stack().and_then(OldStack::written_inputs);
     let earlier = old_inputs.cloned().map(|mut inputs| {
         let stack = inputs.load_uninterpolated();
         WrittenStack::of(&stack, &inputs.sources)
     });
     WrittenVersions {
-        old: old.stack.as_ref().map(|_| earlier.unwrap_or_default()),
+        old: old.stack().map(|_| earlier.unwrap_or_default()),
         new: Some(WrittenStack::of(stack, sources)),
     }
 }
@@ -311,7 +259,7 @@ fn new_variables(
     sources: &Sources,
     old: &OldState,
 ) -> BTreeSet<String> {
-    let Some(old) = &old.stack else { return BTreeSet::new() };
+    let Some(old) = old.stack() else { return BTreeSet::new() };
     let known = required_variables(&old.sources);
     let required = required_variables(sources);
 
@@ -340,12 +288,12 @@ pub(crate) fn rejection(
     // The edits have old values too, so the mask needs the secrets of both versions.
     let mut versions =
         vec![StackDiagnostics { hidden: &hidden, ..StackDiagnostics::new(&refused.sources, &[]) }];
-    versions.extend(old.stack.iter().map(|it| StackDiagnostics {
+    versions.extend(old.stack().into_iter().map(|it| StackDiagnostics {
         hidden: &it.hidden,
         ..StackDiagnostics::new(&it.sources, &[])
     }));
 
-    let is_untouched = old.impact.as_ref().is_some_and(|it| !it.is_touched);
+    let is_untouched = old.impact().is_some_and(|it| !it.is_touched);
     // One misindented line can turn `ports` into a service, and take all later keys from the real one. The edits would
     // then mislead, so show none. A stack that the change doesn't touch has none to show.
     let is_misindented = outcome.report.findings.iter().any(|it| it.cause.is_indentation);
@@ -365,10 +313,10 @@ pub(crate) fn rejection(
         } else {
             EffectsIfAccepted::default()
         },
-        fixed_error: old.impact.as_ref().and_then(|it| it.facts.fixed_error()),
+        fixed_error: old.impact().and_then(|it| it.facts.fixed_error()),
         written,
         sources,
-        old_name: old.running.name.clone(),
+        old_name: old.name().to_owned(),
         unexplained: weighed.unexplained.map(|it| (it, dockers_error(refused))),
     }
 }

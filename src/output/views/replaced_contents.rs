@@ -29,7 +29,8 @@ pub(super) fn of_deploy(
     diff: &Diff,
     old: &OldState,
 ) -> Vec<ReplacedContent> {
-    let comparer = ContentComparer { inputs, stack, diff, has_old_revision: old.impact.is_some() };
+    let comparer =
+        ContentComparer { inputs, stack, diff, has_old_revision: old.impact().is_some() };
     let mut replaced = Vec::new();
     for service in diff.specs.services.values() {
         let Some(running) = diff.running.services.get(&service.name) else { continue };

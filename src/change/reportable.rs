@@ -1,0 +1,113 @@
+//! The one way in which a report gets the outcome of a change.
+//!
+//! The rules need the values of a running swarm, and no report may show them. So a deploy to a real swarm is compared
+//! twice: with its values for the rules, and with their hashes for the report. Only the findings pass from the first
+//! comparison to the second, and they are masked on the way.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use swarm_plan_core::hidden::Redactions;
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::source::Sources;
+
+use crate::analysis::outcome::DeployFindings;
+use crate::analysis::vocabulary::VOCABULARY;
+use crate::analysis::{DeployAnalysis, JudgmentScope, PreparedDeploy};
+use crate::change::compare::judge_after;
+use crate::change::old_state::OldState;
+use crate::change::swarm_values::{hash_unknown_variables, unquotable};
+use crate::deploy::DeployInputs;
+use crate::deploy::rejected_files::RejectedFiles;
+use crate::masking::mask::Mask;
+use crate::rules::framework::diagnostic::Severity;
+
+/// A judged change without any running value that might be secret. A report still has to mask the secrets in `hidden`,
+/// as it does for `check`.
+#[derive(Clone, Copy)]
+pub(crate) struct ReportableChange<'a> {
+    pub prepared: &'a PreparedDeploy<'a>,
+    pub outcome: &'a DeployAnalysis<'a>,
+    /// The files of the new version, before their names are made relative.
+    pub sources: &'a Sources,
+    /// The secrets of those files, and the running text in their places.
+    pub hidden: &'a Redactions,
+    /// Whether the rules have seen only the hashes of the running values too, as with a snapshot.
+    pub is_judged_on_hashes: bool,
+}
+
+impl<'a> ReportableChange<'a> {
+    pub(crate) fn diff(&self) -> &'a Diff<'a> {
+        self.outcome.diff.as_ref().expect("Docker reads the files, and the old state is known")
+    }
+}
+
+/// What a report asks about a change.
+#[derive(Clone, Copy)]
+pub(crate) struct ChangeQuestion {
+    pub scope: JudgmentScope,
+    /// The lowest severity at which findings are marked as new or existing.
+    pub least: Severity,
+    pub show_secrets: bool,
+}
+
+/// Judges the deploy of `inputs` after an `old` state, and passes the result to `report`. It borrows from the analysis,
+/// which only lives during this call.
+///
+/// # Errors
+///
+/// If Docker rejects the new stack files.
+pub(crate) fn judge_for_report<T>(
+    inputs: &DeployInputs,
+    old: &OldState,
+    ChangeQuestion { scope, least, show_secrets }: ChangeQuestion,
+    report: impl FnOnce(ReportableChange) -> T,
+) -> Result<T, Box<RejectedFiles>> {
+    let swarm_to_hide = match old {
+        OldState::Swarm(swarm) if !show_secrets => Some(swarm),
+        _ => None,
+    };
+    // A plan has the specs of the running services, so it is made on the hashed swarm.
+    let simulation = scope.simulation.filter(|_| swarm_to_hide.is_none());
+    let scope_of_rules = JudgmentScope { simulation, ..scope };
+
+    judge_after(inputs, None, old, scope_of_rules, Some(least), |prepared, outcome, sources| {
+        let hidden = &inputs.secrets(sources, &prepared.stack);
+        let is_judged_on_hashes = match old {
+            OldState::Swarm(swarm) => !swarm.real.has_revealed_values(),
+            OldState::Files(_) => false,
+        };
+        let judged = ReportableChange { prepared, outcome, sources, hidden, is_judged_on_hashes };
+        let Some(swarm) = swarm_to_hide else { return report(judged) };
+
+        let mut hashed_swarm = swarm.for_reports(inputs);
+        if let Some(running) = &mut hashed_swarm.running {
+            hash_unknown_variables(running, prepared);
+        }
+        let findings =
+            if is_judged_on_hashes { outcome.report.clone() } else { masked_findings(judged) };
+
+        let prepared = &prepared.on_hashed_swarm(&hashed_swarm);
+        let outcome = &prepared.outcome_with(findings, sources, scope);
+        report(ReportableChange { prepared, outcome, ..judged })
+    })
+}
+
+/// Returns the findings of a change that was `judged` on real values, with those values masked unless the files show them
+/// anyway.
+fn masked_findings(judged: ReportableChange) -> DeployFindings {
+    let mut report = judged.outcome.report.clone();
+    let histories = report.change.iter().flat_map(|it| it.histories.values());
+    let committed: BTreeMap<_, _> = histories.flat_map(|it| it.committed_values.clone()).collect();
+
+    // A secret that is partly masked would no longer be recognized, so this mask has those of the files too.
+    let mut hidden = judged.hidden.clone();
+    hidden.values.extend(unquotable(judged.diff(), &committed));
+    let mask = Mask::new([(judged.sources, &hidden)].into_iter(), &VOCABULARY);
+
+    report.redact(|_| true, |text| mask.redact(text));
+    for route in report.change.iter_mut().flat_map(|it| &mut Arc::make_mut(it).routes) {
+        route.mask_running_values(|text| mask.values(text));
+    }
+    report
+}
