@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import json
 import string
+from collections.abc import Iterator
 
 from mocks import Engine
 
@@ -42,6 +43,23 @@ volumes: {data: {}}
 RUNNING_VALUES = [("PGDATA", "/data/{}/{}", "/data/main"), ("POSTGRES_PASSWORD", "{}-{}", "${PASSWORD}"),
                   ("POSTGRES_USER", "{}_{}", "shop"), ("BACKUP_URL", "https://{}:{}@backup/db", "https://backup/db")]
 
+# A service that gets `${VALUE}` from its deploy, and the name of that variable. `environment` hides it under any name.
+USES_OF_A_VARIABLE = [
+    ('environment: {MOTTO: "${VALUE}"}', "MOTTO"), ('environment: {LOGIN: "ops/${VALUE}"}', "WORDS"),
+    ('environment: {URL: "postgres://shop:${VALUE}@db.example.org/shop"}', "DB_PASSWORD"),
+    ('command: [serve, "${VALUE}"]', "RELAY_TOKEN"), ('command: "serve --password ${VALUE}"', "WORDS"),
+    ('deploy: {labels: {hook: "/in/${VALUE}"}}', "HOOK_SECRET"),
+]
+DEPLOY = "docker stack deploy -c stack.yml shop\n"
+# The files that say where the variable `NAME` comes from: nowhere, the script, or the settings.
+SOURCES_OF_A_VARIABLE = {
+    "unset": {"deploy.sh": DEPLOY},
+    "computed": {"deploy.sh": "export NAME=$(pass show shop)\n" + DEPLOY},
+    "given": {"deploy.sh": DEPLOY, "swarm-plan.toml": 'given = ["NAME"]\n'},
+}
+WORDS = ["otter", "maple", "lantern", "candle", "heron", "walnut", "meadow", "pebble"]
+LIVE_DIFFS = ["diff", "diff -v", "diff --format markdown", "diff --format html", "diff --format json", "diff --output saved.json"]
+
 
 def secret_stays_hidden(trial: Trial) -> None:
     world, rng = trial.start(), trial.rng
@@ -74,34 +92,52 @@ def secret_stays_hidden(trial: Trial) -> None:
         if any(it in done.stdout + done.stderr for it in pieces):
             raise Broken(f"`{line}` prints a part of the password in {path}")
     running_value_stays_hidden(trial, pieces)
+    unknown_variable_stays_hidden(trial)
 
 
 def running_value_stays_hidden(trial: Trial, pieces: list[str]) -> None:
     """The rules read the values of a running service, and report the edit of some. No report may quote them."""
     name, running, edited = trial.rng.choice(RUNNING_VALUES)
-    directory = trial.root.parent / "live"
+    # `diff` hides every running value, and `check` only passwords.
+    lines = [*LIVE_DIFFS, "check"] if name in ("POSTGRES_PASSWORD", "BACKUP_URL") else LIVE_DIFFS
+    files = {"running.yml": RUNNING_STACK % (name, running.format(*pieces)), "stack.yml": RUNNING_STACK % (name, edited)}
+    for line, output in live_reports(trial, "live", files, [f"{it} -c stack.yml shop" for it in lines]):
+        if any(it in output for it in pieces):
+            raise Broken(f"`{line} --live` prints a part of the running {name}")
+
+
+def unknown_variable_stays_hidden(trial: Trial) -> None:
+    """Only the deploy knows a variable, whose running value looks like ordinary words. No report may fill it in."""
+    use, name = trial.rng.choice(USES_OF_A_VARIABLE)
+    source = trial.rng.choice(sorted(SOURCES_OF_A_VARIABLE))
+    value = trial.rng.choice(["", "-"]).join(trial.rng.sample(WORDS, 2))
+    stack = f"services:\n  web:\n    image: example/web:1.4\n    {use}\n"
+    files = {path: text.replace("NAME", name) for path, text in SOURCES_OF_A_VARIABLE[source].items()} | {
+        "running.yml": stack.replace("${VALUE}", value),
+        "stack.yml": stack.replace("VALUE", name).replace("1.4", trial.rng.choice(["1.4", "1.5"])),
+    }
+    for line, output in live_reports(trial, "unknown", files, [*(f"{it} shop" for it in LIVE_DIFFS), "diff", "check", "plan"]):
+        if value in output:
+            raise Broken(f"`{line} --live` prints the running value of the {source} variable in {use}")
+
+
+def live_reports(trial: Trial, name: str, files: dict[str, str], lines: list[str]) -> Iterator[tuple[str, str]]:
+    """Runs each line with `--live` in a new directory, while a manager runs its `running.yml`. Yields all that it prints or saves."""
+    directory = trial.root.parent / name
     directory.mkdir()
-    (directory / "running.yml").write_text(RUNNING_STACK % (name, running.format(*pieces)))
-    (directory / "stack.yml").write_text(RUNNING_STACK % (name, edited))
-
-    def run(line: str, host: str) -> str:
-        variables = {"SWARM_PLAN_LOG": "debug", "DOCKER_HOST": host}
-        done = trial.run(trial.program, *line.split(), variables=variables, within="../live")
-        return done.stdout + done.stderr
-
-    specs = json.loads(trial.run(trial.program, "specs", "-c", "running.yml", "shop", "--show-secrets", within="../live").stdout)
+    for path, text in files.items():
+        (directory / path).write_text(text)
+    specs = trial.run(trial.program, "specs", "-c", "running.yml", "shop", "--show-secrets", within=f"../{name}")
     (directory / "running.yml").unlink()
     engine = Engine()
-    engine.hold(specs)
-    lines = ["diff", "diff -v", "diff --format markdown", "diff --format html", "diff --format json", "diff --output saved.json"]
-    # `diff` hides every running value, and `check` only passwords.
-    for line in [*lines, "check"] if name in ("POSTGRES_PASSWORD", "BACKUP_URL") else lines:
-        output = run(f"{line} --live --images=false -c stack.yml shop", engine.host)
-        saved = "".join(it.read_text() for it in directory.glob("saved*"))
-        if not engine.requests:
-            raise Broken(f"`{line} --live` does not ask the manager: {output}")
-        if any(it in output + saved for it in pieces):
-            raise Broken(f"`{line} --live` prints a part of the running {name}")
+    engine.hold(json.loads(specs.stdout))
+
+    for line in lines:
+        variables = {"SWARM_PLAN_LOG": "debug", "DOCKER_HOST": engine.host}
+        done = trial.run(trial.program, *line.split(), "--live", "--images=false", variables=variables, within=f"../{name}")
+        if not engine.requests or done.returncode > 1:
+            raise Broken(f"`{line} --live` gives no report about the manager: {done.stdout}{done.stderr[-500:]}")
+        yield line, done.stdout + done.stderr + "".join(it.read_text() for it in directory.glob("saved*"))
 
 
 def names_do_not_matter(trial: Trial) -> None:
