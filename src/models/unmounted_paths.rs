@@ -1,7 +1,7 @@
 //! Finds the variables and options that named a path on a mount before a change, and name a path on none after it.
 
 use swarm_plan_core::plan::is_scratch;
-use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
 
 use crate::models::calls::config::mounts::ContainerMounts;
@@ -9,12 +9,38 @@ use crate::models::files::may_exist;
 use crate::models::mounts::{file_extension, path_contains};
 use crate::models::program_settings::{ProgramSetting, name_words};
 use crate::models::service_update::ServiceUpdate;
+use crate::models::services::recognized_image;
 
 /// The directories that work without a mount, and that of secrets, which have rules of their own.
 const EXEMPT_DIRECTORIES: [&str; 5] = ["/dev", "/proc", "/run/secrets", "/sys", "/var/log"];
 
 /// The words in the names of settings for files that a program can do without.
 const DISPOSABLE: [&str; 3] = ["CACHE", "TEMP", "TMP"];
+
+/// The words in the names of settings for logs.
+const LOGS: [&str; 3] = ["LOG", "LOGGING", "LOGS"];
+
+/// The words that show a log to be data, whatever the image is, as in `KAFKA_LOG_DIRS` or `--wal-log-dir`.
+const LOG_OF_DATA: [&str; 15] = [
+    "BIN",
+    "BROKER",
+    "COMMIT",
+    "DATA",
+    "DB",
+    "INNODB",
+    "KAFKA",
+    "MSSQL",
+    "RAFT",
+    "REDO",
+    "RELAY",
+    "TRANSACTION",
+    "TX",
+    "TXN",
+    "WAL",
+];
+
+/// The endings that are joined to such a word, as in `TMPDIR`.
+const PLACE_ENDINGS: [&str; 5] = ["DIR", "DIRECTORY", "DIRS", "FOLDER", "PATH"];
 
 /// The most paths of one service that are compared.
 const MAX_PATHS: usize = 100;
@@ -40,7 +66,7 @@ impl<'a> UnmountedPath<'a> {
         let is_unmounted = |setting: &&ProgramSetting| {
             !may_exist(service, &setting.value)
                 && !mounts.iter().any(|it| path_contains(&setting.value, &it.target))
-                && needs_mount(setting)
+                && needs_mount(setting, service)
                 && !is_shared(setting, stack)
         };
         let unmounted: Vec<_> = after.iter().filter(is_unmounted).collect();
@@ -71,10 +97,22 @@ fn path_settings(mut settings: Vec<ProgramSetting>) -> Vec<ProgramSetting> {
     settings
 }
 
-fn needs_mount(setting: &ProgramSetting) -> bool {
+fn needs_mount(setting: &ProgramSetting, service: &Service) -> bool {
+    let words = name_words(&setting.name);
+    let has_word = |among: &[&str]| {
+        let stem = |word: &String| {
+            PLACE_ENDINGS.iter().find_map(|it| word.strip_suffix(it)).unwrap_or(word).to_owned()
+        };
+        words.iter().any(|it| among.contains(&stem(it).as_str()))
+    };
+    // A database or a broker rebuilds its state from its log.
+    let is_log_data =
+        || has_word(&LOG_OF_DATA) || recognized_image(service).is_some_and(|it| it.is_stateful());
+
     !EXEMPT_DIRECTORIES.iter().any(|it| path_contains(it, &setting.value))
         && file_extension(&setting.value) != Some("log")
-        && !name_words(&setting.name).iter().any(|it| DISPOSABLE.contains(&it.as_str()))
+        && !has_word(&DISPOSABLE)
+        && (!has_word(&LOGS) || is_log_data())
 }
 
 /// Whether several services get a variable from env files, which does not say which of them uses it.
