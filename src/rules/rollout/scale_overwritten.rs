@@ -45,6 +45,9 @@
 //!     deploy: {replicas: 5}
 //! ```
 //!
+//! To go on with the number in the file instead, add the comment that the report suggests, which names the running
+//! number: `# swarm-plan: ignore[scale-overwritten: 5] REASON`.
+//!
 //! ## Details
 //!
 //! swarm-plan assumes that the service was scaled by hand if none of the last 30 revisions has the running number
@@ -59,7 +62,9 @@ use swarm_plan_core::plan::diff::{Diff, FieldNote};
 use crate::models::manual_change::{REPLICAS_PATH, overwritten};
 use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "scale-overwritten",
@@ -68,6 +73,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Minor,
     check: Check::Change(check),
+    in_change: ChangeRole::Intentional,
     ..Rule::DEFAULT
 };
 
@@ -93,7 +99,8 @@ fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
                 "this deploy will change {} from {old} to {new} replicas",
                 backticked(&change.name)
             );
-            let finding = context.report(span, message);
+            let finding =
+                context.draft().with_acceptance_keys([old.to_string()]).report(span, message);
             finding.service.clone_from(&change.key);
             finding.note(why).help(format!("write `replicas: {old}` to keep the current number"));
         }
