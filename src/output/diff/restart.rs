@@ -23,6 +23,8 @@ pub(super) enum RestartImpact {
     Fails,
     /// The update waits forever for a new task.
     Stuck,
+    /// Like `Stuck`, after it has stopped the last running task.
+    GoesDown,
     Proceeds(UpdateForecast),
 }
 
@@ -34,6 +36,7 @@ impl RestartImpact {
             Self::AlreadyDown => Some("not currently running".to_owned()),
             Self::Fails => Some("will fail".to_owned()),
             Self::Stuck => Some("but the update cannot finish".to_owned()),
+            Self::GoesDown => Some("will go down in an update that cannot finish".to_owned()),
             Self::Proceeds(forecast) => forecast.downtime().map(ToString::to_string),
         }
     }
@@ -115,9 +118,10 @@ impl ReviewedComparison<'_> {
         if self.fails(change) {
             return RestartImpact::Fails;
         }
-        if self.plan.and_then(|it| planned_update(it, &change.name)).is_some_and(Update::never_ends)
-        {
-            return RestartImpact::Stuck;
+        let update = self.plan.and_then(|it| planned_update(it, &change.name));
+        if let Some(stuck) = update.filter(|it| it.never_ends()) {
+            let goes_down = stuck.course.initial_running > 0 && stuck.below(1).is_none();
+            return if goes_down { RestartImpact::GoesDown } else { RestartImpact::Stuck };
         }
         // A service that is meant to exit, such as a migration, is not down just because no task runs.
         let one_shot = OneShot::of(spec, self.diff.specs.services.values());

@@ -151,6 +151,7 @@ fn service_counts(effects: &[EffectKind], will: &str) -> Option<String> {
     };
     let future = |kind: Kind, verb: &str| (number(&[kind]), format!("{will} {verb}"));
     let clauses = [
+        future(Kind::GoesDown, "go down"),
         future(Kind::Stalls, "not finish updating"),
         counted(Kind::MightStall, "might not finish updating", "might not finish updating"),
         (restarts, format!("{will} restart{disruption_suffix}")),

@@ -37,6 +37,8 @@ pub(super) fn replaces_tasks(key: &str) -> bool {
 pub(crate) enum EffectKind {
     /// The new tasks will not work.
     Fails,
+    /// The update will stop the last task, and then wait forever.
+    GoesDown,
     /// The update will wait forever.
     Stalls,
     MightStall,
@@ -82,6 +84,7 @@ impl EffectKind {
     pub(crate) fn symbol(self) -> StatusSymbol {
         match self {
             Self::Fails
+            | Self::GoesDown
             | Self::Stalls
             | Self::MightStall
             | Self::Downtime
@@ -121,13 +124,16 @@ impl EffectKind {
 
     /// Whether the clients of a service notice it.
     pub(super) fn is_noticed(self) -> bool {
-        matches!(self, Self::Fails | Self::Downtime | Self::FailedRequests | Self::Stops)
+        matches!(
+            self,
+            Self::Fails | Self::GoesDown | Self::Downtime | Self::FailedRequests | Self::Stops
+        )
     }
 }
 
 impl Effect {
     pub(super) fn new(kind: EffectKind, template: impl Into<String>) -> Self {
-        let fails = matches!(kind, EffectKind::Fails | EffectKind::Stalls);
+        let fails = matches!(kind, EffectKind::Fails | EffectKind::GoesDown | EffectKind::Stalls);
         Self { kind, fails, template: template.into(), has_reason: false }
     }
 
@@ -335,7 +341,10 @@ impl ReviewedComparison<'_> {
         // or get no node, `doubtful_update` words that instead.
         if !matches!(
             impact,
-            RestartImpact::Fails | RestartImpact::Stuck | RestartImpact::RemovedFirst
+            RestartImpact::Fails
+                | RestartImpact::Stuck
+                | RestartImpact::GoesDown
+                | RestartImpact::RemovedFirst
         ) && let Some(effect) = self.doubtful_update(change)
         {
             return effect;
@@ -346,6 +355,7 @@ impl ReviewedComparison<'_> {
             }
             // `true` says that the stall is certain.
             RestartImpact::Stuck => return stalled_update(true),
+            RestartImpact::GoesDown => return outage(),
             RestartImpact::RemovedFirst => {
                 return Effect::new(EffectKind::Downtime, "{will} restart with downtime,")
                     .because("the deploy removes the stack first");
@@ -386,7 +396,11 @@ impl ReviewedComparison<'_> {
             let kind = downtime.map_or(EffectKind::Restarts, |it| effect_of_downtime(it).kind);
             return Some(Effect::new(kind, "{will} restart, and might fail"));
         }
-        self.plan.is_none().then(|| stalled_update(finding.fails_deploy))
+        if self.plan.is_some() {
+            return None;
+        }
+        let goes_down = finding.fails_deploy && self.stops_all_tasks_first(change);
+        Some(if goes_down { outage() } else { stalled_update(finding.fails_deploy) })
     }
 
     /// Whether a new finding says that the tasks of a service will lack their clients or their files.
@@ -450,6 +464,10 @@ fn scaling(change: &Change) -> Option<Effect> {
 /// Adds the new number of replicas to another effect, if the change has one.
 fn with_scaling(change: &Change, effect: Effect) -> Effect {
     scaling(change).map(|it| Effect::both(&it, &effect)).unwrap_or(effect)
+}
+
+fn outage() -> Effect {
+    Effect::new(EffectKind::GoesDown, "{will} go down in an update that cannot finish")
 }
 
 fn stalled_update(is_certain: bool) -> Effect {

@@ -6,6 +6,8 @@ use swarm_plan_core::swarm::lifetime::has_health_check;
 use swarm_plan_core::swarm::spec::Mode;
 
 use crate::output::diff::ReviewedComparison;
+use crate::output::diff::restart::parallelism;
+use crate::output::diff::words::scaling;
 use crate::rules;
 
 impl ReviewedComparison<'_> {
@@ -22,6 +24,14 @@ impl ReviewedComparison<'_> {
     pub(super) fn is_down_already(&self, change: &Change) -> bool {
         let running = self.diff.running.services.get(&change.name);
         running.is_some_and(|it| it.tasks.is_some() && it.is_down())
+    }
+
+    /// Whether Swarm stops all running tasks of a replicated service before it starts any new one.
+    pub(super) fn stops_all_tasks_first(&self, change: &Change) -> bool {
+        let Some((spec, tasks)) = self.spec(change).zip(change.tasks) else { return false };
+        let at_once = parallelism(spec);
+        let adds_tasks = scaling(change).is_some_and(|(old, new)| new > old);
+        !spec.starts_first() && !adds_tasks && tasks > 0 && (at_once == 0 || at_once >= tasks)
     }
 
     /// Whether the old tasks outlast an update whose new tasks fail. With `start-first`, Swarm stops an old task only
