@@ -352,9 +352,12 @@ fn changed_routes(
     stack: &Stack,
     diff: &Diff,
 ) -> Vec<RouteChange> {
-    let old_routing = match old.stack() {
-        Some(old_files) => old_files.routing.clone(),
-        None => traefik::read_running(diff, stack, inputs.tree()),
+    let old_routing = match old {
+        OldState::Files(files) => files.stack.routing.clone(),
+        OldState::Swarm(swarm) => {
+            let config = |name: &str| swarm.real.configs.get(name, diff)?.bytes();
+            traefik::read_running(diff, stack, &config, inputs.tree())
+        }
     };
     let others = old.files().and_then(|it| it.others.as_ref());
     let mut routes = route_change::of_deploy(diff, &old_routing, others, stack);

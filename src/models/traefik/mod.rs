@@ -37,6 +37,7 @@ mod resolve;
 pub(crate) mod route;
 pub(crate) mod route_change;
 mod rule;
+mod running;
 mod select;
 mod shadow;
 mod startup;

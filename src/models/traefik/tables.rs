@@ -3,25 +3,21 @@
 use std::sync::{Arc, OnceLock};
 
 use swarm_plan_core::image::build::Builds;
-use swarm_plan_core::image::has_role;
-use swarm_plan_core::image::program::Role;
-use swarm_plan_core::plan::diff::{Diff, revealed};
-use swarm_plan_core::source::{Files, Named, NoFiles, Spanned, ValueLocation};
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::source::{Files, Named, NoFiles, Spanned};
 use swarm_plan_core::stack::derived::DerivedCache;
-use swarm_plan_core::stack::model::{Text, text};
+use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::neighbors::SameSwarmEvidence;
 use swarm_plan_core::stack::{Service, Stack};
-use swarm_plan_core::value::namespace::Namespace;
-use swarm_plan_core::value::sha256::digits;
 
 use crate::models::calls::config::traefik::tree::{TraefikNode, TraefikOrigin, TraefikValue};
 use crate::models::proxy_networks;
-use crate::models::service_update::service_of;
 use crate::models::traefik::fault::{FaultCertainty, TraefikFault};
 use crate::models::traefik::flags::arguments;
 use crate::models::traefik::judge;
 use crate::models::traefik::labels::TraefikLabels;
 use crate::models::traefik::proxy::{TraefikProxy, is_traefik};
+use crate::models::traefik::running::{self, ConfigReader};
 use crate::models::traefik::select::ProviderSelection;
 use crate::models::traefik::view::{LabeledService, ProxyView, VisibleProxy};
 
@@ -58,41 +54,14 @@ pub(crate) fn read(stack: &Stack, builds: &Builds, disk: &dyn Files) -> DerivedC
 }
 
 /// Like [`read`], for the proxies that run before the deploy in `diff`.
-///
-/// Their images, arguments and variables come from the running services. A swarm doesn't say which files a proxy has
-/// read, so it gets those that the stack gives it now.
-pub(crate) fn read_running(diff: &Diff, stack: &Stack, disk: &dyn Files) -> DerivedCache {
-    let mut services = Vec::new();
-    for (name, running) in diff.running.services_of(diff.name) {
-        let Some(key) = Namespace(diff.name).key_of(name) else { continue };
-        if !has_role(&running.spec.task_template.container_spec.image, Role::Traefik) {
-            continue;
-        }
-        let new = diff.specs.services.get(key);
-        let old =
-            service_of(&new.map_or_else(|| running.spec.clone(), |it| revealed(&running.spec, it)));
-        services.push(match stack.service(key) {
-            Some(current) => with_settings_of(current, old),
-            None => Named { name: Text::new(key.to_owned(), ValueLocation::default()), value: old },
-        });
-    }
-
-    let proxies = services.iter().filter(|it| is_traefik(it));
-    let proxies =
-        proxies.map(|it| Arc::new(TraefikProxy::read(it, stack, &stack.context.builds, disk)));
-    DerivedCache::new(Kept::new(proxies.collect()))
-}
-
-/// Returns the `current` version of a proxy, with the settings of the `old` one that decide its options.
-fn with_settings_of(current: &Named<Service>, old: Service) -> Named<Service> {
-    let mut service = current.clone();
-    let Service { image, entrypoint, command, environment, ports, .. } = &mut service.value;
-    // A snapshot has hashes in place of changed variables, which would be invalid options.
-    if old.environment.iter().all(|it| digits(text(it.value.as_ref())).is_none()) {
-        *environment = old.environment;
-    }
-    (*image, *entrypoint, *command, *ports) = (old.image, old.entrypoint, old.command, old.ports);
-    service
+pub(crate) fn read_running(
+    diff: &Diff,
+    stack: &Stack,
+    configs: ConfigReader,
+    disk: &dyn Files,
+) -> DerivedCache {
+    let proxies = running::proxies(diff, stack, configs, disk);
+    DerivedCache::new(Kept::new(proxies.into_iter().map(Arc::new).collect()))
 }
 
 /// Returns the proxies in a result of [`read`].
