@@ -7,6 +7,7 @@ use swarm_plan_core::plan::diff::{Diff, FieldNote, Outcome};
 
 use crate::analysis::{JudgmentScope, PreparedDeploy, RulesToRun};
 use crate::models::manual_change::{REPLICAS_PATH, ServiceHistories, candidates};
+use crate::models::revert::Revert;
 use crate::rules;
 
 /// The earlier revisions of a stack.
@@ -33,10 +34,19 @@ pub(super) fn search(
     let changed = diff.changes().filter(|it| !candidates(it, diff).is_empty());
     let services: Vec<&str> = changed.map(|it| it.name.as_str()).collect();
     if services.is_empty() {
-        ServiceHistories::new()
-    } else {
-        history.of_services(swarm, &services)
+        return ServiceHistories::new();
     }
+
+    let mut histories = history.of_services(swarm, &services);
+    // What a release has set is no manual change, even if its commit has since left the history.
+    for (key, revert) in Revert::all(diff, &prepared.stack).iter().filter(|it| it.1.follows_release)
+    {
+        let history = histories.get_mut(&diff.specs.services[*key].name);
+        if let Some(fields) = history.and_then(|it| it.uncommitted_fields.as_mut()) {
+            fields.retain(|field| !revert.restores(|path| path == field));
+        }
+    }
+    histories
 }
 
 /// Notes for each changed number of replicas whether the running one was set manually.

@@ -94,7 +94,7 @@ fn complete_outcome(
 ) {
     repair::add_warnings_after_rejected_base(inputs, old, &mut outcome.report.findings);
     if let Some(severity) = min_compared_severity {
-        set_ages(outcome, old, sources, inputs, severity);
+        set_ages(outcome, old, prepared, sources, inputs, severity);
         add_outages_to_new_findings(outcome, &prepared.stack);
     } else {
         name_compared_commit(&mut outcome.report.findings, old);

@@ -1,6 +1,7 @@
 //! Builds the swarm of a deploy: from an inventory, or from a live swarm or a snapshot that the inventory completes.
 
 use std::sync::Arc;
+use std::time::SystemTime;
 
 use swarm_plan_core::cluster::pairing::copy_manual_settings;
 use swarm_plan_core::cluster::snapshot::Snapshot;
@@ -31,8 +32,12 @@ pub(crate) struct ReplacedInventory {
 
 impl ParsedNodes {
     /// Parses a description of a swarm in any format.
+    #[expect(clippy::disallowed_methods, reason = "only a recent update can be undone")]
     pub(crate) fn read(source: SourceId, text: &str) -> Self {
-        let (cluster, facts, problems) = inventory::read_with_facts(source, text);
+        let (cluster, mut facts, problems) = inventory::read_with_facts(source, text);
+        if !facts.reported.updated_at.is_empty() {
+            facts.reported.read_at = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH).ok();
+        }
         Self { cluster: Arc::new(cluster), problems, facts, completed: ParseCache::default() }
     }
 

@@ -18,6 +18,7 @@ pub(crate) mod mounts;
 pub(crate) mod program_settings;
 pub(crate) mod proxy_networks;
 pub(crate) mod recreated_objects;
+pub(crate) mod revert;
 pub(crate) mod scripted_networks;
 pub(crate) mod service_update;
 pub(crate) mod services;

@@ -188,15 +188,20 @@ def warned_without_history() -> set[str]:
     return warned()
 
 
-def main() -> None:
-    parser = argparse.ArgumentParser(usage=__doc__)
+def read_options(usage: str | None) -> argparse.Namespace:
+    """Reads the command line of a law that tries `changes`."""
+    parser = argparse.ArgumentParser(usage=usage)
     parser.add_argument("program", type=os.path.abspath)
     parser.add_argument("--only", metavar="WORD", default="", help="use only the changes with this in their name")
     parser.add_argument("--one-in", metavar="N", type=int, default=1, help="use only one of every N examples")
     options = parser.parse_args()
     # The mocks take the program from here.
     sys.argv[1:] = [options.program]
+    return options
 
+
+def main() -> None:
+    options = read_options(__doc__)
     right = total = 0
     with tempfile.TemporaryDirectory() as home:
         os.environ |= {"HOME": home, "DOCKER_HOST": f"unix://{home}/none.sock", "SWARM_PLAN": options.program}
@@ -211,4 +216,5 @@ def main() -> None:
     sys.exit(not total or right < total)
 
 
-main()
+if __name__ == "__main__":
+    main()

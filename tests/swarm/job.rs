@@ -39,3 +39,50 @@ fn the_job_stops_for_a_moved_data_directory_and_passes_its_revert() {
     let _ = user.swarm.on("n1", &["rmi", DATABASE]);
     let _ = user.swarm.on("n1", &["volume", "rm", "shop_data"]);
 }
+
+#[test]
+#[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
+fn the_job_passes_the_revert_of_a_wrong_database_name_and_a_wrong_host_name() {
+    let user = User::of(Swarm::of_the_lab());
+    user.swarm.on("n1", &["tag", "lab/busybox:1", DATABASE]).unwrap();
+    let write = |database: &str, host: &str| {
+        let db = format!(
+            "image: '{DATABASE}', environment: {{POSTGRES_HOST_AUTH_METHOD: trust, POSTGRES_DB: {database}}}, \
+             volumes: ['data:/var/lib/postgresql/data'], deploy: {{placement: {{constraints: [node.hostname == n1]}}}}"
+        );
+        let site = format!(
+            "image: 'lab/busybox:1', deploy: {{labels: {{traefik.enable: 'true', \
+             traefik.http.routers.site.rule: 'Host(`{host}`)', traefik.http.services.site.loadbalancer.server.port: '80'}}}}"
+        );
+        user.write(&[("db", &db), ("site", &site)], "volumes: {data: {}}\n");
+    };
+    let job = || {
+        let options = "--live --new --fail-on warning --images=false --resolve-image never";
+        user.shell(&format!("swarm-plan diff -H {} {options} -c stack.yml shop", user.swarm.host()))
+    };
+    let deploy = || {
+        user.deploy();
+        user.sees("shop_db", 1, DATABASE);
+        user.sees("shop_site", 1, "lab/busybox:1");
+    };
+
+    write("shop", "shop.example.org");
+    deploy();
+
+    write("store", "shop.exmaple.org");
+    let report = job();
+    let rules = ["first-start-variable-changed", "route-removed"];
+    assert!(
+        report.code == 1 && rules.iter().all(|it| report.out.contains(it)),
+        "{}",
+        report.text()
+    );
+    deploy();
+
+    write("shop", "shop.example.org");
+    let report = job();
+    assert!(report.code == 0 && report.out.contains("undoes the last one"), "{}", report.text());
+    user.swarm.reset();
+    let _ = user.swarm.on("n1", &["rmi", DATABASE]);
+    let _ = user.swarm.on("n1", &["volume", "rm", "shop_data"]);
+}

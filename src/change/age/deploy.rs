@@ -7,12 +7,13 @@ use swarm_plan_core::plan::diff::{Diff, Object};
 use swarm_plan_core::source::Sources;
 
 use crate::analysis::outcome::starts_tasks;
-use crate::analysis::{self, DeployAnalysis};
+use crate::analysis::{self, DeployAnalysis, PreparedDeploy};
 use crate::change::age::running::SwarmEdits;
 use crate::change::age::{age_in_base, compare_with};
 use crate::change::history::FixedRejection;
 use crate::change::old_state::{OldStack, OldState};
 use crate::deploy::DeployInputs;
+use crate::models::revert::swarm_before_last_deploy;
 use crate::rules;
 use crate::rules::framework::age::{Age, WhyExisting};
 use crate::rules::framework::diagnostic::Severity;
@@ -27,6 +28,7 @@ use crate::rules::framework::suppression::Silenced;
 pub(in crate::change) fn set_ages(
     outcome: &mut DeployAnalysis,
     old: &OldState,
+    prepared: &PreparedDeploy,
     sources: &Sources,
     inputs: &DeployInputs,
     least: Severity,
@@ -40,8 +42,15 @@ pub(in crate::change) fn set_ages(
     }
 
     if let OldState::Swarm(swarm) = old {
-        let edits = SwarmEdits::new(diff, sources, inputs, &swarm.real.configs);
-        set_ages_from_edits(findings, &edits, least);
+        let edits_in = |diff| SwarmEdits::new(diff, sources, inputs, &swarm.real.configs);
+        let earlier_swarm = swarm_before_last_deploy(diff, &prepared.stack);
+        let earlier_diff = earlier_swarm.as_ref().map(|it| prepared.compare_with(it, old.facts()));
+        set_ages_from_edits(
+            findings,
+            &edits_in(diff),
+            earlier_diff.as_ref().map(edits_in).as_ref(),
+            least,
+        );
     } else if let Some(old_files) = old.stack() {
         // `diff` must agree with `check --new`, so start from the ages that `check` has decided.
         let check_findings = findings_of_check(old, old_files, inputs);
@@ -55,12 +64,29 @@ pub(in crate::change) fn set_ages(
 }
 
 /// Sets the ages of the `findings` of a deploy to a running swarm, except those that stay below the severity `least`.
-fn set_ages_from_edits(findings: &mut [TrackedFinding], edits: &SwarmEdits, least: Severity) {
+///
+/// If the deploy undoes the last one, `since_earlier` has its edits since the state before that. A finding that comes
+/// back with that state is not new.
+fn set_ages_from_edits(
+    findings: &mut [TrackedFinding],
+    edits: &SwarmEdits,
+    since_earlier: Option<&SwarmEdits>,
+    least: Severity,
+) {
+    let age_of = |finding: &TrackedFinding| match edits.age_of(finding) {
+        Age::New(_)
+            if since_earlier.is_some_and(|it| matches!(it.age_of(finding), Age::Existing(_))) =>
+        {
+            Age::Existing(WhyExisting::PresentBeforeLastDeploy)
+        }
+        age => age,
+    };
+
     // `highest_level` is the severity that a finding gets if it turns out to be new.
     for finding in findings.iter_mut().filter(|it| it.highest_level() >= least) {
-        finding.lead_with(|part| matches!(edits.age_of(part), Age::New(_)));
+        finding.lead_with(|part| matches!(age_of(part), Age::New(_)));
         // A finding of a rule about changes is new from the start, and stays so.
-        let age = if finding.is_new() { finding.age } else { edits.age_of(finding) };
+        let age = if finding.is_new() { finding.age } else { age_of(finding) };
         finding.settle_age(age);
     }
 }

@@ -9,11 +9,13 @@
 use crate::cluster::hide;
 use crate::cluster::running::crashes::mark_tasks;
 use crate::cluster::running::database_outage::mark_crashes_without_database;
+use crate::cluster::running::times::{deployed_at, unix_millis};
 use crate::source::read_json;
 use crate::value::sha256::hashed;
 use rustc_hash::{FxHashMap, FxHashSet};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
+use std::time::Duration;
 
 /// The name and version of the file format.
 pub const SCHEMA: &str = "swarm-plan/snapshot/1";
@@ -50,6 +52,18 @@ pub struct Snapshot {
     /// The configs. `Spec.Data` is base64, or an object with the content's `sha256`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub configs: Option<Vec<Value>>,
+}
+
+/// Whether the last update of an item of `GET /services` changed its spec. Each deploy updates all services of its stack.
+fn was_changed(service: &Value) -> bool {
+    service.get("PreviousSpec").is_some_and(|it| !it.is_null() && *it != service["Spec"])
+}
+
+/// Returns the variables and arguments of a container that name an absolute path, such as `PGDATA=/data/pg`.
+fn paths(container: &Value) -> impl Iterator<Item = &str> {
+    let lists = ["Env", "Args"].into_iter().filter_map(|it| container[it].as_array());
+    let texts = lists.flatten().filter_map(Value::as_str);
+    texts.filter(|it| it.split_once('=').map_or(*it, |(_, value)| value).starts_with('/'))
 }
 
 #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde hands it over so")]
@@ -94,21 +108,22 @@ impl Snapshot {
     ///
     /// Up-to-date tasks lose their specs, and so do ended tasks. But if a task of a service has an error or has exited,
     /// its ended tasks of other versions keep their specs, to identify the versions that failed and those that worked.
-    /// So do those of a service whose mounts have changed, to show where its data was.
+    /// So do those of a service whose mounts or paths have changed, to show where its data was.
     pub fn keep_old_task_specs(&mut self) {
         let templates: FxHashMap<String, &Value> = (self.services.iter().flatten())
             .filter_map(|it| Some((text(it, "/ID"), it.pointer("/Spec/TaskTemplate")?)))
             .collect();
-        let has_other_mounts = |task: &Value| {
+        let has_other_storage = |task: &Value| {
             let specs = task.get("Spec").zip(templates.get(&text(task, "/ServiceID")));
             specs.is_some_and(|(task_spec, current)| {
-                task_spec["ContainerSpec"]["Mounts"] != current["ContainerSpec"]["Mounts"]
+                let [own, current] = [task_spec, *current].map(|it| &it["ContainerSpec"]);
+                own["Mounts"] != current["Mounts"] || !paths(own).eq(paths(current))
             })
         };
         let needing_history = self.services_with_task(|it| {
             !text(it, "/Status/Err").is_empty()
                 || it["Status"]["State"] == "complete"
-                || has_other_mounts(it)
+                || has_other_storage(it)
         });
 
         let end_states = ["complete", "shutdown", "failed", "rejected", "remove", "orphaned"];
@@ -135,7 +150,8 @@ impl Snapshot {
     /// was deployed while a task was pending.
     ///
     /// This is one step of reducing the Engine's answers to what a snapshot needs. A task's `CreatedAt` stays if its
-    /// service has a task that is not simply running, and a service's `UpdatedAt` if it has a pending one.
+    /// service has a task that is not simply running, and a service's `UpdatedAt` if it has a pending one, or if a deploy
+    /// can undo its last update.
     fn keep_needed_times(&mut self) {
         let waiting = self.services_with_task(|it| it["Status"]["State"] == "pending");
         // The task of a dead node is still listed as running after Swarm has replaced it.
@@ -156,11 +172,20 @@ impl Snapshot {
 
         for service in self.services.iter_mut().flatten() {
             if !waiting.contains(&text(service, "/ID"))
+                && !was_changed(service)
                 && let Value::Object(fields) = service
             {
                 fields.shift_remove("UpdatedAt");
             }
         }
+    }
+
+    /// Returns the name of each service whose last update changed it, with the time of that update since 1970.
+    pub(crate) fn update_times(&self) -> impl Iterator<Item = (String, Duration)> {
+        self.services.iter().flatten().filter(|it| was_changed(it)).filter_map(|service| {
+            let millis = unix_millis(deployed_at(service)?)?;
+            Some((text(service, "/Spec/Name"), Duration::from_millis(millis)))
+        })
     }
 
     /// Returns the ids of the services that have a task which passes the `test`.

@@ -1,5 +1,8 @@
 //! The facts in an inventory for which the released `Cluster` has no field.
 
+use std::collections::BTreeMap;
+use std::time::Duration;
+
 use crate::value::constraint::Key;
 use crate::value::shared_paths::SharedPaths;
 
@@ -20,13 +23,29 @@ pub struct ReportedFacts {
     pub leader: Option<u32>,
     /// Whether the nodes come from the table of `docker node ls`, which has no labels or platforms.
     pub is_node_table: bool,
+    /// When each service with a previous spec was last updated, as the time since 1970, by its name.
+    pub updated_at: BTreeMap<String, Duration>,
+    /// When the swarm was read, as the time since 1970. The caller sets it if there are such services.
+    pub read_at: Option<Duration>,
+}
+
+impl ReportedFacts {
+    /// Returns how long ago the service with this name was last updated, if that is known.
+    pub fn time_since_update(&self, service: &str) -> Option<Duration> {
+        Some(self.read_at?.saturating_sub(*self.updated_at.get(service)?))
+    }
 }
 
 impl InventoryFacts {
     /// The facts without an inventory.
     pub const NONE: Self = Self {
         shared_paths: SharedPaths::NONE,
-        reported: ReportedFacts { leader: None, is_node_table: false },
+        reported: ReportedFacts {
+            leader: None,
+            is_node_table: false,
+            updated_at: BTreeMap::new(),
+            read_at: None,
+        },
     };
 
     /// Whether the nodes can have any value for this key of a constraint, because their description omits it.

@@ -22,7 +22,9 @@ use crate::deploy::{DeployInputs, digests, make_names_relative};
 use crate::masking::mask::Mask;
 use crate::output::needs::required_variables;
 use crate::output::views::order::{OrderSections, SafeDeployOrder};
-use crate::output::views::{connections, outside_inputs, replaced_contents, status_findings};
+use crate::output::views::{
+    connections, outside_inputs, replaced_contents, revert, status_findings,
+};
 use crate::output::{
     Comparison, DiffReview, EffectsIfAccepted, OldSideKind, OldSpecs, RejectedComparison,
     ReviewedComparison, StackDiagnostics, WrittenVersions,
@@ -174,6 +176,7 @@ fn review(
         image_reasons: digests::reasons(prepared, old.shown_services()),
         old_specs,
         base_note: change.base_note.clone(),
+        revert_note: revert::sentence(diff, &prepared.stack, &change.histories),
 
         old_side: match old.impact() {
             Some(impact) => OldSideKind::Revision { gaps: impact.old_gaps.clone() },

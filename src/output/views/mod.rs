@@ -11,6 +11,7 @@ pub(crate) mod order;
 pub(crate) mod outside_inputs;
 pub(crate) mod planned;
 pub(crate) mod replaced_contents;
+mod revert;
 pub(crate) mod status_findings;
 mod step_hazards;
 mod steps;

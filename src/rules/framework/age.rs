@@ -35,6 +35,7 @@ pub(crate) enum WhyExisting {
     AcceptedByBaseline,
     CausedByAnyRestart,
     PresentInSwarm,
+    PresentBeforeLastDeploy,
     NotAtEditedSetting,
 }
 
@@ -86,6 +87,9 @@ impl WhyExisting {
             Self::AcceptedByBaseline => "the baseline accepts it",
             Self::CausedByAnyRestart => "any other restart would cause it too",
             Self::PresentInSwarm => "the running service has it too",
+            Self::PresentBeforeLastDeploy => {
+                "the stack had it before the deploy that this one undoes"
+            }
             Self::NotAtEditedSetting => "the deploy does not change the setting that it points at",
         }
     }

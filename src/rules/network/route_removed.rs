@@ -56,9 +56,12 @@
 //! swarm-plan compares the swarm's routes before and after the change.
 
 use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::namespace::Namespace;
 
+use crate::models::calls::route::Presence;
 use crate::models::message_format::backticked_short_list;
+use crate::models::revert::Revert;
 use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::rules::framework::diagnostic::Severity;
@@ -83,8 +86,9 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let change = context.change_facts();
     let stack = deployment.stack;
     // Each group has the lost addresses with one cause, and gets one finding.
-    for routes in unexplained(&change.routes, |it| it == RouteEvent::Goes) {
-        let first = routes[0];
+    for mut routes in unexplained(&change.routes, |it| it == RouteEvent::Goes) {
+        routes.retain(|it| !came_with_last_deploy(it, diff, stack));
+        let Some(&first) = routes.first() else { continue };
         let Some(span) = first.span(diff, stack) else { continue };
 
         let is_certain = routes.iter().any(|it| it.certain);
@@ -116,6 +120,34 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         finding.service = key.map(str::to_owned);
         finding.help(help);
     }
+}
+
+/// Whether a route only goes away because the deploy undoes the last one, as when that had mistyped its host name.
+fn came_with_last_deploy(change: &RouteChange, diff: &Diff, stack: &Stack) -> bool {
+    let Some(key) = change.key_in(diff.name) else { return false };
+    let Some(revert) = Revert::of(key, diff, stack) else { return false };
+    let route = &change.route;
+    let of_router = format!(".routers.{}.", route.router).to_ascii_lowercase();
+    let is_option = |path: &str, option: &str| {
+        path.to_ascii_lowercase().contains(&format!("{of_router}{option}"))
+    };
+
+    // The earlier address may lack the protection, and we cannot know that the last deploy was the bad one.
+    let is_protected = route.login != Presence::No || route.filter != Presence::No;
+    if is_protected && revert.restores(|path| is_option(path, "middlewares")) {
+        return false;
+    }
+
+    let is_proxy =
+        route.proxy.as_ref().is_some_and(|it| it.stack == diff.name && it.service == key);
+    let configures_proxy = |path: &str| {
+        [".Args", ".Command", ".Env[", ".Configs[", ".Ports["].iter().any(|it| path.contains(it))
+    };
+    revert.restores(|path| {
+        is_option(path, "")
+            || path == "Labels[traefik.enable]"
+            || is_proxy && configures_proxy(path)
+    })
 }
 
 /// Returns the end of the message "… will no longer be reachable", which says how the route goes away, and the help.

@@ -70,6 +70,7 @@ use swarm_plan_core::swarm::spec::ContainerSpec;
 
 use crate::models::message_format::backticked;
 use crate::models::mounts::data_mount;
+use crate::models::revert::Revert;
 use crate::models::services::backticked_name;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{
@@ -112,6 +113,13 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 
         for name in &known.program().first_start {
             let Some(span) = changed_variable(name, service, change, old, new) else { continue };
+            // The data still has the value from before the last deploy.
+            let is_source =
+                |path: &str| path.contains(&format!(".Env[{name}")) || path.contains(".Secrets[");
+            let revert = Revert::of(&service.name.value, diff, deployment.stack);
+            if revert.is_some_and(|it| it.restores(is_source)) {
+                continue;
+            }
 
             let message = format!(
                 "{} will keep the old value of {}, because {} reads it only at its first start",

@@ -54,6 +54,7 @@ use swarm_plan_core::plan::diff::{Diff, FieldNote};
 
 use crate::models::message_format::backticked;
 use crate::models::mounts::{find_volume_declaration, volume_source};
+use crate::models::revert::Revert;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
@@ -82,7 +83,13 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             // The path of a changed field names its mount by the target, as in `Mounts[/data]`.
             let of_mount = |path: &str| path.contains(&format!("[{target}]"));
             let is_changed = changed_fields.iter().any(|it| of_mount(it));
-            if !is_changed {
+            // The nodes still have the options from before the last deploy.
+            let is_reverted = || {
+                let revert =
+                    change.key.as_ref().and_then(|it| Revert::of(it, diff, deployment.stack));
+                revert.is_some_and(|it| it.restores(of_mount))
+            };
+            if !is_changed || is_reverted() {
                 continue;
             }
 

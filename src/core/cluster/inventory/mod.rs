@@ -132,6 +132,7 @@ fn any_format(
         facts.reported.leader = tree.get("nodes").and_then(|it| inspect::leader(it, &cluster));
         // Without its list of services, a snapshot has no state to compare a deploy with.
         let read = Snapshot::read(reader.text).ok().filter(|it| it.services.is_some());
+        facts.reported.updated_at = read.iter().flat_map(Snapshot::update_times).collect();
         cluster.running = read.map(|it| Box::new(DeployedState::of_snapshot(&it)));
         reader.problems.extend(problems);
         return cluster;

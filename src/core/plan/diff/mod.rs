@@ -30,6 +30,8 @@ pub use retry::{Retry, RetryKind};
 #[doc(hidden)]
 pub use reveal::revealed;
 pub(crate) use services::changed_keys;
+#[doc(hidden)]
+pub use services::changed_paths;
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::Note;

@@ -235,13 +235,26 @@ impl ServicePair<'_> {
     }
 }
 
-/// Returns the stack file's keys in which two specs of a running service differ, apart from the image.
-pub(crate) fn changed_keys(old: &ServiceSpec, new: &ServiceSpec) -> Vec<String> {
+/// Returns the differences between two specs of a running service. The label that repeats the image is left out.
+fn differences_of_versions(old: &ServiceSpec, new: &ServiceSpec) -> Vec<Difference> {
     let [before, after] = [old, new].map(|it| json(&normal::service(it, new)));
     let image_label = format!("Labels[{IMAGE_LABEL}]");
 
     let mut differences = compare(&before, &after, &effect::keyed);
-    differences.retain(|it| !it.is_order && it.path != IMAGE_PATH && it.path != image_label);
+    differences.retain(|it| !it.is_order && it.path != image_label);
+    differences
+}
+
+/// Returns the API paths of the fields in which two specs of a running service differ.
+#[doc(hidden)]
+pub fn changed_paths(old: &ServiceSpec, new: &ServiceSpec) -> BTreeSet<String> {
+    differences_of_versions(old, new).into_iter().map(|it| it.path).collect()
+}
+
+/// Returns the stack file's keys in which two specs of a running service differ, apart from the image.
+pub(crate) fn changed_keys(old: &ServiceSpec, new: &ServiceSpec) -> Vec<String> {
+    let mut differences = differences_of_versions(old, new);
+    differences.retain(|it| it.path != IMAGE_PATH);
     let key = |it: &Difference| {
         effect::find(effect::SERVICE, &it.field)
             .map_or_else(|| it.path.clone(), |row| name(row, it))

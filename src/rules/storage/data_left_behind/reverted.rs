@@ -1,9 +1,9 @@
 //! Recognizes a deploy that takes a running service back to the storage that it used before.
 
-use swarm_plan_core::cluster::UpdateState;
-use swarm_plan_core::cluster::running::{RunningService, VersionState};
+use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
+use crate::models::revert::previous_in_use;
 use crate::rules::shared::data::before_failed_release;
 
 /// The change of storage that a deploy reverts.
@@ -52,13 +52,7 @@ impl RevertedMove {
             return Some(Self::NeverUsed);
         }
 
-        // Swarm's previous spec shows where the data was before the last deploy, but only if it was in use. It doesn't
-        // count after a rollback, where it is the version that was given up, or if that version has failed.
-        let previous = service.previous.as_ref().filter(|it| {
-            !service.update_state().is_some_and(UpdateState::is_rollback)
-                && versions.state(&it.task_template) != VersionState::Failed
-        });
-        if previous.is_some_and(is_destination) {
+        if previous_in_use(service).is_some_and(is_destination) {
             return Some(Self::Latest);
         }
         first_at_destination.map(|_| Self::Older)
