@@ -120,6 +120,8 @@ pub enum VariableLoss {
     Sudo,
     /// Only `sudo -E` passes it on, and sudo-rs ignores that option.
     SudoRs,
+    /// The job of the deploy writes it to `.env`, and nothing loads that file.
+    OnlyInWrittenDotenv,
 }
 
 /// Whether `docker compose` also runs the files of a stack, and so needs the keys that Swarm ignores.

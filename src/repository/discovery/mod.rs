@@ -79,6 +79,7 @@ mod tree;
 mod unknown;
 mod words;
 mod writes;
+mod written_dotenv;
 
 pub use crate::compat::WithMade;
 pub(crate) use bases::{Completeness, UNKNOWN_BASE, with_base};

@@ -72,7 +72,7 @@ const PROGRAMS: &[Row] = &[
     row(
         ProgramAction::Reads,
         "cd chgrp chmod chown cmp curl cut diff du echo file find git gzip jq less ls md5sum mkdir \
-         printf pushd read rg rm sftp sha1sum sha256sum shasum slurp ssh-add ssh-agent ssh-copy-id \
+         printf pushd read rg rm sftp sha1sum sha256sum shasum sleep slurp ssh-add ssh-agent ssh-copy-id \
          ssh-keygen ssh-keyscan stat tar touch trap type wc wget zip",
     ),
     // They move files between machines, or manage the host.

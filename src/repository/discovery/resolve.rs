@@ -696,6 +696,10 @@ impl Resolver<'_, '_> {
         let is_direct =
             facts.method.tool == Some(Tool::Docker) && reading.processing.filters.is_empty();
         if is_direct && evidence == DeployEvidence::Deployed && shows_variables(deploy) {
+            if let Some(file) = stack.files.first() {
+                let in_dotenv = self.facts.dotenvs.lost_variables(deploy, file, self.world.tree);
+                facts.method.lost_variables.extend(in_dotenv);
+            }
             commands.push(CommandVariables {
                 path: deploy.path.clone(),
                 line: deploy.line,

@@ -25,6 +25,7 @@ use crate::repository::discovery::shell::{
     ExportedEnvironment, FileEdit, ParsedScripts, ProgramOutput, RunState, ScriptPath, ShellState,
 };
 use crate::repository::discovery::steps::UnreadStep;
+use crate::repository::discovery::written_dotenv::{DOTENV, UnreadDotenvs};
 
 /// The most versions of one generated file that are followed.
 const MAX_VERSIONS: usize = 16;
@@ -63,6 +64,8 @@ pub(super) struct ScriptFacts {
     pub(super) edits: Vec<FileEdit>,
     /// The commands that are not understood, once for each file that they get.
     pub(super) steps: Vec<UnreadStep>,
+    /// The `.env` files that runs write and don't read.
+    pub(super) dotenvs: UnreadDotenvs,
     /// The number of running loops whose list could not be read.
     pub(super) unread_loops: usize,
     /// The logins so far in the file that is being read.
@@ -313,6 +316,7 @@ impl ScriptFacts {
             all.builds.extend(&it.builds);
             all.edits.extend_from_slice(&it.edits);
             all.steps.extend_from_slice(&it.steps);
+            all.dotenvs.extend(&it.dotenvs);
             all.unreadable.extend_from_slice(&it.unreadable);
             all.given_up.extend_from_slice(&it.given_up);
         }
@@ -454,6 +458,10 @@ impl ScriptFacts {
         path: &str,
         from: ProgramOutput,
     ) {
+        if path::name(path) == DOTENV && !self.is_example {
+            self.dotenvs.write(state.source(path), &from, self.moment(state));
+        }
+
         let count = self.made.len();
         self.made(place, state.source(path), from);
         if self
@@ -463,6 +471,11 @@ impl ScriptFacts {
         {
             self.made[count].moment = Some(self.moment(state));
         }
+    }
+
+    /// Records that the run starts a `program` that is no script of the repository, or an action of GitHub.
+    pub(super) fn start_program(&mut self, program: &str, arguments: &[String]) {
+        self.dotenvs.start(&self.run, program, arguments);
     }
 
     /// Records that a command creates a network, a secret or a config in the swarm that `state` selects.

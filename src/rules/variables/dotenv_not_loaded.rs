@@ -30,6 +30,11 @@
 //!     environment: {LEVEL: "debug"}
 //! ```
 //!
+//! ## Details
+//!
+//! The rule also reports a `.env` that the deploying script or job writes, unless `env_file`, a
+//! build, Compose or an unknown command may read it.
+//!
 //! ## Source
 //!
 //! Docker CLI 28.2.2: `docker stack config` next to a `.env` file. Reported in moby/moby#29133.
@@ -37,6 +42,7 @@
 use std::collections::BTreeSet;
 
 use swarm_plan_core::source::ValueLocation;
+use swarm_plan_core::stack::loader::VariableLoss;
 use swarm_plan_core::stack::{Stack, VariableUse};
 
 use crate::models::message_format::backticked;
@@ -64,19 +70,63 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         stack.assumed.contains(&variable.name)
             || !variable.is_set && stack.beside.dotenv.contains(&variable.name)
     };
-    let mut lost = stack.variables.iter().filter(is_lost);
-    let Some(first) = lost.next() else { return };
+    let lost: Vec<_> = stack.variables.iter().filter(is_lost).collect();
+    let Some(first) = lost.first() else { return check_written_file(stack, context) };
 
-    let others: BTreeSet<_> = lost.map(|it| &it.name).filter(|name| **name != first.name).collect();
-    let names = match others.len() {
-        0 => format!("{} is", backticked(&first.name)),
-        1 => format!("{} and 1 more variable are", backticked(&first.name)),
-        others => format!("{} and {others} more variables are", backticked(&first.name)),
-    };
-    let message = format!("{names} set only in `.env`, which `docker stack deploy` does not read");
     let load = if stack.context.is_deployed_by_powershell { IN_POWERSHELL } else { IN_SHELL };
-    context.report(ValueLocation { span: first.span, ..first.place }, message).help(format!(
+    context.report(location(first), message(&lost)).help(format!(
         "run `{load}` before the deploy\n\
          pass `--env-file .env` to swarm-plan to check with these values"
     ));
+}
+
+/// Reports the variables of a `.env` that is not in the repository, because the job of the deploy writes it.
+fn check_written_file(stack: &Stack, context: &mut RuleContext) {
+    let written: Vec<_> = stack
+        .tool
+        .lost_variables
+        .iter()
+        .filter(|it| it.cause == VariableLoss::OnlyInWrittenDotenv)
+        .collect();
+    let is_lost =
+        |used: &&VariableUse| !used.is_set && written.iter().any(|it| it.name == used.name);
+    let lost: Vec<_> = stack.variables.iter().filter(is_lost).collect();
+    let (Some(first), Some(deploy)) = (lost.first(), written.first()) else { return };
+    if passes_dotenv_to_containers(stack) {
+        return;
+    }
+
+    let deploy = backticked(&format!("{}:{}", deploy.path, deploy.line));
+    context
+        .report_known_part(location(first), message(&lost))
+        .note(format!("An earlier command writes `.env`, but nothing loads it for the deploy at {deploy}."))
+        .help(format!(
+            "set the variables in the environment of the deploy command\n\
+             or quote the values in `.env`, and run `{IN_SHELL}` in its directory, in the shell that deploys"
+        ));
+}
+
+/// Whether the stack itself has a use for `.env`: as an `env_file`, a mount, a config or a secret.
+fn passes_dotenv_to_containers(stack: &Stack) -> bool {
+    let services = || stack.services.iter().map(|it| &it.value);
+    let env_files = services().flat_map(|it| &it.env_file);
+    let mounts = services().flat_map(|it| &it.volumes).filter_map(|it| it.source.as_ref());
+    let objects =
+        stack.configs.iter().chain(&stack.secrets).filter_map(|it| it.value.file.as_ref());
+    env_files.chain(mounts).chain(objects).any(|it| it.value.rsplit('/').next() == Some(".env"))
+}
+
+fn location(variable: &VariableUse) -> ValueLocation {
+    ValueLocation { span: variable.span, ..variable.place }
+}
+
+/// Names the first of the `lost` variables, and counts the others.
+fn message(lost: &[&VariableUse]) -> String {
+    let first = backticked(lost.first().map_or("", |it| &it.name));
+    let names = match lost.iter().map(|it| &it.name).collect::<BTreeSet<_>>().len() {
+        0 | 1 => format!("{first} is"),
+        2 => format!("{first} and 1 more variable are"),
+        count => format!("{first} and {} more variables are", count - 1),
+    };
+    format!("{names} set only in `.env`, which `docker stack deploy` does not read")
 }

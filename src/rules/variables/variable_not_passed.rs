@@ -81,7 +81,11 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     let mut dropped = Vec::new();
     let mut at_risk = Vec::new();
     for lost in &stack.tool.lost_variables {
-        if matches!(lost.cause, VariableLoss::NotLoaded { .. }) || !reported.insert(&lost.name) {
+        let is_reported_elsewhere = matches!(
+            lost.cause,
+            VariableLoss::NotLoaded { .. } | VariableLoss::OnlyInWrittenDotenv
+        );
+        if is_reported_elsewhere || !reported.insert(&lost.name) {
             continue;
         }
         let Some(used) = stack.variables.iter().find(|it| it.name == lost.name) else { continue };
@@ -91,7 +95,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
             VariableLoss::Sudo => dropped.push((lost, used)),
             VariableLoss::SudoRs => at_risk.push((lost, used)),
             VariableLoss::Forgotten => forgotten(&lost.name, &location(lost), stack, context),
-            VariableLoss::NotLoaded { .. } => {}
+            VariableLoss::NotLoaded { .. } | VariableLoss::OnlyInWrittenDotenv => {}
         }
     }
 

@@ -210,9 +210,12 @@ impl<'r, 't> Reader<'r, 't> {
             return;
         }
 
+        let concerns_dotenv = |text| {
+            matches!(key, "run" | "script") && self.facts.dotenvs.depend_on(&self.facts.run, text)
+        };
         match &node.value {
-            Value::Text(text) if key != "name" && self.matters(text) => {
-                self.script(&[node], scope);
+            Value::Text(text) if key != "name" && self.matters(text) || concerns_dotenv(text) => {
+                self.run_strings(vec![(node, text)], scope);
             }
             Value::List(items) => {
                 let has_only_scalars =
@@ -295,6 +298,9 @@ impl<'r, 't> Reader<'r, 't> {
             && self.read_action(&action, inputs, &scope)
         {
             return;
+        }
+        if let Some(name) = action.split('@').next().filter(|it| !it.is_empty()) {
+            self.facts.start_program(name, &[]);
         }
         // The name of the action says that it deploys, but no known input names the file. Record a deploy without
         // files.
@@ -394,10 +400,13 @@ impl<'r, 't> Reader<'r, 't> {
         for node in nodes {
             collect_strings(node, &mut strings);
         }
-        if !strings.iter().any(|(_, code)| code.contains("docker") || self.matters(code)) {
-            return;
+        if strings.iter().any(|(_, code)| code.contains("docker") || self.matters(code)) {
+            self.run_strings(strings, scope);
         }
+    }
 
+    /// Interprets `strings`, each with its node, as one script.
+    fn run_strings(&mut self, strings: Vec<(&Node, &str)>, scope: &CommandScope) {
         // With GitLab's `include`, the lines can come from several files. Attribute the script to the one that deploys.
         let deploying_line =
             strings.iter().find(|(_, code)| mentions_deploy(code)).or(strings.last());

@@ -294,6 +294,7 @@ impl ShellInterpreter<'_, '_> {
         doubt_variables(&mut state, program, words, command);
 
         if let Some(states) = self.docker(&state, words) {
+            self.facts.start_program(program, arguments);
             return states;
         }
         if self.follow_call(&mut state, words, command) {
@@ -314,6 +315,7 @@ impl ShellInterpreter<'_, '_> {
         if !is_instant(program) && !arguments.first().is_some_and(is_docker_object) {
             state.wait();
         }
+        self.facts.start_program(program, arguments);
         self.filter(&mut state, program, arguments);
         vec![state]
     }

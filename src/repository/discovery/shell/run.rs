@@ -575,6 +575,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         mut state: ShellState,
         words: &[String],
     ) -> Vec<ShellState> {
+        self.facts.start_program("source", words);
         let file = super::builtin::operand(words, 0);
         let arguments = words.splitn(2, |it| it == file).nth(1).unwrap_or_default();
         if arguments.is_empty() {
