@@ -84,6 +84,7 @@ pub(super) fn run(
         let facts = ChangeFacts {
             histories,
             mounted_files: super::mounted_files::read(diff, stack, context.request.disk),
+            emptied_secrets: super::emptied_secrets::find(prepared, diff, sources),
             earlier_stack: context.earlier.stack.clone(),
             ..change_facts(diff, stack, observer)
         };

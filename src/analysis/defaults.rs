@@ -85,7 +85,7 @@ pub(super) fn confirm_errors(
 
 /// Prepares the deploy again with unknown values for `variables`, and passes it to `inspect`. Returns an
 /// empty result if they are all unknown already.
-fn with_unknown_variables<T: Default>(
+pub(super) fn with_unknown_variables<T: Default>(
     variables: &BTreeSet<String>,
     sources: &Sources,
     context: &DeployContext,

@@ -23,6 +23,7 @@ mod conflicts;
 pub(crate) mod contents;
 pub(crate) mod debug_log;
 mod defaults;
+mod emptied_secrets;
 mod engine;
 mod filters;
 pub mod fix;

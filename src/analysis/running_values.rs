@@ -52,7 +52,7 @@ pub(super) fn pair_with_files(
 
 /// Returns the `unknown` variables of a service that hold secrets, going by their names or their use. A use such as
 /// `--password ${WORD}` is found by putting a password in that place.
-fn secret_variables(spec: &ServiceSpec, unknown: &Placeholders) -> Vec<String> {
+pub(super) fn secret_variables(spec: &ServiceSpec, unknown: &Placeholders) -> Vec<String> {
     if unknown.is_empty() {
         return Vec::new();
     }

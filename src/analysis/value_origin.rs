@@ -31,6 +31,9 @@ pub(crate) trait VariableOrigins: Sync {
 
     /// Reads the env files, and returns the location of each variable that gets its final value from one of them.
     fn env_file_locations(&self) -> BTreeMap<String, EnvFileLocation>;
+
+    /// Whether the shell that runs this program sets a variable.
+    fn is_from_shell(&self, name: &str) -> bool;
 }
 
 /// Adds a note for each variable from an env file that a finding points at.

@@ -300,6 +300,10 @@ impl VariableOrigins for DeployInputs {
         }
         locations
     }
+
+    fn is_from_shell(&self, name: &str) -> bool {
+        of_process().contains_key(name)
+    }
 }
 
 /// The variables of this process.

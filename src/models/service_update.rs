@@ -3,6 +3,7 @@
 use swarm_plan_core::image::image_repository_name;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, revealed};
 use swarm_plan_core::source::{Named, Spanned, ValueLocation};
+use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Deploy, Healthcheck, Port, Text, Variable};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::{PortConfig, ServiceSpec};
@@ -62,7 +63,23 @@ impl<'a> ServiceUpdate<'a> {
 
     /// Returns the earlier version with the values that a snapshot has hashed, as far as they stay the same.
     pub(crate) fn earlier_service(self) -> Named<Service> {
-        Named { name: self.service.name.clone(), value: service_of(&revealed(self.old, self.new)) }
+        let mut earlier = service_of(&revealed(self.old, self.new));
+        // A spec omits a port such as `${PORT}:80`. Unless the ports change, the earlier version had it too.
+        if !self
+            .change
+            .fields
+            .iter()
+            .any(|it| it.path.contains("Ports") && it.outcome != Outcome::Unknown)
+        {
+            let is_omitted = |port: &&Port| {
+                let target = |it: &Port| it.target.as_ref().map(|it| it.value);
+                FieldValue::of(&port.published).is_unknown()
+                    && earlier.ports.iter().all(|it| target(it) != target(port))
+            };
+            let omitted: Vec<_> = self.service.ports.iter().filter(is_omitted).cloned().collect();
+            earlier.ports.extend(omitted);
+        }
+        Named { name: self.service.name.clone(), value: earlier }
     }
 }
 

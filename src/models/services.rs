@@ -120,9 +120,13 @@ pub(crate) fn host_port(port: &Port) -> Option<u32> {
     (text(port.mode.as_ref()) == "host" && published.value > 0).then_some(published.value)
 }
 
-/// Returns the location of a port's published number, or of the whole port if it has none.
+/// Returns the location of a port's published number, or of the whole port if it has none. `${PORT}:5432` is published
+/// whatever `PORT` is, so its location is that of the target.
 pub(crate) fn published_port_location(port: &Port) -> ValueLocation {
-    port.published.as_ref().filter(|it| it.value > 0).map_or(port.place, |it| it.place)
+    match (FieldValue::of(&port.published), FieldValue::of(&port.target)) {
+        (FieldValue::Unknown(_), FieldValue::Known(target)) => target.place,
+        _ => port.published.as_ref().filter(|it| it.value > 0).map_or(port.place, |it| it.place),
+    }
 }
 
 /// Whether the name of one of the service's networks is unknown, so that it may be on any network.

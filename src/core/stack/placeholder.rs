@@ -102,6 +102,17 @@ impl Placeholders {
     }
 }
 
+/// Whether some values of the variables in two paths make them the same directory. A name has the same value in both, so
+/// `${ROOT}/a` is not `${ROOT}/b`, but it may be `/srv/a` or `${DATA}/a`.
+pub fn may_be_same_path(one: &str, other: &str) -> bool {
+    // The value of `ROOT` can end with a slash, so `${ROOT}a` may be `${ROOT}/a`.
+    let paths = [one, other].map(|it| it.replace("/./", "/").replace("//", "/").replace("}/", "}"));
+    let names =
+        paths.iter().flat_map(|path| ranges(path).map(|it| name(path, &it).to_ascii_lowercase()));
+    let [one, other] = paths.each_ref().map(|it| it.trim_end_matches('/'));
+    Placeholders(names.collect()).may_equal(one, other)
+}
+
 /// Reverses [`Placeholders::renewed`]: `site_${new TAG}` becomes `site_${TAG}`.
 pub(super) fn without_renewal(text: &str) -> String {
     text.replace(&["${", RENEWED].concat(), "${")
@@ -156,7 +167,22 @@ pub fn replace<'t>(text: &'t str, with: &str) -> Cow<'t, str> {
 
 #[cfg(test)]
 mod tests {
-    use super::Placeholders;
+    use super::{Placeholders, may_be_same_path};
+
+    #[test]
+    fn paths_below_one_variable_differ_if_their_known_parts_do() {
+        for (one, other, expected) in [
+            ("${A}/shop/db", "${A}/db", false),
+            ("${A}/db", "${A}db/", true),
+            ("/srv/shop/db", "${A}/db", true),
+            ("/srv/shop/db", "${A}/files", false),
+            ("${A}/shop/db", "${B}/db", true),
+            ("/srv/db", "/opt/${A}", false),
+        ] {
+            assert_eq!(may_be_same_path(one, other), expected, "{one} and {other}");
+            assert_eq!(may_be_same_path(other, one), expected, "{other} and {one}");
+        }
+    }
 
     #[test]
     fn texts_may_be_equal_if_their_known_parts_agree() {

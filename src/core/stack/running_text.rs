@@ -115,6 +115,19 @@ impl RunningTexts {
 
     /// Returns the running text in the place of each secret variable, and of each of the `masked` values of the files.
     pub(crate) fn secrets(&self, masked: &BTreeSet<&str>) -> BTreeSet<&str> {
+        let mut found = self.secrets_or_hashes(masked);
+        // A snapshot has hashed what it took for secrets.
+        found.retain(|it| !it.starts_with("sha256:"));
+        found
+    }
+
+    /// Whether a secret variable has a value here that it does not have in the `other` texts.
+    pub fn has_secret_other_than(&self, other: &Self) -> bool {
+        let none = BTreeSet::new();
+        !self.secrets_or_hashes(&none).is_subset(&other.secrets_or_hashes(&none))
+    }
+
+    fn secrets_or_hashes(&self, masked: &BTreeSet<&str>) -> BTreeSet<&str> {
         let mut found = BTreeSet::new();
         for Counterparts { written, running } in &self.counterparts {
             for text in written {
@@ -126,8 +139,6 @@ impl RunningTexts {
                 }
             }
         }
-        // A snapshot has hashed what it took for secrets.
-        found.retain(|it| !it.starts_with("sha256:"));
         found
     }
 

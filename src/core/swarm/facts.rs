@@ -76,6 +76,16 @@ impl ServiceFacts {
     pub fn as_written(&self) -> Option<&ServiceUnknowns> {
         self.written.as_deref().map(|(_, unknowns)| unknowns).or(self.unknown.as_ref())
     }
+
+    /// Whether other values than those in the `assumed` spec can replace the tasks.
+    pub fn may_restart(&self, assumed: &ServiceSpec) -> bool {
+        self.written.as_deref().is_some_and(|(written, unknowns)| {
+            let has_part = unknowns.parts.iter().any(|it| it.pointer.starts_with("/TaskTemplate"));
+            let [written, assumed] = [written, assumed]
+                .map(|it| serde_json::to_string(&it.task_template).unwrap_or_default());
+            has_part || unknowns.names.occur_in(&written) && written != assumed
+        })
+    }
 }
 
 impl SpecFacts {

@@ -10,6 +10,7 @@ use crate::stack::{FileObject, Problem, Stack, StackProblemDetails, Step};
 use crate::swarm::convert::NAMESPACE_LABEL;
 use crate::swarm::location::{ObjectLocations, place};
 use crate::swarm::spec::{Map, Specs};
+use crate::swarm::unknown::{self, ports::PortRefusal};
 use crate::swarm::validate::{self, Clash, Refusal, Refused, Subject};
 use crate::value::namespace::Namespace;
 
@@ -31,7 +32,18 @@ pub fn refusals(stack: &Stack, specs: &Specs) -> Vec<Problem> {
     }
 
     found.extend(validate::stack(specs).into_iter().filter_map(|it| clash(stack, specs, it)));
+    found.extend(variable_port_problems(stack, specs));
     stack.without_given(found)
+}
+
+/// Validates the ports that the specs omit, because their published numbers are unknown.
+fn variable_port_problems(stack: &Stack, specs: &Specs) -> impl Iterator<Item = Problem> {
+    let name_of = |key: &str| Some(specs.services.get(key)?.name.clone());
+    unknown::ports::refusals(stack, name_of).into_iter().map(|refusal| {
+        let PortRefusal { service, place, reason, other } = refusal;
+        let fact = StackProblemDetails::Refused { reason, other };
+        Problem::new(fact, place).refused(stack.release, Step::Manager).of_service(service)
+    })
 }
 
 /// Validates each service by itself.

@@ -60,6 +60,8 @@ pub(crate) struct ServiceCall {
     pub place: ValueLocation,
     /// The bytes of the host, if a stack file or an env file has them literally.
     pub span: Option<Span>,
+    /// Whether no variable supplies a part of the address. One can still supply the password of its URL.
+    pub is_literal: bool,
     /// The location of the host in a config.
     pub file: Option<ExternalFileRange>,
     pub resolution: HostResolution,
@@ -232,6 +234,7 @@ impl ServiceCall {
             is_guess: address.is_guess,
             place,
             span: None,
+            is_literal: true,
             file: None,
             resolution: HostResolution::Unknown,
         }

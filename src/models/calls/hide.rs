@@ -44,6 +44,17 @@ impl<'a> HiddenPlaces<'a> {
         self.contains(span) || self.strings.iter().any(|it| it.contains(span))
     }
 
+    /// Whether a `port` at this span may come from a hidden value. The `5432` in `shop:${PASSWORD}@db:5432` does not.
+    pub(crate) fn hides_port(&self, span: Span, port: u32) -> bool {
+        let lacks_port = |string: &Span| {
+            let written =
+                self.sources.get(string.source).text.get(string.range()).unwrap_or_default();
+            !written.split(|it: char| !it.is_ascii_digit()).any(|it| it.parse() == Ok(port))
+        };
+        self.files.contains(&span.source)
+            || self.strings.iter().any(|it| it.contains(span) && lacks_port(it))
+    }
+
     /// Whether a configuration file with this name is hidden.
     pub(crate) fn has_config(&self, name: &str) -> bool {
         self.configs.iter().any(|path| path.ends_with(name))

@@ -3,6 +3,9 @@
 use std::ops::Range;
 
 use swarm_plan_core::source::{Sources, Span, ValueLocation};
+use swarm_plan_core::stack::Stack;
+
+use crate::models::calls::call::ServiceCall;
 
 /// The size in bytes of the largest value in which a host is searched.
 const MAX_SEARCHED: usize = 16 << 10;
@@ -45,6 +48,24 @@ pub(super) fn span(
         only
     };
     Some(place.span.part(start, start + host_text.len()))
+}
+
+/// Whether the file has the scheme, the host and the port of a call outside all variables, as in
+/// `postgres://shop:${PASSWORD}@db:5432`. The deploy can replace a default, so that does not count.
+pub(super) fn is_literal(call: &ServiceCall, stack: &Stack, sources: &Sources) -> bool {
+    if !call.place.is_interpolated() {
+        return true;
+    }
+    let Some(host) = call.span else { return false };
+    let file = &sources.get(host.source).text;
+    let before = file.get(call.place.span.start()..host.start()).unwrap_or_default();
+    let after = file.get(host.end()..call.place.span.end()).unwrap_or_default();
+
+    let is_in_variable = stack.variables.iter().any(|it| it.span.contains(host));
+    let has_variable_port = after.starts_with(':')
+        && after[1..].trim_start_matches(|it: char| it.is_ascii_digit()).starts_with('$');
+    let has_scheme = call.scheme.is_empty() || before.contains(&format!("{}://", call.scheme));
+    !is_in_variable && !has_variable_port && has_scheme
 }
 
 /// Returns the offsets at which `name` is a whole word that no variable extends.

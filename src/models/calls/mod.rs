@@ -82,6 +82,7 @@ impl ServiceCalls {
             }
             // Reports mask a secret value only as a whole, so drop the ports and schemes that were cut from one.
             for call in &mut *added {
+                call.is_literal = locate::is_literal(call, stack, sources);
                 hidden.apply(call);
             }
             dns.resolve_all(caller, added);

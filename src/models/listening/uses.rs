@@ -47,7 +47,14 @@ impl PortUse {
             default_port(&call.scheme)
                 .filter(|_| !texts.chain(file).any(|it| it.contains(&with_port)))
         })?;
-        Some(Self { port, kind: UseKind::Call, name: call.setting.clone(), place: call.place })
+        // The port of a literal address does not depend on the variables around it.
+        let place = match call.span {
+            Some(span) if call.is_literal && call.place.is_interpolated() => {
+                ValueLocation { via: call.place.via, ..ValueLocation::at(span) }
+            }
+            _ => call.place,
+        };
+        Some(Self { port, kind: UseKind::Call, name: call.setting.clone(), place })
     }
 
     /// Returns the use that this one continues. It is among the uses `after` a change.

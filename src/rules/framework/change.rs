@@ -1,6 +1,6 @@
 //! What a change does to a deploy beyond its specs. The rules that compare two states report it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use swarm_plan_core::source::Span;
@@ -22,6 +22,8 @@ pub(crate) struct ChangeFacts {
     /// The calls of old tasks that fail until the update ends.
     pub stale_calls: Vec<StaleCall>,
     pub lost: Vec<LostInput>,
+    /// The secret variables that the shell sets to an empty string, although they have a value in the swarm.
+    pub emptied_secrets: BTreeSet<String>,
     /// The changed files that may reach the stack in a way that is not known.
     pub unfollowed: Vec<UncheckedFile>,
     /// The paths of the changed configs that a service mounts and does not read again, by the key of that service.

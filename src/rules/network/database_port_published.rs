@@ -42,9 +42,8 @@
 //! was closed.
 
 use swarm_plan_core::image::{self, Kind};
-use swarm_plan_core::source::{Named, Span, ValueLocation};
+use swarm_plan_core::source::{Named, Span};
 use swarm_plan_core::stack::fact::StackProblemDetails;
-use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -86,18 +85,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         // A proxy is meant to be published.
         let Some(product) = product.filter(|it| it.kind != Kind::Proxy) else { continue };
 
-        // `${PORT}:5432` is published whatever `PORT` is. A finding at an unknown value would be discarded, so
-        // point at `5432` alone.
         let mut place = published_port_location(port);
-        if FieldValue::of(&port.published).is_unknown() {
-            let number = target.value.to_string();
-            let Some(start) = context.text(target.span()).rfind(&number) else { continue };
-            place = ValueLocation {
-                span: target.span().part(start, start + number.len()),
-                ..target.place
-            };
-        }
-
         // Swarm ignores the address in `127.0.0.1:5432:5432`, which another rule reports with the same remedy. That
         // rule's finding covers one at the same location, so move there to avoid showing both.
         if let Some(span) = ignored_address(port, stack) {

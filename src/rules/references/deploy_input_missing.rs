@@ -46,6 +46,9 @@
 //! This rule compares your files with a Git revision, so it runs in `check --new`, the Git hook and
 //! `diff`.
 //!
+//! With `--live`, the rule also reports a secret variable that has a value in the swarm, if your shell sets it to an
+//! empty string, as CI does for a secret that it lacks.
+//!
 //! ## Source
 //!
 //! docker/cli, `cli/command/stack`: the client stops if it cannot open a file.
@@ -59,7 +62,7 @@ use crate::models::services::services_key_span;
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::change::LostInput;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Help};
 use crate::rules::framework::rule::{
     ChangeRole, Check, FailureScope, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
@@ -70,7 +73,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::References,
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
-    check: Check::Change(check),
+    check: Check::Several(&[Check::Change(check), Check::Change(check_emptied_secrets)]),
     can_rise_to: Some(Severity::Error),
     in_change: ChangeRole::Repository,
     ..Rule::DEFAULT
@@ -134,6 +137,27 @@ fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         context
             .report_known_part(first.place, message)
             .help("set it again\nor list it under `given` in the settings");
+    }
+}
+
+/// Reports each secret that a running service would lose, because the shell sets its variable to an empty string.
+fn check_emptied_secrets(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
+    for name in &context.change_facts().emptied_secrets {
+        let Some(used) = deployment.stack.variables.iter().find(|it| it.name == *name) else {
+            continue;
+        };
+        let message =
+            format!("{} is set to an empty string, but has a value in the swarm", backticked(name));
+        context
+            .draft()
+            .with_subject(FindingSubject::named(name))
+            .report_known_part(used.span, message)
+            .note("CI gives a job an empty string for a secret that it cannot find.")
+            .help(
+                Help::from("give the job the value of this secret").or(
+                    "remove the variable from the stack file if the service no longer needs it",
+                ),
+            );
     }
 }
 

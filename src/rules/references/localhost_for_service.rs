@@ -101,15 +101,13 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
 /// Whether the program is certain to connect to its own container through a loopback address.
 fn connects_to_itself(call: &ServiceCall) -> bool {
-    // The deploy can replace the default of a variable.
-    let may_change = call.place.is_interpolated();
     // Health checks and scripts also ask servers that run in the same container.
     let may_be_meant = call.source.is_health_check() || call.source == CallSource::Script;
 
     call.is_loopback()
         && call.resolution == HostResolution::Itself
         && call.role == AddressRole::Connect
-        && !may_change
+        && call.is_literal
         && !may_be_meant
 }
 

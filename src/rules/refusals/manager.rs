@@ -7,6 +7,7 @@ use swarm_plan_core::stack::refused::{
     NameFault, Refused, TemplateFault, TemplateFaultKind, TemplateMisuse, Templated,
 };
 use swarm_plan_core::stack::{Object, Stack};
+use swarm_plan_core::swarm::unknown::UNKNOWN_PORT_NUMBER;
 use swarm_plan_core::value::constraint::{self, Reason};
 use swarm_plan_core::value::image;
 
@@ -67,9 +68,15 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
             "`endpoint_mode: dnsrr` does not work with a port in the routing mesh",
             "publish the port with `mode: host`\nor remove `endpoint_mode`",
         ),
-        Refused::PortTaken { port, .. } => reporter.emit_with(&table::PORT_CONFLICT, |_| {
+        Refused::PortTaken { port, .. } => reporter.emit_with(&table::PORT_CONFLICT, |context| {
+            let port = match *port {
+                UNKNOWN_PORT_NUMBER => {
+                    format!("the port of {}", backticked(unquoted(context.text(problem.span))))
+                }
+                number => format!("port {number}"),
+            };
             words(
-                format!("port {port} is already published by another service"),
+                format!("{port} is already published by another service"),
                 "publish a different port",
             )
         }),

@@ -48,7 +48,8 @@
 //! ## Details
 //!
 //! The rule also reports a changed file that a container reads through a mount, and an edited value that a variable in
-//! your shell overrides.
+//! your shell overrides. With `--live`, it reports a changed service that uses a variable without a value, unless the
+//! deploy sets that variable or it is listed under `given`.
 //!
 //! This rule compares your files with a Git revision, so it runs in `check --new`, the Git hook and `diff`. Its
 //! findings mark the report's summary with `?`. They don't make the command fail, unless you raise the rule's severity.
@@ -59,9 +60,10 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::plan::diff::{Change, Diff, Field, Outcome, Remark};
+use indexmap::IndexSet;
+use swarm_plan_core::plan::diff::{Change, Diff, Field, Object, Outcome, Remark};
 use swarm_plan_core::source::Span;
-use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::{Stack, VariableUse};
 
 use crate::models::files::mention;
 use crate::models::message_format::{backticked, backticked_path, backticked_short_list};
@@ -76,6 +78,7 @@ use crate::rules::framework::rule::{
 };
 use crate::rules::framework::unchecked_reason::UncheckedReason;
 use crate::rules::id;
+use crate::rules::shared::dollars::is_meant_for_container;
 
 pub(crate) const RULE: Rule = Rule {
     id: "change-effect-unknown",
@@ -106,6 +109,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     if change.lost.is_empty() && change.unfollowed.is_empty() {
         check_unknown_values(diff, stack, top, context);
     }
+    check_unset_variables(diff, stack, context);
     check_unseen_objects(diff, top, context);
 }
 
@@ -242,6 +246,55 @@ fn check_unknown_values(diff: &Diff, stack: &Stack, top: Span, context: &mut Rul
         .with_doubt(ChangeDoubt::ShownInRows)
         .of_every_restart_if(diff.running.is_real_swarm());
     draft.report(first.span.unwrap_or(top), message).help("set the values, or use `--env-file`");
+}
+
+/// Reports the variables without a value in the services that a deploy to a real swarm changes. The comparison assumes
+/// their running values, but a deploy from this shell would send empty ones.
+fn check_unset_variables(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
+    if !diff.running.is_real_swarm() {
+        return;
+    }
+    let is_unset = |it: &&VariableUse| {
+        !it.is_set
+            && !it.has_default
+            && stack.unknown_variables.contains(&it.name)
+            && !is_meant_for_container(it, stack, context)
+    };
+    let unset: Vec<_> = stack.variables.iter().filter(is_unset).collect();
+
+    // `check_unknown_values` reports a service whose outcome is unknown.
+    let changed = diff.changes().filter(|it| {
+        it.object == Object::Service
+            && !matches!(it.outcome, Outcome::None | Outcome::Unknown | Outcome::Delete)
+    });
+    let mut services = Vec::new();
+    let mut uses = Vec::new();
+    for change in changed {
+        let Some(key) = &change.key else { continue };
+        let is_used = |used: &&&VariableUse| {
+            matches!(&used.path[..], [section, name, ..] if section == "services" && name == key)
+                || change.depends_on.contains(&used.name)
+        };
+        let count = uses.len();
+        uses.extend(unset.iter().filter(is_used).copied());
+        services.extend((uses.len() > count).then_some(key.as_str()));
+    }
+    let Some(first) = uses.first() else { return };
+
+    let names: IndexSet<_> = uses.iter().map(|it| it.name.as_str()).collect();
+    let (verb, values) =
+        if names.len() == 1 { ("has", "its value") } else { ("have", "their values") };
+    let message = format!(
+        "{} {verb} no value here, so the deploy of {} works only if it gets {values}",
+        backticked_short_list(names),
+        backticked_short_list(services)
+    );
+    context
+        .draft()
+        .with_subject(FindingSubject::named(&first.name))
+        .of_every_restart_if(true)
+        .report_known_part(first.span, message)
+        .help("set the values, or use `--env-file`");
 }
 
 /// Reports the first object about which the swarm has shown too little.

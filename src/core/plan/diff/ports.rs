@@ -8,7 +8,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::plan::diff::services::ServicePair;
 use crate::plan::diff::steps::DiffContext;
 use crate::plan::diff::{Change, Outcome, Remark};
+use crate::stack::Stack;
+use crate::stack::refused::Refused;
 use crate::swarm::spec::{PortConfig, ServiceSpec};
+use crate::swarm::unknown::ports::{UNKNOWN_NUMBER, VariablePort};
+use crate::value::namespace::Namespace;
 
 /// Marks services as failing if they wait for each other's ports in a cycle. Whichever Docker
 /// updates first finds its port still taken.
@@ -102,6 +106,7 @@ pub(super) fn taken(
             if is_released {
                 let prefix = "Error response from daemon";
                 let message = format!("failed to {verb} service {}: {prefix}: {error}", new.name);
+                let port = format!("{}/{}", port.published_port, port.transport());
                 note_released_port(change, port, name, message);
             } else {
                 first_error.get_or_insert(error);
@@ -112,9 +117,60 @@ pub(super) fn taken(
     first_error
 }
 
+/// Like [`taken`], for the ports of the service `key` whose numbers come from variables. Only earlier stack files show
+/// that a running service has its port from the same variable, which is assumed to keep its value.
+pub(super) fn taken_by_variable(
+    context: &DiffContext,
+    key: &str,
+    change: &mut Change,
+) -> Option<String> {
+    let request = &context.request;
+    let earlier =
+        context.earlier.stack.as_deref().filter(|it| !it.unknown_values.names.is_empty())?;
+    let holds = |stack: &Stack, key: &str, port: &VariablePort| {
+        let ports = stack.service(key).map(|it| VariablePort::all(it, stack)).unwrap_or_default();
+        ports.iter().any(|it| it.conflicts_with(port))
+    };
+
+    let ports = VariablePort::all(request.stack.service(key)?, request.stack);
+    for port in ports.iter().filter(|it| !holds(earlier, key, it)) {
+        let keys = earlier.services.iter().map(|it| it.name.value.as_str());
+        for holder in keys.filter(|it| holds(earlier, it, port)) {
+            let name = Namespace(request.name).qualify(holder);
+            let is_pruned = request.prune && context.removed_services.contains(&name.as_str());
+            if is_pruned || !request.running.services.contains_key(&name) {
+                continue;
+            }
+
+            let reason = Refused::PortTaken {
+                port: UNKNOWN_NUMBER,
+                by: name.clone(),
+                is_mesh: port.is_ingress,
+            };
+            let error = format!("rpc error: code = InvalidArgument desc = {reason}");
+            let is_released =
+                request.stack.service(holder).is_some() && !holds(request.stack, holder, port);
+            if !is_released {
+                return Some(error);
+            }
+            let verb = if change.outcome == Outcome::Create { "create" } else { "update" };
+            let message = format!(
+                "failed to {verb} service {}: Error response from daemon: {error}",
+                change.name
+            );
+            note_released_port(
+                change,
+                format!("{}/{}", port.published, port.transport),
+                &name,
+                message,
+            );
+        }
+    }
+    None
+}
+
 /// Notes that `change` fails with `message`, unless Docker updates the port's `holder` first.
-fn note_released_port(change: &mut Change, port: &PortConfig, holder: &str, message: String) {
-    let port = format!("{}/{}", port.published_port, port.transport());
+fn note_released_port(change: &mut Change, port: String, holder: &str, message: String) {
     change.remarks.push(Remark::PortFreed { port, by: holder.to_owned() });
     change.outcome = change.outcome.max(Outcome::Unknown);
     *change = change.clone().with_message(Some(message.into()));

@@ -13,9 +13,11 @@ use crate::plan::diff::{
 };
 use crate::sentence::Sentence;
 use crate::source::Named;
+use crate::stack::refused::Refused;
 use crate::stack::{self, Problem};
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{ServiceSpec, Specs};
+use crate::swarm::unknown;
 use crate::value::image;
 
 /// The request, and lookup tables that all steps share.
@@ -34,6 +36,8 @@ pub(super) struct DiffContext<'a> {
     pub(super) written: FxHashMap<&'a str, &'a Named<stack::Service>>,
     /// The errors that the Docker CLI reports when it converts a service to a spec, by key.
     pub(super) unconverted: FxHashMap<&'a str, Sentence>,
+    /// Why the manager refuses a port whose number is unknown, by the key of its service.
+    pub(super) refused_variable_ports: FxHashMap<&'a str, Refused>,
     /// The running services, by published port and protocol.
     pub(super) ports: FxHashMap<(u32, &'static str), Vec<&'a ServiceSpec>>,
     /// The nodes by ID.
@@ -60,8 +64,12 @@ impl<'a> DiffContext<'a> {
         let written = request.stack.services.iter().rev();
         let nodes = request.cluster.iter().flat_map(|it| &it.nodes);
 
+        let name_of = |key: &str| Some(request.specs.services.get(key)?.name.clone());
+        let port_refusals = unknown::ports::refusals(request.stack, name_of).into_iter().rev();
+
         Self {
             request,
+            refused_variable_ports: port_refusals.map(|it| (it.service, it.reason)).collect(),
             facts,
             earlier,
             keys,

@@ -107,7 +107,18 @@ fn is_open(difference: &Difference, names: &Placeholders) -> bool {
 
     match (&difference.old, &difference.new) {
         (Some(old), Some(new)) => may_equal(old, new, names),
+        // An empty value is the same as none, but `--zone=${ZONE}` is never empty.
+        (Some(only), None) | (None, Some(only)) if has_known_text(only, names) => false,
         _ => !difference.field.ends_with("[]"),
+    }
+}
+
+/// Whether a string, or a word of a list, has text besides its unknown parts.
+fn has_known_text(value: &Value, names: &Placeholders) -> bool {
+    match value {
+        Value::String(text) => !names.may_equal(text.trim(), ""),
+        Value::Array(words) => words.iter().any(|it| has_known_text(it, names)),
+        _ => false,
     }
 }
 

@@ -161,9 +161,13 @@ fn first_error(
         change.is_port_taken = matches!(clash.reason, Refused::PortTaken { .. });
         return Some(daemon_error(clash.to_string()));
     }
-    if let Some(taken) = ports::taken(context, new, pair, change) {
+    let taken = ports::taken(context, new, pair, change);
+    if let Some(taken) = taken.or_else(|| ports::taken_by_variable(context, key, change)) {
         change.is_port_taken = true;
         return Some(daemon_error(taken));
+    }
+    if let Some(reason) = context.refused_variable_ports.get(key) {
+        return Some(daemon_error(format!("rpc error: code = InvalidArgument desc = {reason}")));
     }
 
     if pair.is_some_and(ServicePair::changes_mode) {

@@ -53,6 +53,7 @@ impl StackDecoder<'_> {
         let (numbers, protocol) = text.split_once('/').unwrap_or((text, "tcp"));
         // Read from the right, because the address and the published port are optional. A published port of 0
         // means that Swarm picks one.
+        let end_of_target = numbers.len();
         let mut numbers = numbers.rsplit(':');
         let target = numbers.next().unwrap_or_default();
         let published = match numbers.next() {
@@ -72,10 +73,23 @@ impl StackDecoder<'_> {
             if is_one_variable || placeholders.occur_in(protocol) { place } else { known_place };
         let protocol = placeholder::replace(protocol, "tcp").to_ascii_lowercase();
 
+        // A finding at an unknown value is discarded, so a known target gets a place of its own.
+        let mut target_number = number(target);
+        if !target_number.place.is_unset() {
+            let written = self.sources.get(place.span.source).text.get(place.span.range());
+            let end = &text[end_of_target - target.len()..];
+            let start = written
+                .and_then(|it| it.trim_end_matches(['"', '\'']).strip_suffix(end))
+                .map(str::len);
+            if let Some(start) = start {
+                target_number.place.span = place.span.part(start, start + target.len());
+            }
+        }
+
         Port {
             place,
             mode: Some(Spanned::new("ingress".to_owned(), known_place)),
-            target: Some(number(target)),
+            target: Some(target_number),
             published: Some(number(published)),
             protocol: Some(Spanned::new(protocol, protocol_place)),
             short: true,

@@ -44,6 +44,8 @@ impl fmt::Display for Refused {
             ),
             Self::PortTaken { port, by, is_mesh } => {
                 let how = if *is_mesh { "an ingress port" } else { "a host-published port" };
+                // Only a port whose number is unknown can conflict as port 0.
+                let port = if *port == 0 { "<port>".to_owned() } else { port.to_string() };
                 write!(
                     f,
                     "port '{port}' is already in use by service '{by}' (<service-id>) as {how}"

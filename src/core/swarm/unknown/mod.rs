@@ -4,12 +4,15 @@
 //! the planner interprets cannot do that: it is left out of the spec, and kept next to it as an [`UnknownSpecPart`].
 //! Planning with such a spec is optimistic, so what fails there fails for every value.
 //!
-//! `withdraw` takes such values out of the specs, and `pattern` matches specs that have unknown values.
+//! `withdraw` takes such values out of the specs, `pattern` matches specs that have unknown values, and `ports` finds the
+//! conflicts that hold for every value.
 
 mod pattern;
+pub(crate) mod ports;
 mod withdraw;
 
 pub(crate) use pattern::{fill, is_within, may_equal};
+pub use ports::UNKNOWN_NUMBER as UNKNOWN_PORT_NUMBER;
 pub use withdraw::withdraw;
 
 use std::sync::Arc;

@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use crate::stack::placeholder::Placeholders;
+use crate::value::sha256::digits;
 
 /// Whether `stored` is `sent` with what the manager adds to it.
 pub(crate) fn is_within(sent: &Value, stored: &Value) -> bool {
@@ -70,7 +71,8 @@ fn fill_list(pattern: &mut Vec<Value>, known: &[Value], names: &Placeholders) {
     unmatched.retain(|other| !pattern.iter().any(|item| is_within(item, other)));
 
     for item in pattern.iter_mut().filter(|it| !is_known(it) && !known.contains(it)) {
-        let Some(index) = unmatched.iter().position(|it| may_equal(item, it, names)) else {
+        let may_be_same = |it: &&Value| may_equal(item, it, names) || is_hashed_variable(it, item);
+        let Some(index) = unmatched.iter().position(may_be_same) else {
             continue;
         };
         let other = unmatched.remove(index);
@@ -83,6 +85,16 @@ fn fill_list(pattern: &mut Vec<Value>, known: &[Value], names: &Placeholders) {
 
     // Docker sorts many lists, so an unknown value can also change the position of its item.
     sort_like(pattern, known);
+}
+
+/// Whether `stored` is the variable of `pattern` with a hash for its value, as a snapshot has it. That may be the hash of
+/// `URL=postgres://shop:${PASSWORD}@db`.
+fn is_hashed_variable(stored: &Value, pattern: &Value) -> bool {
+    let [stored, pattern] =
+        [stored, pattern].map(|it| it.as_str().and_then(|it| it.split_once('=')));
+    stored
+        .zip(pattern)
+        .is_some_and(|((name, value), (own, _))| name == own && digits(value).is_some())
 }
 
 /// Whether two lists of words can be equal if one variable supplies several, as in `run ${ARGS}` and `run -v -x`.

@@ -327,10 +327,18 @@ impl<'a> RowBuilder<'_, 'a> {
         if !knows_swarm || self.service.spec.mode.is_job() {
             return None;
         }
+        // The simulation assumes that unknown values are the running ones.
+        let assumed =
+            Some(self.planned.facts.of(self.service.spec)).filter(|it| it.written.is_some());
         match &self.service.change {
             None => Some("new"),
             Some(change) if change.replaced > 0 => None,
-            Some(change) if change.fields.is_empty() => Some("unchanged"),
+            Some(_) if assumed.is_some_and(|it| it.may_restart(self.service.spec)) => {
+                Some("might restart")
+            }
+            Some(change) if change.fields.is_empty() => {
+                Some(if assumed.is_some() { "might change" } else { "unchanged" })
+            }
             Some(_) => Some("no task restarts"),
         }
     }

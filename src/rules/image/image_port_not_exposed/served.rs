@@ -127,8 +127,8 @@ pub(super) fn check_calls(service: &Named<Service>, stack: &Stack, context: &mut
         finding
             .related(server.name.span(), "the other service")
             .help(with_file_edit_caveat(call, stack, help));
-        // An address with a variable stays info, because the deploy can give it another value.
-        if !call.place.is_interpolated() {
+        // An address from a variable stays info, because the deploy can give it another value.
+        if call.is_literal {
             finding.at_least(Severity::Warning);
         }
     }

@@ -6,6 +6,7 @@ use swarm_plan_core::plan::diff::{Change, Diff};
 use swarm_plan_core::source::{Named, Span};
 use swarm_plan_core::stack::field::has_unknown;
 use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::placeholder::may_be_same_path;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
@@ -48,13 +49,8 @@ pub(super) fn check(
 ) {
     let has_unknown_mount = may_hold_data_in_unknown_mount(old, new, service);
     let mut losses = replaced_mounts(old, new);
-    // Drop the losses that an unknown variable may undo. `after` is the mount that replaces the old one, and a source
-    // such as `${DATA}` may still be the old storage. If there is no such mount, it may just be missing from the spec
-    // because of a variable (`has_unknown_mount`).
-    losses.retain(|loss| match loss.after {
-        Some(mount) => !mount.source.contains('$') || is_other_directory(mount, old),
-        None => !has_unknown_mount,
-    });
+    // A mount that seems to be gone may just be missing from the spec, because a variable decides its type.
+    losses.retain(|loss| loss.after.is_some() || !has_unknown_mount);
 
     // If no mount is lost, check whether the program's data directory has moved, as after a change of `PGDATA`. That
     // needs all mounts of both versions: a spec omits one whose source is unknown, so the directory could look
@@ -100,14 +96,6 @@ pub(super) fn check(
     }
 }
 
-/// Whether a mount such as `/srv/${SITE}` has none of the `old` data, whatever its variable is.
-fn is_other_directory(mount: &Mount, old: &ServiceSpec) -> bool {
-    let known_start = mount.source.split('$').next().unwrap_or_default().trim_end_matches('/');
-    let may_be_same =
-        |before: &Mount| storage(before).starts_with(known_start) || storage(before).contains('$');
-    known_start.starts_with('/') && !data_mounts(old).any(may_be_same)
-}
-
 /// Returns the earlier change that a loss reverts, if any.
 fn reverted_move(running: &RunningService, new: &ServiceSpec, loss: &Loss) -> Option<RevertedMove> {
     let losses = |from: &ServiceSpec, to: &ServiceSpec| -> Vec<String> {
@@ -135,7 +123,7 @@ fn describe_return(subject: &str, current: &str, earlier: &str) -> (String, Stri
     )
 }
 
-/// Whether a mount has a variable, and its target is not known to be elsewhere than the data.
+/// Whether the `new` spec omits a mount, or has a variable for its target, which is not known to be elsewhere than the data.
 fn may_hold_data_in_unknown_mount(old: &ServiceSpec, new: &ServiceSpec, service: &Service) -> bool {
     let mut places: Vec<_> = data_mounts(old).map(|it| it.target.as_str()).collect();
     places.extend(DataDirectory::of(new).map(|it| it.path));
@@ -145,7 +133,8 @@ fn may_hold_data_in_unknown_mount(old: &ServiceSpec, new: &ServiceSpec, service:
         let is_elsewhere = target.starts_with('/')
             && !target.contains('$')
             && !places.iter().any(|it| path_contains(it, target) || path_contains(target, it));
-        has_unknown(mount.source.iter().chain(&mount.target)) && !is_elsewhere
+        let is_sent = new.task_template.container_spec.mounts.iter().any(|it| it.target == target);
+        (has_unknown(&mount.target) || has_unknown(&mount.source) && !is_sent) && !is_elsewhere
     })
 }
 
@@ -159,7 +148,7 @@ fn span(mount: Option<&Mount>, service: &Named<Service>) -> Span {
 }
 
 /// Returns a loss for each volume or directory with data that the `old` spec mounts and the `new` one doesn't, as when
-/// `db:/data` becomes `db2:/data`. A source with an unknown variable can't be compared, and is skipped.
+/// `db:/data` becomes `db2:/data`. A mount is kept if some value of its variables gives it the same source.
 fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>> {
     let mounts = &new.task_template.container_spec.mounts;
     let old_directory = DataDirectory::of(old);
@@ -175,13 +164,21 @@ fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>>
         // same storage.
         let is_main = old_directory.as_ref().is_some_and(|it| it.mount == Some(before));
         let is_kept = mounts.iter().any(|it| may_have_same_files(before, it));
-        if is_kept || is_main && keeps_location || before.source.contains('$') {
+        if is_kept || is_main && keeps_location {
             continue;
         }
 
         // A new version can keep its data at another target, so the target alone may not find the replacement.
         let successor = if is_main { new_directory.as_ref().and_then(|it| it.mount) } else { None };
         let after = mounts.iter().find(|it| it.target == before.target).or(successor);
+        let may_be_same = |it: &Mount| {
+            may_be_same_path(&before.source, &it.source)
+                || may_be_same_path(storage(before), storage(it))
+        };
+        if after.map_or_else(|| mounts.iter().any(may_be_same), may_be_same) {
+            continue;
+        }
+
         let mut loss = lost_mount(before, after);
         if is_main {
             advise_migration(&mut loss, old, new);
@@ -258,9 +255,9 @@ fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'
         return None;
     }
 
-    // A directory without a location is on no mount. A location with a variable can't be compared.
+    // A directory without a location is on no mount.
     let (reason, help) = match (old_directory.location(), new_directory.location()) {
-        (Some(old), _) if old.contains('$') => return None,
+        (Some(old), Some(new)) if may_be_same_path(&old, &new) => return None,
         (None, _) => (
             ": the data is in the old task, and the new mount is empty".to_owned(),
             format!(

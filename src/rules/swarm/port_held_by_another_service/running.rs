@@ -42,7 +42,7 @@ pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut Rule
             .draft()
             .with_failure_scope(FailureScope::Deploy)
             .assuming_if(change.may_fail(), Assumption::Likely)
-            .report(span, message);
+            .report_known_part(span, message);
         finding.service.clone_from(&change.key);
         finding.help("publish a different port\nor free the port in an earlier deploy");
 

@@ -1,0 +1,124 @@
+//! The ports whose published numbers only the deploy knows, such as `${PORT}:80`.
+//!
+//! The specs omit them, because a stand-in number could conflict by chance. But a variable has one value in a deploy, so
+//! two ports with the same text do conflict. In another stack, the same name can have another value.
+
+use std::collections::BTreeMap;
+
+use crate::source::{Named, SourceMapping, ValueLocation};
+use crate::stack::fact::Other;
+use crate::stack::field::FieldValue;
+use crate::stack::model::{Port, text};
+use crate::stack::refused::Refused;
+use crate::stack::{Service, Stack};
+
+/// The number that stands for an unknown one in [`Refused::PortTaken`]. A real port 0 never conflicts.
+pub const UNKNOWN_NUMBER: u32 = 0;
+
+/// A port of which only the published number is unknown.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct VariablePort<'a> {
+    /// The published number as it is written, such as `${PORT}` or `80${INDEX}`.
+    pub published: &'a str,
+    pub transport: &'static str,
+    pub is_ingress: bool,
+    place: ValueLocation,
+}
+
+impl<'a> VariablePort<'a> {
+    /// Returns such ports of a service.
+    pub(crate) fn all(service: &Service, stack: &'a Stack) -> Vec<Self> {
+        service.ports.iter().filter_map(|it| Self::of(it, stack)).collect()
+    }
+
+    fn of(port: &Port, stack: &'a Stack) -> Option<Self> {
+        let FieldValue::Unknown(place) = FieldValue::of(&port.published) else { return None };
+        let written = stack.unknown_values.text(place)?;
+        let published = if port.short { written.rsplit(':').nth(1)? } else { written };
+
+        // With an empty value, Swarm picks a free port. A template can give a placeholder another value at each place.
+        let mut uses = stack.variables.iter().filter(|it| it.place.span == place.span);
+        let may_differ = uses.any(|it| it.has_default) || stack.unknown.is_template;
+        let is_rest_known =
+            [&port.protocol, &port.mode].iter().all(|it| !FieldValue::of(*it).is_unknown());
+        (is_rest_known && !may_differ && stack.unknown_values.names.occur_in(published)).then(
+            || Self {
+                published,
+                transport: port.transport(),
+                is_ingress: text(port.mode.as_ref()) != "host",
+                // A refusal of it holds for any port number.
+                place: ValueLocation {
+                    written: SourceMapping::Interpolated { unset: false },
+                    ..place
+                },
+            },
+        )
+    }
+
+    fn has_number_of(&self, other: &Self) -> bool {
+        (self.published, self.transport) == (other.published, other.transport)
+    }
+
+    /// Whether two services cannot publish both. Two ports in host mode do not conflict.
+    pub(crate) fn conflicts_with(&self, other: &Self) -> bool {
+        self.has_number_of(other) && (self.is_ingress || other.is_ingress)
+    }
+}
+
+/// A reason for which the manager refuses a [`VariablePort`], whatever its number is.
+pub(crate) struct PortRefusal<'a> {
+    /// The key of the service.
+    pub service: &'a str,
+    pub place: ValueLocation,
+    pub reason: Refused,
+    /// The port that it conflicts with.
+    pub other: Option<Other>,
+}
+
+/// Returns the refusals of the variable ports of a stack. `name_of` gives the name of a service in the swarm.
+pub(crate) fn refusals<'a>(
+    stack: &'a Stack,
+    name_of: impl Fn(&str) -> Option<String>,
+) -> Vec<PortRefusal<'a>> {
+    if stack.unknown_values.names.is_empty() {
+        return Vec::new();
+    }
+
+    let mut earlier: BTreeMap<_, Vec<(&Named<Service>, VariablePort)>> = BTreeMap::new();
+    let mut found = Vec::new();
+    for service in &stack.services {
+        for port in VariablePort::all(service, stack) {
+            let same = earlier.entry((port.published, port.transport)).or_default();
+            if let Some((reason, other)) = refusal(service, &port, same, &name_of) {
+                found.push(PortRefusal {
+                    service: &service.name.value,
+                    place: port.place,
+                    reason,
+                    other,
+                });
+            }
+            same.push((service, port));
+        }
+    }
+    found
+}
+
+/// Returns why the manager refuses a `port` of a `service`, given the earlier ports with the `same` number.
+fn refusal(
+    service: &Named<Service>,
+    port: &VariablePort,
+    same: &[(&Named<Service>, VariablePort)],
+    name_of: impl Fn(&str) -> Option<String>,
+) -> Option<(Refused, Option<Other>)> {
+    if port.is_ingress && service.endpoint_mode().is(|it| it == "dnsrr") {
+        return Some((Refused::MeshPortWithDnsrr, None));
+    }
+    if let Some((_, own)) = same.last().filter(|(it, _)| it.name.value == service.name.value) {
+        return Some((Refused::DuplicatePort, Some(Other { span: own.place.span, service: None })));
+    }
+
+    let (holder, held) = same.iter().find(|(_, it)| it.conflicts_with(port))?;
+    let by = name_of(&holder.name.value)?;
+    let reason = Refused::PortTaken { port: UNKNOWN_NUMBER, by, is_mesh: held.is_ingress };
+    Some((reason, Some(Other { span: held.place.span, service: Some(holder.name.value.clone()) })))
+}
