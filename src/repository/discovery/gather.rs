@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use swarm_plan_core::stack::loader::VariableLoss;
+
 use crate::deploy_tools::DeployMethod;
 use crate::repository::discovery::deployment::{Origin, StackDefinition};
 use crate::repository::discovery::file_matching::DiscoveryFiles;
@@ -33,7 +35,10 @@ pub(super) fn complete(
     with_examples: &BTreeSet<&str>,
     stack: &mut StackDefinition,
 ) {
-    add_dot_env(world.tree, with_examples, stack);
+    // If the deploy is known not to load its `.env`, an example of that file says nothing about its variables.
+    if method.lost_variables.iter().all(|it| it.cause != VariableLoss::OnlyInWrittenDotenv) {
+        add_dot_env(world.tree, with_examples, stack);
+    }
     settle_given_variables(world, stack);
 
     let missing = missing_files(world, stack, method).into_iter();
