@@ -18,6 +18,11 @@ const DISCOVERY_STAYS_ON: &str = "\
 
 const EXAMPLE: [&str; 2] = [r#"name = "shop""#, r#"files = ["stack.yml", "stack.prod.yml"]"#];
 
+/// Whether a line is one of the instructions above the list. They are about all entries, and not about the first.
+pub(in crate::cli) fn is_instruction(line: &str) -> bool {
+    [HEAD, DISCOVERY_STAYS_ON].iter().any(|it| it.trim_end() == line)
+}
+
 /// The stacks for the settings in the absolute `folder`.
 pub(super) struct StackList<'a> {
     pub project: &'a Project,

@@ -2,6 +2,8 @@
 
 use toml_edit::{Array, ArrayOfTables, DocumentMut, InlineTable, Item, RawString, Table, Value};
 
+use crate::cli::settings_edit::comments;
+
 /// The length above which a list gets a line for each item.
 const MAX_LIST_WIDTH: usize = 64;
 
@@ -92,17 +94,25 @@ fn raw_text(raw: Option<&RawString>) -> String {
     raw.and_then(RawString::as_str).unwrap_or_default().to_owned()
 }
 
-/// Removes a `[[stacks]]` table with the comment directly above it. Comments that a blank line sets apart stay.
+/// Removes a `[[stacks]]` table with the comment that describes it. All other lines stay.
 fn remove_table(document: &mut DocumentMut, index: usize) -> Option<String> {
     /// Marks the place of the table in the text. TOML allows this character nowhere.
     const PLACE: &str = "#\0\n";
 
     let table = document["stacks"].as_array_of_tables_mut()?.get_mut(index)?;
     let above = raw_text(table.decor().prefix());
-    let is_own = |line: &&str| line.trim_start().starts_with('#') && !line.starts_with("#:");
-    let own_length: usize =
-        above.split_inclusive('\n').rev().take_while(is_own).map(str::len).sum();
-    let (kept, own_comment) = above.split_at(above.len() - own_length);
+    let (kept, own_comment) = comments::split_description(&above);
+
+    let mut kept = kept.to_owned();
+    // An entry that is commented out can also stand above a part such as `[stacks.variables]`.
+    for part in table.iter_mut().filter_map(|(_, it)| it.as_table_mut()) {
+        let above = raw_text(part.decor().prefix());
+        let (others, own) = comments::split_description(&above);
+        if others.contains('#') {
+            kept.push_str(others);
+            part.decor_mut().set_prefix(own);
+        }
+    }
 
     let mut removed = table.clone();
     removed.decor_mut().set_prefix(own_comment);
@@ -112,25 +122,40 @@ fn remove_table(document: &mut DocumentMut, index: usize) -> Option<String> {
 
     let text = document.to_string();
     let (before, after) = text.split_at_checked(place)?;
-    let before = format!("{before}{kept}");
-    let text = match (before.trim_end(), after.trim_start()) {
-        ("", after) => after.to_owned(),
-        (before, "") => format!("{before}\n"),
-        (before, after) => format!("{before}\n\n{after}"),
-    };
-    *document = text.parse().ok()?;
+    *document = joined(&format!("{before}{kept}"), after).parse().ok()?;
 
     let mut alone = DocumentMut::new();
     alone.insert("stacks", ArrayOfTables::from_iter([removed]).into());
     Some(alone.to_string())
 }
 
-/// Removes an item of an inline list. The comment at the end of a line belongs to the next item in the document.
+/// Joins the text before and after a removed table, so that the blank lines around it don't add up.
+fn joined(before: &str, after: &str) -> String {
+    let blank_lines = after.split_inclusive('\n').take_while(|it| it.trim().is_empty());
+    let rest = &after[blank_lines.map(str::len).sum()..];
+    let ends_with_blank_line = before.lines().next_back().is_none_or(|it| it.trim().is_empty());
+
+    match (before.trim_end(), rest) {
+        ("", rest) => rest.to_owned(),
+        (before, "") => format!("{before}\n"),
+        _ if ends_with_blank_line => format!("{before}{rest}"),
+        _ => format!("{before}{after}"),
+    }
+}
+
+/// Removes an item of an inline list, with the comment that describes it. In the document, the comment at the end of a
+/// line belongs to the next item.
 fn remove_item(list: &mut Array, index: usize) -> Option<String> {
     let item = list.get(index)?.clone();
     list.remove(index);
 
-    let before = raw_text(item.decor().prefix());
+    let prefix = raw_text(item.decor().prefix());
+    let (previous_line, above) =
+        prefix.split_at(prefix.find('\n').map_or(prefix.len(), |it| it + 1));
+    let (kept, own_comment) = comments::split_description(above);
+    let indentation = above.rsplit('\n').next().unwrap_or_default();
+    let before = format!("{previous_line}{kept}{indentation}");
+
     let after = match list.get(index) {
         Some(next) => raw_text(next.decor().prefix()),
         None => raw_text(item.decor().suffix()) + &raw_text(Some(list.trailing())),
@@ -146,5 +171,7 @@ fn remove_item(list: &mut Array, index: usize) -> Option<String> {
         Some(next) => next.decor_mut().set_prefix(joined),
         None => list.set_trailing(joined),
     }
-    Some(item.decorated("", "").to_string())
+    let own_lines = own_comment.lines().map(str::trim).filter(|it| !it.is_empty());
+    let item = item.decorated("", "").to_string();
+    Some(own_lines.chain([item.as_str()]).collect::<Vec<_>>().join("\n"))
 }

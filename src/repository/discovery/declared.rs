@@ -87,7 +87,7 @@ impl StackDeclarations {
     }
 
     /// Whether `include` matches a file.
-    pub(super) fn include(&self, file: &str) -> bool {
+    pub(crate) fn include(&self, file: &str) -> bool {
         self.all().any(|it| it.matches(&it.configuration.file.settings.include, file))
     }
 

@@ -1,5 +1,7 @@
 //! `swarm-plan remove`: deletes the entry of a stack from `swarm-plan.toml`, or excludes a file there.
 
+mod no_effect;
+
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -17,7 +19,6 @@ use crate::cli::terminal::Terminal;
 use crate::deploy::{self, full_path, relativize_path};
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::repository::discovery::{Origin, Project, SettingsFile, StackDefinition, name_of};
-use crate::repository::disk;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -231,10 +232,7 @@ fn exclude(
     let is_affected = |file: &String| before.path(file).starts_with(&path);
     let affected: Vec<_> =
         before.stacks.iter().filter(|it| it.files.iter().any(is_affected)).collect();
-    let is_known = !affected.is_empty() || before.left_out.iter().any(|it| is_affected(&it.path));
-    if !is_known && !metadata.is_dir() && !disk::is_yaml(&path) {
-        return Err(Error::usage(format!("{} is not a stack file", path_for_display(typed))));
-    }
+    no_effect::refuse_other_files(typed, &path, before)?;
 
     let pattern = globset::escape(&written) + if metadata.is_dir() { "/**" } else { "" };
     let is_excluded = before.declarations.exclude(&before.relative(&path));
@@ -248,6 +246,7 @@ fn exclude(
 
     let mut later = OpenProjects::with_settings(&document.text(), document.folder(), global)?;
     let after = &*later.project_containing(directory, SearchDepth::Whole)?;
+    no_effect::refuse_if_still_checked(typed, &path, after)?;
     let consequences: IndexSet<_> = affected.iter().map(|it| fate(it, before, after)).collect();
     let excerpt = format!("exclude = {}", layout::wrapped(added.iter().collect()));
     let change = Some((Change::ExcludesFile, excerpt));
