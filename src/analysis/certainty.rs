@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use rustc_hash::{FxHashMap, FxHashSet};
+use rustc_hash::FxHashSet;
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::env_placeholders::UnresolvedStep;
 use swarm_plan_core::stack::problem::FileStep;
@@ -11,6 +11,7 @@ use swarm_plan_core::stack::unknown::PartialStack;
 use swarm_plan_core::stack::{Object, Problem, Stack, StackProblemDetails, Step, VariableUse};
 use swarm_plan_core::yaml::Node;
 
+use crate::analysis::lasting_problems;
 use crate::deploy_tools::shell_file::env_assignment;
 use crate::models::subject::FindingSubject;
 use crate::rules;
@@ -27,9 +28,8 @@ pub(super) struct Uncertainty<'a> {
     sources: &'a Sources,
     /// The uses of variables with an unknown or assumed value, sorted by the span of their strings.
     uses: Vec<&'a VariableUse>,
-    /// The spans of the problems from the loader and the converter, and whether each file has the
-    /// problem by itself, before the files are merged.
-    problems: FxHashMap<Span, bool>,
+    /// The spans of the problems that no other file can repair.
+    faults_of_files: FxHashSet<Span>,
     /// The spans of the problems that no step of the deploy repairs. Empty if it has no such step.
     typos: FxHashSet<Span>,
 }
@@ -38,8 +38,8 @@ impl<'a> Uncertainty<'a> {
     /// Builds three indexes of a stack, in which `add_assumptions` looks up the span of each finding to see what it
     /// assumes.
     ///
-    /// `uses` has the variables to which the real deploy might give another value. `problems` says which problems no
-    /// further stack file can repair. `typos` has the problems that a step of the deploy, such as `sed`, is unlikely to
+    /// `uses` has the variables to which the real deploy might give another value. `faults_of_files` has the problems
+    /// that no further stack file can repair. `typos` has those that a step of the deploy, such as `sed`, is unlikely to
     /// repair.
     pub(super) fn new(stack: &'a Stack, sources: &'a Sources) -> Self {
         // A use is uncertain if its string has an unknown value. If the deploy may export variables that we do not see,
@@ -60,16 +60,14 @@ impl<'a> Uncertainty<'a> {
         // `uses_at` does a binary search.
         uses.sort_by_key(|it| it.place.span);
 
-        // For the span of each problem, record whether Docker rejects that one file before it merges any others.
-        let mut problems = FxHashMap::default();
-        for problem in &stack.problems {
-            // `Step::Image` is the first step after the merge. A key that only Compose understands does not count,
-            // because Compose may be the tool that merges the files.
-            let fails_before_merge =
-                problem.refusal.as_ref().is_some_and(|it| it.step < Step::Image)
-                    && !rules::is_compose_only(problem);
-            *problems.entry(problem.span).or_default() |= fails_before_merge;
-        }
+        // `Step::Image` is the first step after the merge. A key that only Compose understands does not count, because
+        // Compose may be the tool that merges the files.
+        let before_merge = stack.problems.iter().filter(|problem| {
+            problem.refusal.as_ref().is_some_and(|it| it.step < Step::Image)
+                && !rules::is_compose_only(problem)
+        });
+        let faults = before_merge.chain(lasting_problems::find(stack, sources));
+        let faults_of_files = faults.map(|it| it.span).collect();
 
         // A step such as `sed` can fill in an invalid value, but is hardly there to correct a misspelled key.
         let mut typos = FxHashSet::default();
@@ -85,7 +83,7 @@ impl<'a> Uncertainty<'a> {
             }
         }
 
-        Self { stack, sources, uses, problems, typos }
+        Self { stack, sources, uses, faults_of_files, typos }
     }
 
     /// Adds to each finding what it assumes, and removes the fixes that could be wrong.
@@ -265,7 +263,6 @@ impl<'a> Uncertainty<'a> {
 
         // The remaining assumptions are about the other files of a partial stack.
         let partial = self.stack.unknown.partial.as_ref()?;
-        // Docker rejects this file before it merges any, so no other file can help.
         if self.is_fault_of_file(span) {
             return None;
         }
@@ -333,8 +330,8 @@ impl<'a> Uncertainty<'a> {
     }
 
     /// Returns whether Docker refuses one file at this span, whatever the other files contain.
-    fn is_fault_of_file(&self, span: Span) -> bool {
-        self.problems.get(&span).copied().unwrap_or_default()
+    pub(super) fn is_fault_of_file(&self, span: Span) -> bool {
+        self.faults_of_files.contains(&span)
     }
 
     /// Returns whether a span overlaps the `version` of a stack file.

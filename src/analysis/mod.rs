@@ -31,6 +31,7 @@ mod identify;
 mod indentation;
 pub(crate) mod inventory;
 pub(crate) mod judge;
+mod lasting_problems;
 pub(crate) mod manual_changes;
 pub(crate) mod match_findings;
 pub(crate) mod merge_by_cause;

@@ -327,9 +327,10 @@ fn certain_verdict(
         }
     }
 
-    // In a partial stack, an error only counts if Docker finds it before it merges the files, which is before
-    // `Step::Image`. The files that we have not seen could repair any later one.
-    stack::verdict(certain).filter(|it| !is_partial || it.step < Step::Image)
+    // In a partial stack, an error only counts if the files that we have not seen cannot repair it.
+    stack::verdict(
+        certain.into_iter().filter(|it| !is_partial || uncertainty.is_fault_of_file(it.span)),
+    )
 }
 
 /// Adds what rules need to know besides the stack files: the files that they name, and the rest of the deploy.

@@ -23,6 +23,7 @@ pub(crate) mod shell_file;
 mod source_code;
 mod table;
 pub(crate) mod template;
+pub(crate) mod template_blocks;
 mod tool_files;
 pub(crate) mod tree;
 
