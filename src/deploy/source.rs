@@ -11,7 +11,7 @@ use crate::analysis::settings::RenderingSettings;
 use crate::deploy_tools::{DeployMethod, Tool};
 use crate::repository::discovery::{
     DeployEvidence, DeployId, DeployRoute, DeployedNames, Origin, Project, ProjectSettings,
-    Qualifier, ScriptReads, StackDefinition, path,
+    Qualifier, RepositoryOverview, StackDefinition, path,
 };
 use crate::repository::disk;
 
@@ -49,8 +49,12 @@ pub(crate) struct DeploySource {
     pub method: DeployMethod,
     /// The ways in which the repository deploys the stack.
     pub routes: Vec<DeployRoute>,
-    /// The files that the scripts of its repository read.
-    pub script_reads: Arc<ScriptReads>,
+    /// The files of its repository, and those that the scripts read.
+    pub overview: Arc<RepositoryOverview>,
+    /// Whether the search has found other stacks too.
+    pub has_other_stacks: bool,
+    /// Whether `deployed-with` in its entry would remove the doubts about what Docker gets.
+    pub is_settled_by_tool: bool,
     /// The names of all stacks of its repository.
     pub repository_names: Arc<DeployedNames>,
     /// The names of the files in which it is saved on its way to Docker.
@@ -114,7 +118,9 @@ impl DeploySource {
             root: project.root.clone(),
             method: facts.method,
             routes: facts.routes,
-            script_reads: Arc::clone(&project.overview.script_reads),
+            overview: Arc::clone(&project.overview),
+            has_other_stacks: project.stacks.len() > 1,
+            is_settled_by_tool: facts.is_settled_by_tool,
             repository_names: Arc::clone(&project.names),
             saved_as: facts.saved_as,
             evidence: facts.evidence,

@@ -5,6 +5,7 @@
 use std::path::Path;
 
 use swarm_plan_core::source::{Files, Sources};
+use swarm_plan_core::stack::unknown::Doubt;
 
 use crate::deploy::StackDeploy;
 use crate::deploy_tools::command::SuggestedCommand;
@@ -13,6 +14,7 @@ use crate::repository::discovery::{
     Completeness, DeployEvidence, Origin, looks_like_mark, path, suspected_marks, with_base,
 };
 use crate::repository::disk::Disk;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::framework::rule::{FailureScope, Group};
@@ -78,10 +80,8 @@ impl SuppliedInput {
         let source = &deploy.source;
         let name = source.name.as_deref().filter(|_| !deploy.is_name_inferred());
         match &source.files[..] {
-            // Its env files tell an entry from that of another environment.
-            files if matches!(source.origin, Some(Origin::Settings { .. })) => {
-                let command = SuggestedCommand::local("swarm-plan add").stack_files(files);
-                command.env_files(&source.env_files).arguments(name)
+            _ if matches!(source.origin, Some(Origin::Settings { .. })) => {
+                deploy.command_for_entry().arguments(name)
             }
             // With placeholders, a file cannot be parsed, and only seems to lack images.
             [file] if self != Self::Placeholder => {
@@ -94,6 +94,38 @@ impl SuppliedInput {
             }
             files => SuggestedCommand::add_stack(files, name),
         }
+    }
+}
+
+impl StackDeploy {
+    /// Returns the command that states the tool of a listed stack, if that would make an error of one of its `findings`.
+    pub(crate) fn command_to_raise<'f>(
+        &self,
+        mut findings: impl Iterator<Item = &'f TrackedFinding>,
+    ) -> Option<SuggestedCommand> {
+        let source = &self.source;
+        let doubt = source.unknown.doubt.as_ref().map(Doubt::reason);
+        let is_doubt = |assumption: &Assumption| match assumption {
+            Assumption::NotRepairedBy(_) => true,
+            Assumption::WholeStack { reason, .. } => Some(reason) == doubt.as_ref(),
+            _ => false,
+        };
+        // A finding records these assumptions only if they have lowered it.
+        let is_lowered = |finding: &TrackedFinding| {
+            finding.severity == Severity::Warning && finding.assumptions.iter().any(is_doubt)
+        };
+
+        (source.is_settled_by_tool && findings.any(is_lowered)).then(|| {
+            let command = self.command_for_entry();
+            command.option("--deployed-with", source.method.tool().name()).arguments(&source.name)
+        })
+    }
+
+    /// Returns the start of a `swarm-plan add` for the entry of a listed stack. Its env files tell it from the entry of
+    /// another environment.
+    fn command_for_entry(&self) -> SuggestedCommand {
+        let command = SuggestedCommand::local("swarm-plan add").stack_files(&self.source.files);
+        command.env_files(&self.source.env_files)
     }
 }
 

@@ -107,8 +107,11 @@ pub(super) fn comparable(deploy: StackDeploy, later: &DeployInputs) -> StackDepl
 
 /// Returns the absolute paths of the files from which discovery learns how a stack is deployed and checked.
 pub(super) fn deploy_files(deploy: &StackDeploy) -> BTreeSet<PathBuf> {
-    let of_runs =
-        deploy.source.routes.iter().flat_map(|it| deploy.source.script_reads.of_run(&it.run));
+    let of_runs = deploy
+        .source
+        .routes
+        .iter()
+        .flat_map(|it| deploy.source.overview.script_reads.of_run(&it.run));
     let of_scripts =
         of_runs.chain(deploy.script()).chain(deploy.source.method.values_file.as_deref());
     let others =

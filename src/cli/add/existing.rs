@@ -2,14 +2,17 @@
 //! be right, or leaves them all alone.
 
 use std::cmp::Reverse;
-use std::path::PathBuf;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
 
 use crate::cli::add::draft::Draft;
 use crate::cli::add::trial::try_with;
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
+use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::settings_edit::SettingsDocument;
 use crate::cli::settings_entry::SettingsEntry;
+use crate::repository::disk::Disk;
 
 /// The stack that the command line describes. Its paths are absolute.
 pub(super) struct WantedStack<'a> {
@@ -24,10 +27,13 @@ impl WantedStack<'_> {
         &self,
         document: SettingsDocument,
         entries: &[SettingsEntry],
+        projects: &mut OpenProjects,
         global: &GlobalArgs,
     ) -> Result<Draft, Error> {
         let mut namesakes = entries.to_vec();
-        namesakes.retain(|it| it.name() == self.name && self.may_be_environment_of(*it));
+        namesakes.retain(|it| it.name() == self.name);
+        let gone = GonePaths::of(&namesakes, document.folder(), projects)?;
+        namesakes.retain(|it| self.may_be_environment_of(*it, &gone));
         // Of the entries for staging and production, the one with more of the new files is meant.
         namesakes.sort_by_key(|entry| {
             let shared = entry.files().iter().filter(|it| self.files.contains(it)).count();
@@ -36,9 +42,9 @@ impl WantedStack<'_> {
 
         for entry in namesakes {
             let old = Draft::of_entry(document.clone(), entry.index);
-            let new = self.with_own_paths(old.clone(), entry)?;
+            let new = self.with_own_paths(old.clone(), entry, &gone)?;
             let is_replaced = entry.files() == self.files
-                || !entry.files().iter().all(|it| it.exists())
+                || gone.has_any(&entry.files())
                 || self.completes(entry, &old, &new, global);
             if is_replaced {
                 return Ok(new);
@@ -50,16 +56,18 @@ impl WantedStack<'_> {
     }
 
     /// Whether an entry can be for the same environment. Other env files make another one, unless they are gone.
-    fn may_be_environment_of(&self, entry: SettingsEntry) -> bool {
+    fn may_be_environment_of(&self, entry: SettingsEntry, gone: &GonePaths) -> bool {
         let own = entry.env_files();
-        self.env_files.is_empty()
-            || own.is_empty()
-            || own == self.env_files
-            || lacks_env_file(entry)
+        self.env_files.is_empty() || own.is_empty() || own == self.env_files || gone.has_any(&own)
     }
 
-    /// Replaces the stack files in the `draft` of an `entry` with those of this stack, and also its missing env files.
-    fn with_own_paths(&self, mut draft: Draft, entry: SettingsEntry) -> Result<Draft, Error> {
+    /// Replaces the stack files in the `draft` of an `entry` with those of this stack, and also its env files if one is gone.
+    fn with_own_paths(
+        &self,
+        mut draft: Draft,
+        entry: SettingsEntry,
+        gone: &GonePaths,
+    ) -> Result<Draft, Error> {
         let written = |paths: &[PathBuf]| -> Vec<_> {
             paths.iter().map(|it| draft.document.written_path(it)).collect()
         };
@@ -68,7 +76,7 @@ impl WantedStack<'_> {
         if entry.files() != self.files {
             draft.replace_paths("files", &files)?;
         }
-        if lacks_env_file(entry) && !env_files.is_empty() {
+        if gone.has_any(&entry.env_files()) && !env_files.is_empty() {
             draft.replace_paths("env-files", &env_files)?;
         }
         Ok(draft)
@@ -107,6 +115,33 @@ impl WantedStack<'_> {
     }
 }
 
-fn lacks_env_file(entry: SettingsEntry) -> bool {
-    !entry.env_files().iter().all(|it| it.exists())
+/// The absolute paths of the files that entries list in vain, because they were deleted or renamed.
+///
+/// A file that is merely absent from this clone is not among them, such as a `production.env` that Git ignores.
+struct GonePaths(BTreeSet<PathBuf>);
+
+impl GonePaths {
+    /// `folder` is the absolute directory of the settings that have the `entries`.
+    fn of(
+        entries: &[SettingsEntry],
+        folder: &Path,
+        projects: &mut OpenProjects,
+    ) -> Result<Self, Error> {
+        let mut absent = BTreeSet::new();
+        for entry in entries {
+            let paths = entry.files().into_iter().chain(entry.env_files());
+            absent.extend(paths.filter(|it| !it.exists()));
+        }
+        if absent.is_empty() {
+            return Ok(Self(absent));
+        }
+
+        let project = &*projects.project_containing(folder, SearchDepth::Whole)?;
+        absent.retain(|it| !project.may_get_at_deploy(it, &Disk));
+        Ok(Self(absent))
+    }
+
+    fn has_any(&self, paths: &[PathBuf]) -> bool {
+        paths.iter().any(|it| self.0.contains(it))
+    }
 }

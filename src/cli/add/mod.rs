@@ -108,7 +108,7 @@ pub(super) fn run(
     let settings = projects.settings(&directory)?;
     let entries: Vec<_> = settings.iter().flat_map(|it| SettingsEntry::all(it)).collect();
 
-    let mut draft = stack.draft(document, &entries, global)?;
+    let mut draft = stack.draft(document, &entries, &mut projects, global)?;
     let overruled = add_options(args, &mut draft);
     let completed = candidates::complete(&draft, global)?;
     if completed.draft.is_changed() && !args.dry_run {

@@ -2,13 +2,11 @@
 
 use std::cell::LazyCell;
 use std::cmp::Reverse;
-use std::path::{Path, PathBuf};
-
-use swarm_plan_core::stack::unknown::Doubt;
 
 use crate::cli::args::GlobalArgs;
 use crate::cli::check::arguments::{Arguments, CheckSection};
 use crate::cli::check::checked_stack::CheckedStack;
+use crate::cli::check::wrong_guess;
 use crate::deploy::full_path;
 use crate::deploy::supplied::{SuppliedInput, is_misplaced};
 use crate::masking::mask::stream;
@@ -22,7 +20,7 @@ use crate::rules::{self, id};
 /// Decides which hints about the settings the report should end with, in case we have misunderstood how the `checked`
 /// stacks are deployed.
 ///
-/// - `listing` is a `swarm-plan add` command, and `guessed_file` the file for `swarm-plan remove`.
+/// - `listing` and `raising` are `swarm-plan add` commands, and `guessed_file` the file for `swarm-plan remove`.
 /// - `guessed` has the stacks whose files discovery has guessed.
 /// - `suggests_ignoring` is for a missing file that may exist only where the deploy runs.
 /// - `suggests_rendering` is for a line that Docker rejects, but may be a template, such as `replicas: <count>`.
@@ -42,8 +40,9 @@ pub(super) fn suggest(
     let listings = checked.iter().filter_map(|it| listing(it, args));
     let worst = listings.min_by_key(|it| Reverse(it.severity));
     let listing = worst.map(|it| (it.input, it.command));
-    let guessed_file = guessed_file(checked, args);
-    let mut corrections = Corrections { listing, guessed_file, ..Corrections::default() };
+    let guessed_file = wrong_guess::likeliest(checked, args);
+    let raising = checked.iter().find_map(|it| raising(it, args));
+    let mut corrections = Corrections { listing, raising, guessed_file, ..Corrections::default() };
     for stack in checked {
         let questions = stack.open_questions;
         if shows_guesses && questions.is_guessed && !is_lone_file {
@@ -71,7 +70,7 @@ pub(super) fn suggest(
 }
 
 /// Returns the findings that a setting may answer. A change that adds an error needs a repair instead.
-fn older_findings<'s>(
+pub(super) fn older_findings<'s>(
     stack: &'s CheckedStack,
     args: &Arguments,
 ) -> impl Iterator<Item = &'s TrackedFinding> {
@@ -79,38 +78,10 @@ fn older_findings<'s>(
     stack.marks.iter().map(|it| &it.facts).filter(move |it| !(is_change && it.is_new()))
 }
 
-/// Returns the file for which the report suggests `swarm-plan remove`: a warning or an error can be false if only a
-/// guess takes its file for a stack. Of several such stacks, this is the one with the worst finding.
-fn guessed_file(checked: &[CheckedStack], args: &Arguments) -> Option<PathBuf> {
-    let mut candidates = Vec::new();
-    for stack in checked {
-        let Some(deploy) = stack.correctable.as_ref().filter(|it| it.is_guessed()) else {
-            continue;
-        };
-        // A file that a script turns into the deployed one is certainly used.
-        let unknown = &deploy.source.unknown;
-        if !unknown.steps.is_empty() || matches!(unknown.doubt, Some(Doubt::GeneratedCopy(_))) {
-            continue;
-        }
-
-        let worst = older_findings(stack, args).map(|it| it.severity).max();
-        if let Some(severity) = worst.filter(|it| *it >= Severity::Warning)
-            && let Some(file) = deploy.source.files.last()
-        {
-            candidates.push((severity, file));
-        }
-    }
-
-    // A file that is named for Swarm is less likely to be a wrong guess.
-    let likeliest = candidates
-        .into_iter()
-        .min_by_key(|&(severity, file)| (Reverse(severity), is_named_for_swarm(file)));
-    likeliest.map(|(_, file)| file.clone())
-}
-
-fn is_named_for_swarm(file: &Path) -> bool {
-    let name = file.file_name().unwrap_or_default().to_string_lossy();
-    name.contains("stack") || name.contains("swarm")
+/// Returns the `swarm-plan add` command that makes errors of a stack's warnings, if only a doubt has lowered them.
+fn raising(stack: &CheckedStack, args: &Arguments) -> Option<String> {
+    let command = stack.correctable.as_ref()?.command_to_raise(older_findings(stack, args))?;
+    Some(command.to_string())
 }
 
 /// A suggestion to tell `swarm-plan add` that the deploy supplies something that a finding misses.

@@ -23,6 +23,7 @@ mod process;
 mod push;
 mod repeated_options;
 mod stack_selection;
+mod wrong_guess;
 
 pub(super) use arguments::Arguments;
 pub(super) use left_out::{is_worth_naming, no_stacks, not_checked as skipped_files};

@@ -14,7 +14,9 @@ pub(crate) struct Corrections {
     pub guessed: Vec<String>,
     /// What the deploy of a stack with errors might supply, and the `swarm-plan add` that says so.
     pub listing: Option<(SuppliedInput, String)>,
-    /// A file with errors or warnings that is only guessed to be deployed.
+    /// The `swarm-plan add` that states the tool of a listed stack, whose errors are lowered without it.
+    pub raising: Option<String>,
+    /// A file with errors or warnings that may have been mistaken for a stack.
     pub guessed_file: Option<PathBuf>,
     /// Whether Docker refuses a stack whose deploy was not read, and so might render it.
     pub suggests_rendering: bool,
@@ -32,9 +34,20 @@ impl Corrections {
         let doubts = [(self.suggests_rendering, RENDERING), (self.suggests_ignoring, IGNORING)];
         let doubts = doubts.iter().filter(|(applies, _)| *applies).map(|(_, it)| (*it).to_owned());
         let doubts = doubts.reduce(|all, it| format!("{all} {it}"));
-        let sentences =
-            [self.inferred_names(), self.advice_to_list().or(doubts), self.advice_to_remove()];
+        let sentences = [
+            self.inferred_names(),
+            self.advice_to_list().or(doubts),
+            self.advice_to_raise(),
+            self.advice_to_remove(),
+        ];
         sentences.into_iter().flatten().collect()
+    }
+
+    fn advice_to_raise(&self) -> Option<String> {
+        let command = escape_control_chars(self.raising.as_ref()?);
+        Some(format!(
+            "If Docker gets the files unchanged, run `{command}` to report what it rejects as errors."
+        ))
     }
 
     fn advice_to_remove(&self) -> Option<String> {

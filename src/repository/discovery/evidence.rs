@@ -225,5 +225,6 @@ fn merge(kept: &mut DiscoveredStack, other: DiscoveredStack) {
     kept.facts.routes.extend(facts.routes);
     // `partial` says why the files are only a part of the stack. If one command deploys just these, they are a whole
     // one.
+    kept.facts.lacks_only_optional_files |= facts.lacks_only_optional_files;
     kept.facts.unknown.partial = facts.unknown.partial.and(kept.facts.unknown.partial.take());
 }

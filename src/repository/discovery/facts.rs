@@ -33,6 +33,12 @@ pub(crate) struct DeployFacts {
     pub(crate) comment: Option<usize>,
     /// The unknown inputs of the deploy. Empty for an entry without a command, unless discovery is off.
     pub(crate) unknown: UnknownDeployInputs,
+    /// Whether the deploy merges the files that the repository lacks only if they exist.
+    pub(super) lacks_only_optional_files: bool,
+    /// Whether its `unknown.steps` are those of a command that is only guessed to deploy these files.
+    pub(super) has_guessed_steps: bool,
+    /// For a stack of the settings, whether `deployed-with` would remove the doubts about what Docker gets.
+    pub(crate) is_settled_by_tool: bool,
     /// The tool, its flags and the variables that it sets.
     pub(crate) method: DeployMethod,
     /// The ways in which the stack is deployed. Empty if no deploy was found.

@@ -42,7 +42,8 @@ pub(super) fn complete(
     settle_given_variables(world, stack);
 
     let missing = missing_files(world, stack, method).into_iter();
-    stack.made = missing.filter(|it| writes::is_written(world, writes, it)).collect();
+    stack.made =
+        missing.filter(|it| writes::is_written(world, writes, it, &stack.files[0])).collect();
 }
 
 /// Gives a guessed stack the `.env` of its directory or of the root. An example without a `.env` means that

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use swarm_plan_core::stack::unknown::{Doubt, UnknownDeployInputs};
+use swarm_plan_core::stack::unknown::{Doubt, PartialStack, UnknownDeployInputs};
 
 use crate::deploy_tools::command::SwarmSelection;
 use crate::deploy_tools::{DeployMethod, Tool};
@@ -303,6 +303,11 @@ fn with_command(entry: &DiscoveredStack, command: &DiscoveredStack) -> Discovere
         deploy.facts.sourced.clone_from(&command.stack.env_files);
     }
 
+    // The entry says that the stack is deployed without the override that a developer may have.
+    if command.facts.lacks_only_optional_files {
+        unknown.partial.take_if(|it| matches!(it, PartialStack::MissingFile(_)));
+    }
+
     if entry.states_tool() {
         // The owner has said what gets the files, so it doesn't matter that a script could not be followed.
         unknown.doubt.take_if(|it| it.script().is_some());
@@ -312,6 +317,11 @@ fn with_command(entry: &DiscoveredStack, command: &DiscoveredStack) -> Discovere
     let has_rewriter =
         entry.facts.entry.as_ref().is_some_and(|it| it.deploy.rewritten_by.is_some());
     unknown.is_undeployed &= !has_rewriter;
+
+    let is_unfollowed = unknown.doubt.as_ref().is_some_and(|it| it.script().is_some());
+    let has_only_guesses =
+        command.facts.has_guessed_steps || is_unfollowed && unknown.steps.is_empty();
+    deploy.facts.is_settled_by_tool = has_only_guesses && !has_rewriter;
     deploy
 }
 

@@ -55,6 +55,7 @@ impl KnownCommands<'_, '_> {
                 if entry.states_tool() {
                     deploy.facts.unknown.steps.clear();
                 }
+                deploy.facts.has_guessed_steps = !deploy.facts.unknown.steps.is_empty();
                 deploy
             });
             let deployed =

@@ -47,8 +47,10 @@ mod listed_commands;
 mod local_twins;
 mod locate;
 mod marks;
+mod mentions;
 mod missing_files;
 mod neighbors;
+mod optional_files;
 mod overview;
 mod parts;
 pub(crate) mod path;
@@ -101,9 +103,9 @@ pub(crate) use marks::{looks_like_mark, suspected_marks, template_marks};
 pub(crate) use missing_files::AbsentFile;
 pub use neighbors::{Home, deployed_by, neighbors};
 pub(crate) use neighbors::{NeighborCandidate, ingress_ports, related_stacks};
-pub(crate) use overview::{DeployGap, RepositoryOverview, ScriptReads};
+pub(crate) use overview::{DeployGap, RepositoryOverview};
 pub use project::{Failure, Project, root_of};
-pub(crate) use purpose::is_retired;
+pub(crate) use purpose::{is_retired, is_spare, mentions_swarm};
 pub(crate) use resolve::is_template;
 pub(crate) use route::{DeployRoute, DeploySite};
 pub(crate) use script::make::MakeRule;
@@ -244,6 +246,7 @@ fn discover(
         declarations,
         stacks: &stacks,
         gaps: &gaps,
+        named_files: &facts.named_files,
     };
     let possibly_deployed = results.possibly_deployed(&left_out);
     let with_swarm_keys = results.with_swarm_keys(&left_out);

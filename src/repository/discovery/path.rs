@@ -66,6 +66,16 @@ pub(crate) fn ancestors(folder: &str) -> Vec<String> {
     found
 }
 
+/// Counts the components that two paths have in common at their ends: 2 for `/srv/wiki/a.yml` and `wiki/a.yml`.
+pub(super) fn shared_ending(one: &str, other: &str) -> usize {
+    one.rsplit('/').zip(other.rsplit('/')).take_while(|(one, other)| one == other).count()
+}
+
+/// Like [`shared_ending`], at their starts.
+pub(super) fn shared_start(one: &str, other: &str) -> usize {
+    one.split('/').zip(other.split('/')).take_while(|(one, other)| one == other).count()
+}
+
 /// The start of the paths that `mktemp` prints.
 const TEMPORARY: &str = "/tmp/tmp.";
 

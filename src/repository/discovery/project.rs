@@ -278,6 +278,15 @@ impl Project {
         })
     }
 
+    /// Returns the absolute paths in the `given-files` of all entries.
+    pub(super) fn given_files(&self) -> Vec<PathBuf> {
+        let entries = self.facts.iter().filter_map(|it| it.entry.as_ref());
+        let paths = entries.flat_map(|entry| {
+            entry.deploy.given_files.iter().map(|it| normalize_path(&entry.folder.join(it)))
+        });
+        paths.collect()
+    }
+
     /// Whether only its merge tags suggest that Compose renders a stack.
     pub(crate) fn is_compose_guessed(&self, stack: &StackDefinition) -> bool {
         stack.from == Origin::Look && self.facts(stack).method.is_rendered_by_compose()

@@ -219,6 +219,42 @@ pub(crate) fn is_retired(file: &str) -> bool {
     })
 }
 
+/// Whether the path of a file says that it is for development, a test, an example or a copy.
+///
+/// A word must be the whole name of a directory, or end the name of the file, as in `shop.dev.yml`. Elsewhere it is
+/// often a part of a product's name, as in `local-ai.yml` or `speed-test/stack.yml`.
+pub(crate) fn is_spare(file: &str) -> bool {
+    let is_trial = |word: &String| {
+        matches!(word.as_str(), "test" | "tests" | "testing" | "examples" | "samples" | "fixtures")
+            || stage(word) == Some(Stage::Demo)
+            || means(word, PathWordMeaning::TestSuite)
+    };
+    let says_so = |word: &String| {
+        is_trial(word)
+            || stage(word) == Some(Stage::Development)
+            || means(word, PathWordMeaning::Workstation)
+            || matches!(word.as_str(), "copy" | "debug" | "draft" | "old" | "orig" | "tmp")
+    };
+    let is_spare_directory = |directory: &str| {
+        let own = without_fillers(split_lowercase_words(directory));
+        !own.is_empty() && own.iter().all(says_so)
+    };
+
+    let name = without_fillers(stem_words(file));
+    is_retired(file)
+        || name.last().is_some_and(says_so)
+        || name.first().is_some_and(is_trial)
+        // `db-backup.yml` makes backups, but `db.backup.yml` is one.
+        || path::name(file).contains(".backup.")
+        || path::folder(file).split('/').any(is_spare_directory)
+}
+
+/// Whether the name of a file, or of one of its directories, has "stack" or "swarm".
+pub(crate) fn mentions_swarm(file: &str) -> bool {
+    let words = split_lowercase_words(file);
+    words.iter().any(|it| matches!(it.as_str(), "stack" | "stacks") || it.contains("swarm"))
+}
+
 /// Removes the words that say nothing about a file, such as `stacks`, a year, or `zz` for sorting.
 fn without_fillers(mut words: Vec<String>) -> Vec<String> {
     words.retain(|word| {

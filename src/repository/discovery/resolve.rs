@@ -19,6 +19,7 @@ use crate::repository::discovery::file_matching::{
 use crate::repository::discovery::forgotten_variables::CommandVariables;
 use crate::repository::discovery::heuristics;
 use crate::repository::discovery::locate::{self, TEMPLATES};
+use crate::repository::discovery::optional_files;
 use crate::repository::discovery::path::{self, is_yaml};
 use crate::repository::discovery::placeholder::{self, StringPart};
 use crate::repository::discovery::purpose::is_retired;
@@ -66,6 +67,8 @@ struct Reading {
     doubt: Option<Doubt>,
     /// The first file that does not exist.
     missing: Option<String>,
+    /// The paths of all files that do not exist, other than templates.
+    absent: Vec<String>,
     /// Whether the first file is missing, or one of the files is a template.
     is_unusable: bool,
     /// Whether a program generates the deployed file from `files`.
@@ -164,6 +167,14 @@ impl Resolver<'_, '_> {
             return self.generated(&reading, made, depth + 1);
         }
 
+        // Another script writes this very path, which is better evidence than a file of the same name.
+        if depth < MAX_DEPTH
+            && let Some(made) = self.made_at_same_path(source, &wanted)
+            && let Some(readings) = self.explained_by(&reading, made, depth + 1)
+        {
+            return readings;
+        }
+
         let found = self.stack_files(source, &wanted);
         if !found.is_empty() {
             // A temporary directory may hold the checkout of another repository, which makes this match weak evidence.
@@ -176,16 +187,9 @@ impl Resolver<'_, '_> {
         // The repository lacks the file, but a script may generate it from others.
         if depth < MAX_DEPTH
             && let Some(made) = self.made_by_any_script(source, &wanted)
+            && let Some(readings) = self.explained_by(&reading, made, depth + 1)
         {
-            let readings = self.generated(&reading, made, depth + 1);
-            // Unless the sources add a file, or name a missing one, they explain nothing, and this file counts as
-            // missing.
-            let has_known_source = readings
-                .iter()
-                .any(|it| it.files != reading.files || it.missing != reading.missing);
-            if has_known_source {
-                return readings;
-            }
+            return readings;
         }
 
         // The step that generates the file was not followed, but a template such as `stack.yml.in` shows its content.
@@ -200,7 +204,8 @@ impl Resolver<'_, '_> {
         // Without an overlay, the rest can still be checked as a part of the stack. Without the first file, it
         // can't.
         reading.is_unusable |= reading.files.is_empty();
-        reading.missing.get_or_insert(wanted);
+        reading.missing.get_or_insert_with(|| wanted.clone());
+        reading.absent.push(wanted);
         vec![reading]
     }
 
@@ -433,20 +438,61 @@ impl Resolver<'_, '_> {
         last.filter(|made| has_other_sources(made, &target))
     }
 
-    /// Like [`Self::made_by_own_script`], but searches all scripts, by the name of the file.
+    /// Like [`Self::made_by_own_script`], but searches all scripts for a path in a directory that the repository lacks,
+    /// such as `/srv/wiki/stack.yml`. Of several, the one nearest to the deploying script wins, as in the same role.
+    fn made_at_same_path(&self, source: &ScriptPath, wanted: &str) -> Option<&GeneratedFile> {
+        let target = likely_path(source, wanted);
+        let folder = path::folder(&target);
+        let is_in_checkout = folder.is_empty()
+            || self.world.has_folder(folder)
+            || locate::exact(self.world, source, wanted).is_some();
+        // A variable in the name can select one of many files.
+        if is_in_checkout || !placeholder::is_known(path::name(&target)) {
+            return None;
+        }
+
+        let writes = self.facts.made.iter().filter(|GeneratedFile { file, .. }| {
+            file.path.ends_with(path::name(&target)) && likely_path(file, &file.path) == target
+        });
+        let nearest = writes.max_by_key(|it| path::shared_start(&it.by, &self.deploy.path));
+        nearest.filter(|made| has_other_sources(made, &target))
+    }
+
+    /// Like [`Self::made_by_own_script`], but searches all scripts, by the name of the file. Of several, the path that
+    /// ends most like the wanted one wins.
     fn made_by_any_script(&self, source: &ScriptPath, wanted: &str) -> Option<&GeneratedFile> {
         let target = likely_path(source, wanted);
         let folder = path::folder(&target);
         let name = path::name(wanted);
 
-        let last = self.facts.made.iter().rfind(|made| {
-            made.file.path.ends_with(name)
-                && name.contains('.')
-                && path::name(&made.file.path) == name
-                && !self.is_made_elsewhere(made, folder)
-                && !self.is_copied_elsewhere(made, folder, name)
+        let mut namesakes: Vec<_> = self.facts.made.iter().collect();
+        namesakes.retain(|made| name.contains('.') && path::name(&made.file.path) == name);
+        namesakes.sort_by_cached_key(|GeneratedFile { file, .. }| {
+            path::shared_ending(&likely_path(file, &file.path), &target)
         });
-        last.filter(|made| has_other_sources(made, &target))
+        let best = namesakes.into_iter().rfind(|made| {
+            !self.is_made_elsewhere(made, folder) && !self.is_copied_elsewhere(made, folder, name)
+        });
+        best.filter(|made| {
+            has_other_sources(made, &target) && !self.is_for_other_stack(made, &target)
+        })
+    }
+
+    /// Whether a command deploys a generated file by its whole path, under another name than this command has for its
+    /// `target`. If only `/srv/wiki/stack.yml` is rendered, that says nothing about `/srv/mail/stack.yml`.
+    fn is_for_other_stack(&self, made: &GeneratedFile, target: &str) -> bool {
+        let written = likely_path(&made.file, &made.file.path);
+        let deploys_it = |other: &DeployCommand| {
+            other.files.iter().any(|file| {
+                matches!(file, StackFileArgument::File(it) if likely_path(it, &it.path) == written)
+            })
+        };
+        let mut others = self.facts.deploys.iter().filter(|it| it.name != self.deploy.name);
+        written != target
+            && [written.as_str(), target]
+                .iter()
+                .all(|it| it.starts_with('/') && placeholder::is_known(it))
+            && others.any(deploys_it)
     }
 
     /// Whether another script generates its file in its own directory, and not in `folder`.
@@ -474,6 +520,20 @@ impl Resolver<'_, '_> {
         let limit = if depth > 2 { 1 } else { usize::MAX };
         let versions = self.facts.versions(made, self.deploy).into_iter().take(limit);
         versions.flat_map(|it| self.printed(reading.clone(), it, depth)).collect()
+    }
+
+    /// Like [`Self::generated`], but `None` unless the sources add a file or name a missing one. Otherwise they explain
+    /// nothing.
+    fn explained_by(
+        &self,
+        reading: &Reading,
+        made: &GeneratedFile,
+        depth: usize,
+    ) -> Option<Vec<Reading>> {
+        let readings = self.generated(reading, made, depth);
+        let has_known_source =
+            readings.iter().any(|it| it.files != reading.files || it.missing != reading.missing);
+        has_known_source.then_some(readings)
     }
 
     /// Returns the variables that the files of a reading get, from the deploy and from the commands that render them.
@@ -722,6 +782,10 @@ impl Resolver<'_, '_> {
         let deploy = self.deploy;
         let mut facts = DeployFacts { evidence, ..DeployFacts::default() };
         facts.unknown.partial = self.partial(reading);
+        let is_optional =
+            |it: &String| optional_files::is_optional(self.world, self.facts, deploy, it);
+        facts.lacks_only_optional_files =
+            !reading.absent.is_empty() && reading.absent.iter().all(is_optional);
         facts.unknown.is_substituted = !reading.renderings.is_empty() || reading.doubt.is_some();
         facts.unknown.doubt.clone_from(&reading.doubt);
 

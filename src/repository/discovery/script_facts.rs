@@ -22,7 +22,8 @@ use crate::repository::discovery::route::ConditionBranch;
 use crate::repository::discovery::script::budget::{SEARCH, ScriptBudget};
 use crate::repository::discovery::script::make::ParsedMakefiles;
 use crate::repository::discovery::shell::{
-    ExportedEnvironment, FileEdit, ParsedScripts, ProgramOutput, RunState, ScriptPath, ShellState,
+    ExportedEnvironment, FileEdit, OptionLoops, ParsedScripts, ProgramOutput, RunState, ScriptPath,
+    ShellState,
 };
 use crate::repository::discovery::steps::UnreadStep;
 use crate::repository::discovery::written_dotenv::{DOTENV, UnreadDotenvs};
@@ -66,6 +67,10 @@ pub(super) struct ScriptFacts {
     pub(super) steps: Vec<UnreadStep>,
     /// The `.env` files that runs write and don't read.
     pub(super) dotenvs: UnreadDotenvs,
+    /// How loops over the options of a script are followed.
+    pub(super) option_loops: OptionLoops,
+    /// The files that the deploy commands of shell scripts name, even in a branch that is never reached.
+    pub(super) named_files: Vec<ScriptPath>,
     /// The number of running loops whose list could not be read.
     pub(super) unread_loops: usize,
     /// The logins so far in the file that is being read.
@@ -172,6 +177,8 @@ pub(super) struct GeneratedFile {
     pub(super) from: ProgramOutput,
     /// When the file is written, if a command generates it from other files.
     pub(super) moment: Option<RunMoment>,
+    /// Whether it belongs to the copy of a whole folder. The script doesn't name it, so its name alone proves nothing.
+    pub(super) is_in_copied_folder: bool,
 }
 
 /// A point in a run.
@@ -313,6 +320,7 @@ impl ScriptFacts {
             all.deploys.extend_from_slice(&it.deploys);
             all.made.extend_from_slice(&it.made);
             all.started.extend_from_slice(&it.started);
+            all.named_files.extend_from_slice(&it.named_files);
             all.builds.extend(&it.builds);
             all.edits.extend_from_slice(&it.edits);
             all.steps.extend_from_slice(&it.steps);
@@ -323,6 +331,30 @@ impl ScriptFacts {
 
         all.drop_uncalled();
         all
+    }
+
+    /// Adds the deploys that only a `combined` interpretation of the same script has reached, in which all its options
+    /// were given at once. The paths of the two interpretations exclude each other.
+    pub(super) fn add_other_branches(&mut self, mut combined: Self) {
+        let is_new = |new: &DeployCommand| {
+            let mut on_line =
+                self.deploys.iter().filter(|it| it.path == new.path && it.line == new.line);
+            let has_known_files = new.paths().all(|it| placeholder::is_known(it));
+            !on_line.any(|it| !has_known_files || it.paths().eq(new.paths()))
+        };
+        combined.deploys.retain(is_new);
+        if combined.deploys.is_empty() {
+            return;
+        }
+
+        for deploy in &mut self.deploys {
+            deploy.run_state.take(OptionLoops::CONDITION, false);
+        }
+        self.deploys.append(&mut combined.deploys);
+        self.edits.append(&mut combined.edits);
+        self.steps.append(&mut combined.steps);
+        // The last write of a file wins, and those of the first interpretation have more exact values.
+        self.made.splice(0..0, combined.made);
     }
 
     /// Starts a run. The deploys that follow belong to it.
@@ -525,7 +557,27 @@ impl ScriptFacts {
             self.handed_on.push(from);
         } else if !matches!(file.path.as_str(), "/dev/null" | "" | "&1" | "&2") {
             self.source_names.extend(from.sources.iter().map(|it| path::name(&it.path).to_owned()));
-            self.made.push(GeneratedFile { by: place.path.clone(), file, from, moment: None });
+            self.made.push(GeneratedFile {
+                by: place.path.clone(),
+                file,
+                from,
+                moment: None,
+                is_in_copied_folder: false,
+            });
+        }
+    }
+
+    /// Like [`Self::made`], for a folder that is copied from `source`, or for a part of it.
+    pub(super) fn copied_with_folder(
+        &mut self,
+        place: &ScriptSource,
+        file: ScriptPath,
+        source: ScriptPath,
+    ) {
+        let count = self.made.len();
+        self.made(place, file, ProgramOutput { sources: vec![source], ..ProgramOutput::default() });
+        if let Some(made) = self.made.get_mut(count) {
+            made.is_in_copied_folder = true;
         }
     }
 

@@ -13,6 +13,7 @@ use crate::repository::discovery::heuristics::RepositoryContext;
 use crate::repository::discovery::purpose::{PathWordMeaning, is_retired, means};
 use crate::repository::discovery::role::{is_for_production, is_named_for_swarm, needs_swarm};
 use crate::repository::discovery::services::has_most_services_of;
+use crate::repository::discovery::shell::ScriptPath;
 use crate::repository::discovery::{
     DeployEvidence, DeployGap, ExcludedStackFile, Project, Reason, path, resembles_stack, words,
 };
@@ -74,6 +75,8 @@ pub(super) struct DiscoveryResults<'a, 't> {
     pub(super) declarations: &'a StackDeclarations,
     pub(super) stacks: &'a [DiscoveredStack],
     pub(super) gaps: &'a [DeployGap],
+    /// The files that deploy commands spell out, even in a branch that was not followed.
+    pub(super) named_files: &'a [ScriptPath],
 }
 
 impl DiscoveryResults<'_, '_> {
@@ -148,8 +151,14 @@ impl DiscoveryResults<'_, '_> {
             }
         };
 
+        let named = self.files_of_deploy_commands();
         let weighed = left_out.iter().filter_map(|file| {
-            let weight = if self.is_probably_stack(file) {
+            let is_named = named.contains(&file.path)
+                && matches!(
+                    file.reason,
+                    Reason::Development | Reason::NoSign | Reason::Override | Reason::Sample
+                );
+            let weight = if is_named || self.is_probably_stack(file) {
                 GapWeight::Stack
             } else {
                 may_be_deployed(file).then_some(GapWeight::Usual)?
@@ -157,6 +166,15 @@ impl DiscoveryResults<'_, '_> {
             Some((file.path.clone(), weight))
         });
         weighed.collect()
+    }
+
+    /// Returns the paths of the files of the repository that `named_files` mean.
+    fn files_of_deploy_commands(&self) -> BTreeSet<String> {
+        let existing = |source: &ScriptPath| {
+            let mut paths = source.folders.iter().map(|it| path::join(it, &source.path));
+            paths.find(|it| self.world.tree.has(it))
+        };
+        self.named_files.iter().filter_map(existing).collect()
     }
 
     /// Whether a skipped file is deployed, or has a `deploy` key and is named or placed like the stacks. A mistake such as

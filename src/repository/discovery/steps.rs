@@ -163,6 +163,7 @@ impl<'f> UnreadSteps<'f> {
             let commands = unfollowed.that_might_deploy(&stack.files);
             let all = commands.map(|it| self.before(it, &stack.files, processing));
             facts.unknown.steps = all.take(MAX_GAPS).find(|it| !it.is_empty()).unwrap_or_default();
+            facts.has_guessed_steps = !facts.unknown.steps.is_empty();
         }
     }
 }

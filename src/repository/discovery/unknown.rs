@@ -1,16 +1,16 @@
 //! Collects the evidence for what is unknown about each discovered stack.
 
 use std::cell::OnceCell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::candidates::{Candidates, RepositoryStackFiles};
 use swarm_plan_core::stack::unknown::{Elsewhere, PartialStack, UnknownDeployInputs};
 
 use crate::models::message_format::is_misspelling;
-use crate::repository::discovery::DeployEvidence;
 use crate::repository::discovery::deployment::{
     ExcludedStackFile, Origin, Reason, StackDefinition,
 };
@@ -27,6 +27,7 @@ use crate::repository::discovery::script_facts::ScriptFacts;
 use crate::repository::discovery::script_format::ScriptFormat;
 use crate::repository::discovery::writes;
 use crate::repository::discovery::writes::Rewrites;
+use crate::repository::discovery::{DeployEvidence, Project, Tree};
 
 /// The maximum number of commands whose marks are searched in one stack file.
 const MAX_COMMANDS: usize = 64;
@@ -495,5 +496,24 @@ fn record_namesakes(stacks: &mut [DiscoveredStack]) {
     for DiscoveredStack { stack, facts, .. } in stacks {
         let mut all = stack.name.iter().filter_map(|it| files.get(it)).flatten();
         facts.unknown.namesake = all.find(|it| !stack.files.contains(it)).cloned();
+    }
+}
+
+impl Project {
+    /// Whether a file that is absent from this clone may exist where the stack is deployed. `path` is absolute.
+    pub(crate) fn may_get_at_deploy(&self, path: &Path, files: &(dyn Files + Sync)) -> bool {
+        let tree = Tree::new(self.root.clone(), self.overview.files.clone(), files);
+        let world = DiscoveryFiles::new(&tree, BTreeMap::new(), BTreeMap::new());
+        let elsewhere = Elsewhere {
+            repository: Some(self.root.clone()),
+            created: submodules(&world),
+            given: self.given_files(),
+            ..Elsewhere::default()
+        };
+
+        let file = self.relative(path);
+        elsewhere.may_have(path, files)
+            || has_sample(&world, &file)
+            || tree.is_named_by_deploy_code(&file)
     }
 }

@@ -2,6 +2,7 @@
 
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
+use std::path::Path;
 
 use indexmap::IndexMap;
 use rustc_hash::{FxBuildHasher, FxHashMap, FxHashSet};
@@ -180,19 +181,67 @@ fn refers_to(world: &DiscoveryFiles, source: &ScriptPath, file: &str) -> bool {
         && Referent::of(world, source).includes(file)
 }
 
-/// Returns whether a command writes `file`, which the repository lacks, or a directory that has it.
-pub(super) fn is_written(world: &DiscoveryFiles, writes: &WritesByFile, file: &str) -> bool {
+/// Returns whether a command writes `file`, which the repository lacks, or a directory that has it. `stack_file` is the
+/// first file of the stack that needs it.
+pub(super) fn is_written(
+    world: &DiscoveryFiles,
+    writes: &WritesByFile,
+    file: &str,
+    stack_file: &str,
+) -> bool {
     let absent = path::ancestors(file).into_iter().take_while(|it| !world.has_folder(it));
     absent.into_iter().any(|wanted| {
         writes.of(&wanted).any(|made| {
             // A copy of the file needs the file.
-            let is_read = |source: &ScriptPath| {
-                !source.path.contains(':')
-                    && source.folders.iter().any(|at| path::join(at, &source.path) == wanted)
-            };
-            !made.from.sources.iter().any(is_read)
+            !made.is_made_from(&wanted)
+                && (!made.is_in_copied_folder || is_in_place(writes, made, &wanted, stack_file))
         })
     })
+}
+
+/// Whether a `copy` on a server is where the copy of `stack_file` looks for the path `wanted`.
+///
+/// For `./dashboards/home.json` in `/srv/shop/stack.yml`, neither `/srv/shop/home.json` nor
+/// `/srv/shop/dashboards/dashboards` is.
+fn is_in_place(
+    writes: &WritesByFile,
+    copy: &GeneratedFile,
+    wanted: &str,
+    stack_file: &str,
+) -> bool {
+    let Ok(relative) = Path::new(wanted).strip_prefix(path::folder(stack_file)) else {
+        return true;
+    };
+    let target = copy.target();
+    if !Path::new(&target).ends_with(relative) {
+        return false;
+    }
+
+    let stack_copies = writes.of(stack_file).filter(|it| it.is_made_from(stack_file));
+    let expected: Vec<_> = stack_copies
+        .map(|it| path::join(path::folder(&it.target()), &relative.to_string_lossy()))
+        .collect();
+    // Paths with different variables can still be the same.
+    let differs = |other: &String| {
+        let [own, others] = [&target, other].map(|it| placeholder::settled(it).is_some());
+        *other != target && (own && others || Path::new(&target).starts_with(other))
+    };
+    expected.is_empty() || !expected.iter().all(differs)
+}
+
+impl GeneratedFile {
+    /// Returns its path from the most likely working directory.
+    fn target(&self) -> String {
+        path::join(self.file.folders.first().map_or("", |it| it), &self.file.path)
+    }
+
+    /// Whether one of its sources is `file`, which is relative to the root.
+    fn is_made_from(&self, file: &str) -> bool {
+        self.from.sources.iter().any(|source| {
+            !source.path.contains(':')
+                && source.folders.iter().any(|at| path::join(at, &source.path) == file)
+        })
+    }
 }
 
 /// Returns the commands that change `file`, or what the stack deploys from it. Each is a program with its

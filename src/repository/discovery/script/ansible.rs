@@ -142,6 +142,7 @@ fn task_flags(argument: impl Fn(&str) -> Option<String>) -> DeployFlags {
 /// This links the path on the server that a later task deploys to its source in the repository. `raw_argument` returns
 /// an argument of the task before its variables are replaced.
 pub(super) fn record_write(
+    world: &DiscoveryFiles,
     module: &str,
     raw_argument: &dyn Fn(&str) -> Option<String>,
     place: &ScriptSource,
@@ -167,6 +168,26 @@ pub(super) fn record_write(
 
     let mut from = ProgramOutput::default();
     if let Some(source) = argument("src") {
+        // Ansible looks in these directories of the role or the playbook first.
+        let preferred = if module == "template" { "templates" } else { "files" };
+        let folders = state.folders.iter().flat_map(|it| [path::join(it, preferred), it.clone()]);
+        let origin =
+            ScriptPath { path: source.clone(), folders: folders.collect::<Vec<_>>().into() };
+        if matches!(module, "copy" | "synchronize")
+            && let Some(folder) = folder_at(world, &origin)
+        {
+            // A final slash on `src` copies only the contents. One on `dest` makes no difference.
+            let name = if source.ends_with('/') { "" } else { path::name(&source) };
+            let copy = format!("{}/{name}", target.trim_end_matches('/'));
+            return record_folder(
+                world,
+                &folder,
+                &state.source(copy.trim_end_matches('/')),
+                place,
+                facts,
+            );
+        }
+
         let uses_loop_item = |key: &str| {
             raw_argument(key).is_some_and(|it| it.contains(&placeholder::variable("item", None)))
         };
@@ -180,11 +201,7 @@ pub(super) fn record_write(
             // evaluated, so assume that they reduce the path of a template to the name of its result.
             target = target.replace(&source, without_template_ending(path::name(&source)));
         }
-
-        // Ansible looks in these directories of the role or the playbook first.
-        let preferred = if module == "template" { "templates" } else { "files" };
-        let folders = state.folders.iter().flat_map(|it| [path::join(it, preferred), it.clone()]);
-        from.sources.push(ScriptPath { path: source, folders: folders.collect::<Vec<_>>().into() });
+        from.sources.push(origin);
     }
 
     // Ansible renders the file on its way, which is recorded like a filter in a pipeline.
@@ -194,6 +211,38 @@ pub(super) fn record_write(
     // A module with only `path`, such as `file` or `stat`, is not taken to write it.
     if raw_argument("dest").is_some() {
         facts.made(place, state.source(&target), from);
+    }
+}
+
+/// Returns the directory of the repository that `source` means, or `None` if that is a file or unknown.
+fn folder_at(world: &DiscoveryFiles, source: &ScriptPath) -> Option<String> {
+    let mut paths = source.folders.iter().map(|it| path::join(it, &source.path));
+    let first = paths.find(|it| world.has_file(it) || world.has_folder(it))?;
+    (!world.has_file(&first)).then_some(first)
+}
+
+/// Records that `copy` becomes a copy of a `folder` of the repository. Of its contents, only those are recorded that
+/// are stack files, or have the name of something that a stack file needs.
+fn record_folder(
+    world: &DiscoveryFiles,
+    folder: &str,
+    copy: &ScriptPath,
+    place: &ScriptSource,
+    facts: &mut ScriptFacts,
+) {
+    let contents = world.directories_below(folder).chain(world.files_below(folder));
+    let mut needed: Vec<_> = contents.take_while(|it| facts.budget.spend(64 + it.len())).collect();
+    needed.retain(|it| {
+        world.mentions_missing(path::name(it))
+            || path::is_yaml(it) && world.stack_file(&path::join(folder, it)).is_some()
+    });
+
+    // The empty path stands for the folder itself.
+    for entry in [""].into_iter().chain(needed) {
+        let source =
+            ScriptPath { path: path::join(folder, entry), folders: vec![String::new()].into() };
+        let target = format!("{}/{entry}", copy.path).trim_end_matches('/').to_owned();
+        facts.copied_with_folder(place, ScriptPath { path: target, ..copy.clone() }, source);
     }
 }
 

@@ -67,6 +67,16 @@ impl ScriptBudget {
         self.spent_in_total.get() - self.spent_before
     }
 
+    /// Returns a separate budget for a second interpretation of the script.
+    pub(in crate::repository::discovery) fn for_another_attempt(&self) -> Self {
+        Self::after(self.spent_in_total.get())
+    }
+
+    /// Counts the `units` of such an attempt towards the total of all scripts.
+    pub(in crate::repository::discovery) fn charge_total(&self, units: usize) {
+        self.spent_in_total.set(self.spent_in_total.get() + units);
+    }
+
     /// Starts another attempt with the script.
     pub(super) fn renew(&self) {
         self.left.set(Some(Self::share_after(self.spent_in_total.get())));

@@ -12,7 +12,7 @@ use crate::repository::discovery::compose_only_files::needs_compose;
 use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::path;
 use crate::repository::discovery::script::budget::{COMMAND, ScriptBudget};
-use crate::repository::discovery::script::{ScriptFile, ToolReader, read_script, scalar};
+use crate::repository::discovery::script::{ScriptFile, ToolReader, flag, read_script, scalar};
 use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, StackFileArgument};
 use crate::repository::discovery::shell::{ScriptPath, ShellState};
 
@@ -25,6 +25,8 @@ struct Deployment {
     files: Vec<String>,
     state: ShellState,
     prunes: bool,
+    /// The value of `swarm.enabled`. Without it, doco-cd deploys a stack if its host is in a swarm.
+    uses_swarm: Option<bool>,
     /// The directory in which relative paths start.
     directory: String,
 }
@@ -51,11 +53,33 @@ fn deployments_with_lines(
 
 /// Records the stacks that a configuration of the tool doco-cd, such as `.doco-cd.yml`, deploys.
 fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
-    let found = deployments_with_lines(world, &script.text, &facts.budget);
+    // The paths already start at the root of the repository.
+    let from_root = |path: String| ScriptPath { path, folders: vec![String::new()].into() };
 
-    // doco-cd also serves plain Compose, and its file does not say which applies. Skip it if some stack file looks like
-    // Compose and none looks like Swarm. `signs` counts hints such as `deploy.placement`, and a file that `is_unread`
-    // was not examined for them.
+    let mut found = deployments_with_lines(world, &script.text, &facts.budget);
+    let projects = found.extract_if(.., |(_, it)| it.uses_swarm == Some(false));
+    facts.start_with_compose(projects.flat_map(|(_, it)| it.files).map(from_root));
+    if is_host_without_swarm(world, &found) {
+        return;
+    }
+
+    // `.doco-cd.prod.yml` is for the target `prod`.
+    let target =
+        script.path.trim_start_matches(".doco-cd.").rsplit_once('.').map(|(target, _)| target);
+    for (line, Deployment { name, files, mut state, prunes, directory, .. }) in found {
+        state.run_state.host = target.map(|it| format!("doco-cd/{it}"));
+        let files = files.into_iter().map(from_root).map(StackFileArgument::File).collect();
+        let mut method = DeployMethod::with_tool(Tool::DocoCd);
+        method.flags.prune = Some(prunes);
+        method.working_dir = Some(directory);
+        facts.deploy(&ScriptSource::line_of(&script.path, line), 0, &state, name, files, method);
+    }
+}
+
+/// Guesses whether the host is outside a swarm, so that Compose runs all `deployments`. That is so if some file looks
+/// like Compose, and nothing like Swarm.
+fn is_host_without_swarm(world: &DiscoveryFiles, deployments: &[(usize, Deployment)]) -> bool {
+    // `signs` counts hints such as `deploy.placement`, and a file that `is_unread` was not examined for them.
     let is_for_swarm =
         |file: &String| world.stack_file(file).is_some_and(|it| it.signs > 0 || it.is_unread);
     let is_for_compose = |file: &String| {
@@ -63,26 +87,11 @@ fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptF
             || world.stack_text(file).contains("container_name:")
             || needs_compose(world, file)
     };
-    let files = || found.iter().flat_map(|(_, deployment)| &deployment.files);
-    if !files().any(is_for_swarm) && files().any(is_for_compose) {
-        return;
-    }
 
-    // `.doco-cd.prod.yml` is for the target `prod`.
-    let target =
-        script.path.trim_start_matches(".doco-cd.").rsplit_once('.').map(|(target, _)| target);
-    for (line, Deployment { name, files, mut state, prunes, directory }) in found {
-        state.run_state.host = target.map(|it| format!("doco-cd/{it}"));
-        // The paths already start at the root of the repository.
-        let file = |path: String| {
-            StackFileArgument::File(ScriptPath { path, folders: vec![String::new()].into() })
-        };
-        let files = files.into_iter().map(file).collect();
-        let mut method = DeployMethod::with_tool(Tool::DocoCd);
-        method.flags.prune = Some(prunes);
-        method.working_dir = Some(directory);
-        facts.deploy(&ScriptSource::line_of(&script.path, line), 0, &state, name, files, method);
-    }
+    let files = || deployments.iter().flat_map(|(_, it)| &it.files);
+    deployments.iter().all(|(_, it)| it.uses_swarm != Some(true))
+        && !files().any(is_for_swarm)
+        && files().any(is_for_compose)
 }
 
 /// Returns whether an option is on. It is written as a boolean, or as a mapping with `enabled`.
@@ -193,5 +202,7 @@ fn deployment(
 
     // doco-cd removes the services that are no longer in the files, unless this is turned off.
     let prunes = setting("remove_orphans").and_then(Node::as_bool) != Some(false);
-    Some(Deployment { name, files, state, prunes, directory: directory.to_owned() })
+    let switch = configs.iter().rev().find_map(|it| it.get("swarm")?.get("enabled"));
+    let uses_swarm = switch.and_then(scalar).and_then(|it| flag(&it));
+    Some(Deployment { name, files, state, prunes, uses_swarm, directory: directory.to_owned() })
 }

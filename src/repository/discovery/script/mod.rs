@@ -42,7 +42,7 @@ use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::path;
 use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts, ScriptSource};
 use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
-use crate::repository::discovery::shell::{ShellInterpreter, ShellState};
+use crate::repository::discovery::shell::{ShellInterpreter, ShellState, run_with_all_options};
 
 /// A file that can contain deploys.
 #[derive(Clone, Debug, PartialEq)]
@@ -170,8 +170,11 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
             ScriptFormat::Document => document::find_deploys(world, script, facts),
             ScriptFormat::Shell => {
                 let place = ScriptSource::whole(&script.path, &script.text);
-                ShellInterpreter::new(world, &place, facts)
-                    .script(start(&script.path), &script.text);
+                let state = start(&script.path);
+                let mut interpreter = ShellInterpreter::new(world, &place, facts);
+                interpreter.script(state.clone(), &script.text);
+                interpreter.record_named_files(&state);
+                run_with_all_options(world, &place, state, facts);
             }
             ScriptFormat::Terraform => terraform::find_deploys(world, script, facts),
             ScriptFormat::Code => code::find_deploys(world, script, facts),

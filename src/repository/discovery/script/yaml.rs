@@ -335,7 +335,7 @@ impl<'r, 't> Reader<'r, 't> {
         let mut record_write = |module: &str, argument: &dyn Fn(&str) -> Option<String>| {
             let place = ScriptSource::line_of(self.path, 1);
             for state in self.turns(scope) {
-                ansible::record_write(module, argument, &place, &state, self.facts);
+                ansible::record_write(self.world, module, argument, &place, &state, self.facts);
             }
         };
 

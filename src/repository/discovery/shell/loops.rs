@@ -26,7 +26,14 @@ impl ShellInterpreter<'_, '_> {
                 self.values(&state, &it, &mut values);
             }
         }
-        self.run_iterations(state, name, &values, body)
+
+        let reads_options =
+            matches!(words, [word] if ["$@", "${@}", "$*"].contains(&word.trim_matches('"')));
+        if !reads_options {
+            return self.run_iterations(state, name, &values, body);
+        }
+        let after = self.run_iterations(state.clone(), name, &values, body);
+        self.after_option_loop(&state, after)
     }
 
     /// Interprets the `body` of a loop once for each of `values`, which the variable `name` takes in turn. Returns a
@@ -58,11 +65,7 @@ impl ShellInterpreter<'_, '_> {
             states = self.list(states, body);
             self.facts.unread_loops -= usize::from(is_unread);
 
-            // `break` is treated like `continue`, so the remaining values are still followed.
-            for state in states.iter_mut().filter(|it| it.flow == ShellFlow::Next) {
-                state.flow = ShellFlow::On;
-            }
-            states = distinct(states);
+            states = after_iteration(states);
         }
         states
     }
@@ -138,8 +141,9 @@ impl ShellInterpreter<'_, '_> {
         body: &[ShellCommand],
     ) -> Vec<ShellState> {
         let Some(name) = head.iter().find_map(variable_of_read) else {
-            let states = self.list(vec![state], head);
-            return self.list(states, body);
+            let states = self.list(vec![state.clone()], head);
+            let after = after_iteration(self.list(states, body));
+            return self.after_option_loop(&state, after);
         };
 
         let values = match self.input_list(&state) {
@@ -169,6 +173,15 @@ impl ShellInterpreter<'_, '_> {
         }
         self.text(state, &source.path)
     }
+}
+
+/// Lets the states go on that have skipped the rest of a loop's body. `break` is treated like `continue`, so that the
+/// remaining values are still followed.
+fn after_iteration(mut states: Vec<ShellState>) -> Vec<ShellState> {
+    for state in states.iter_mut().filter(|it| it.flow == ShellFlow::Next) {
+        state.flow = ShellFlow::On;
+    }
+    distinct(states)
 }
 
 /// Returns the last variable that a `read` command sets.

@@ -105,7 +105,7 @@ fn loss(one: &ShellState, other: &ShellState) -> Option<usize> {
     Some(loss)
 }
 
-fn differing_variables<'a>(
+pub(super) fn differing_variables<'a>(
     one: &'a ShellState,
     other: &'a ShellState,
 ) -> impl Iterator<Item = &'a str> {
@@ -116,7 +116,7 @@ fn differing_variables<'a>(
 }
 
 /// Makes `state` stand for `other` too.
-fn join(state: &mut ShellState, other: &ShellState) {
+pub(super) fn join(state: &mut ShellState, other: &ShellState) {
     let names: Vec<_> = differing_variables(state, other).map(str::to_owned).collect();
     for name in names {
         state.variables.insert(&name, &placeholder::variable(&name, None));

@@ -1,0 +1,84 @@
+//! Decides for which file a report suggests `swarm-plan remove`.
+//!
+//! Most guessed stacks are real, and so are their findings. Excluding one would hide those, so a finding alone is no
+//! reason for the suggestion: something must speak against the guess.
+
+use std::cmp::Reverse;
+use std::path::{Path, PathBuf};
+
+use swarm_plan_core::stack::unknown::Doubt;
+
+use crate::cli::check::arguments::Arguments;
+use crate::cli::check::checked_stack::CheckedStack;
+use crate::cli::check::corrections::older_findings;
+use crate::deploy::full_path;
+use crate::repository::discovery::{Tree, is_spare, mentions_swarm};
+use crate::repository::disk::Disk;
+use crate::rules;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::rule::FailureScope;
+
+/// The most files that are searched for in the deploy code. Each search reads all scripts.
+const MAX_SEARCHES: usize = 8;
+
+/// A file that may have been mistaken for a stack.
+struct Suspect<'s> {
+    file: &'s PathBuf,
+    /// Its path from the root of the repository.
+    relative: String,
+    stack: &'s CheckedStack,
+    /// The severity of its worst finding.
+    severity: Severity,
+}
+
+/// Returns the file that is most likely to be a wrong guess, among the stacks with errors or warnings.
+pub(super) fn likeliest(checked: &[CheckedStack], args: &Arguments) -> Option<PathBuf> {
+    let mut suspects: Vec<_> = checked.iter().filter_map(|it| suspect(it, args)).collect();
+    suspects.sort_by_key(|it| (Reverse(it.severity), mentions_swarm(&it.relative)));
+
+    let is_unused = |suspect: &Suspect| {
+        suspect.stack.correctable.as_ref().is_some_and(|deploy| {
+            let source = &deploy.source;
+            let tree = Tree::new(source.root.clone(), source.overview.files.clone(), &Disk);
+            !tree.is_named_by_deploy_code(&suspect.relative)
+        })
+    };
+    suspects.into_iter().take(MAX_SEARCHES).find(is_unused).map(|it| it.file.clone())
+}
+
+/// Returns the last file of a guessed stack, if its path or a rejection speaks against the guess.
+fn suspect<'s>(stack: &'s CheckedStack, args: &Arguments) -> Option<Suspect<'s>> {
+    let source = &stack.correctable.as_ref().filter(|it| it.is_guessed())?.source;
+    // A file that a script turns into the deployed one is certainly used.
+    let is_processed = !source.unknown.steps.is_empty()
+        || matches!(source.unknown.doubt, Some(Doubt::GeneratedCopy(_)));
+    let has_new_error = args.is_about_change()
+        && stack.marks.iter().any(|it| it.facts.is_new() && it.facts.severity == Severity::Error);
+    if !source.has_other_stacks || is_processed || has_new_error {
+        return None;
+    }
+
+    let problems = || older_findings(stack, args).filter(|it| it.severity >= Severity::Warning);
+    let severity = problems().map(|it| it.severity).max()?;
+    let file = source.files.last()?;
+    let relative = relative_path(file, &source.root)?;
+
+    let may_be_for_compose = problems().any(is_rejection) && !mentions_swarm(&relative);
+    (is_spare(&relative) || may_be_for_compose).then_some(Suspect {
+        file,
+        relative,
+        stack,
+        severity,
+    })
+}
+
+/// Whether Docker rejects a stack for a finding, or might.
+fn is_rejection(finding: &TrackedFinding) -> bool {
+    finding.stops == FailureScope::Deploy || rules::is_refusal(finding.rule, Severity::Error)
+}
+
+fn relative_path(file: &Path, root: &Path) -> Option<String> {
+    let file = full_path(file);
+    Some(file.strip_prefix(root).ok()?.to_str()?.replace(std::path::MAIN_SEPARATOR, "/"))
+}

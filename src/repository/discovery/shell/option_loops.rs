@@ -1,0 +1,92 @@
+//! Follows the branches of a script that need several options, as in `./start.sh -e swarm -s bucket`.
+//!
+//! A loop over options is interpreted once, so each path has at most one option. Repeating it would multiply the paths.
+//! Instead, the script is interpreted a second time, in which each variable that an option can set is unknown.
+
+use std::rc::Rc;
+
+use crate::repository::discovery::file_matching::DiscoveryFiles;
+use crate::repository::discovery::placeholder;
+use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
+use crate::repository::discovery::shell::merge::{differing_variables, join};
+use crate::repository::discovery::shell::run::ShellInterpreter;
+use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
+
+/// How an interpretation of a script treats its loops over options.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(in crate::repository::discovery) enum OptionLoops {
+    /// Each option has its own path.
+    #[default]
+    Separate,
+    /// Like `Separate`, after a loop whose options could be combined.
+    Combinable,
+    /// One path stands for all combinations.
+    Combined,
+}
+
+impl OptionLoops {
+    /// The name of the condition that tells the paths of the two interpretations apart.
+    pub(in crate::repository::discovery) const CONDITION: &str = "options";
+}
+
+/// Adds to the `facts` about the script at `place` the deploys that only a combination of its options reaches. `state`
+/// is the one in which the script starts.
+pub(in crate::repository::discovery) fn run_with_all_options(
+    world: &DiscoveryFiles,
+    place: &ScriptSource,
+    mut state: ShellState,
+    facts: &mut ScriptFacts,
+) {
+    if facts.option_loops != OptionLoops::Combinable
+        || facts.is_auxiliary
+        || facts.budget.is_exceeded()
+    {
+        return;
+    }
+
+    // With its own budget, this attempt cannot spoil the results of the first.
+    let mut combined = ScriptFacts::with_budget(Rc::new(facts.budget.for_another_attempt()));
+    combined.begin_run(facts.run.clone());
+    combined.conditions = facts.conditions;
+    combined.option_loops = OptionLoops::Combined;
+    state.run_state.take(OptionLoops::CONDITION, true);
+
+    std::mem::swap(&mut combined.parsed, &mut facts.parsed);
+    ShellInterpreter::new(world, place, &mut combined).script(state, &place.text);
+    std::mem::swap(&mut combined.parsed, &mut facts.parsed);
+
+    facts.budget.charge_total(combined.budget.spent());
+    if !combined.budget.is_exceeded() {
+        facts.add_other_branches(combined);
+    }
+}
+
+impl ShellInterpreter<'_, '_> {
+    /// Returns the states that follow a loop which might read options. It started in `before`, and one iteration has
+    /// led to `after`.
+    pub(super) fn after_option_loop(
+        &mut self,
+        before: &ShellState,
+        after: Vec<ShellState>,
+    ) -> Vec<ShellState> {
+        let continuing = || after.iter().filter(|it| it.flow == ShellFlow::On);
+        let setting = continuing().filter(|it| it.variables != before.variables);
+        if setting.count() < 2 {
+            return after;
+        }
+        if self.facts.option_loops != OptionLoops::Combined {
+            self.facts.option_loops = OptionLoops::Combinable;
+            return after;
+        }
+
+        let mut combined = before.clone();
+        continuing().for_each(|it| join(&mut combined, it));
+        // Without its option, a variable keeps the value that it had before the loop.
+        let changed: Vec<_> = differing_variables(before, &combined).map(str::to_owned).collect();
+        for name in changed {
+            let default = before.variables.get(&name).and_then(placeholder::settled);
+            combined.variables.insert(&name, &placeholder::variable(&name, default.as_deref()));
+        }
+        vec![combined]
+    }
+}
