@@ -11,8 +11,6 @@ mod proposal;
 mod stack_list;
 mod trial;
 
-pub(super) use stack_list::is_instruction;
-
 use clap::Args;
 use std::collections::BTreeSet;
 use std::io::{ErrorKind, Write};

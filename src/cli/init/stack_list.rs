@@ -5,23 +5,13 @@ use std::path::Path;
 
 use crate::cli::init::trial::StackPaths;
 use crate::cli::project::indexes_below;
+use crate::cli::settings_edit::comments::{DISCOVERY_STAYS_ON, HOW_TO_CONFIRM};
 use crate::deploy::StackDeploy;
 use crate::deploy_tools::{DeployMethod, ResolveImage, Tool};
 use crate::output::escape_control_chars;
 use crate::repository::discovery::{Origin, Project, StackDefinition, looks_like_mark, name_of};
 
-const HEAD: &str =
-    "# To confirm your stacks, correct this list and remove the first `# ` from each line.\n";
-
-const DISCOVERY_STAYS_ON: &str = "\
-# Stacks that are not listed will still be discovered. Use `exclude` to skip a file.\n";
-
 const EXAMPLE: [&str; 2] = [r#"name = "shop""#, r#"files = ["stack.yml", "stack.prod.yml"]"#];
-
-/// Whether a line is one of the instructions above the list. They are about all entries, and not about the first.
-pub(in crate::cli) fn is_instruction(line: &str) -> bool {
-    [HEAD, DISCOVERY_STAYS_ON].iter().any(|it| it.trim_end() == line)
-}
 
 /// The stacks for the settings in the absolute `folder`.
 pub(super) struct StackList<'a> {
@@ -37,7 +27,7 @@ impl StackList<'_> {
     /// Returns the list as a comment, with instructions. `first_lines` are commented-out settings that the list needs.
     pub(super) fn comment(&self, first_lines: &str) -> String {
         let note = if self.is_complete { "" } else { DISCOVERY_STAYS_ON };
-        format!("{note}{HEAD}{first_lines}{}\n", commented_out(&self.settings()))
+        format!("{note}{HOW_TO_CONFIRM}{first_lines}{}\n", commented_out(&self.settings()))
     }
 
     /// Returns the list of stacks that `init` proposes as TOML, with a `[[stacks]]` table for each. Entries that might

@@ -2,7 +2,13 @@
 
 use toml_edit::{DocumentMut, Value};
 
-use crate::cli::init;
+/// An instruction that `init` writes above its list. It is about all entries, and not about the first.
+pub(in crate::cli) const HOW_TO_CONFIRM: &str =
+    "# To confirm your stacks, correct this list and remove the first `# ` from each line.\n";
+
+/// Another such instruction, for a list without `discover = false`.
+pub(in crate::cli) const DISCOVERY_STAYS_ON: &str =
+    "# Stacks that are not listed will still be discovered. Use `exclude` to skip a file.\n";
 
 /// Splits the comments and blank lines `above` an entry into those that are about something else, and its description.
 /// The description includes the indentation of the entry.
@@ -17,8 +23,9 @@ pub(super) fn split_description(above: &str) -> (&str, &str) {
 fn is_prose(line: &str) -> bool {
     let Some(text) = line.strip_prefix('#') else { return false };
     // `#:schema` is for editors, and `# # …` is a comment within a part that is commented out.
-    let is_for_other_part =
-        text.starts_with(':') || text.starts_with(" #") || init::is_instruction(line);
+    let is_for_other_part = text.starts_with(':')
+        || text.starts_with(" #")
+        || [HOW_TO_CONFIRM, DISCOVERY_STAYS_ON].iter().any(|it| it.trim_end() == line);
     !is_for_other_part && !is_toml(text.trim_start_matches('#').trim())
 }
 

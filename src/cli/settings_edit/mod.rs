@@ -1,6 +1,6 @@
 //! Edits `swarm-plan.toml` for `add` and `remove`. Its comments and layout stay.
 
-mod comments;
+pub(super) mod comments;
 pub(super) mod layout;
 
 use std::path::{Path, PathBuf};
