@@ -51,7 +51,7 @@ fn simple_commands(script: &[ShellCommand]) -> Vec<&SimpleCommand> {
             }
             ShellCommand::While { head, body } => pending.extend(head.iter().chain(body)),
             ShellCommand::Case { arms, .. } => {
-                pending.extend(arms.iter().flat_map(|(_, body)| body))
+                pending.extend(arms.iter().flat_map(|(_, body)| body));
             }
             ShellCommand::Function { body, .. } => pending.extend(body.iter()),
             ShellCommand::Redirected(inner, _) => pending.push(inner),
