@@ -2,6 +2,7 @@
 
 use swarm_plan_core::hidden::Redactions;
 
+use crate::cli::check::arguments::Arguments;
 use crate::deploy::StackDeploy;
 use crate::deploy::report::StackReport;
 use crate::deploy_tools::Tool;
@@ -11,6 +12,7 @@ use crate::output::{
 use crate::repository::discovery::{DeployEvidence, is_repository};
 use crate::repository::disk::Disk;
 use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::id;
 
 /// Explains why a file can fail although its directory passes.
@@ -97,6 +99,12 @@ impl CheckedStack {
                 self.marks.push(mark);
             }
         }
+    }
+
+    /// Returns the findings that a setting may answer. A change that adds an error needs a repair instead.
+    pub(super) fn older_findings(&self, args: &Arguments) -> impl Iterator<Item = &TrackedFinding> {
+        let is_change = args.is_about_change();
+        self.marks.iter().map(|it| &it.facts).filter(move |it| !(is_change && it.is_new()))
     }
 
     /// Returns the stack as a part of a report.

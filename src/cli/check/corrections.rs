@@ -69,18 +69,9 @@ pub(super) fn suggest(
     corrections
 }
 
-/// Returns the findings that a setting may answer. A change that adds an error needs a repair instead.
-pub(super) fn older_findings<'s>(
-    stack: &'s CheckedStack,
-    args: &Arguments,
-) -> impl Iterator<Item = &'s TrackedFinding> {
-    let is_change = args.is_about_change();
-    stack.marks.iter().map(|it| &it.facts).filter(move |it| !(is_change && it.is_new()))
-}
-
 /// Returns the `swarm-plan add` command that makes errors of a stack's warnings, if only a doubt has lowered them.
 fn raising(stack: &CheckedStack, args: &Arguments) -> Option<String> {
-    let command = stack.correctable.as_ref()?.command_to_raise(older_findings(stack, args))?;
+    let command = stack.correctable.as_ref()?.command_to_raise(stack.older_findings(args))?;
     Some(command.to_string())
 }
 
@@ -111,7 +102,7 @@ fn listing(stack: &CheckedStack, args: &Arguments) -> Option<SuggestedListing> {
         shown.any(|it| stream::would_hide(&it.message))
     };
 
-    let resolvable = older_findings(stack, args).filter_map(|finding| {
+    let resolvable = stack.older_findings(args).filter_map(|finding| {
         let input =
             SuppliedInput::that_resolves(finding, sources).filter(|it| it.is_open_for(deploy))?;
         let is_refused_by_add =

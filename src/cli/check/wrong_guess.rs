@@ -10,7 +10,6 @@ use swarm_plan_core::stack::unknown::Doubt;
 
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
-use crate::cli::check::corrections::older_findings;
 use crate::deploy::full_path;
 use crate::repository::discovery::{Tree, is_spare, mentions_swarm};
 use crate::repository::disk::Disk;
@@ -59,7 +58,7 @@ fn suspect<'s>(stack: &'s CheckedStack, args: &Arguments) -> Option<Suspect<'s>>
         return None;
     }
 
-    let problems = || older_findings(stack, args).filter(|it| it.severity >= Severity::Warning);
+    let problems = || stack.older_findings(args).filter(|it| it.severity >= Severity::Warning);
     let severity = problems().map(|it| it.severity).max()?;
     let file = source.files.last()?;
     let relative = relative_path(file, &source.root)?;
