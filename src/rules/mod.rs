@@ -93,6 +93,7 @@ pub(crate) use rollout::restarts::SEE_STEPS;
 pub(crate) use secrets::secret_in_environment::secret_name;
 pub(crate) use secrets::secret_path_as_value::depends_on_source_code;
 pub(crate) use security::insecure_admin_interface::admin_ports;
+pub(crate) use shared::first_start::warn_about_kept_values;
 pub(crate) use shared::overwritten::is_overwritten_placeholder;
 pub(crate) use storage::mounted_config_changed::{ConfigUptake, MountedFile};
 
@@ -196,6 +197,11 @@ pub(crate) mod id {
     pub(crate) const MISSING_EXTERNAL_SECRET: &str = refusals::MISSING_EXTERNAL_SECRET.id;
     pub(crate) const CONFIG_NOT_VERSIONED: &str = compose::config_not_versioned::RULE.id;
     pub(crate) const SECRET_IN_ENVIRONMENT: &str = secrets::secret_in_environment::RULE.id;
+    pub(crate) const ENV_LINE_MISREAD: &str = variables::env_line_misread::RULE.id;
+    pub(crate) const FIRST_START_VARIABLE_CHANGED: &str =
+        storage::first_start_variable_changed::RULE.id;
+    pub(crate) const SERVICE_LABELS_WRONG_LEVEL: &str =
+        network::service_labels_wrong_level::RULE.id;
     pub(crate) const UNUSED_IGNORE: &str = suppressions::unused_ignore::RULE.id;
     pub(crate) const LOCAL_VOLUME_ON_SEVERAL_NODES: &str =
         placement::local_volume_on_several_nodes::RULE.id;

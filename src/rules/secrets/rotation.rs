@@ -7,6 +7,7 @@ use swarm_plan_core::stack::exposure::Exposure;
 
 use crate::models::services::recognized_image;
 use crate::rules::framework::finding::Help;
+use crate::rules::shared::first_start::keeps_first_value;
 
 /// Parts of the names of keys that applications use to encrypt or hash the data that they store.
 const DATA_KEYS: &[&str] = &[
@@ -32,6 +33,9 @@ const DATA_KEY: &str = "Stored data might be encrypted with this value, so follo
 const DATABASE_PASSWORD: &str =
     "An existing database ignores a new value, so change the password in the database too.";
 
+/// The same for another program, such as Grafana.
+const FIRST_START_VALUE: &str = "An existing volume keeps the old value from the first start, so change it in the application too.";
+
 /// The caveat for a secret whose purpose is not known.
 pub(super) const ANY_SECRET: &str = "Before you change the value, check whether a database still expects it, or data \
      is encrypted with it.";
@@ -54,6 +58,8 @@ pub(super) fn with_rotation(help: Help, exposure: &Exposure, stack: &Stack) -> H
         help.with_caveat(DATA_KEY)
     } else if is_database && name.contains("PASS") {
         help.with_caveat(DATABASE_PASSWORD)
+    } else if service.is_some_and(|it| keeps_first_value(it, stack, &name)) {
+        help.with_caveat(FIRST_START_VALUE)
     } else {
         help
     }

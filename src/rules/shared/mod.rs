@@ -12,6 +12,7 @@ pub(crate) mod clusters;
 pub(crate) mod data;
 pub(crate) mod dollars;
 pub(crate) mod engines;
+pub(crate) mod first_start;
 pub(crate) mod fixes;
 pub(crate) mod health;
 pub(crate) mod inventory_facts;

@@ -2,9 +2,9 @@
 //!
 //! ## Why
 //!
-//! Many database images only use their password, user and database name variables to initialize the data directory.
+//! Many databases only use their password, user and name variables to initialize their data.
 //! If you change the password later, the task restarts, but the database keeps the old one and rejects clients that
-//! use the new one.
+//! use the new one. It also keeps a wrong or default password after you correct the variable.
 //!
 //! ## Example
 //!
@@ -41,7 +41,7 @@
 //! ## Fix
 //!
 //! To change the password, first set the new one in the running database, for example with PostgreSQL's `ALTER ROLE`,
-//! and then deploy with the ignore comment that the report shows. If you didn't mean to change it, go back to the old secret, as shown here.
+//! and then deploy with the ignore comment that the report shows. Otherwise, go back to the old secret:
 //!
 //! ```yaml good
 //! services:
@@ -62,9 +62,13 @@
 //! The sections on variables in docker-library/docs, for `postgres`, `mysql`, `mariadb` and `mongo`; Grafana's
 //! manual, `admin_password`.
 
+use std::path::Path;
+
+use swarm_plan_core::image::RecognizedImage;
 use swarm_plan_core::plan::diff::{Change, Diff, Outcome};
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Service;
+use swarm_plan_core::stack::file_support::file_support;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::swarm::spec::ContainerSpec;
 
@@ -112,7 +116,13 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         }
 
         for name in &known.program().first_start {
-            let Some(span) = changed_variable(name, service, change, old, new) else { continue };
+            // A database that never started has no password to keep.
+            if is_password(name) && !could_start(&known, old) {
+                continue;
+            }
+            let changed = changed_variable(name, service, change, old, new);
+            let corrected = || corrected_variable(name, service, &known, change, old);
+            let Some(span) = changed.or_else(corrected) else { continue };
             // The data still has the value from before the last deploy.
             let is_source =
                 |path: &str| path.contains(&format!(".Env[{name}")) || path.contains(".Secrets[");
@@ -166,6 +176,93 @@ fn changed_variable(
             _ => false,
         })?;
     Some(changed.name.span())
+}
+
+/// Returns the variable that a change adds for the setting `name`, if the program has started with a wrong value.
+///
+/// That is the path of a secret, as in `POSTGRES_PASSWORD: /run/secrets/login`, or the default password, because the
+/// variable was absent or had a name that the program ignores. Any other value can be the one in the new secret.
+fn corrected_variable(
+    name: &str,
+    service: &Service,
+    known: &RecognizedImage,
+    change: &Change,
+    old: &ContainerSpec,
+) -> Option<Span> {
+    let file_variable = file_support(service, name).reader().map(|it| it.variable);
+    let mut variables = service.environment.iter();
+    let added = variables.find(|it| {
+        (it.name.value == name || Some(&it.name.value) == file_variable.as_ref())
+            && is_added(change, &it.name)
+    })?;
+
+    // MariaDB reads `MYSQL_PASSWORD` and `MARIADB_PASSWORD` as the same setting.
+    let without_prefix = |it: &'_ str| it.split_once('_').map(|(_, rest)| rest.to_owned());
+    let aliases = known.program().first_start.iter();
+    let aliases: Vec<_> = aliases.filter(|it| without_prefix(it) == without_prefix(name)).collect();
+    let had_file = aliases.iter().any(|alias| {
+        let file = file_support(service, alias).reader().map(|it| it.variable);
+        let mut others =
+            file.into_iter().filter(|it| it != *alias).chain([format!("{alias}_HASH")]);
+        others.any(|it| value_of(old, &it).is_some())
+    });
+
+    let was_wrong = match aliases.iter().find_map(|it| value_of(old, it)) {
+        _ if had_file => false,
+        Some(value) if !value.is_empty() => {
+            added.name.value != name
+                && (value.starts_with("/run/secrets/")
+                    || value.starts_with('/') && secret_at(old, value).is_some())
+        }
+        _ => is_password(name) && !may_set_elsewhere(name, known, old),
+    };
+    was_wrong.then(|| added.name.span())
+}
+
+fn is_password(name: &str) -> bool {
+    name.contains("_PASS")
+}
+
+/// Whether a program can have created its data in a `container`, because it needs no password or has one.
+fn could_start(known: &RecognizedImage, container: &ContainerSpec) -> bool {
+    let program = known.program();
+    let Some(needed) = &program.needs_password else { return true };
+
+    let first_word = |name: &'_ str| name.split('_').next().map(str::to_owned);
+    let is_enough = |variable: &String, pattern: &String| {
+        let (name, value) = variable.split_once('=').unwrap_or((variable, ""));
+        let name = name.strip_suffix("_FILE").or(name.strip_suffix("_HASH")).unwrap_or(name);
+        // A pattern is a part of a name, which a misspelled name such as `DB_ROOT_PASSWORD` has too.
+        let is_read = name.ends_with("PASSWORD")
+            && program.first_start.iter().any(|it| first_word(it) == first_word(name));
+        variable == pattern || is_read && name.contains(pattern) && !value.is_empty()
+    };
+    let has_own_start = !container.command.is_empty() || mentions(container, "PASSWORD");
+    has_own_start
+        || container.env.iter().any(|it| needed.enough.iter().any(|pattern| is_enough(it, pattern)))
+}
+
+/// Whether a start script or a config file of a `container` might set a password in place of the variable `name`.
+fn may_set_elsewhere(name: &str, known: &RecognizedImage, container: &ContainerSpec) -> bool {
+    let configs = container.configs.iter().filter_map(|it| Some(it.file.as_ref()?.name.as_str()));
+    let secrets = container.secrets.iter().filter_map(|it| Some(it.file.as_ref()?.name.as_str()));
+    let mut targets =
+        container.mounts.iter().map(|it| it.target.as_str()).chain(configs).chain(secrets);
+    let config_files = known.program().config.iter().filter(|it| it.suffixes.is_empty());
+    let has_config_file = targets
+        .any(|target| config_files.clone().any(|it| Path::new(&it.path).starts_with(target)));
+    has_config_file || !container.command.is_empty() || mentions(container, name)
+}
+
+fn mentions(container: &ContainerSpec, text: &str) -> bool {
+    container.args.iter().any(|it| it.contains(text))
+}
+
+/// Whether a change certainly adds a variable.
+fn is_added(change: &Change, name: &str) -> bool {
+    let end = format!(".Env[{name}]");
+    let mut fields = change.fields.iter().filter(|it| it.path.ends_with(&end));
+    fields.any(|it| it.outcome == Outcome::Restart && it.old.is_none() && it.new.is_some())
 }
 
 /// Whether a variable has a value before and after a change, and these certainly differ.

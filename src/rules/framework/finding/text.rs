@@ -52,6 +52,15 @@ impl Finding {
         self
     }
 
+    /// Adds a line to the help that only a service which is already deployed needs.
+    pub(crate) fn add_step_if_deployed(&mut self, step: &str) {
+        let Some(help) = self.diagnostic.help.take() else { return };
+        let longer = format!("{help}\n{step}");
+        let first = self.first_deploy_help.take().map_or_else(|| help.into(), |it| it.1);
+        self.first_deploy_help = Some(Box::new((longer.clone(), first)));
+        self.diagnostic.help = Some(longer);
+    }
+
     /// Leaves out the advice that protects the tasks, the data and the clients of a deployed service.
     pub(crate) fn assume_first_deploy(&mut self) {
         let Some(helps) = self.first_deploy_help.take() else { return };

@@ -1,0 +1,147 @@
+//! Adds to a finding that its help changes a value which a database only reads at its first start.
+//!
+//! PostgreSQL creates the user `"shop"`, with the quotes, from `- POSTGRES_USER="shop"`. Removing them is right for a
+//! new database, but locks the clients out of an existing one.
+
+use swarm_plan_core::image::RecognizedImage;
+use swarm_plan_core::source::{Named, Span};
+use swarm_plan_core::stack::model::Variable;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::models::message_format::backticked;
+use crate::models::mounts::data_mount;
+use crate::models::services::backticked_name;
+use crate::rules::framework::finding::Finding;
+use crate::rules::shared::built::known_or_base;
+use crate::rules::{compose, secrets, variables, yaml};
+
+/// The rules whose helps change the value of the variable at which they point.
+const ABOUT_VALUE: [&str; 11] = [
+    compose::quotes_in_value::RULE.id,
+    secrets::file_variable_unsupported::RULE.id,
+    secrets::password_as_name::RULE.id,
+    secrets::secret_path_as_value::RULE.id,
+    variables::env_file_literal::RULE.id,
+    variables::expression_garbled::RULE.id,
+    variables::interpolated_twice::RULE.id,
+    variables::unescaped_dollar::RULE.id,
+    variables::variable_in_default::RULE.id,
+    variables::variable_without_braces::RULE.id,
+    yaml::yaml_value_changed::RULE.id,
+];
+
+/// A variable that a service with a volume reads only at its first start.
+struct KeptVariable<'a> {
+    service: &'a Named<Service>,
+    variable: &'a Variable,
+    /// Its name without a suffix such as `_FILE`.
+    name: &'a str,
+    /// Whether the program cannot have started while the variable had no value.
+    is_needed: bool,
+}
+
+/// Adds the warning to the help and the fix of each finding that would change such a variable.
+pub(crate) fn warn_about_kept_values(findings: &mut [Finding], stack: &Stack) {
+    let mut kept = None;
+    for finding in findings.iter_mut().filter(|it| it.help.is_some() && may_change_value(it)) {
+        let kept = kept.get_or_insert_with(|| kept_variables(stack));
+        let Some(changed) = kept.iter().find(|it| it.is_changed_by(finding, stack)) else {
+            continue;
+        };
+
+        finding.add_step_if_deployed(
+            "an existing volume keeps the old value from the first start, so change it in the application too",
+        );
+        finding.further_steps.push(format!(
+            "if {} is already deployed, it keeps the old value of {} from its first start, so change that in the \
+             application too",
+            backticked_name(changed.service),
+            backticked(changed.name)
+        ));
+        if let Some(fix) = &mut finding.fix {
+            fix.title.push_str(" (an existing volume keeps the old value)");
+        }
+    }
+}
+
+fn may_change_value(finding: &Finding) -> bool {
+    ABOUT_VALUE.contains(&finding.rule)
+        || finding.rule == variables::env_line_misread::RULE.id
+        || supplies_value(finding)
+}
+
+/// Whether a help gives a value to a variable of the deploy that certainly had none. An unset variable without a
+/// misspelling is usually set wherever the stack is really deployed.
+fn supplies_value(finding: &Finding) -> bool {
+    [variables::dotenv_not_loaded::RULE.id, variables::variable_not_passed::RULE.id]
+        .contains(&finding.rule)
+        || finding.rule == variables::unset_variable::RULE.id && finding.fix.is_some()
+}
+
+/// Whether a service keeps the value that a variable had at its first start.
+pub(crate) fn keeps_first_value(service: &Named<Service>, stack: &Stack, variable: &str) -> bool {
+    program_with_data(service, stack)
+        .is_some_and(|known| known.program().first_start.iter().any(|it| it == variable))
+}
+
+/// Returns the program of a service, if a mount keeps its data.
+fn program_with_data<'a>(
+    service: &'a Named<Service>,
+    stack: &'a Stack,
+) -> Option<RecognizedImage<'a>> {
+    known_or_base(service, stack).filter(|it| data_mount(service, it).is_some())
+}
+
+fn kept_variables(stack: &Stack) -> Vec<KeptVariable<'_>> {
+    let mut kept = Vec::new();
+    for service in stack.services.iter().filter(|it| !it.volumes.is_empty()) {
+        let Some(known) = program_with_data(service, stack) else { continue };
+        for variable in &service.environment {
+            let name = variable.name.trim_end_matches("_FILE").trim_end_matches('_');
+            if known.program().first_start.iter().any(|it| it == name) {
+                let is_needed = is_needed_password(&known, name);
+                kept.push(KeptVariable { service, variable, name, is_needed });
+            }
+        }
+    }
+    kept
+}
+
+/// Whether a variable is a password without which a program doesn't create its data.
+fn is_needed_password(known: &RecognizedImage, name: &str) -> bool {
+    let mut enough = known.program().needs_password.iter().flat_map(|it| &it.enough);
+    enough.any(|it| name.ends_with(it))
+}
+
+impl KeptVariable<'_> {
+    fn is_changed_by(&self, finding: &Finding, stack: &Stack) -> bool {
+        if ABOUT_VALUE.contains(&finding.rule) {
+            // With a name that it ignores, such as `POSTGRES_PASSWORD__FILE`, the program has no password.
+            let is_ignored = finding.rule == secrets::file_variable_unsupported::RULE.id;
+            return self.is_at(finding.span) && !(is_ignored && self.is_needed);
+        }
+        if supplies_value(finding) && self.is_needed && self.variable.place.is_unset() {
+            return false;
+        }
+
+        // These findings are about a variable of the deploy, which any service can use.
+        let lines = stack.tool.misread_lines.iter().map(|it| (it.span, &it.name));
+        let uses = stack.variables.iter().map(|it| (it.span, &it.name));
+        let Some((_, name)) = lines.chain(uses.clone()).find(|(it, _)| *it == finding.span) else {
+            return self.is_at(finding.span);
+        };
+        let is_passed = self.variable.from_shell || self.variable.value.is_none();
+        is_passed && self.variable.name.value == *name
+            || uses.into_iter().any(|(span, used)| used == name && self.is_at(span))
+    }
+
+    /// Whether a span is in the name or the value of the variable.
+    fn is_at(&self, span: Span) -> bool {
+        let Variable { name, value, place, .. } = self.variable;
+        let mut parts =
+            [name.span(), place.span].into_iter().chain(value.iter().map(|it| it.span()));
+        parts.any(|it| {
+            it.source == span.source && it.start() < span.end() && span.start() < it.end()
+        })
+    }
+}
