@@ -61,6 +61,12 @@ impl SwarmSelection {
         Self { host: Some(format!("ssh://{}", Self::SOME_HOST)), ..Self::default() }
     }
 
+    /// Whether the user has to fill in the host or the context.
+    pub(crate) fn has_placeholder(&self) -> bool {
+        let host = self.host.as_deref().map(|it| it.trim_start_matches("ssh://"));
+        host == Some(Self::SOME_HOST) || self.context.as_deref() == Some(Self::SOME_CONTEXT)
+    }
+
     /// Returns the selection of several deploys, which has a placeholder if they differ.
     pub(crate) fn common<'a>(all: impl IntoIterator<Item = &'a Arc<Self>>) -> Option<Arc<Self>> {
         all.into_iter().cloned().reduce(|one, other| {

@@ -27,6 +27,8 @@ pub(crate) struct LoadedFile {
     pub(crate) syntax: EnvFileSyntax,
     /// Whether a CR at the end of a line would become a part of its value.
     pub(crate) keeps_cr: bool,
+    /// Whether quotes around a value would become a part of it.
+    pub(crate) keeps_quotes: bool,
     /// The first line, counted from 1, that may set variables in a way that is not followed.
     pub(crate) unread_line: Option<usize>,
 }
@@ -76,6 +78,7 @@ impl LoadedFile {
 
     /// Describes a file that is read completely, and without its CRs.
     pub(crate) fn new(path: &str, syntax: EnvFileSyntax) -> Self {
-        Self { path: path.to_owned(), syntax, keeps_cr: false, unread_line: None }
+        let keeps_quotes = syntax == EnvFileSyntax::Lines;
+        Self { path: path.to_owned(), syntax, keeps_cr: false, keeps_quotes, unread_line: None }
     }
 }

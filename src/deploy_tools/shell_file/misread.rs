@@ -201,7 +201,7 @@ fn difference(written: &str, real: &str) -> Option<Misreading> {
 }
 
 /// Returns the name after each `$` or `${` in a text.
-fn referenced_names(text: &str) -> BTreeSet<&str> {
+pub(crate) fn referenced_names(text: &str) -> BTreeSet<&str> {
     let ends_name = |c: char| !c.is_ascii_alphanumeric() && c != '_';
     let after_dollars = text.split('$').skip(1);
     after_dollars.filter_map(|rest| rest.trim_start_matches('{').split(ends_name).next()).collect()

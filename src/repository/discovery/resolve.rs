@@ -825,6 +825,7 @@ impl Resolver<'_, '_> {
             position: self.deploy.position,
             has_variable_name: self.deploy.has_variable_name,
             has_remote_client: self.deploy.has_remote_client,
+            ssh_address: trail.docker_host(&reading.values),
             branches: trail.branches.iter().map(|it| (**it).clone()).collect(),
             directory: self.directory(reading),
         }

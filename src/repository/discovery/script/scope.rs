@@ -19,6 +19,7 @@ use crate::repository::discovery::script::{entries, scalar};
 use crate::repository::discovery::shell::CiRunner;
 use crate::repository::discovery::shell::ProgramOutput;
 use crate::repository::discovery::shell::ShellState;
+use crate::repository::discovery::shell::ssh_address;
 
 /// The maximum number of combinations of the values of matrices and loops.
 pub(super) const TURNS: usize = 300;
@@ -96,6 +97,9 @@ impl CommandScope {
             "hosts" | "delegate_to" => self.state.run_state.host = ansible::group(&value),
             // The inputs of an action that runs a script over SSH.
             "host" if has(&["script", "command"]) => {
+                let [user, port] = ["username", "port"].map(|it| map.get(it).map(input_text));
+                let address = ssh_address::join(user.as_deref(), &value, port.as_deref());
+                self.state.run_state.ssh_address = Some(address).filter(|_| !has(&["proxy_host"]));
                 self.state.run_state.host = Some(value);
                 let passed = map.get("envs").and_then(Node::as_text).unwrap_or_default();
                 self.forget_values_except(passed);
@@ -421,4 +425,12 @@ pub(super) fn replace_template_expressions(text: &str) -> String {
         rest = &rest[end + 2..];
     }
     done + rest
+}
+
+/// Returns the input of an action as it is written. It can be a number, as in `port: 2222`.
+fn input_text(node: &Node) -> String {
+    match &node.value {
+        Value::Int(number) => number.to_string(),
+        _ => node.as_text().unwrap_or_default().to_owned(),
+    }
 }

@@ -7,6 +7,7 @@ use crate::deploy_tools::command::SwarmSelection;
 use crate::repository::discovery::programs::ProgramAction;
 use crate::repository::discovery::shell::docker::{options, ssh_destination};
 use crate::repository::discovery::shell::run_state::{CiRunner, host_name};
+use crate::repository::discovery::shell::ssh_address;
 use crate::repository::discovery::shell::state::ShellState;
 use crate::repository::discovery::{path, placeholder};
 
@@ -17,6 +18,8 @@ pub(super) struct DockerCall<'a> {
     words: &'a [String],
     /// The destination of the `ssh` that runs the client.
     remote: Option<String>,
+    /// The same with its login and port.
+    ssh_address: Option<String>,
     host: Option<String>,
     context: Option<String>,
     /// Whether `DOCKER_TLS_VERIFY` is set.
@@ -50,7 +53,18 @@ impl<'a> DockerCall<'a> {
         };
         let verifies_tls = variable("DOCKER_TLS_VERIFY").is_some();
         let certificate_directory = variable("DOCKER_CERT_PATH");
-        Self { state, words, remote, host, context, verifies_tls, certificate_directory }
+        let is_direct = host.is_none() && state.run_state.host.is_none();
+        let ssh_address = ssh_address::of_command(wrappers).filter(|_| is_direct);
+        Self {
+            state,
+            words,
+            remote,
+            ssh_address,
+            host,
+            context,
+            verifies_tls,
+            certificate_directory,
+        }
     }
 
     /// Returns the machine on which the client runs, or `None` for the local one. `DOCKER_HOST` doesn't change it.
@@ -79,6 +93,7 @@ impl<'a> DockerCall<'a> {
         let mut state = self.state.clone();
         if let Some(host) = self.host.filter(|it| !it.starts_with("unix:")).or(self.remote) {
             state.run_state.host = Some(host);
+            state.run_state.ssh_address = self.ssh_address;
             state.run_state.context = None;
         }
         if self.context.is_some() {

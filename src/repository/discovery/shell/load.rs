@@ -511,7 +511,8 @@ fn filtered_file(path: &str, filters: &[Vec<String>], usage: LoadedTextUse) -> L
     };
 
     let keeps_cr = filters.iter().flatten().all(|it| !it.contains("\\r") && it != "dos2unix");
-    LoadedFile { keeps_cr, ..LoadedFile::new(path, syntax) }
+    let keeps_quotes = syntax == EnvFileSyntax::Words && !has("xargs");
+    LoadedFile { keeps_cr, keeps_quotes, ..LoadedFile::new(path, syntax) }
 }
 
 /// Returns what a pipeline of filters prints for a text. Their arguments can include the `paths` that they read.

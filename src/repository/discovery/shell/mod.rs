@@ -34,6 +34,7 @@ mod relevant;
 mod run;
 mod run_state;
 mod script_cache;
+pub(super) mod ssh_address;
 mod state;
 mod sudo;
 mod table;

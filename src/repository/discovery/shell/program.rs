@@ -14,6 +14,7 @@ use crate::repository::discovery::shell::docker::ssh_destination;
 use crate::repository::discovery::shell::merge::distinct;
 use crate::repository::discovery::shell::output::ProgramOutput;
 use crate::repository::discovery::shell::run::{ShellInterpreter, append};
+use crate::repository::discovery::shell::ssh_address;
 use crate::repository::discovery::shell::state::ShellState;
 use crate::repository::discovery::shell::sudo::state_behind_sudo;
 
@@ -482,6 +483,8 @@ impl ShellInterpreter<'_, '_> {
             // On the other machine, neither the local environment nor the local `docker context use` applies.
             let remote = &mut ways[0];
             remote.clear_environment();
+            let is_first_hop = remote.run_state.host.is_none();
+            remote.run_state.ssh_address = ssh_address::of_command(words).filter(|_| is_first_hop);
             remote.run_state.host = Some(host);
             remote.run_state.context = None;
         } else if let [program, command, file, ..] = words

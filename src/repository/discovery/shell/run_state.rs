@@ -6,6 +6,7 @@ use std::rc::Rc;
 use crate::deploy_tools::StackRemoval;
 use crate::repository::discovery::placeholder::{self, StringPart};
 use crate::repository::discovery::route::{ConditionBranch, DeployTarget};
+use crate::repository::discovery::shell::ssh_address;
 
 /// The maximum number of branches, and of removed stacks, that a `RunState` keeps.
 const MAX_ENTRIES: usize = 64;
@@ -18,6 +19,8 @@ pub(in crate::repository::discovery) struct RunState {
     pub(in crate::repository::discovery) environment: Option<String>,
     /// The machine on which the commands run, or the server of a tool. `None` for the local machine.
     pub(in crate::repository::discovery) host: Option<String>,
+    /// The login and the port with which `ssh` reaches `host`, as in `deploy@example.org:2222`.
+    pub(in crate::repository::discovery) ssh_address: Option<String>,
     /// The kind of machine that runs the CI job, if that is known.
     pub(in crate::repository::discovery) runner: Option<CiRunner>,
     /// The argument of the last `docker context use`.
@@ -85,6 +88,17 @@ impl RunState {
             host: host.as_deref().map(with_names),
             context: context.map(with_names),
         }
+    }
+
+    /// Returns the value of `docker -H` that reaches the same swarm, if the commands run over SSH. `values` has those of
+    /// some variables.
+    pub(in crate::repository::discovery) fn docker_host(
+        &self,
+        values: &[(String, String)],
+    ) -> Option<String> {
+        // A context on that machine can lead to any other.
+        let address = self.ssh_address.as_ref().filter(|_| self.target().context.is_none())?;
+        ssh_address::as_docker_host(&placeholder::bind(address, values))
     }
 
     /// Records that a stack is removed from `target`.

@@ -1,0 +1,57 @@
+//! Finds the address with which the user's Docker client reaches the machine on which a script deploys over SSH.
+
+use crate::repository::discovery::path;
+use crate::repository::discovery::shell::docker::{options, ssh_destination};
+
+/// Returns the login and the machine of the `ssh` in `words`, such as `deploy@example.org:2222`. It can have unknown
+/// parts. Returns `None` if the way to the machine leads through another one.
+pub(super) fn of_command(words: &[String]) -> Option<String> {
+    let destination = ssh_destination(words)?;
+    let is_ssh = |word: &String| path::name(word) == "ssh";
+    let arguments = &words[words.iter().position(is_ssh)? + 1..];
+    let ssh_options = &arguments[..arguments.iter().position(|it| *it == destination)?];
+
+    let settings = options(ssh_options, &["-o"]);
+    let setting = |name: &str| {
+        let mut pairs = settings.iter().filter_map(|it| it.split_once(['=', ' ']));
+        pairs.find(|(key, _)| key.eq_ignore_ascii_case(name)).map(|(_, it)| it.trim().to_owned())
+    };
+    let is_indirect = arguments.iter().any(is_ssh)
+        || !options(ssh_options, &["-J", "-F"]).is_empty()
+        || ["ProxyJump", "ProxyCommand", "HostName"].iter().any(|it| setting(it).is_some());
+    if is_indirect {
+        return None;
+    }
+
+    // `ssh` also accepts its options after the destination, but later words can belong to the remote command.
+    let following = &arguments[ssh_options.len() + 1..];
+    let following = following.get(..2).filter(|it| it[0].starts_with('-')).unwrap_or_default();
+    let option = |flag: &str, name: &str| {
+        options(&[ssh_options, following].concat(), &[flag]).pop().or_else(|| setting(name))
+    };
+    let machine = destination.trim_start_matches("ssh://");
+    Some(join(option("-l", "User").as_deref(), machine, option("-p", "Port").as_deref()))
+}
+
+/// Adds a user and a port to a `machine`, which can already start with a user.
+pub(in crate::repository::discovery) fn join(
+    user: Option<&str>,
+    machine: &str,
+    port: Option<&str>,
+) -> String {
+    let login = user.filter(|_| !machine.contains('@')).map(|it| format!("{it}@"));
+    let port = port.filter(|it| *it != "22").map(|it| format!(":{it}"));
+    format!("{}{machine}{}", login.unwrap_or_default(), port.unwrap_or_default())
+}
+
+/// Returns the value of `docker -H` for an `address`, or `None` if its machine is unknown. A login is left out if it is
+/// unknown or has a password.
+pub(in crate::repository::discovery) fn as_docker_host(address: &str) -> Option<String> {
+    let is_name = |text: &str| {
+        text.starts_with(|it: char| it.is_ascii_alphanumeric())
+            && text.chars().all(|it| it.is_ascii_alphanumeric() || "-_.".contains(it))
+    };
+    let (login, machine) = address.rsplit_once('@').unwrap_or(("", address));
+    let address = if is_name(login) { address } else { machine };
+    machine.splitn(2, ':').all(is_name).then(|| format!("ssh://{address}"))
+}
