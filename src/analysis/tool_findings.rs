@@ -67,14 +67,20 @@ fn protect_compose(findings: &mut [Finding], stack: &Stack) {
     }
 }
 
-/// Adds to each help that takes a key of Compose out of the file that Compose would lose it.
+/// Adds to each help that takes a key of Compose or the labels of a container out of the file that Compose would lose them.
 fn mention_compose(findings: &mut [Finding]) {
-    let about_keys = findings.iter_mut().filter(|it| id::KEYS_OF_COMPOSE.contains(&it.rule));
-    let helps = about_keys.filter_map(|it| it.help.as_mut());
-    for help in helps {
-        help.push_str(
-            "\nCompose also runs this file; if it needs the key, move that to a file that only Compose reads",
-        );
+    for finding in findings {
+        let advice = if id::KEYS_OF_COMPOSE.contains(&finding.rule) {
+            "if it needs the key, move that to a file that only Compose reads"
+        } else if finding.rule == id::SERVICE_LABELS_WRONG_LEVEL {
+            "if its containers need the labels, keep a copy under `labels`"
+        } else {
+            continue;
+        };
+        if let Some(help) = &mut finding.help {
+            help.push_str("\nCompose also runs this file; ");
+            help.push_str(advice);
+        }
     }
 }
 

@@ -32,6 +32,8 @@ pub(super) struct EditorClient {
     pub creates_files: bool,
     /// Whether the client runs the commands of the server, and makes the edits that they ask for.
     pub runs_commands: bool,
+    /// Whether the client shows why a code action is disabled.
+    pub shows_disabled_actions: bool,
     pub hierarchical_symbols: bool,
     pub registers_watchers: bool,
     /// Whether a watcher can name its own base directory.
@@ -102,6 +104,7 @@ impl EditorClient {
                 .and_then(Value::as_array)
                 .is_some_and(|it| it.iter().any(|it| it == "create")),
             runs_commands: is_enabled("workspace/applyEdit"),
+            shows_disabled_actions: is_enabled("textDocument/codeAction/disabledSupport"),
             hierarchical_symbols: is_enabled(
                 "textDocument/documentSymbol/hierarchicalDocumentSymbolSupport",
             ),

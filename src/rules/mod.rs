@@ -90,7 +90,6 @@ pub(crate) use rollout::orphaned_service::{
 };
 pub(crate) use rollout::partial_release::offer_all as offer_partial_releases;
 pub(crate) use rollout::restarts::SEE_STEPS;
-pub(crate) use secrets::secret_in_environment::secret_name;
 pub(crate) use secrets::secret_path_as_value::depends_on_source_code;
 pub(crate) use security::insecure_admin_interface::admin_ports;
 pub(crate) use shared::first_start::warn_about_kept_values;

@@ -272,3 +272,26 @@ fn fix_mounted_files(bencher: Bencher, count: usize) {
         assert_eq!(patch.matches("+    configs:").count(), count, "{patch}");
     });
 }
+
+/// Two stacks share a file whose services each have a password, so that every fix is withheld.
+#[divan::bench(args = [5, 50, 500], sample_count = 3, sample_size = 1)]
+fn withhold_fixes(bencher: Bencher, count: usize) {
+    let count = sized(count, 3);
+    let directory = tempfile::tempdir().unwrap();
+    let mut text = "services:\n".to_owned();
+    for index in 0..count {
+        writeln!(text, "  db{index}:\n    image: postgres:17\n    environment:").unwrap();
+        writeln!(text, "      POSTGRES_PASSWORD: Hq4-zLm82TxB{index}").unwrap();
+    }
+    fs::write(directory.path().join("stack.yml"), text).unwrap();
+    let script = "docker stack deploy -c stack.yml live\ndocker stack deploy -c stack.yml trial\n";
+    fs::write(directory.path().join("deploy.sh"), script).unwrap();
+
+    bencher.bench(|| {
+        let mut check = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
+        check.args(["check", "--fix", "--unsafe-fixes", "--format", "json"]);
+        let output = check.current_dir(directory.path()).output().unwrap();
+        let report = String::from_utf8(output.stdout).unwrap();
+        assert_eq!(report.matches("would get the secret").count(), count, "{report}");
+    });
+}

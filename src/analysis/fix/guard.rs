@@ -11,6 +11,7 @@ use swarm_plan_core::stack::{
 use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::Analysis;
+use crate::analysis::fix::Objection;
 use crate::analysis::fix::select::FixCandidate;
 use crate::analysis::fix::tree::{TreeDifference, TreeDifferenceKind, TreePathStep, differences};
 use crate::rules::framework::diagnostic::{Change, Effect};
@@ -20,17 +21,25 @@ use crate::rules::framework::paths::SpanPaths;
 ///
 /// # Errors
 ///
-/// Returns the reason for rejecting the fixes, which is shown after "not fixed: ".
+/// Returns the objections of the first check that fails.
 pub(super) fn check(
     before: &Analysis,
     after: &Analysis,
     fixes: &[FixCandidate],
-) -> Result<(), String> {
-    check_syntax(before, after)?;
+) -> Result<(), Vec<Objection>> {
+    check_syntax(before, after).map_err(to_all)?;
     let edited = check_trees(before, after, fixes)?;
     check_specs(&before.specs, &after.specs, &edited, fixes)?;
-    check_refusals(before, after, &edited)?;
+    check_refusals(before, after, &edited).map_err(to_all)?;
     check_resolved(before, after, fixes)
+}
+
+fn to_all(reason: impl Into<String>) -> Vec<Objection> {
+    vec![Objection::to_all(reason)]
+}
+
+fn require_none(objections: Vec<Objection>) -> Result<(), Vec<Objection>> {
+    if objections.is_empty() { Ok(()) } else { Err(objections) }
 }
 
 /// The parts of a stack whose YAML has changed.
@@ -51,8 +60,9 @@ fn check_trees<'a>(
     before: &'a Analysis,
     after: &'a Analysis,
     fixes: &[FixCandidate],
-) -> Result<Edited<'a>, String> {
+) -> Result<Edited<'a>, Vec<Objection>> {
     let mut edited = Edited::default();
+    let mut objections = Vec::new();
     for (old, new) in before.stack.files.iter().zip(&after.stack.files) {
         // If the fix repaired a syntax error or a duplicate key, the old tree is unreliable and
         // cannot be compared.
@@ -65,7 +75,10 @@ fn check_trees<'a>(
 
         for difference in differences(&old.document.root, &new.document.root) {
             if !fixes.iter().any(|fix| fix.intends(&difference)) {
-                return Err(format!("it would change `{}`, too", format_path(&difference.path)));
+                let reason = format!("it would change `{}`, too", format_path(&difference.path));
+                // A fix in an anchor declares this change, but only for its own service.
+                let suspects = fixes.iter().filter(|fix| fix.declares(&difference));
+                objections.push(Objection::to(suspects, reason));
             }
 
             match difference.path[..] {
@@ -78,7 +91,7 @@ fn check_trees<'a>(
             }
         }
     }
-    Ok(edited)
+    require_none(objections).map(|()| edited)
 }
 
 /// Checks that the fixes give Docker no reason to refuse the stack.
@@ -151,7 +164,12 @@ impl FixCandidate {
             }
             _ => false,
         };
-        !elsewhere && self.changes.iter().any(|change| covers(change, it.kind))
+        !elsewhere && self.declares(it)
+    }
+
+    /// Like [`Self::intends`], in any service.
+    fn declares(&self, it: &TreeDifference) -> bool {
+        self.changes.iter().any(|change| covers(change, it.kind))
     }
 }
 
@@ -181,11 +199,19 @@ fn check_specs(
     after: &Specs,
     edited: &Edited,
     fixes: &[FixCandidate],
-) -> Result<(), String> {
+) -> Result<(), Vec<Objection>> {
+    let names: BTreeSet<_> = before.services.keys().chain(after.services.keys()).collect();
+    let changed =
+        names.into_iter().filter(|it| before.services.get(*it) != after.services.get(*it));
+
     // These fixes claim to change only how the file is written, so all specs must stay the same.
     if fixes.iter().all(|it| it.effect == Effect::None) {
-        let same = before == after;
-        return if same { Ok(()) } else { Err("a deploy would send something else".to_owned()) };
+        if before == after {
+            return Ok(());
+        }
+        let reason = "a deploy would send something else";
+        let in_services = changed.map(|name| Objection::to_service(fixes, name, reason));
+        return Err(in_services.chain(to_all(reason)).collect());
     }
 
     // This check passes in two cases where we cannot tell which specs may differ. An edit outside a single service,
@@ -195,15 +221,12 @@ fn check_specs(
         return Ok(());
     }
 
-    let names = before.services.keys().chain(after.services.keys());
-    for name in names.filter(|it| !edited.services.contains(it.as_str())) {
-        if before.services.get(name) != after.services.get(name) {
-            return Err(format!("it would change the service `{name}`, too"));
-        }
+    if let Some(name) = changed.into_iter().find(|it| !edited.services.contains(it.as_str())) {
+        return Err(to_all(format!("it would change the service `{name}`, too")));
     }
 
     let same = before.secrets == after.secrets && before.configs == after.configs;
-    if same { Ok(()) } else { Err("it would change secrets or configs, too".to_owned()) }
+    if same { Ok(()) } else { Err(to_all("it would change secrets or configs, too")) }
 }
 
 /// Checks that the findings that the `fixes` should resolve have disappeared, or else returns the reason for rejecting
@@ -215,9 +238,9 @@ fn check_resolved(
     before: &Analysis,
     after: &Analysis,
     fixes: &[FixCandidate],
-) -> Result<(), String> {
-    let resolved = fixes.iter().flat_map(|it| &it.findings).copied();
-    let rules: BTreeSet<_> = resolved.clone().map(|(rule, _)| rule).collect();
+) -> Result<(), Vec<Objection>> {
+    let rules: BTreeSet<_> =
+        fixes.iter().flat_map(|it| &it.findings).map(|(rule, _)| *rule).collect();
     let count_findings = |analysis: &Analysis, paths: &mut SpanPaths| {
         // `unlisted` has the findings beyond a rule's limit, which a report only counts.
         let listed = analysis.diagnostics.iter().map(|it| (it.rule, it.span));
@@ -232,17 +255,20 @@ fn check_resolved(
     }
 
     let mut paths = SpanPaths::without_texts(&before.stack.files);
-    let counts_resolved = count_by_key(resolved, &mut paths);
     let counts_before = count_findings(before, &mut paths);
-
-    // Several findings can share a key, so their number must drop by as many as the fixes resolve.
-    for (key, resolved) in &counts_resolved {
-        let original_count = counts_before.get(key).copied().unwrap_or_default();
-        if counts_after.get(key).is_some_and(|remaining| remaining + resolved > original_count) {
-            return Err("the finding would remain".to_owned());
+    let mut fixes_by_key: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for fix in fixes {
+        for &(rule, span) in &fix.findings {
+            fixes_by_key.entry((rule, paths.of(span))).or_default().push(fix);
         }
     }
-    Ok(())
+
+    // Several findings can share a key, so their number must drop by as many as the fixes resolve.
+    let remaining = fixes_by_key.into_iter().filter(|(key, resolving)| {
+        let original_count = counts_before.get(key).copied().unwrap_or_default();
+        counts_after.get(key).is_some_and(|count| count + resolving.len() > original_count)
+    });
+    require_none(remaining.map(|(_, it)| Objection::to(it, "the finding would remain")).collect())
 }
 
 /// Counts findings, each given as its rule and span, by their rule and the path of their key.

@@ -5,29 +5,33 @@
 //! specs as they are, or repairs something that Docker rejects.
 //!
 //! Start at `fix_reviewed`. In each round, `select` picks fixes that do not overlap, and `guard` verifies their
-//! result, using `tree` to compare the YAML. `safety` decides which fixes need `--unsafe-fixes`. All of this sees one
-//! stack; `deploy/fixing/` adds the other stacks of a repository, as a [`FixReview`].
+//! result, using `tree` to compare the YAML. If that fails, `objection` finds the fixes at fault. `safety` decides which
+//! fixes need `--unsafe-fixes`. All of this sees one stack; `deploy/fixing/` adds the other stacks of a repository,
+//! as a [`FixReview`].
 
 mod guard;
 mod merge;
+mod objection;
 pub(crate) mod safety;
 mod select;
 mod tree;
 
+pub(crate) use objection::Objection;
 pub(super) use tree::changes_between;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::sentence::Sentence;
-use swarm_plan_core::source::{SourceId, Sources, Span};
+use swarm_plan_core::source::{SourceId, Sources};
 
 use crate::analysis::Analysis;
+use crate::analysis::fix::objection::FailedBatch;
 use crate::analysis::fix::safety::{
     DeployResult, is_rejection, may_change_own_stack, require_same_specs,
 };
 use crate::analysis::fix::select::FixCandidate;
 use crate::rules;
-use crate::rules::framework::diagnostic::{Diagnostic, Edit, Effect, Safety};
+use crate::rules::framework::diagnostic::{Edit, Effect, Safety};
 
 /// The result of fixing a stack.
 #[derive(Debug)]
@@ -71,7 +75,7 @@ const MAX_ROUNDS: usize = 50;
 /// The maximum number of trial analyses used to validate the fixes of one stack.
 const MAX_TRIES: usize = 500;
 
-/// The maximum number of bytes that [`verified_fixes`] analyzes to isolate unsound fixes. Fixes that remain untested
+/// The maximum number of bytes that [`keep_verified_fixes`] analyzes to isolate unsound fixes. Fixes that remain untested
 /// are omitted.
 const SEARCHED_BYTES: usize = 256 << 10;
 
@@ -102,14 +106,15 @@ pub(crate) trait FixReview {
         analyze: &mut dyn FnMut(&mut Sources) -> Analysis,
     ) -> Vec<Refusal>;
 
-    /// Returns the reason to reject fixes that do to the YAML what they declare.
-    fn objection(&mut self, trial: &FixTrial) -> Option<String>;
+    /// Returns the reasons to reject fixes that do to the YAML what they declare, the most important first.
+    fn objections(&mut self, trial: &FixTrial) -> Vec<Objection>;
 }
 
 /// Fixes that are tried together.
 pub(crate) struct FixTrial<'a> {
     pub before: &'a AnalyzedSources,
     pub after: &'a AnalyzedSources,
+    pub fixes: &'a [FixCandidate],
     /// The rules of their findings.
     pub rules: BTreeSet<&'static str>,
     /// Whether they repair something for which Docker rejects the stack, which can have hidden other problems.
@@ -135,8 +140,8 @@ impl FixReview for OneStack {
         Vec::new()
     }
 
-    fn objection(&mut self, _: &FixTrial) -> Option<String> {
-        None
+    fn objections(&mut self, _: &FixTrial) -> Vec<Objection> {
+        Vec::new()
     }
 }
 
@@ -172,6 +177,7 @@ pub(crate) fn fix_reviewed(
         current = state;
     }
 
+    refusals.sort();
     for (at, reason) in &refusals {
         current.analysis.diagnostics[*at].note(format!("not fixed: {reason}"));
     }
@@ -193,54 +199,43 @@ pub fn is_sound(
     guard::check(before, &analyze(edits), &chosen).is_ok()
 }
 
-/// Tries the fixes of the findings in `analysis` without keeping any, and returns the rule and the span of each finding
-/// whose fix passes verification. `check` uses this to avoid offering a fix that `--fix` would then reject. The number
-/// of tries is limited, and a fix that remains untried is left out too.
+/// Removes each fix from `analysis` that [`fix_reviewed`] would not make, and corrects the safety of the others. A report
+/// uses this to avoid offering a fix that `--fix` would then withhold. The number of tries is limited, and a fix that
+/// remains untried is removed too.
 ///
-/// `analysis` is that of `sources`, and only `files` may be edited. `analyze` checks each edited version. Fixes are
-/// tried together, and in halves only if that fails. [`is_sound`] does the same for one finding.
-pub(crate) fn verified_fixes(
+/// `analysis` is that of `sources`, and only `files` may be edited. `analyze` checks each edited version.
+pub(crate) fn keep_verified_fixes(
     sources: &Sources,
-    analysis: Analysis,
+    analysis: &mut Analysis,
     files: &[SourceId],
     analyze: &mut dyn FnMut(&mut Sources) -> Analysis,
-) -> BTreeSet<(&'static str, Span)> {
+    review: &mut dyn FixReview,
+) {
+    review.start_round(sources, analysis, analyze);
+
     // Each try analyzes the whole stack again, so large files get fewer tries: as many as it takes to analyze
-    // `SEARCHED_BYTES`, but at least four.
+    // `SEARCHED_BYTES`, but at least eight.
     let bytes: usize = files.iter().map(|it| sources.get(*it).text.len()).sum();
-    let mut fixer = Fixer {
-        files,
-        analyze,
-        review: &mut OneStack,
-        tries: (SEARCHED_BYTES / bytes.max(1)).clamp(4, MAX_TRIES),
+    let tries = (SEARCHED_BYTES / bytes.max(1)).clamp(8, MAX_TRIES);
+    let mut fixer = Fixer { files, analyze, review, tries };
+    let base = AnalyzedSources {
+        texts: sources.clone(),
+        loaded: Sources::default(),
+        analysis: std::mem::take(analysis),
     };
 
-    let mut untried = analysis.diagnostics.clone();
-    let mut sound = BTreeSet::new();
-    let base = AnalyzedSources { texts: sources.clone(), loaded: Sources::default(), analysis };
-
-    // Overlapping fixes need separate batches. Every batch is tried on the original text.
-    for _ in 0..MAX_ROUNDS {
-        let Some(batch) = batches(&untried, files, Safety::Unsafe).next() else { break };
+    // Every batch is tried on the original text.
+    let mut verified = BTreeSet::new();
+    for batch in base.batches(files, Safety::Unsafe) {
         let mut round = Round { base: &base, accepted: Vec::new(), next: None };
-        fixer.accept_valid(&mut round, &batch, &mut Vec::new());
-        sound.extend(round.accepted.into_iter().flat_map(|it| it.findings));
-
-        let tried: BTreeSet<_> = batch.into_iter().flat_map(|it| it.findings).collect();
-        untried.retain(|it| !tried.contains(&(it.rule, it.span)));
+        fixer.accept_valid(&mut round, batch, &mut Vec::new());
+        verified.extend(round.accepted.into_iter().flat_map(|it| it.indexes));
     }
-    sound
-}
 
-/// Returns the fixes that can be tried together: first those that must leave the specs as they are, then the others.
-fn batches(
-    findings: &[Diagnostic],
-    files: &[SourceId],
-    most: Safety,
-) -> impl Iterator<Item = Vec<FixCandidate>> + use<> {
-    let (harmless, others): (Vec<_>, Vec<_>) =
-        select::select(findings, files, most).into_iter().partition(|it| it.effect == Effect::None);
-    [harmless, others].into_iter().filter(|it| !it.is_empty())
+    *analysis = base.analysis;
+    for (index, finding) in analysis.diagnostics.iter_mut().enumerate() {
+        finding.fix.take_if(|_| !verified.contains(&index));
+    }
 }
 
 /// One version of the sources and its analysis.
@@ -253,6 +248,30 @@ pub(crate) struct AnalyzedSources {
 }
 
 impl AnalyzedSources {
+    /// Divides the fixes for `files` into batches that can be tried together. A fix that overlaps another is in a later
+    /// batch, so that it is still tried if the other one is rejected.
+    fn batches(&self, files: &[SourceId], most: Safety) -> impl Iterator<Item = Vec<FixCandidate>> {
+        let mut batched = BTreeSet::new();
+        let selections = std::iter::from_fn(move || {
+            let findings = self.analysis.diagnostics.iter().enumerate();
+            let remaining = findings.filter(|(index, _)| !batched.contains(index));
+            let selected = select::select_among(remaining, files, most);
+            batched.extend(selected.iter().flat_map(|it| it.indexes.iter().copied()));
+            (!selected.is_empty()).then_some(selected)
+        });
+
+        selections.take(MAX_ROUNDS).flat_map(|selected| {
+            // The fixes that must leave the specs as they are come first. A repair may reveal problems, so it must not
+            // be tried together with a fix that might cause one.
+            let mut batches: BTreeMap<_, Vec<_>> = BTreeMap::new();
+            for fix in selected {
+                let order = (fix.effect != Effect::None, !self.is_repair(&fix));
+                batches.entry(order).or_default().push(fix);
+            }
+            batches.into_values()
+        })
+    }
+
     /// Whether a fix repairs something for which Docker rejects the stack.
     fn is_repair(&self, fix: &FixCandidate) -> bool {
         self.analysis.diagnostics.get(fix.at).is_some_and(|it| {
@@ -289,14 +308,9 @@ impl Fixer<'_> {
         most: Safety,
         rejected: &mut Vec<Refusal>,
     ) -> Option<(AnalyzedSources, Vec<FixCandidate>)> {
-        // A repair may reveal problems, so it must not be tried together with a fix that might cause one.
-        let repairs_first =
-            batches(&base.analysis.diagnostics, self.files, most).flat_map(|batch| {
-                <[Vec<_>; 2]>::from(batch.into_iter().partition(|it| base.is_repair(it)))
-            });
-        for batch in repairs_first.filter(|it| !it.is_empty()) {
+        for batch in base.batches(self.files, most) {
             let mut round = Round { base, accepted: Vec::new(), next: None };
-            self.accept_valid(&mut round, &batch, rejected);
+            self.accept_valid(&mut round, batch, rejected);
             if let Some(next) = round.next {
                 return Some((next, round.accepted));
             }
@@ -304,55 +318,60 @@ impl Fixer<'_> {
         None
     }
 
-    /// Returns the reason to reject the `fixes` that turn one version into the other.
-    fn verify(
+    /// Returns the reasons to reject the `fixes` that turn one version into the other.
+    fn objections(
         &mut self,
         before: &AnalyzedSources,
         after: &AnalyzedSources,
         fixes: &[FixCandidate],
-    ) -> Result<(), String> {
-        guard::check(&before.analysis, &after.analysis, fixes)?;
+    ) -> Vec<Objection> {
+        if let Err(objections) = guard::check(&before.analysis, &after.analysis, fixes) {
+            return objections;
+        }
         let rules = fixes.iter().flat_map(|it| &it.findings).map(|(rule, _)| *rule).collect();
         let are_repairs = fixes.iter().all(|it| before.is_repair(it));
-        self.review.objection(&FixTrial { before, after, rules, are_repairs }).map_or(Ok(()), Err)
+        self.review.objections(&FixTrial { before, after, fixes, rules, are_repairs })
     }
 
-    /// Adds the fixes of `batch` that pass verification to `round`. The others go to `refused`, each as the index of
-    /// its finding and the reason.
+    /// Adds the fixes of `batch` that pass verification to `round`. The findings of the others go to `refused`.
     ///
-    /// Verifying takes a new analysis of the stack, so the fixes are first tried all together, and bisected only if
+    /// Verifying takes a new analysis of the stack, so the fixes are first tried all together, and divided only if
     /// that fails. `self.tries` limits the number of analyses.
     fn accept_valid(
         &mut self,
         round: &mut Round,
-        batch: &[FixCandidate],
+        batch: Vec<FixCandidate>,
         refused: &mut Vec<Refusal>,
     ) {
+        let mut refuse = |fix: &FixCandidate, reason: &str| {
+            refused.extend(fix.indexes.iter().map(|&at| (at, reason.to_owned())));
+        };
         if self.tries == 0 {
-            let reason = "too many other fixes had to be looked at one by one";
-            refused.extend(batch.iter().map(|it| (it.at, reason.to_owned())));
+            for fix in &batch {
+                refuse(fix, "too many other fixes had to be looked at one by one");
+            }
             return;
         }
 
         self.tries -= 1;
         // The spans of all fixes refer to the round's original text, so the accepted ones are applied again.
-        let mut combined = round.accepted.clone();
-        combined.extend_from_slice(batch);
+        let combined = [round.accepted.as_slice(), &batch].concat();
         let state = self.state(select::apply(&round.base.texts, self.files, &combined));
+        let objections = self.objections(round.base, &state, &combined);
+        if objections.is_empty() {
+            round.accepted = combined;
+            round.next = Some(state);
+            return;
+        }
 
-        match (self.verify(round.base, &state, &combined), batch) {
-            (Ok(()), _) => {
-                round.accepted = combined;
-                round.next = Some(state);
-            }
-            (Err(reason), [one]) => refused.push((one.at, reason)),
-            (Err(_), _) => {
-                // Free this analysis before the recursion makes further ones.
-                drop(state);
-                let (first_half, second_half) = batch.split_at(batch.len() / 2);
-                self.accept_valid(round, first_half, refused);
-                self.accept_valid(round, second_half, refused);
-            }
+        // Free this analysis before the recursion makes further ones.
+        drop(state);
+        let failed = FailedBatch::new(batch, &objections);
+        for (fix, reason) in &failed.refused {
+            refuse(fix, reason);
+        }
+        for retry in failed.retries {
+            self.accept_valid(round, retry, refused);
         }
     }
 }

@@ -13,9 +13,11 @@ use crate::rules::framework::diagnostic::{Change, Diagnostic, Edit, Effect, Fix,
 
 /// A fix, and the findings that it resolves.
 #[derive(Clone, Debug)]
-pub(super) struct FixCandidate {
+pub(crate) struct FixCandidate {
     /// The index of its first finding.
     pub at: usize,
+    /// The indexes of all its findings.
+    pub indexes: Vec<usize>,
     /// The rule and the span of each finding that it resolves.
     pub findings: Vec<(&'static str, Span)>,
     pub title: Sentence,
@@ -54,8 +56,9 @@ impl FixCandidate {
         self.findings.first().map_or("", |&(rule, _)| rule)
     }
 
-    /// Adds another finding whose `fix` has the same edits.
-    fn join(&mut self, finding: &Diagnostic, fix: &Fix) {
+    /// Adds the finding with the index `at`, whose `fix` has the same edits.
+    fn join(&mut self, at: usize, finding: &Diagnostic, fix: &Fix) {
+        self.indexes.push(at);
         self.findings.push((finding.rule, finding.span));
         self.changes.extend_from_slice(&fix.changes);
         if fix.effect == Effect::Changed {
@@ -87,8 +90,17 @@ pub(super) fn select(
     files: &[SourceId],
     max_safety: Safety,
 ) -> Vec<FixCandidate> {
+    select_among(diagnostics.iter().enumerate(), files, max_safety)
+}
+
+/// Like [`select`], for some `findings` with their indexes.
+pub(super) fn select_among<'a>(
+    findings: impl Iterator<Item = (usize, &'a Diagnostic)>,
+    files: &[SourceId],
+    max_safety: Safety,
+) -> Vec<FixCandidate> {
     let mut candidates_by_edits: BTreeMap<Vec<Edit>, FixCandidate> = BTreeMap::new();
-    for (at, finding) in diagnostics.iter().enumerate() {
+    for (at, finding) in findings {
         let Some(fix) = &finding.fix else { continue };
         let is_safe_enough = fix.safety == Safety::Safe || max_safety == Safety::Unsafe;
         let is_within_files = fix.edits.iter().all(|it| files.contains(&it.span.source));
@@ -100,12 +112,13 @@ pub(super) fn select(
         let mut edits = fix.edits.clone();
         edits.sort();
         if let Some(same_edits) = candidates_by_edits.get_mut(&edits) {
-            same_edits.join(finding, fix);
+            same_edits.join(at, finding, fix);
             continue;
         }
 
         let candidate = FixCandidate {
             at,
+            indexes: vec![at],
             findings: vec![(finding.rule, finding.span)],
             title: fix.title().clone(),
             safety: fix.safety,

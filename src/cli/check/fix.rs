@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 
 use indexmap::IndexSet;
 use swarm_plan_core::hidden::{MaskingClues, Redactions};
@@ -15,6 +14,7 @@ use crate::analysis::match_findings::FindingTally;
 use crate::change::{RepositoryChange, age};
 use crate::cli::args::{ColorArg, GlobalArgs};
 use crate::cli::check::arguments::Arguments;
+use crate::cli::check::offered_fixes::editable_files;
 use crate::cli::check::patch::{self, FixPatch, PatchText};
 use crate::cli::check::stack_selection::{is_wanted, report_of};
 use crate::cli::error::{Error, path_for_display};
@@ -25,7 +25,6 @@ use crate::deploy::fixing::{
 };
 use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{self, DeployInputs, StackDeploy, Workspace, neighbors};
-use crate::deploy_tools::command::SwarmSelection;
 use crate::output;
 use crate::repository::phase::Phase;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
@@ -72,8 +71,8 @@ pub(super) struct FixApplier {
     worst_left: Option<Severity>,
     /// The messages about the passwords that the fixes remove, and the steps that remain.
     reminders: BTreeSet<String>,
-    /// The swarm in which to create secrets.
-    swarm: Arc<SwarmSelection>,
+    /// Whether a file could not be written, so that the summary has to name those that were.
+    has_failed_write: bool,
 }
 
 impl FixApplier {
@@ -106,9 +105,7 @@ impl FixApplier {
             errors: Vec::new(),
             worst_left: None,
             reminders: BTreeSet::new(),
-            // A fix can turn a password into an external secret, and the suggested `docker secret create` must reach
-            // this swarm.
-            swarm: args.live.selection().unwrap_or_default(),
+            has_failed_write: false,
         })
     }
 
@@ -233,7 +230,7 @@ impl FixApplier {
                 remove_unwanted: &remove_unwanted,
             }),
         };
-        let (outcome, saved) = if self.diff {
+        let (mut outcome, saved) = if self.diff {
             (fixer.fix(&inputs, choice), Ok(SavedPasswords::default()))
         } else {
             fixer.fix_and_save(&inputs, choice)
@@ -250,23 +247,44 @@ impl FixApplier {
         if self.diff {
             check_paths(&targets, &outcome)?;
             self.add_to_patch(&inputs, &outcome, &clues.hidden(&outcome.fixed.sources));
-            self.reminders.extend(
-                outcome.passwords.iter().filter_map(|it| it.instruction_in_preview(&self.swarm)),
-            );
+            self.reminders
+                .extend(outcome.passwords.iter().filter_map(|it| it.instruction_in_preview()));
         } else {
             self.write_fixed_files(&targets, &outcome, saved, terminal)?;
         }
 
         fixer.accept(&outcome);
+        let mut texts = outcome.before.clone();
+        for &file in &files {
+            texts.replace(file, text(&outcome.fixed.sources, file));
+        }
+        self.keep_further_offers(fixer, &inputs, &texts, &files, &mut outcome.fixed);
         self.add_to_summary(&outcome);
-        Ok(report_remaining(index, &inputs, outcome.before, &files, outcome.fixed, clues))
+        Ok(report_remaining(index, &inputs, texts, outcome.fixed, clues))
+    }
+
+    /// Leaves only the fixes that a run with `--unsafe-fixes` would add to this one. `texts` has the `fixed` files.
+    fn keep_further_offers(
+        &self,
+        fixer: &RepositoryFixer,
+        inputs: &DeployInputs,
+        texts: &Sources,
+        files: &[SourceId],
+        fixed: &mut Fixed,
+    ) {
+        for finding in &mut fixed.analysis.diagnostics {
+            finding
+                .fix
+                .take_if(|it| it.safety == Safety::Safe || self.max_safety == Safety::Unsafe);
+        }
+        fixer.keep_offers(inputs, texts, &editable_files(inputs, files), &mut fixed.analysis);
     }
 
     /// Adds the fixes, the remaining steps and the remaining findings of a stack to the summary.
     fn add_to_summary(&mut self, outcome: &FixOutcome) {
         let fixed = &outcome.fixed;
         self.count += fixed.applied.iter().filter(|it| outcome.files.contains(&it.source)).count();
-        self.reminders.extend(outcome.steps.iter().map(|it| it.instruction(&self.swarm)));
+        self.reminders.extend(outcome.steps.iter().cloned());
         if self.verbose {
             list_applied(fixed);
         }
@@ -277,9 +295,8 @@ impl FixApplier {
             let (line, _) = output::place(&fixed.sources, span, span.start());
             self.withheld.insert(format!("{file}:{line} was not fixed: {}", withheld.reason));
         }
-        for (index, finding) in fixed.analysis.diagnostics.iter().enumerate() {
-            let is_unsafe = finding.fix.as_ref().is_some_and(|it| it.safety == Safety::Unsafe);
-            if is_unsafe && !fixed.refused.contains(&index) {
+        for finding in &fixed.analysis.diagnostics {
+            if finding.fix.is_some() {
                 let file = fixed.sources.get(finding.span.source).name.clone();
                 self.unsafe_left.insert((file, finding.span.start(), finding.rule));
             }
@@ -287,7 +304,9 @@ impl FixApplier {
         }
     }
 
-    /// Writes the fixed files, and says where their `saved` passwords are. If none can be written, the copies are deleted.
+    /// Writes the fixed files of a stack, and says where their `saved` passwords are.
+    ///
+    /// The fixes were only tried together, so if one file cannot be written, the others get their old texts back.
     fn write_fixed_files(
         &mut self,
         targets: &[Target],
@@ -296,21 +315,25 @@ impl FixApplier {
         terminal: &mut Terminal,
     ) -> Result<(), Error> {
         let mut written = Vec::new();
-        // A refused path must leave the whole stack unchanged, so this comes before any write.
         let result = check_paths(targets, outcome).and_then(|()| {
             targets.iter().try_for_each(|&(path, file)| {
                 write_file(path, file, outcome, terminal)?;
-                written.extend(outcome.files.contains(&file).then(|| path.to_owned()));
+                written.extend(outcome.files.contains(&file).then_some((path, file)));
                 Ok(())
             })
         });
 
-        if written.is_empty() {
-            saved.delete();
+        if result.is_ok() {
+            self.reminders.extend(saved.instructions(&outcome.passwords));
         } else {
-            self.reminders.extend(saved.instructions(&outcome.passwords, &self.swarm));
+            self.has_failed_write = true;
+            written.retain(|&(path, file)| !restore_file(path, file, outcome));
+            let is_written = |file: SourceId| written.iter().any(|(_, it)| *it == file);
+            self.count += outcome.fixed.applied.iter().filter(|it| is_written(it.source)).count();
+            let changed: Vec<_> = written.iter().map(|(path, _)| *path).collect();
+            self.reminders.extend(saved.after_failure(&outcome.passwords, &changed));
         }
-        self.files.extend(written);
+        self.files.extend(written.into_iter().map(|(path, _)| path.to_owned()));
         result
     }
 
@@ -390,7 +413,11 @@ impl FixApplier {
             0 => format!("{verb} nothing{more}"),
             count => {
                 let problems = plural::format_count(count, "problem");
-                let files = plural::format_count(self.files.len(), "file");
+                let files = if self.has_failed_write {
+                    self.files.iter().map(|it| path_for_display(it)).collect::<Vec<_>>().join(", ")
+                } else {
+                    plural::format_count(self.files.len(), "file")
+                };
                 format!("{verb} {problems} in {files}{more}")
             }
         }
@@ -466,6 +493,13 @@ fn write_file(
     Ok(())
 }
 
+/// Gives a file the text that it had before the fixes. Returns whether that has worked.
+fn restore_file(path: &Path, file: SourceId, outcome: &FixOutcome) -> bool {
+    let (fixed, old) = (text(&outcome.fixed.sources, file), text(&outcome.before, file));
+    let log = |error: &_| log::debug!("{} keeps its fixes: {error}", path_for_display(path));
+    !deploy::is_stdin(path) && write::replace(path, fixed, old).inspect_err(log).is_ok()
+}
+
 fn list_applied(fixed: &Fixed) {
     for applied in &fixed.applied {
         let name = &fixed.sources.get(applied.source).name;
@@ -473,19 +507,14 @@ fn list_applied(fixed: &Fixed) {
     }
 }
 
-/// Puts the fixed `files` into the `sources` of a stack, and returns its report.
+/// Returns the report of a stack whose `sources` have the fixes.
 fn report_remaining(
     index: usize,
     inputs: &DeployInputs,
     mut sources: Sources,
-    files: &[SourceId],
     fixed: Fixed,
     clues: MaskingClues,
 ) -> StackReport {
-    for &file in files {
-        sources.replace(file, text(&fixed.sources, file));
-    }
-
     let mut analyzed = inputs.findings(&mut sources);
     for (finding, noted) in analyzed.report.findings.iter_mut().zip(fixed.analysis.diagnostics) {
         // This copy has the note that says why a fix was rejected.

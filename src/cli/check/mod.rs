@@ -63,6 +63,7 @@ pub(super) fn run(
             &selected.stacks,
             args,
             printer.options(),
+            levels.fixed,
         );
     }
     let verdict = findings.verdict();

@@ -1,27 +1,36 @@
-//! Tries the fixes that a report offers, so that `--fix` makes each of them. A fix that is not tried is not offered.
+//! Asks the fixer about the fixes that a report offers, so that `--fix` makes each. A fix that is not tried is not offered.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 use std::sync::Arc;
 
 use swarm_plan_core::parallel::in_parallel;
-use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::source::SourceId;
 
-use crate::analysis::{Analysis, DeployContext, PreparationDepth, findings_of, fix};
+use crate::analysis::Analysis;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::write;
-use crate::deploy::fixing::FixSafetyGuard;
+use crate::deploy::fixing::{ProblemCounts, RepositoryFixer};
 use crate::deploy::report::StacksToCheck;
 use crate::deploy::{DeployInputs, is_stdin};
 use crate::output::{CheckOptions, ReportFormat};
 use crate::repository::phase::Phase;
 use crate::rules;
-use crate::rules::framework::diagnostic::{Diagnostic, Fix, Safety};
-use crate::rules::framework::rule::{Group, Subjects};
+use crate::rules::framework::diagnostic::{Diagnostic, Fix, Safety, Severity};
+use crate::rules::framework::rule::Subjects;
 
-/// The rule and the bytes of a finding. A trial can number env files differently than the report.
-type Key = (&'static str, usize, usize);
+/// Tells a finding from the others of its stack, both in the report and in a trial.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Key {
+    rule: &'static str,
+    /// `None` for an env file, which a trial can number differently than the report.
+    file: Option<SourceId>,
+    bytes: (usize, usize),
+    /// The services that use an anchor have their findings at the same place.
+    service: Option<String>,
+}
 
 /// With unsafe fixes in more stacks than this, the text report only makes sure that one works, and does not count
 /// them. Trying a fix takes as long as checking its stack.
@@ -31,12 +40,14 @@ const MAX_STACKS_TO_REVIEW: usize = 3;
 /// others. Returns `false` if it has also removed untried unsafe fixes, so that their number is unknown.
 ///
 /// A rule only proposes a fix, and `--fix` verifies it before writing. Without the same trial here, a report could
-/// recommend a `--fix` that changes nothing.
+/// recommend a `--fix` that changes nothing. `least_fixed` is the lowest severity that `--fix` would fix with the
+/// options of this run.
 pub(super) fn keep_sound(
     checked: &mut [CheckedStack],
     stacks: &StacksToCheck,
     args: &Arguments,
     options: CheckOptions,
+    least_fixed: Severity,
 ) -> bool {
     let _phase = Phase::start("trying the fixes");
     let format = ReportFormat::from(args.format);
@@ -46,11 +57,19 @@ pub(super) fn keep_sound(
         keep_fixes(&mut stack.diagnostics, |it| is_offered(it, format, options));
     }
 
-    let guard =
-        FixSafetyGuard::new(stacks.chosen.iter().chain(&stacks.others), stacks.workspace.clone());
+    if !checked.iter().any(has_fixes) {
+        return true;
+    }
+
+    let reported = checked.iter().map(|it| (it.report.index, ProblemCounts::of(all_findings(it))));
+    let fixer =
+        RepositoryFixer::new(stacks.chosen.iter().chain(&stacks.others), stacks.workspace.clone())
+            .knowing(reported.filter(|(index, _)| *index < stacks.chosen.len()));
+    // The command that a text report suggests has the options that fix all findings which it lists.
+    let least_fixed = if format == ReportFormat::Human { Severity::Hint } else { least_fixed };
     let try_fixes = |stack: &mut CheckedStack| {
         // A fix that is not among these has failed its trial or was not tried, and is removed.
-        let sound = try_offered_fixes(stack, stacks, &guard).unwrap_or_default();
+        let sound = try_offered_fixes(stack, stacks, &fixer, least_fixed).unwrap_or_default();
         for finding in &mut stack.diagnostics {
             let safety = sound.get(&key(finding));
             finding.fix =
@@ -68,7 +87,7 @@ pub(super) fn keep_sound(
     }
 
     to_try.append(&mut with_unsafe_fixes);
-    to_try.retain(|stack| stack.diagnostics.iter().any(|it| it.fix.is_some()));
+    to_try.retain(|it| has_fixes(it));
     in_parallel(to_try, try_fixes);
     tries_all
 }
@@ -92,6 +111,16 @@ fn confirm_one_unsafe_fix(
     }
 }
 
+fn has_fixes(stack: &CheckedStack) -> bool {
+    stack.diagnostics.iter().any(|it| it.fix.is_some())
+}
+
+/// Returns the findings that a new analysis of a stack would have, which include those that the report leaves out.
+fn all_findings(stack: &CheckedStack) -> impl Iterator<Item = &Diagnostic> {
+    let view = stack.summary_view();
+    view.diagnostics.iter().chain(view.unshown)
+}
+
 fn count_unsafe_fixes(stack: &CheckedStack) -> usize {
     stack.diagnostics.iter().filter(|it| has_unsafe_fix(it)).count()
 }
@@ -110,43 +139,26 @@ fn is_offered(finding: &Diagnostic, format: ReportFormat, options: CheckOptions)
 }
 
 /// Tries the fixes of a checked `stack` in memory, in the way that `--fix` would. Returns the safety of each that
-/// passes verification, by the rule and the byte range of its finding. Returns `None` if the files can no longer be
-/// read.
-///
-/// `guard` makes a fix unsafe if it would change the specs of any stack that uses the file.
+/// passes verification, or `None` if the files can no longer be read.
 fn try_offered_fixes(
     stack: &mut CheckedStack,
     stacks: &StacksToCheck,
-    guard: &FixSafetyGuard,
+    fixer: &RepositoryFixer,
+    least_fixed: Severity,
 ) -> Option<BTreeMap<Key, Safety>> {
-    let offered: BTreeSet<_> =
-        stack.diagnostics.iter().filter(|it| it.fix.is_some()).map(key).collect();
     let mut inputs =
         stacks.chosen.get(stack.report.index)?.clone().read_from(&stacks.workspace).ok()?;
-    // Each trial checks the stack again, so run only the rules that it needs.
-    let needed_rules = limit_rules(&mut inputs, &offered);
     // Fixes can also edit env files that have a line which Docker misreads.
-    let mut files = inputs.add_misread_files();
-
-    let depth = depth_for(&needed_rules);
-    let mut analyze = |sources: &mut Sources| {
-        let context = DeployContext { depth, ..inputs.context() };
-        Analysis::of(findings_of(vec![(sources, context)]).pop().unwrap_or_default())
-    };
+    let env_files = inputs.add_misread_files();
+    let files = editable_files(&inputs, &[inputs.files.as_slice(), &env_files].concat());
 
     // To save time, start from the analysis behind the report, unless it lacks those env files.
     let mut before = match stack.report.analyzed.take().and_then(Arc::into_inner) {
-        Some(analyzed) if files.is_empty() => {
-            // A new analysis would also have the findings that the report leaves out (`unshown`), so include them.
-            let view = stack.summary_view();
-            let all = view
-                .diagnostics
-                .iter()
-                .chain(view.unshown)
-                .filter(|it| needed_rules.contains(it.rule));
-            Analysis { diagnostics: all.cloned().collect(), ..Analysis::of(analyzed) }
-        }
-        _ => analyze(&mut inputs.sources.clone()),
+        Some(analyzed) if env_files.is_empty() => Analysis {
+            diagnostics: all_findings(stack).cloned().collect(),
+            ..Analysis::of(analyzed)
+        },
+        _ => inputs.analyze(&mut inputs.sources.clone()),
     };
 
     // Findings about a change need its base, so a new analysis of the files lacks them.
@@ -155,67 +167,55 @@ fn try_offered_fixes(
     before
         .diagnostics
         .extend(findings_about_change.filter(|it| !analyzed_keys.contains(&key(it))).cloned());
+    let offered: BTreeSet<_> =
+        stack.diagnostics.iter().filter(|it| it.fix.is_some()).map(key).collect();
     keep_fixes(&mut before.diagnostics, |it| offered.contains(&key(it)));
 
-    guard.mark_unsafe(&inputs, &inputs.sources, &before.stack, &mut before.diagnostics);
-    // Record these now, because the trial consumes `before`.
-    let safeties: BTreeMap<_, _> = before
-        .diagnostics
-        .iter()
-        .filter_map(|it| Some((key(it), it.fix.as_ref()?.safety)))
-        .collect();
+    let findings = std::mem::take(&mut before.diagnostics);
+    let mut verify = |findings: Vec<Diagnostic>| -> BTreeMap<_, _> {
+        before.diagnostics = findings;
+        fixer.keep_offers(&inputs, &inputs.sources, &files, &mut before);
+        before
+            .diagnostics
+            .iter()
+            .filter_map(|it| Some((key(it), it.fix.as_ref()?.safety)))
+            .collect()
+    };
 
-    // The trial may edit the env files from above, and the stack files that `--fix` would be allowed to write.
-    files.extend(writable_files(&inputs));
-    let sound = fix::verified_fixes(&inputs.sources, before, &files, &mut analyze);
-    let keys = sound.into_iter().map(|(rule, span)| (rule, span.start(), span.end()));
-    Some(keys.filter_map(|it| Some((it, *safeties.get(&it)?))).collect())
+    let is_fixed = |it: &Diagnostic| it.severity >= least_fixed;
+    if !share_edits(&findings, is_fixed) {
+        return Some(verify(findings));
+    }
+    // An edit in an anchor is only made if it fixes each service that it changes. If one of those findings is info,
+    // that needs `--show info`, so the others get a trial without it.
+    let milder: BTreeSet<_> = findings.iter().filter(|it| !is_fixed(it)).map(key).collect();
+    let mut sound = verify(findings.clone());
+    sound.retain(|key, _| milder.contains(key));
+    let mut without_milder = findings;
+    keep_fixes(&mut without_milder, is_fixed);
+    sound.extend(verify(without_milder));
+    Some(sound)
+}
+
+/// Whether a finding that `is_fixed` has the same edits as one that is not.
+fn share_edits(findings: &[Diagnostic], is_fixed: impl Fn(&Diagnostic) -> bool) -> bool {
+    let edits = |wanted: bool| -> BTreeSet<_> {
+        let chosen = findings.iter().filter(|it| is_fixed(it) == wanted);
+        chosen.filter_map(|it| Some(&it.fix.as_ref()?.edits)).collect()
+    };
+    !edits(true).is_disjoint(&edits(false))
 }
 
 fn compares_states(rule: &str) -> bool {
     rules::lookup(rule).is_some_and(|it| it.check.subjects().intersects(Subjects::CHANGES))
 }
 
-/// Turns off the rules that a trial of the `offered` fixes does not need. Returns the rules whose findings count.
-fn limit_rules(inputs: &mut DeployInputs, offered: &BTreeSet<Key>) -> BTreeSet<&'static str> {
-    let mut needed: BTreeSet<_> = offered.iter().map(|(rule, ..)| *rule).collect();
-    // Whether an ignore comment is unused depends on all other rules, so none can be turned off.
-    if needed.contains(rules::id::UNUSED_IGNORE) {
-        return needed;
-    }
-
-    // A more specific rule can replace the finding of a needed one, so it has to run too.
-    let covering = rules::COVERED.iter().filter(|(_, covered)| needed.contains(covered));
-    needed.extend(covering.map(|(rule, _)| *rule).collect::<Vec<_>>());
-
-    // The error for wrong indentation combines the findings of all these rules.
-    let symptoms = rules::id::SYMPTOMS_OF_INDENTATION.concat();
-    if symptoms.iter().any(|it| needed.contains(it)) {
-        needed.extend(symptoms);
-    }
-
-    inputs.deploy.options.levels.choose(Some(&needed), &BTreeSet::new());
-    needed
-}
-
-/// Returns how far a stack must be prepared for the `asked` rules.
-fn depth_for(asked: &BTreeSet<&str>) -> PreparationDepth {
-    let mut groups = asked.iter().filter_map(|it| rules::lookup(it)).map(|it| it.group);
-    let needs_secrets =
-        groups.any(|it| matches!(it, Group::Secrets | Group::Variables | Group::Suppressions));
-    // A mounted file is searched for secrets before it becomes a config.
-    if needs_secrets || asked.contains(rules::id::RELATIVE_BIND_MOUNT) {
-        PreparationDepth::Secrets
-    } else {
-        PreparationDepth::Surroundings
-    }
-}
-
-fn writable_files(inputs: &DeployInputs) -> impl Iterator<Item = SourceId> {
-    let files = inputs.files.iter().zip(&inputs.deploy.source.files);
-    files
-        .filter(|(_, path)| is_stdin(path) || write::check_inside(path).is_ok())
-        .map(|(file, _)| *file)
+/// Returns those of some `files` of a stack that `--fix` would be allowed to write.
+pub(super) fn editable_files(inputs: &DeployInputs, files: &[SourceId]) -> Vec<SourceId> {
+    let paths = inputs.files.iter().zip(&inputs.deploy.source.files);
+    let from_stdin: Vec<_> = paths.filter(|(_, path)| is_stdin(path)).map(|(it, _)| it).collect();
+    let is_inside = |file| write::check_inside(Path::new(&inputs.sources.get(file).name)).is_ok();
+    files.iter().copied().filter(|it| from_stdin.contains(&it) || is_inside(*it)).collect()
 }
 
 fn keep_fixes(findings: &mut [Diagnostic], is_kept: impl Fn(&Diagnostic) -> bool) {
@@ -225,5 +225,11 @@ fn keep_fixes(findings: &mut [Diagnostic], is_kept: impl Fn(&Diagnostic) -> bool
 }
 
 fn key(finding: &Diagnostic) -> Key {
-    (finding.rule, finding.span.start(), finding.span.end())
+    let Diagnostic { rule, span, service, .. } = finding;
+    Key {
+        rule,
+        file: (*rule != rules::id::ENV_LINE_MISREAD).then_some(span.source),
+        bytes: (span.start(), span.end()),
+        service: service.clone(),
+    }
 }

@@ -2,17 +2,23 @@
 //!
 //! [`RepositoryFixer::fix`] takes the chosen fixes of a stack, and returns a [`FixOutcome`]: the files to write, the
 //! passwords to save, the steps that remain, and the fixes that it has withheld. `--fix`, `--fix --diff` and the editor
-//! only carry that out.
+//! only carry that out. [`RepositoryFixer::keep_offers`] makes the same trials for the fixes that a report offers.
 //!
-//! `safety` decides which fixes need `--unsafe-fixes`, `review` withholds those that give any stack a new problem, and
-//! `passwords` keeps the values that leave a file.
+//! `safety` decides which fixes need `--unsafe-fixes`. `review` withholds those that give any stack a new problem, by
+//! comparing its `health`, and those that harm the `other_readers` of a file. `passwords` keeps the values that leave a
+//! file, and `secret_swarm` says where their secrets belong.
 
+mod health;
+mod other_readers;
 mod passwords;
 mod review;
 mod safety;
+mod secret_swarm;
 
+pub(crate) use health::ProblemCounts;
 pub(crate) use passwords::{RemovedPassword, SaveError, SavedPasswords};
 pub(crate) use safety::FixSafetyGuard;
+pub(crate) use secret_swarm::SecretSwarm;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -33,6 +39,9 @@ pub(crate) struct RepositoryFixer<'a> {
     pub guard: FixSafetyGuard<'a>,
     /// The texts after the fixes of the earlier stacks, by their real paths. With `--diff`, the disk doesn't have them.
     edited: BTreeMap<PathBuf, String>,
+    /// The problems of the stacks that a report has checked, by their indexes. A trial that adds none needs no second
+    /// check of the unfixed stack.
+    reported: BTreeMap<usize, ProblemCounts>,
 }
 
 /// The fixes that the user wants for a stack.
@@ -64,17 +73,9 @@ pub(crate) struct FixOutcome {
     pub files: Vec<SourceId>,
     /// The passwords that leave those files.
     pub passwords: Vec<RemovedPassword>,
-    pub steps: BTreeSet<RemainingStep>,
+    /// What the user has to do or to know afterwards, such as giving a volume a new name.
+    pub steps: BTreeSet<String>,
     pub withheld: Vec<WithheldFix>,
-}
-
-/// Something that the user has to do or to know after a fix.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum RemainingStep {
-    /// A step from the help of a finding, such as giving a volume a new name.
-    OfHelp(String),
-    /// Create this external secret, whose value is not among the removed passwords.
-    CreateSecret(String),
 }
 
 /// A chosen fix that was not applied.
@@ -95,7 +96,48 @@ impl<'a> RepositoryFixer<'a> {
         deploys: impl Iterator<Item = &'a StackDeploy>,
         workspace: Workspace,
     ) -> Self {
-        Self { guard: FixSafetyGuard::new(deploys, workspace), edited: BTreeMap::new() }
+        let guard = FixSafetyGuard::new(deploys, workspace);
+        Self { guard, edited: BTreeMap::new(), reported: BTreeMap::new() }
+    }
+
+    /// Adds the problems that a report has found in some stacks, each with its index among the deploys.
+    pub(crate) fn knowing(self, reported: impl Iterator<Item = (usize, ProblemCounts)>) -> Self {
+        Self { reported: reported.collect(), ..self }
+    }
+
+    /// Removes the fixes that [`Self::fix`] would withhold from the `analysis` of some `texts`, and corrects the safety
+    /// of the others. Only `files` may be edited.
+    pub(crate) fn keep_offers(
+        &self,
+        inputs: &DeployInputs,
+        texts: &Sources,
+        files: &[SourceId],
+        analysis: &mut Analysis,
+    ) {
+        for finding in &mut analysis.diagnostics {
+            self.spare_shared_comment(finding, texts);
+        }
+        let mut analyze = |sources: &mut Sources| inputs.analyze(sources);
+        let mut review = Review::new(self, inputs);
+        fix::keep_verified_fixes(texts, analysis, files, &mut analyze, &mut review);
+    }
+
+    /// Returns the swarms of a stack, and of the other stacks that use one of its files.
+    pub(crate) fn swarms_of(&self, inputs: &DeployInputs, file: SourceId) -> Vec<SecretSwarm> {
+        let others = self.guard.other_users_of(inputs, &[file].into());
+        let others = others.into_iter().map(|it| self.guard.deploys[it]);
+        SecretSwarm::of_all(std::iter::once(&inputs.deploy).chain(others))
+    }
+
+    /// Takes the fix from an unused ignore comment in a shared file, because another stack can need the comment.
+    fn spare_shared_comment(&self, finding: &mut Diagnostic, texts: &Sources) {
+        let is_in_shared_file = || {
+            let mut files = texts.all().filter(|(file, _)| *file == finding.span.source);
+            files.any(|(_, source)| self.guard.is_shared(Path::new(&source.name)))
+        };
+        if finding.rule == rules::id::UNUSED_IGNORE && is_in_shared_file() {
+            finding.fix = None;
+        }
     }
 
     /// Applies the chosen fixes to a copy of the files of a stack.
@@ -170,16 +212,13 @@ impl<'a> RepositoryFixer<'a> {
 
         let is_edited = |file: &SourceId| before.get(*file).text != fixed.sources.get(*file).text;
         let files: Vec<_> = choice.files.iter().copied().filter(is_edited).collect();
-        let (passwords, secrets) = if files.is_empty() {
+        let (passwords, secrets_to_create) = if files.is_empty() {
             Default::default()
         } else {
-            passwords::removed_by(&fixed, &before, inputs)
+            passwords::removed_by(&fixed, &before, inputs, self)
         };
         FixOutcome {
-            steps: steps
-                .of(&fixed)
-                .chain(secrets.into_iter().map(RemainingStep::CreateSecret))
-                .collect(),
+            steps: steps.of(&fixed).chain(secrets_to_create).collect(),
             withheld: refusals
                 .into_iter()
                 .map(|(finding, reason)| WithheldFix { finding, reason })
@@ -205,12 +244,7 @@ impl<'a> RepositoryFixer<'a> {
             let mut analyzed = inputs.findings(sources);
             (further.remove_unwanted)(&mut analyzed.report.findings);
             for finding in &mut analyzed.report.findings {
-                // Another stack with the same file can need the comment.
-                if finding.rule == rules::id::UNUSED_IGNORE
-                    && self.guard.is_shared(Path::new(&sources.get(finding.span.source).name))
-                {
-                    finding.fix = None;
-                }
+                self.spare_shared_comment(finding, sources);
                 steps.record(finding);
             }
             Analysis::of(analyzed)
@@ -256,8 +290,8 @@ impl StepsOfFixes {
         self.0.entry((finding.rule, fix.title.clone())).or_default().extend(steps);
     }
 
-    fn of(&self, fixed: &Fixed) -> impl Iterator<Item = RemainingStep> {
+    fn of(&self, fixed: &Fixed) -> impl Iterator<Item = String> {
         let steps = fixed.applied.iter().filter_map(|it| self.0.get(&(it.rule, it.title.clone())));
-        steps.flatten().cloned().map(RemainingStep::OfHelp)
+        steps.flatten().cloned()
     }
 }

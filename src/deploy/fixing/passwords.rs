@@ -6,16 +6,14 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::{SourceId, Sources, Span};
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::exposure::Exposure;
-use swarm_plan_core::stack::model::{Variable, is_true};
+use swarm_plan_core::stack::file_support::file_support;
+use swarm_plan_core::stack::model::{Variable, is_true, text};
 
 use crate::analysis::fix::Fixed;
 use crate::analysis::prepare;
 use crate::deploy::DeployInputs;
-use crate::deploy::fixing::RemainingStep;
-use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy::fixing::{RepositoryFixer, SecretSwarm};
 use crate::repository::disk::{path_for_display, saved_passwords};
-use crate::rules;
 
 /// A stack, and the sources that it was loaded from.
 #[derive(Clone, Copy)]
@@ -33,57 +31,95 @@ pub(crate) struct RemovedPassword {
     file: PathBuf,
     /// The external secret that takes its place.
     secret: Option<String>,
+    /// The swarms that need that secret.
+    swarms: Vec<SecretSwarm>,
     /// The last commit and the number of a line in its version of the file, if that has the password.
     committed: Option<(String, usize)>,
 }
 
-/// Returns the passwords that the fixes remove from the files `before` them, and the other secrets that they declare.
+/// Returns the passwords that the fixes remove from the files `before` them, and the steps that create the other
+/// secrets which they declare.
 pub(super) fn removed_by(
     fixed: &Fixed,
     before: &Sources,
     inputs: &DeployInputs,
-) -> (Vec<RemovedPassword>, BTreeSet<String>) {
+    fixer: &RepositoryFixer,
+) -> (Vec<RemovedPassword>, Vec<String>) {
     let mut sources = before.clone();
     let stack = prepare(&mut sources, inputs.context()).stack;
     let new = Version { stack: &fixed.analysis.stack, sources: &fixed.sources };
-    let passwords = RemovedPassword::between(Version { stack: &stack, sources: &sources }, new);
+    let mut passwords = RemovedPassword::between(Version { stack: &stack, sources: &sources }, new);
 
-    let mut secrets = &external_secrets(new.stack) - &external_secrets(&stack);
-    for secret in passwords.iter().flat_map(|it| &it.secret) {
-        secrets.remove(secret);
+    let added = &external_secrets(new.stack) - &external_secrets(&stack);
+    let mut swarms_by_file = BTreeMap::new();
+    let mut steps = Vec::new();
+    for secret in new.stack.secrets.iter().map(|it| &it.name).filter(|it| added.contains(&it.value))
+    {
+        // With a password in a base file, staging and production both need the secret.
+        let file = secret.span().source;
+        let swarms = swarms_by_file.entry(file).or_insert_with(|| fixer.swarms_of(inputs, file));
+
+        let mut replaced =
+            passwords.iter_mut().filter(|it| it.secret.as_ref() == Some(&secret.value));
+        match replaced.next() {
+            Some(password) => password.swarms.clone_from(swarms),
+            None => steps.push(create(&secret.value, swarms)),
+        }
     }
-    (passwords, secrets)
+    (passwords, steps)
+}
+
+/// A value that leaves a file.
+struct RemovedValue<'a> {
+    name: &'a str,
+    span: Span,
+    value: &'a str,
+    /// The new external secret that has to get exactly this value.
+    secret: Option<&'a str>,
 }
 
 impl RemovedPassword {
-    /// Finds the passwords that leave any file. It compares texts, because the merged stack lacks an overridden value.
+    /// Finds the passwords that leave any file, and the other values that a secret replaces.
     pub(super) fn between(old: Version, new: Version) -> Vec<Self> {
-        let mut commits = BTreeMap::new();
-        let mut removed = Vec::new();
-        for exposure in &old.stack.exposures {
-            let source = old.sources.get(exposure.span.source);
-            let Some(file) = edited_version(exposure.span.source, old, new) else { continue };
-            let written = source.text.get(exposure.span.range()).unwrap_or_default();
-            let name = exposure.leak.name.clone().unwrap_or_else(|| "password".to_owned());
+        let mut values = replaced_by_secrets(old, new);
+        let replaced: BTreeMap<_, _> =
+            values.iter().map(|it| ((it.span.source, it.span.start()), it.span)).collect();
+        let is_replaced = |span: Span| {
+            let nearest = replaced.range(..=(span.source, span.start())).next_back();
+            nearest.is_some_and(|(_, it)| it.contains(span))
+        };
 
-            let secret = secret_for(exposure, &name, old.stack, new.stack);
-            if secret.is_none() && is_kept(written, &source.text, file, new) {
-                continue;
+        // Compare the texts, because the merged stack lacks an overridden value.
+        for exposure in old.stack.exposures.iter().filter(|it| !is_replaced(it.span)) {
+            let span = exposure.span;
+            let Some(file) = edited_version(span.source, old, new) else { continue };
+            let old_text = &old.sources.get(span.source).text;
+            let value = old_text.get(span.range()).unwrap_or_default();
+            if !is_kept(value, old_text, file, new) {
+                let name = exposure.leak.name.as_deref().unwrap_or("password");
+                values.push(RemovedValue { name, span, value, secret: None });
             }
+        }
 
+        let mut commits = BTreeMap::new();
+        let locate = |RemovedValue { name, span, value, secret }| {
+            let source = old.sources.get(span.source);
             let path = Path::new(&source.name);
             let commit =
-                commits.entry(file).or_insert_with(|| saved_passwords::last_committed(path));
+                commits.entry(span.source).or_insert_with(|| saved_passwords::last_committed(path));
             let committed = commit.as_ref().and_then(|(commit, text)| {
-                Some((commit.clone(), line_with(exposure.span, &source.text, text)?))
+                Some((commit.clone(), line_with(span, &source.text, text)?))
             });
-            let value = variable_of(exposure, old.stack)
-                .and_then(|it| it.value.as_ref())
-                .filter(|_| secret.is_some());
-            let value = value.map_or(written, |it| &it.value).to_owned();
-            removed.push(Self { name, value, file: path.to_owned(), secret, committed });
-        }
-        removed
+            Self {
+                name: name.to_owned(),
+                value: value.to_owned(),
+                file: path.to_owned(),
+                secret: secret.map(str::to_owned),
+                swarms: Vec::new(),
+                committed,
+            }
+        };
+        values.into_iter().map(locate).collect()
     }
 
     /// Whether the file has the only copy.
@@ -92,13 +128,13 @@ impl RemovedPassword {
     }
 
     /// Says where the password is, and what to do with it. It is `saved` in that file, unless Git has it.
-    fn instruction(&self, saved: Option<&Path>, swarm: &SwarmSelection) -> Option<String> {
-        let name = &self.name;
+    fn instruction(&self, saved: Option<&Path>) -> Option<String> {
+        let Self { name, swarms, .. } = self;
         if let Some((commit, line)) = &self.committed {
             let place =
                 format!("line {line} of {} in commit {commit}", path_for_display(&self.file));
             return Some(match &self.secret {
-                Some(secret) => format!("{} with the value from {place}", create(secret, swarm)),
+                Some(secret) => format!("{} with the value from {place}", create(secret, swarms)),
                 None => format!("the removed value of `{name}` is in {place}"),
             });
         }
@@ -106,8 +142,8 @@ impl RemovedPassword {
         let saved = path_for_display(saved?);
         Some(match &self.secret {
             Some(secret) => format!(
-                "before the deploy, run `{}`, and then delete that file, which has the value of `{name}`",
-                SuggestedCommand::docker(swarm, "secret create").arguments([secret, &saved])
+                "before the deploy, run {}, and then delete that file, which has the value of `{name}`",
+                SecretSwarm::commands(swarms, secret, Some(&saved))
             ),
             None => format!(
                 "the removed value of `{name}` was saved in {saved}; delete that file once you no longer need it"
@@ -116,8 +152,8 @@ impl RemovedPassword {
     }
 
     /// Says what the user would have to do, for fixes that are only shown.
-    pub(crate) fn instruction_in_preview(&self, swarm: &SwarmSelection) -> Option<String> {
-        let create = create(self.secret.as_ref()?, swarm);
+    pub(crate) fn instruction_in_preview(&self) -> Option<String> {
+        let create = create(self.secret.as_ref()?, &self.swarms);
         Some(format!("{create} with the value that would be removed from the file"))
     }
 }
@@ -164,34 +200,37 @@ impl SavedPasswords {
     }
 
     /// Says where each of the `passwords` that it was saved from is now, and what to do with it.
-    pub(crate) fn instructions(
-        &self,
-        passwords: &[RemovedPassword],
-        swarm: &SwarmSelection,
-    ) -> Vec<String> {
+    pub(crate) fn instructions(&self, passwords: &[RemovedPassword]) -> Vec<String> {
         let numbered = passwords.iter().enumerate();
-        numbered
-            .filter_map(|(index, it)| {
-                it.instruction(self.files.get(&index).map(PathBuf::as_path), swarm)
-            })
-            .collect()
+        numbered.filter_map(|(index, it)| it.instruction(self.file(index))).collect()
     }
-}
 
-impl RemainingStep {
-    /// Words the step for the user of this `swarm`.
-    pub(crate) fn instruction(&self, swarm: &SwarmSelection) -> String {
-        match self {
-            Self::OfHelp(text) => text.clone(),
-            Self::CreateSecret(secret) => create(secret, swarm),
+    /// Like [`Self::instructions`], after only the `changed` files were written. Deletes the copies of the passwords
+    /// that are still in the others.
+    pub(crate) fn after_failure(
+        mut self,
+        passwords: &[RemovedPassword],
+        changed: &[&Path],
+    ) -> Vec<String> {
+        let mut instructions = Vec::new();
+        for (index, password) in passwords.iter().enumerate() {
+            if changed.contains(&password.file.as_path()) {
+                instructions.extend(password.instruction(self.file(index)));
+                self.files.remove(&index);
+            }
         }
+        self.delete();
+        instructions
+    }
+
+    fn file(&self, index: usize) -> Option<&Path> {
+        self.files.get(&index).map(PathBuf::as_path)
     }
 }
 
 /// Returns the start of a message that asks for a secret to be created from standard input.
-fn create(secret: &str, swarm: &SwarmSelection) -> String {
-    let command = SuggestedCommand::docker(swarm, "secret create").argument(secret).text("-");
-    format!("before the deploy, run `{command}`")
+fn create(secret: &str, swarms: &[SecretSwarm]) -> String {
+    format!("before the deploy, run {}", SecretSwarm::commands(swarms, secret, None))
 }
 
 /// Returns the names of the stack's external secrets.
@@ -220,22 +259,55 @@ fn is_kept(written: &str, old_text: &str, file: SourceId, new: Version) -> bool 
     parts.all(|part| new_text.matches(part).count() >= old_text.matches(part).count())
 }
 
-/// Returns the secret that the `new` version has in place of the variable `name`.
-fn secret_for(exposure: &Exposure, name: &str, old: &Stack, new: &Stack) -> Option<String> {
-    variable_of(exposure, old)?;
-    let secret = rules::secret_name(old, old.service(exposure.service.as_ref()?)?, name)?;
-    let declares = |stack: &Stack| stack.secrets.iter().any(|it| it.name.value == secret);
-    (declares(new) && !declares(old)).then_some(secret)
+/// Returns the written values of the variables that the `new` version reads from a secret instead. They need not look
+/// like passwords, because the editor can move any value.
+fn replaced_by_secrets<'a>(old: Version<'a>, new: Version<'a>) -> Vec<RemovedValue<'a>> {
+    let added_secrets = &external_secrets(new.stack) - &external_secrets(old.stack);
+    let new_services: BTreeMap<_, _> =
+        new.stack.services.iter().map(|it| (&it.name.value, it)).collect();
+
+    let mut values = Vec::new();
+    for service in &old.stack.services {
+        let Some(new_service) = new_services.get(&service.name.value) else { continue };
+        let had_secret =
+            |name: &str| service.secrets.iter().any(|it| text(it.source.as_ref()) == name);
+        let secrets = new_service.secrets.iter().map(|it| text(it.source.as_ref()));
+        for secret in secrets.filter(|it| !had_secret(it)) {
+            let is_replaced = |variable: &&Variable| {
+                file_support(service, &variable.name).reader().is_some_and(|reader| {
+                    let mut variables = new_service.environment.iter();
+                    let file = variables.find(|it| it.name.value == reader.variable);
+                    file.is_some_and(|it| text(it.value.as_ref()) == reader.reference(secret))
+                })
+            };
+            let written = service.environment.iter().filter(|it| it.env_file.is_none());
+            let new_secret = added_secrets.contains(secret).then_some(secret);
+            values
+                .extend(written.filter(is_replaced).filter_map(|it| value_of(it, new_secret, old)));
+        }
+    }
+    values
 }
 
-/// Returns the variable whose value has a password, unless another file overrides it.
-fn variable_of<'a>(exposure: &Exposure, stack: &'a Stack) -> Option<&'a Variable> {
-    let service = stack.service(exposure.service.as_ref()?)?;
-    let mut written = service.environment.iter().filter(|it| it.env_file.is_none());
-    written.find(|it| {
-        Some(&it.name.value) == exposure.leak.name.as_ref()
-            && it.place.span.source == exposure.span.source
-    })
+/// Returns what the file loses with a `variable`. That is nothing if its whole value comes from the deploy.
+fn value_of<'a>(
+    variable: &'a Variable,
+    secret: Option<&'a str>,
+    version: Version<'a>,
+) -> Option<RemovedValue<'a>> {
+    let value = variable.value.as_ref().filter(|_| !variable.from_shell)?;
+    let (name, span) = (variable.name.value.as_str(), variable.place.span);
+    let uses: Vec<_> = version.stack.variables.iter().filter(|it| span.contains(it.span)).collect();
+    if uses.is_empty() {
+        return (!value.is_empty()).then_some(RemovedValue { name, span, value, secret });
+    }
+
+    // `${PASSWORD:-hunter2}` and `pa$word` have a part that only the file knows, but are not what the service gets.
+    let text_at = |span: Span| version.sources.get(span.source).text.get(span.range());
+    let written = text_at(value.span())?;
+    let is_only_variable = matches!(uses[..], [only] if !only.has_default
+        && text_at(only.span) == Some(written.trim_matches(['"', '\''])));
+    (!is_only_variable).then_some(RemovedValue { name, span, value: written, secret: None })
 }
 
 /// Returns the number of the line at which the `committed` version of a file has the lines of a `span` in its `text`.

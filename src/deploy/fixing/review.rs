@@ -1,20 +1,22 @@
 //! Withholds the fixes that would give a stack a problem that it doesn't have, or destroy a password.
 //!
-//! These trials check every stack that uses an edited file, so they only run when a fix is applied.
+//! These trials check every stack that uses an edited file, so they only run for a fix that is applied or offered.
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::{SourceId, Sources, Span};
 
 use crate::analysis::Analysis;
-use crate::analysis::fix::safety::rejections;
-use crate::analysis::fix::{FixReview, FixTrial, Refusal};
+use crate::analysis::fix::{FixReview, FixTrial, Objection, Refusal};
+use crate::deploy::DeployInputs;
 use crate::deploy::fixing::RepositoryFixer;
-use crate::deploy::fixing::passwords::{RemovedPassword, Version, external_secrets};
+use crate::deploy::fixing::health::{Health, ProblemCounts};
+use crate::deploy::fixing::other_readers::OtherReaders;
+use crate::deploy::fixing::passwords::{RemovedPassword, Version};
 use crate::deploy::fixing::safety::AffectedStack;
-use crate::deploy::{DeployInputs, StackDeploy};
 use crate::models::message_format::backticked;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::rule::Group;
 use crate::rules::{self, id};
 
@@ -28,67 +30,23 @@ pub(super) struct Review<'a> {
     /// The passwords with another problem, each as its service and its variable. They stay even once that is fixed, because
     /// the value in use is then not the one in the file.
     doubtful_passwords: BTreeSet<(Option<String>, Option<String>)>,
-    /// The state of the stack at the start of the round.
-    own_before: Health,
-    /// The other stacks that a trial has reached.
-    others: Vec<OtherStack<'a>>,
+    other_readers: OtherReaders,
+    /// The problems of the stack at the start of the round, as its caller has them.
+    own_problems: ProblemCounts,
+    /// The state of the stack at the start of the round, once that is needed.
+    own_before: Option<Health>,
+    /// The other stacks that a trial has reached, by their indexes in the fixer.
+    others: BTreeMap<usize, OtherStack>,
 }
 
 /// Another stack that uses a file of the one that is being fixed.
-struct OtherStack<'a> {
-    deploy: &'a StackDeploy,
+struct OtherStack {
     /// `None` if its files cannot be read, which is no reason to withhold a fix.
     inputs: Option<DeployInputs>,
+    /// The problems that a report has found in it, or else none.
+    reported: ProblemCounts,
     /// Its state at the start of the round, once that is needed.
     before: Option<Health>,
-}
-
-/// The problems of one version of a stack, which a fix must not add to.
-#[derive(Default)]
-struct Health {
-    /// For each rule and severity from warning on, the number of findings that are at least that severe.
-    problems: BTreeMap<(Severity, &'static str), usize>,
-    is_rejected: bool,
-    external_secrets: BTreeSet<String>,
-}
-
-impl Health {
-    fn of(analysis: &Analysis) -> Self {
-        let mut problems = BTreeMap::new();
-        for finding in &analysis.diagnostics {
-            for level in [Severity::Warning, Severity::Error]
-                .into_iter()
-                .filter(|it| finding.severity >= *it)
-            {
-                *problems.entry((level, finding.rule)).or_default() += 1;
-            }
-        }
-        Self {
-            problems,
-            is_rejected: rejections(&analysis.stack).next().is_some(),
-            external_secrets: external_secrets(&analysis.stack),
-        }
-    }
-
-    /// Describes the worst problem that a `trial` adds to this state, unless the fixes announce it or only reveal it.
-    fn added_problem(&self, after: &Self, trial: &FixTrial, label: &str) -> Option<String> {
-        if trial.are_repairs && self.is_rejected {
-            return None;
-        }
-        let is_announced = |rule: &str| match rule {
-            id::MISSING_EXTERNAL_SECRET => after.external_secrets != self.external_secrets,
-            id::CONFIG_NOT_VERSIONED => trial.rules.contains(id::RELATIVE_BIND_MOUNT),
-            _ => false,
-        };
-        let ((severity, rule), _) = after.problems.iter().rfind(|(key, count)| {
-            self.problems.get(key).is_none_or(|before| before < count) && !is_announced(key.1)
-        })?;
-        Some(format!(
-            "it would give the stack {} a new {} ({rule})",
-            backticked(label),
-            severity.word()
-        ))
-    }
 }
 
 impl<'a> Review<'a> {
@@ -99,8 +57,10 @@ impl<'a> Review<'a> {
             with_all_rules: with_all_rules(inputs),
             can_save: true,
             doubtful_passwords: BTreeSet::new(),
-            own_before: Health::default(),
-            others: Vec::new(),
+            other_readers: OtherReaders::default(),
+            own_problems: ProblemCounts::default(),
+            own_before: None,
+            others: BTreeMap::new(),
         }
     }
 
@@ -157,42 +117,95 @@ impl<'a> Review<'a> {
         refusals
     }
 
-    /// Returns what a `trial` does to the stack `deploy`, which uses an edited file too.
-    fn harm_to(&mut self, deploy: &'a StackDeploy, trial: &FixTrial) -> Option<String> {
-        let index =
-            self.others.iter().position(|it| std::ptr::eq(it.deploy, deploy)).unwrap_or_else(
-                || {
-                    self.others.push(OtherStack {
-                        deploy,
-                        inputs: read(deploy, self.fixer),
-                        before: None,
-                    });
-                    self.others.len() - 1
-                },
-            );
-        let OtherStack { inputs, before, .. } = &mut self.others[index];
-        let inputs = inputs.as_ref()?;
+    /// Objects to what a `trial` does to the stack that is being fixed.
+    fn harms_to_own_stack(&mut self, trial: &FixTrial) -> Vec<Objection> {
+        let fuller = self.fuller_analysis(&trial.after.texts);
+        let after = Health::of(fuller.as_ref().unwrap_or(&trial.after.analysis));
+        if after.problems.grown_since(&self.own_problems).next().is_none() {
+            return Vec::new();
+        }
 
-        let stack = AffectedStack::new(inputs, self.inputs);
+        // A report leaves out some findings, such as an unused comment that another stack needs. So only a new
+        // analysis proves that a problem is new.
+        let inputs = self.with_all_rules.as_ref().unwrap_or(self.inputs);
+        let analyze = || Health::of(&inputs.analyze(&mut trial.before.texts.clone()));
+        let before = self.own_before.get_or_insert_with(analyze);
+        before.added_problems(&after, trial, &inputs.deploy.label())
+    }
+
+    /// Objects to what a `trial` does to the first of the stacks with these `indexes` that it harms.
+    fn harms_to_other_stacks(&mut self, indexes: &[usize], trial: &FixTrial) -> Vec<Objection> {
+        let Self { fixer, inputs, .. } = *self;
+        // A fix that harms one stack usually harms all, so the rest wait for the result of the first.
+        for group in <[_; 2]>::from(indexes.split_at(indexes.len().min(1))) {
+            let stacks = group.iter().map(|it| (*it, self.others.remove(it))).collect();
+            let tried = in_parallel(stacks, |(index, known): (usize, Option<OtherStack>)| {
+                let mut stack = known.unwrap_or_else(|| OtherStack::read(index, fixer));
+                (index, stack.harms(inputs, trial), stack)
+            });
+
+            let mut objections = None;
+            for (index, harms, stack) in tried {
+                self.others.insert(index, stack);
+                objections = objections.or((!harms.is_empty()).then_some(harms));
+            }
+            if let Some(objections) = objections {
+                return objections;
+            }
+        }
+        Vec::new()
+    }
+
+    /// Whether a `trial` removes the only copy of a password.
+    fn loses_password(trial: &FixTrial) -> bool {
+        let [old, new] = [trial.before, trial.after]
+            .map(|it| Version { stack: &it.analysis.stack, sources: &it.loaded });
+        RemovedPassword::between(old, new).iter().any(RemovedPassword::needs_saving)
+    }
+}
+
+impl OtherStack {
+    /// Reads the stack with this `index`, as the fixes so far leave it.
+    fn read(index: usize, fixer: &RepositoryFixer) -> Self {
+        let inputs = fixer.guard.deploys[index].clone().read_from(&fixer.guard.workspace);
+        let inputs = inputs.inspect_err(|it| it.log("fixes are not tried on another stack")).ok();
+        let inputs = inputs
+            .map(|it| with_all_rules(&it).unwrap_or(it))
+            .map(|it| DeployInputs { sources: fixer.with_earlier_fixes(it.sources.clone()), ..it });
+        let reported = fixer.reported.get(&index).cloned().unwrap_or_default();
+        Self { inputs, reported, before: None }
+    }
+
+    /// Objects to what a `trial` of the stack `being_fixed` does to this one.
+    fn harms(&mut self, being_fixed: &DeployInputs, trial: &FixTrial) -> Vec<Objection> {
+        let Some(inputs) = &self.inputs else { return Vec::new() };
+        let stack = AffectedStack::new(inputs, being_fixed);
         let health = |texts: &Sources| Health::of(&inputs.analyze(&mut stack.sources(texts)));
-        let before = before.get_or_insert_with(|| health(&trial.before.texts));
         let after = health(&trial.after.texts);
 
         // The secret that replaces a password is named after its stack, and is created on that stack's swarm.
-        let label = deploy.label();
-        let mut gained = after.external_secrets.difference(&before.external_secrets);
-        if trial.rules.contains(id::SECRET_IN_ENVIRONMENT)
-            && inputs.name != self.inputs.name
-            && let Some(secret) = gained.next()
-        {
-            return Some(format!(
-                "the stack {} would get the secret {} too",
-                backticked(&label),
-                backticked(secret)
-            ));
+        let may_get_foreign_secret =
+            trial.rules.contains(id::SECRET_IN_ENVIRONMENT) && inputs.name != being_fixed.name;
+        if !may_get_foreign_secret && after.problems.grown_since(&self.reported).next().is_none() {
+            return Vec::new();
         }
-        before.added_problem(&after, trial, &label)
+
+        let label = inputs.deploy.label();
+        let before = self.before.get_or_insert_with(|| health(&trial.before.texts));
+        let gained = after.external_secrets.difference(&before.external_secrets);
+        let foreign = gained.filter(|_| may_get_foreign_secret);
+        let mut objections: Vec<_> = foreign.map(|it| foreign_secret(it, &label, trial)).collect();
+        objections.extend(before.added_problems(&after, trial, &label));
+        objections
     }
+}
+
+/// Objects to the fix that gives the `secret` of one stack to the stack `label`.
+fn foreign_secret(secret: &str, label: &str, trial: &FixTrial) -> Objection {
+    let suspects =
+        trial.fixes.iter().filter(|fix| fix.edits.iter().any(|it| it.replacement.contains(secret)));
+    let (label, secret) = (backticked(label), backticked(secret));
+    Objection::to(suspects, format!("the stack {label} would get the secret {secret} too"))
 }
 
 impl FixReview for Review<'_> {
@@ -214,38 +227,33 @@ impl FixReview for Review<'_> {
 
         let fuller = self.fuller_analysis(texts);
         let whole = fuller.as_ref().unwrap_or(analysis);
-        self.own_before = Health::of(whole);
-        for other in &mut self.others {
+        self.own_problems = ProblemCounts::of(&whole.diagnostics);
+        self.own_before = None;
+        for other in self.others.values_mut() {
             other.before = None;
         }
 
         self.note_doubtful_passwords(whole);
-        self.spare_doubtful_passwords(analysis)
+        let mut refusals = self.spare_doubtful_passwords(analysis);
+        refusals.extend(self.other_readers.spare(&self.fixer.guard, texts, analysis));
+        refusals
     }
 
-    fn objection(&mut self, trial: &FixTrial) -> Option<String> {
+    fn objections(&mut self, trial: &FixTrial) -> Vec<Objection> {
+        let own = self.harms_to_own_stack(trial);
+        if !own.is_empty() {
+            return own;
+        }
+        if !self.can_save && Self::loses_password(trial) {
+            return vec![Objection::to_all("the password that it removes could not be saved")];
+        }
+
         let FixTrial { before, after, .. } = *trial;
-        let fuller = self.fuller_analysis(&after.texts);
-        let own_after = Health::of(fuller.as_ref().unwrap_or(&after.analysis));
-        if let Some(problem) =
-            self.own_before.added_problem(&own_after, trial, &self.inputs.deploy.label())
-        {
-            return Some(problem);
-        }
-
-        if !self.can_save {
-            let [old, new] = [before, after]
-                .map(|it| Version { stack: &it.analysis.stack, sources: &it.loaded });
-            if RemovedPassword::between(old, new).iter().any(RemovedPassword::needs_saving) {
-                return Some("the password that it removes could not be saved".to_owned());
-            }
-        }
-
         let is_edited =
             |file: &SourceId| before.texts.get(*file).text != after.texts.get(*file).text;
         let edited = self.inputs.files.iter().copied().filter(is_edited).collect();
         let others = self.fixer.guard.other_users_of(self.inputs, &edited);
-        others.into_iter().find_map(|it| self.harm_to(it, trial))
+        self.harms_to_other_stacks(&others, trial)
     }
 }
 
@@ -253,14 +261,6 @@ impl FixReview for Review<'_> {
 fn is_about_spelling(finding: &Diagnostic) -> bool {
     rules::lookup(finding.rule)
         .is_some_and(|it| matches!(it.group, Group::Compose | Group::Variables | Group::Yaml))
-}
-
-/// Reads another stack, as the fixes so far leave it.
-fn read(deploy: &StackDeploy, fixer: &RepositoryFixer) -> Option<DeployInputs> {
-    let inputs = deploy.clone().read_from(&fixer.guard.workspace);
-    let inputs = inputs.inspect_err(|it| it.log("fixes are not tried on another stack")).ok()?;
-    let inputs = with_all_rules(&inputs).unwrap_or(inputs);
-    Some(DeployInputs { sources: fixer.with_earlier_fixes(inputs.sources.clone()), ..inputs })
 }
 
 /// Returns a copy of the inputs without `--select`, or `None` if they have no such option.

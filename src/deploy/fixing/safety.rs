@@ -26,7 +26,7 @@ use crate::rules::framework::diagnostic::Diagnostic;
 ///
 /// Reports, `--fix` and the editor all ask it before they call a fix safe. It reads nothing until there is such a fix.
 pub(crate) struct FixSafetyGuard<'a> {
-    deploys: Vec<&'a StackDeploy>,
+    pub(super) deploys: Vec<&'a StackDeploy>,
     pub(super) workspace: Workspace,
     /// For the [`real_path`] of each stack file, or file that Compose pulls in, the indexes of the `deploys` that use it.
     users: OnceLock<FxHashMap<PathBuf, Vec<usize>>>,
@@ -99,22 +99,25 @@ impl<'a> FixSafetyGuard<'a> {
         let fixes = findings.iter().filter(|it| has_safe_fix(it)).flat_map(|it| &it.fix);
         let edited: BTreeSet<_> = fixes.flat_map(|it| &it.edits).map(|it| it.span.source).collect();
 
-        self.other_users_of(inputs, &edited)
+        self.other_users_of(inputs, &edited).into_iter().map(|it| self.deploys[it]).collect()
     }
 
-    /// Returns the other stacks that use one of the `edited` files of a stack.
+    /// Returns the indexes of the other stacks that use one of the `edited` files of a stack.
     pub(super) fn other_users_of(
         &self,
         inputs: &DeployInputs,
         edited: &BTreeSet<SourceId>,
-    ) -> Vec<&'a StackDeploy> {
+    ) -> Vec<usize> {
         let edited_files = stack_files(inputs).filter(|(_, file)| edited.contains(file));
         let indexes: BTreeSet<_> =
             edited_files.flat_map(|(path, _)| self.users_of(&path)).collect();
 
         let own = &inputs.deploy.source;
-        let deploys = indexes.into_iter().map(|it| self.deploys[*it]);
-        deploys.filter(|it| it.source.id != own.id || it.source.files != own.files).collect()
+        let is_other = |index: &usize| {
+            let source = &self.deploys[*index].source;
+            source.id != own.id || source.files != own.files
+        };
+        indexes.into_iter().copied().filter(is_other).collect()
     }
 
     fn users_of(&self, real_path: &Path) -> &[usize] {

@@ -6,7 +6,7 @@ use swarm_plan_core::source::Span;
 use crate::deploy::fixing::{FixChoice, FixOutcome, FurtherFixes, RepositoryFixer};
 use crate::lsp::actions::ExtraEffect;
 use crate::lsp::actions::{ActionContext, EditorAction};
-use crate::rules::framework::diagnostic::{Edit, Fix, Safety};
+use crate::rules::framework::diagnostic::{Diagnostic, Edit, Fix, Safety};
 use crate::rules::framework::edit::lines::{lines, steps};
 use crate::rules::framework::finding::Finding;
 use crate::rules::id;
@@ -20,7 +20,7 @@ const MAX_FINDINGS: usize = 20;
 /// Returns a quick fix for each fixable finding in the requested range.
 ///
 /// A fix is unsafe if it would change a working deploy. Such a fix is still offered, but usually not
-/// as the preferred one, which an editor applies with a single key.
+/// as the preferred one, which an editor applies with a single key. A fix that `--fix` would withhold is disabled.
 pub(super) fn of(context: &ActionContext, fixer: &RepositoryFixer) -> Vec<EditorAction> {
     let snapshot = context.snapshot;
     let findings = snapshot.all_findings();
@@ -45,24 +45,35 @@ pub(super) fn of(context: &ActionContext, fixer: &RepositoryFixer) -> Vec<Editor
             continue;
         }
 
-        // A rule only proposes its fix. Try it on a copy of the repository before offering it.
-        let given = std::slice::from_ref(&finding.diagnostic);
-        let outcome =
-            fixer.fix(snapshot, FixChoice { files: &snapshot.files, given, further: None });
-        if outcome.files.is_empty() {
-            continue;
-        }
-
+        let Some(extra) = try_fix(context, fixer, &finding.diagnostic) else { continue };
+        let is_withheld = matches!(extra, ExtraEffect::Withheld(_));
         actions.push(EditorAction {
             title: title(fix.title()),
             kind: "quickfix",
             resolves: Some((finding.rule, finding.span.range())),
-            is_preferred: is_preferred(finding, safety),
+            is_preferred: !is_withheld && is_preferred(finding, safety),
             edits: fix.edits.clone(),
-            extra: ExtraEffect::RemovesPasswords(outcome.passwords),
+            extra,
         });
     }
     actions
+}
+
+/// Tries the fix of a `finding` on a copy of the repository. Returns the passwords that it removes, or the reason why
+/// it is withheld, or `None` if it edits no stack file.
+pub(super) fn try_fix(
+    context: &ActionContext,
+    fixer: &RepositoryFixer,
+    finding: &Diagnostic,
+) -> Option<ExtraEffect> {
+    let snapshot = context.snapshot;
+    let given = std::slice::from_ref(finding);
+    let outcome = fixer.fix(snapshot, FixChoice { files: &snapshot.files, given, further: None });
+    if outcome.files.is_empty() {
+        let reason = &outcome.withheld.first()?.reason;
+        return Some(ExtraEffect::Withheld(snapshot.mask().message(reason)));
+    }
+    Some(ExtraEffect::RemovesPasswords(outcome.passwords))
 }
 
 /// Whether the editor may apply a fix with a single key: it is safe, or corrects a word or the punctuation of YAML.

@@ -7,19 +7,25 @@ use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::{mount, port};
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::analysis::Analysis;
+use crate::deploy::fixing::{RepositoryFixer, SecretSwarm};
 use crate::lsp::actions::ExtraEffect;
-use crate::lsp::actions::{ActionContext, EditorAction, adds_no_errors};
+use crate::lsp::actions::fixes::try_fix;
+use crate::lsp::actions::{ActionContext, EditorAction};
 use crate::lsp::complete::matches;
 use crate::lsp::target::{holds, written};
-use crate::rules::framework::diagnostic::Edit;
+use crate::rules::framework::diagnostic::{Diagnostic, Edit, Severity};
 use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment, to_yaml_scalar};
+use crate::rules::id;
 
 /// The code action kind of these refactorings.
 pub(super) const KIND: &str = "refactor.rewrite";
 
 /// Returns the refactorings that apply at the start of the requested range, and that none of the `fixes` makes.
-pub(super) fn of(context: &ActionContext, fixes: &[EditorAction]) -> Vec<EditorAction> {
+pub(super) fn of(
+    context: &ActionContext,
+    fixer: &RepositoryFixer,
+    fixes: &[EditorAction],
+) -> Vec<EditorAction> {
     let offset = context.range.start;
     let stack = &context.snapshot.analysis.stack;
     let Some(file) = stack.files.iter().find(|it| it.source == context.source) else {
@@ -34,7 +40,7 @@ pub(super) fn of(context: &ActionContext, fixes: &[EditorAction]) -> Vec<EditorA
     if let Some((path, node)) = service_item_at(root, offset) {
         found.extend(other_form(context, &path, node));
     }
-    found.extend(to_secret(context, root, offset, fixes));
+    found.extend(to_secret(context, fixer, root, offset, fixes));
     found
 }
 
@@ -240,6 +246,7 @@ fn reference_form(node: &Node) -> Option<(&'static str, Form)> {
 /// service gets that secret. The user has to create it. `fixes` are the actions that are already offered.
 fn to_secret(
     context: &ActionContext,
+    fixer: &RepositoryFixer,
     root: &Node,
     offset: usize,
     fixes: &[EditorAction],
@@ -273,18 +280,24 @@ fn to_secret(
     let patch =
         variable.rename(file_variable)?.and(variable.replace(&reference)?)?.and(secret_patch)?;
 
-    // Other services can share this text through an anchor, so try the edits on a copy of the stack first.
-    let after = context.after(&patch.edits);
-    changes_only_service(&context.snapshot.analysis, &after, &service.key.text).then(|| {
-        EditorAction {
-            title: format!("Use the secret `{name}` (create it with `docker secret create`)"),
-            kind: KIND,
-            resolves: None,
-            is_preferred: false,
-            edits: patch.edits,
-            extra: ExtraEffect::None,
-        }
-    })
+    // The fixer takes findings, so this one stands for the variable. It is at the password if that was recognized,
+    // because the fixer withholds a password whose value is in doubt.
+    let mut passwords = context.snapshot.analysis.stack.exposures.iter().map(|it| it.span);
+    let span = passwords.find(|it| entry.node.span().contains(*it)).unwrap_or(entry.key.span);
+    let title = format!("Use the secret `{name}`");
+    let mut finding = Diagnostic::new(id::SECRET_IN_ENVIRONMENT, Severity::Hint, span, &title);
+    finding.service = Some(service.key.text.clone());
+    let edits = patch.edits.clone();
+    finding.fix(Patch::risky(Some(patch), &title));
+
+    let extra = try_fix(context, fixer, &finding)?;
+    let title = if matches!(extra, ExtraEffect::Withheld(_)) {
+        title
+    } else {
+        let swarms = fixer.swarms_of(context.snapshot, context.source);
+        format!("{title} (create it with {})", SecretSwarm::commands(&swarms, &name, None))
+    };
+    Some(EditorAction { title, kind: KIND, resolves: None, is_preferred: false, edits, extra })
 }
 
 /// Gives a secret to a service, and declares it as external unless the file declares it.
@@ -307,18 +320,6 @@ fn add_secret(top: &YamlCursor, service: &YamlCursor, name: &str) -> Option<Patc
         top.insert(&["secrets", name], external)?
     };
     combine(used, declared)
-}
-
-/// Whether an edit adds no errors, and leaves the other services and the secrets as they were.
-fn changes_only_service(before: &Analysis, after: &Analysis, service: &str) -> bool {
-    let others = |analysis: &Analysis| {
-        let mut services = analysis.specs.services.clone();
-        services.remove(service);
-        services
-    };
-    others(before) == others(after)
-        && before.specs.secrets == after.specs.secrets
-        && adds_no_errors(before, after)
 }
 
 /// Combines two patches. If both insert at the same position, the text of `one` comes first.

@@ -54,6 +54,8 @@ pub(super) enum ExtraEffect {
     EditsFile(ExternalEdit),
     /// It removes these passwords, which have to be saved first.
     RemovesPasswords(Vec<RemovedPassword>),
+    /// It does nothing, because the fixer withholds its edits for this reason.
+    Withheld(String),
 }
 
 /// A checked stack and the byte range for which the client requests actions.
@@ -91,14 +93,31 @@ pub(super) fn actions(server: &mut Server, params: &CodeActionParams) -> Vec<Val
         // with different edits each can help another stack.
         let is_duplicate = |known: &OfferedAction| {
             let (known, action) = (&known.json, &action.json);
+            if is_disabled(action) {
+                return known["title"] == action["title"];
+            }
             known["edit"] == action["edit"] && known["kind"] == action["kind"]
-                || known["kind"] != "quickfix" && known["title"] == action["title"]
+                || known["kind"] != "quickfix"
+                    && known["title"] == action["title"]
+                    && !is_disabled(known)
         };
         if !all.iter().any(is_duplicate) {
             all.push(action);
         }
     }
+
+    if !server.client.shows_disabled_actions {
+        for OfferedAction { json, .. } in all.iter_mut().filter(|it| is_disabled(&it.json)) {
+            let [title, reason] = [&json["title"], &json["disabled"]["reason"]]
+                .map(|it| it.as_str().unwrap_or_default());
+            json["title"] = json!(format!("{title} (not possible: {reason})"));
+        }
+    }
     all.into_iter().map(|it| saving::offer(server, it)).collect()
+}
+
+fn is_disabled(action: &Value) -> bool {
+    action.get("disabled").is_some()
 }
 
 /// Returns the current checks of the stacks that have a file. An inventory is checked by itself.
@@ -156,7 +175,7 @@ fn actions_for_stack(
         }
         if wants(forms::KIND) {
             // Pass the quick fixes, so that no refactoring repeats one of them.
-            actions.extend(forms::of(&context, &actions));
+            actions.extend(forms::of(&context, &fixer, &actions));
         }
         if wants(fixes::ALL) {
             actions.extend(fixes::all(&context, &fixer));
@@ -208,11 +227,14 @@ fn to_json(
     document: &OpenDocument,
     sent: &[Value],
 ) -> OfferedAction {
-    let edit = match &action.extra {
-        ExtraEffect::EditsFile(it) => external(server, it),
-        _ => edits::workspace(server, by_file(server, snapshot, &action.edits)),
-    };
-    let mut json = json!({ "title": action.title, "kind": action.kind, "edit": edit });
+    let mut json = json!({ "title": action.title, "kind": action.kind });
+    match &action.extra {
+        ExtraEffect::Withheld(reason) => json["disabled"] = json!({ "reason": reason }),
+        ExtraEffect::EditsFile(it) => json["edit"] = external(server, it),
+        ExtraEffect::None | ExtraEffect::RemovesPasswords(_) => {
+            json["edit"] = edits::workspace(server, by_file(server, snapshot, &action.edits));
+        }
+    }
     if action.is_preferred {
         json["isPreferred"] = json!(true);
     }

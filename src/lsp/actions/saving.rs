@@ -9,9 +9,9 @@ use lsp_server::{ErrorCode, Response};
 use serde_json::{Value, json};
 
 use crate::deploy::fixing::{RemovedPassword, SaveError, SavedPasswords};
-use crate::deploy_tools::command::SwarmSelection;
 use crate::lsp::server::{RequestError, Server};
 use crate::repository::disk::path_for_display;
+use crate::repository::disk::saved_passwords::FOLDER;
 
 /// The name of the command. Its argument is the number of a fix, because clients log their messages.
 pub(in crate::lsp) const COMMAND: &str = "swarm-plan.saveAndFix";
@@ -96,8 +96,15 @@ pub(in crate::lsp) fn finish(server: &mut Server, response: &Response) {
         return saved.delete();
     }
 
-    for instruction in saved.instructions(&passwords, &SwarmSelection::default()) {
-        let message = json!({ "type": WARNING, "message": format!("swarm-plan: {instruction}") });
+    for instruction in saved.instructions(&passwords) {
+        // Helix cuts a message off after one line, so the folder comes before the command and its long path.
+        let start = if instruction.contains(FOLDER) {
+            format!("the password is now in {FOLDER}; ")
+        } else {
+            String::new()
+        };
+        let message =
+            json!({ "type": WARNING, "message": format!("swarm-plan: {start}{instruction}") });
         if let Err(error) = server.notify("window/showMessage", message) {
             log::debug!("the client was not told where a password is: {error}");
         }

@@ -7,7 +7,7 @@ use std::{fs, iter};
 use crate::repository::disk::{git, write};
 
 /// The name of the folder, which is beside the file that had the password.
-const FOLDER: &str = ".swarm-plan-secrets";
+pub(crate) const FOLDER: &str = ".swarm-plan-secrets";
 
 /// The file with which the folder makes Git ignore it.
 const PATTERNS: &str = ".gitignore";

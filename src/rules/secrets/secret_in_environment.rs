@@ -134,11 +134,7 @@ fn as_secret(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Optio
 }
 
 /// Returns a name for the secret that replaces `variable`, or `None` if Swarm would refuse it.
-pub(crate) fn secret_name(
-    stack: &Stack,
-    service: &Named<Service>,
-    variable: &str,
-) -> Option<String> {
+fn secret_name(stack: &Stack, service: &Named<Service>, variable: &str) -> Option<String> {
     // The name of an external secret is global in the swarm, so it includes the stack and service.
     let name = [stack.context.stack_name.as_str(), &service.name.value, variable].join("_");
     let name = name.trim_start_matches('_').to_ascii_lowercase();

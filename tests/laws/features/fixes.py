@@ -2,9 +2,15 @@
 from __future__ import annotations
 
 import re
+import shutil
 import string
+from contextlib import closing
+from pathlib import Path
+
+from acting import ActingEditor
 
 from support.trial import Broken, Redraw, Trial
+from support.world import Tree
 
 # Keys of a service that look repeated, empty or useless while their variables are unset. `@` is a new variable.
 LOOKALIKES = {
@@ -73,7 +79,9 @@ def write_environments(trial: Trial) -> dict[tuple[str, str], str]:
                 keys += environment_block(trial, variable, password)
             texts[file] += f"  {service}:\n{keys}"
 
-    script = "".join(f"docker --context {it} stack deploy -c stack.yml -c {it}.yml shop\n" for it in ENVIRONMENTS)
+    # With different names, the stacks cannot share a secret, so a password in the base file has no fix.
+    name = trial.rng.choice(["shop", "shop-{}"])
+    script = "".join(f"docker --context {it} stack deploy -c stack.yml -c {it}.yml {name.format(it)}\n" for it in ENVIRONMENTS)
     trial.write({"deploy.sh": script})
     # Git has no copy of a password that is added after this commit.
     trial.commit_files()
@@ -81,15 +89,49 @@ def write_environments(trial: Trial) -> dict[tuple[str, str], str]:
     return passwords
 
 
+def has_copy(trial: Trial, password: str, unsaved: dict[Path, str]) -> bool:
+    """Whether some file has a password, once the `unsaved` texts are saved."""
+    files = [it for it in trial.root.rglob("*") if it.is_file() and it not in unsaved]
+    return any(password in it for it in unsaved.values()) or any(password.encode() in it.read_bytes() for it in files)
+
+
+def try_code_actions(trial: Trial, passwords: dict[tuple[str, str], str]) -> None:
+    """Chooses each code action at each password, and undoes it."""
+    with closing(ActingEditor(trial.program, trial.root, trial.env(), can_pull=True)) as editor:
+        for (file, _), password in passwords.items():
+            editor.open(f"{file}.yml")
+            # A refactoring is left out if a quick fix does the same, unless the editor asks only for refactorings.
+            kinds = (None, ["refactor"], ["source.fixAll"])
+            for action in [it for only in kinds for it in editor.actions(f"{file}.yml", password, only)]:
+                unsaved = editor.choose(action)
+                if not all(has_copy(trial, it, unsaved) for it in passwords.values()):
+                    raise Broken(f"`{action['title']}` in {file}.yml deletes the only copy of a password")
+                shutil.rmtree(trial.root / ".swarm-plan-secrets", ignore_errors=True)
+
+
+def fix_what_is_offered(trial: Trial) -> None:
+    """Applies all fixes. No finding that had a fix may remain, and no other fix may be offered afterwards."""
+    def subject(finding: Tree) -> tuple[str, ...]:
+        return finding["rule"], finding["path"], finding["service"], finding["message"]
+
+    offered = {subject(it) for it in trial.findings("error", "warning") if it["fix"]}
+    summary = trial.run(trial.program, "check", "--fix", "--unsafe-fixes").stderr
+    remaining = trial.findings("error", "warning")
+    if not_made := offered & {subject(it) for it in remaining}:
+        raise Broken(f"`--fix` does not make the offered fixes for {sorted(not_made)}")
+    if "more with" in summary or any(it["fix"] for it in remaining):
+        raise Broken("a fix is offered after all fixes were applied")
+
+
 def all_fixes_keep_secrets(trial: Trial) -> None:
     passwords = write_environments(trial)
     if not passwords:
         raise Redraw
-    trial.run(trial.program, "check", "--fix", "--unsafe-fixes")
+    try_code_actions(trial, passwords)
+    fix_what_is_offered(trial)
 
-    files = [it for it in trial.root.rglob("*") if it.is_file()]
     for (file, _), password in passwords.items():
-        if not any(password.encode() in it.read_bytes() for it in files):
+        if not has_copy(trial, password, {}):
             raise Broken(f"the only copy of a password in {file}.yml is gone")
 
     for environment in ENVIRONMENTS:
