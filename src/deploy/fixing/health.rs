@@ -45,7 +45,7 @@ pub(super) struct Health {
     /// The number of findings of each kind in each service.
     in_services: BTreeMap<ProblemKind, BTreeMap<String, usize>>,
     is_rejected: bool,
-    pub external_secrets: BTreeSet<String>,
+    external_secrets: BTreeSet<String>,
 }
 
 impl Health {

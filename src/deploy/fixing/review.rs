@@ -13,7 +13,7 @@ use crate::deploy::DeployInputs;
 use crate::deploy::fixing::RepositoryFixer;
 use crate::deploy::fixing::health::{Health, ProblemCounts};
 use crate::deploy::fixing::other_readers::OtherReaders;
-use crate::deploy::fixing::passwords::{RemovedPassword, Version};
+use crate::deploy::fixing::passwords::{RemovedPassword, Version, external_secrets};
 use crate::deploy::fixing::safety::AffectedStack;
 use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Diagnostic;
@@ -156,6 +156,32 @@ impl<'a> Review<'a> {
         Vec::new()
     }
 
+    /// Objects to the secrets that a `trial` declares in a file of a stack with another name. The secret that replaces a
+    /// password is named after its stack, and is created on that stack's swarm.
+    fn foreign_secrets(&self, trial: &FixTrial) -> Vec<Objection> {
+        if !trial.rules.contains(id::SECRET_IN_ENVIRONMENT) {
+            return Vec::new();
+        }
+        let guard = &self.fixer.guard;
+        let own_name = self.inputs.deploy.stack_name();
+        let foreign_user = |file: SourceId| {
+            let others = guard.other_users_of(self.inputs, &[file].into()).into_iter();
+            others.map(|it| guard.deploys[it]).find(|it| it.stack_name() != own_name)
+        };
+
+        let (before, after) = (&trial.before.analysis.stack, &trial.after.analysis.stack);
+        let added = &external_secrets(after) - &external_secrets(before);
+        let mut users = BTreeMap::new();
+        let secrets =
+            after.secrets.iter().map(|it| &it.name).filter(|it| added.contains(&it.value));
+        let objections = secrets.filter_map(|secret| {
+            let file = secret.span().source;
+            let user = (*users.entry(file).or_insert_with(|| foreign_user(file)))?;
+            Some(foreign_secret(secret, &user.label(), trial))
+        });
+        objections.collect()
+    }
+
     /// Whether a `trial` removes the only copy of a password.
     fn loses_password(trial: &FixTrial) -> bool {
         let [old, new] = [trial.before, trial.after]
@@ -182,21 +208,12 @@ impl OtherStack {
         let stack = AffectedStack::new(inputs, being_fixed);
         let health = |texts: &Sources| Health::of(&inputs.analyze(&mut stack.sources(texts)));
         let after = health(&trial.after.texts);
-
-        // The secret that replaces a password is named after its stack, and is created on that stack's swarm.
-        let may_get_foreign_secret =
-            trial.rules.contains(id::SECRET_IN_ENVIRONMENT) && inputs.name != being_fixed.name;
-        if !may_get_foreign_secret && after.problems.grown_since(&self.reported).next().is_none() {
+        if after.problems.grown_since(&self.reported).next().is_none() {
             return Vec::new();
         }
 
-        let label = inputs.deploy.label();
         let before = self.before.get_or_insert_with(|| health(&trial.before.texts));
-        let gained = after.external_secrets.difference(&before.external_secrets);
-        let foreign = gained.filter(|_| may_get_foreign_secret);
-        let mut objections: Vec<_> = foreign.map(|it| foreign_secret(it, &label, trial)).collect();
-        objections.extend(before.added_problems(&after, trial, &label));
-        objections
+        before.added_problems(&after, trial, &inputs.deploy.label())
     }
 }
 
@@ -246,6 +263,11 @@ impl FixReview for Review<'_> {
         }
         if !self.can_save && Self::loses_password(trial) {
             return vec![Objection::to_all("the password that it removes could not be saved")];
+        }
+
+        let foreign_secrets = self.foreign_secrets(trial);
+        if !foreign_secrets.is_empty() {
+            return foreign_secrets;
         }
 
         let FixTrial { before, after, .. } = *trial;

@@ -262,7 +262,11 @@ fn mentions(container: &ContainerSpec, text: &str) -> bool {
 fn is_added(change: &Change, name: &str) -> bool {
     let end = format!(".Env[{name}]");
     let mut fields = change.fields.iter().filter(|it| it.path.ends_with(&end));
-    fields.any(|it| it.outcome == Outcome::Restart && it.old.is_none() && it.new.is_some())
+    // The variable can have moved out of an `env_file` that only the deploy has.
+    let has_unread_file =
+        change.fields.iter().any(|it| it.path.ends_with(".Env") && it.outcome == Outcome::Unknown);
+    !has_unread_file
+        && fields.any(|it| it.outcome == Outcome::Restart && it.old.is_none() && it.new.is_some())
 }
 
 /// Whether a variable has a value before and after a change, and these certainly differ.

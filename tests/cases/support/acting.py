@@ -39,6 +39,6 @@ def edited(text: str, edits: list[Json]) -> str:
     def offset(position: Json) -> int:
         return len("".join(lines[:position["line"]])) + int(position["character"])
 
-    for edit in reversed(sorted(edits, key=lambda it: offset(it["range"]["start"]))):
+    for edit in sorted(edits, key=lambda it: offset(it["range"]["start"]))[::-1]:
         text = text[:offset(edit["range"]["start"])] + edit["newText"] + text[offset(edit["range"]["end"]):]
     return text

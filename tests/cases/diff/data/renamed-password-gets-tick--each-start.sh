@@ -22,3 +22,9 @@ passes "${grafana[0]}" '' "GF_SECURITY_ADMIN_PASSWORD_FILE: $secret" "GF_SECURIT
 passes "${mariadb[@]}" "MYSQL_ROOT_PASSWORD_FILE: $secret" "MARIADB_ROOT_PASSWORD_FILE: $secret"
 passes "${mariadb[@]}" "DB_ROOT_PASSWORD_FILE: $secret" "MARIADB_ROOT_PASSWORD_FILE: $secret"
 passes "${mariadb[@]}" "MARIADB_ROOT_PASSWORD: ''" "MARIADB_ROOT_PASSWORD: Hq4-zLm82TxB"
+
+# The password can have been in a file that Git ignores.
+echo grafana.env > .gitignore
+write "${grafana[@]}" ''; sed -i 's/environment: {}/env_file: grafana.env/' stack.yml; commit
+write "${grafana[@]}" "GF_SECURITY_ADMIN_PASSWORD__FILE: $secret"
+run diff HEAD; says 'db will'; lacks first-start-variable-changed
