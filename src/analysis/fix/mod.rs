@@ -251,12 +251,12 @@ impl AnalyzedSources {
     /// Divides the fixes for `files` into batches that can be tried together. A fix that overlaps another is in a later
     /// batch, so that it is still tried if the other one is rejected.
     fn batches(&self, files: &[SourceId], most: Safety) -> impl Iterator<Item = Vec<FixCandidate>> {
-        let mut batched = BTreeSet::new();
+        let mut taken = BTreeSet::new();
         let selections = std::iter::from_fn(move || {
             let findings = self.analysis.diagnostics.iter().enumerate();
-            let remaining = findings.filter(|(index, _)| !batched.contains(index));
+            let remaining = findings.filter(|(index, _)| !taken.contains(index));
             let selected = select::select_among(remaining, files, most);
-            batched.extend(selected.iter().flat_map(|it| it.indexes.iter().copied()));
+            taken.extend(selected.iter().flat_map(|it| it.indexes.iter().copied()));
             (!selected.is_empty()).then_some(selected)
         });
 

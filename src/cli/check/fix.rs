@@ -21,7 +21,8 @@ use crate::cli::error::{Error, path_for_display};
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
 use crate::deploy::fixing::{
-    FixChoice, FixOutcome, FurtherFixes, RepositoryFixer, SaveError, SavedPasswords,
+    FixChoice, FixOutcome, FurtherFixes, RemovedPassword, RepositoryFixer, SaveError,
+    SavedPasswords,
 };
 use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{self, DeployInputs, StackDeploy, Workspace, neighbors};
@@ -247,8 +248,9 @@ impl FixApplier {
         if self.diff {
             check_paths(&targets, &outcome)?;
             self.add_to_patch(&inputs, &outcome, &clues.hidden(&outcome.fixed.sources));
-            self.reminders
-                .extend(outcome.passwords.iter().filter_map(|it| it.instruction_in_preview()));
+            self.reminders.extend(
+                outcome.passwords.iter().filter_map(RemovedPassword::instruction_in_preview),
+            );
         } else {
             self.write_fixed_files(&targets, &outcome, saved, terminal)?;
         }
@@ -263,21 +265,21 @@ impl FixApplier {
         Ok(report_remaining(index, &inputs, texts, outcome.fixed, clues))
     }
 
-    /// Leaves only the fixes that a run with `--unsafe-fixes` would add to this one. `texts` has the `fixed` files.
+    /// Leaves only the fixes that a run with `--unsafe-fixes` would add to this one. `texts` has the fixed files.
     fn keep_further_offers(
         &self,
         fixer: &RepositoryFixer,
         inputs: &DeployInputs,
         texts: &Sources,
         files: &[SourceId],
-        fixed: &mut Fixed,
+        result: &mut Fixed,
     ) {
-        for finding in &mut fixed.analysis.diagnostics {
+        for finding in &mut result.analysis.diagnostics {
             finding
                 .fix
                 .take_if(|it| it.safety == Safety::Safe || self.max_safety == Safety::Unsafe);
         }
-        fixer.keep_offers(inputs, texts, &editable_files(inputs, files), &mut fixed.analysis);
+        fixer.keep_offers(inputs, texts, &editable_files(inputs, files), &mut result.analysis);
     }
 
     /// Adds the fixes, the remaining steps and the remaining findings of a stack to the summary.

@@ -43,7 +43,7 @@ pub(super) fn removed_by(
     fixed: &Fixed,
     before: &Sources,
     inputs: &DeployInputs,
-    fixer: &RepositoryFixer,
+    repository: &RepositoryFixer,
 ) -> (Vec<RemovedPassword>, Vec<String>) {
     let mut sources = before.clone();
     let stack = prepare(&mut sources, inputs.context()).stack;
@@ -57,7 +57,8 @@ pub(super) fn removed_by(
     {
         // With a password in a base file, staging and production both need the secret.
         let file = secret.span().source;
-        let swarms = swarms_by_file.entry(file).or_insert_with(|| fixer.swarms_of(inputs, file));
+        let swarms =
+            swarms_by_file.entry(file).or_insert_with(|| repository.swarms_of(inputs, file));
 
         let mut replaced =
             passwords.iter_mut().filter(|it| it.secret.as_ref() == Some(&secret.value));

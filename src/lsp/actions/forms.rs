@@ -20,11 +20,11 @@ use crate::rules::id;
 /// The code action kind of these refactorings.
 pub(super) const KIND: &str = "refactor.rewrite";
 
-/// Returns the refactorings that apply at the start of the requested range, and that none of the `fixes` makes.
+/// Returns the refactorings that apply at the start of the requested range, and that none of the `offered` actions makes.
 pub(super) fn of(
     context: &ActionContext,
     fixer: &RepositoryFixer,
-    fixes: &[EditorAction],
+    offered: &[EditorAction],
 ) -> Vec<EditorAction> {
     let offset = context.range.start;
     let stack = &context.snapshot.analysis.stack;
@@ -40,7 +40,7 @@ pub(super) fn of(
     if let Some((path, node)) = service_item_at(root, offset) {
         found.extend(other_form(context, &path, node));
     }
-    found.extend(to_secret(context, fixer, root, offset, fixes));
+    found.extend(to_secret(context, fixer, root, offset, offered));
     found
 }
 
@@ -243,13 +243,13 @@ fn reference_form(node: &Node) -> Option<(&'static str, Form)> {
 /// value from a file.
 ///
 /// For `postgres`, `POSTGRES_PASSWORD: x` becomes `POSTGRES_PASSWORD_FILE: /run/secrets/postgres_password`, and the
-/// service gets that secret. The user has to create it. `fixes` are the actions that are already offered.
+/// service gets that secret. The user has to create it. Returns `None` if an `offered` action does the same.
 fn to_secret(
     context: &ActionContext,
     fixer: &RepositoryFixer,
     root: &Node,
     offset: usize,
-    fixes: &[EditorAction],
+    offered: &[EditorAction],
 ) -> Option<EditorAction> {
     let services = root.get("services")?.as_map()?;
     let service = services.entries.iter().find(|it| holds(it.node.span(), offset))?;
@@ -266,7 +266,7 @@ fn to_secret(
         file_support(loaded, &entry.key.text).reader().filter(FileReader::takes_plain_secret)?;
     let file_variable = &reader.variable;
     // A quick fix may already offer the same change.
-    let mut offered_edits = fixes.iter().flat_map(|it| &it.edits);
+    let mut offered_edits = offered.iter().flat_map(|it| &it.edits);
     if offered_edits.any(|it| it.replacement.contains(file_variable)) {
         return None;
     }

@@ -4,7 +4,7 @@
 //! new database, but locks the clients out of an existing one.
 
 use swarm_plan_core::image::RecognizedImage;
-use swarm_plan_core::source::{Named, Span};
+use swarm_plan_core::source::{Named, Span, Spanned};
 use swarm_plan_core::stack::model::Variable;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -139,7 +139,7 @@ impl KeptVariable<'_> {
     fn is_at(&self, span: Span) -> bool {
         let Variable { name, value, place, .. } = self.variable;
         let mut parts =
-            [name.span(), place.span].into_iter().chain(value.iter().map(|it| it.span()));
+            [name.span(), place.span].into_iter().chain(value.iter().map(Spanned::span));
         parts.any(|it| {
             it.source == span.source && it.start() < span.end() && span.start() < it.end()
         })
