@@ -48,6 +48,18 @@ pub enum Expiry {
     Azure,
 }
 
+impl Expiry {
+    /// Whether a registry belongs to the cloud that issues this password.
+    pub fn is_of_cloud_registry(&self, host: &str) -> bool {
+        match self {
+            Self::Ecr => host.contains(".dkr.ecr."),
+            Self::Google => host.ends_with("gcr.io") || host.ends_with(".pkg.dev"),
+            Self::Azure => host.ends_with(".azurecr.io"),
+            Self::JobToken(_) => false,
+        }
+    }
+}
+
 /// The result of looking up one image.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]

@@ -36,7 +36,8 @@ pub enum Both {
     Unknown,
 }
 
-/// One row of the table.
+/// One row of the table. It holds from its version until that of the next row for the same variable. Versions before
+/// the first row are known to lack its file variable. If that is not certain, they have an unverified row without one.
 struct Row {
     variable: &'static str,
     file: &'static str,
@@ -51,7 +52,7 @@ struct Row {
 
 impl Row {
     fn is_later_than(&self, image: &str) -> bool {
-        is_before(tag(image), self.since)
+        !self.since.is_empty() && is_before(release(image), self.since)
     }
 
     /// Returns the variable that takes a file in place of `variable`, or `None` if the image is known to have none.
@@ -61,6 +62,11 @@ impl Row {
         let name = self.file.replace('*', variable.strip_prefix(start).unwrap_or(variable));
         Some(name).filter(|it| !it.is_empty())
     }
+}
+
+/// Returns the tag of an image, or the last release of a name that has ended.
+fn release(image: &str) -> Option<&str> {
+    recognize_image(image).map_or_else(|| tag(image), |it| it.release())
 }
 
 /// Looks up how an image reads `variable` from a file, such as `POSTGRES_PASSWORD_FILE` for
@@ -104,18 +110,19 @@ fn rows_for(image: &str, variable: &str) -> Vec<&'static Row> {
     let matches_wildcard = |it: &&Row| {
         it.variable.strip_suffix('*').is_some_and(|prefix| variable.starts_with(prefix))
     };
-    rows_of(image).find(matches_wildcard).into_iter().collect()
+    let Some(first) = rows_of(image).find(matches_wildcard) else { return Vec::new() };
+    rows_of(image).filter(|it| it.variable == first.variable).collect()
 }
 
-/// Returns the first version that can read `variable` from a file, if the image is older.
+/// Returns the next version after that of the image that can read `variable` from a file.
 pub(crate) fn later_version(image: &str, variable: &str) -> Option<&'static str> {
-    let first = *rows_for(image, variable).first()?;
-    (first.is_later_than(image) && !first.file.is_empty()).then_some(first.since)
+    let mut rows = rows_for(image, variable).into_iter();
+    rows.find(|it| it.is_later_than(image) && !it.file.is_empty()).map(|it| it.since)
 }
 
 /// Whether only the newer versions of an image can read `variable` from a file.
 pub(crate) fn depends_on_version(image: &str, variable: &str) -> bool {
-    rows_for(image, variable).first().is_some_and(|it| !it.since.is_empty())
+    rows_for(image, variable).iter().any(|it| !it.since.is_empty())
 }
 
 fn lacks_file_variables(image: &str) -> bool {
@@ -124,7 +131,17 @@ fn lacks_file_variables(image: &str) -> bool {
 
 /// Returns the rows that hold for the version and the variant of an image.
 fn current_rows(image: &str) -> impl Iterator<Item = &'static Row> {
-    rows_of(image).filter(|it| !it.is_later_than(image) && !lacks_file_variables(image))
+    let mut begun = rows_of(image)
+        .filter(|it| !it.is_later_than(image) && !lacks_file_variables(image))
+        .peekable();
+    // The rows of a variable are adjacent, and each replaces the one before it.
+    std::iter::from_fn(move || {
+        let mut row = begun.next()?;
+        while let Some(later) = begun.next_if(|it| it.variable == row.variable) {
+            row = later;
+        }
+        Some(row)
+    })
 }
 
 /// Returns the variable whose value an image reads from the file in `file_variable`, such as `POSTGRES_PASSWORD` for
@@ -159,10 +176,7 @@ pub fn secret_reference(image: &str, variable: &str, secret: &str) -> String {
 /// Returns the image's variables that have a `_FILE` variant, each paired with that variant.
 pub fn file_variables(image: &str) -> Vec<(&'static str, &'static str)> {
     let named = current_rows(image).filter(|it| !it.file.is_empty() && !it.file.contains('*'));
-    let mut pairs: Vec<_> = named.map(|it| (it.variable, it.file)).collect();
-    // A variable can have a row for each version.
-    pairs.dedup();
-    pairs
+    named.map(|it| (it.variable, it.file)).collect()
 }
 
 /// The rows by image.

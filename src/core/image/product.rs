@@ -112,7 +112,7 @@ fn look_up(image: &str) -> Option<RecognizedImage<'static>> {
     let tag = tag(image);
     let public = table::named(written);
     let (name, rows) = public.or_else(|| possible_originals(written).find_map(table::named))?;
-    let ImageRow { program, product } = rows.for_tag(tag);
+    let ImageRow { program, product } = rows.for_tag(rows.usual.program.release(name, tag));
 
     let is_copy = public.is_none();
     if is_copy && !name.contains('/') {
@@ -218,7 +218,12 @@ pub fn serving(port: u32) -> Option<&'static Product> {
     table::all().map(|it| it.product).find(|it| it.ports.contains(&port))
 }
 
-impl RecognizedImage<'_> {
+impl<'a> RecognizedImage<'a> {
+    /// Returns the tag, or the last release of a name that has ended.
+    pub(super) fn release(&self) -> Option<&'a str> {
+        self.program.release(self.name, self.tag)
+    }
+
     /// Returns its row in the table of programs.
     #[doc(hidden)]
     pub fn program(&self) -> &'static Program {
@@ -274,7 +279,7 @@ impl RecognizedImage<'_> {
     pub fn data(&self) -> Option<&'static str> {
         let paths = self.product.data;
         match paths {
-            _ if self.open_variants.is_some_and(|it| it.differ_in(|it| it.data)) => None,
+            _ if self.may_differ_in(|it| it.product.data) => None,
             [] => None,
             [(_, path)] => Some(path),
             _ => {
@@ -287,11 +292,15 @@ impl RecognizedImage<'_> {
     /// Returns how the image starts, unless a copy or an unknown tag may start in another way.
     #[doc(hidden)]
     pub fn start(&self) -> Option<&'static Start> {
-        let may_differ =
-            self.is_copy || self.open_variants.is_some_and(ImageVariants::has_variants);
+        let may_differ = self.is_copy || self.may_differ_in(|it| it.program.start.as_ref());
         // Projects add such a variant to their usual image.
         let is_distroless = self.tag.is_some_and(|it| it.contains("distroless"));
         self.program.start.as_ref().filter(|it| !(may_differ || is_distroless && it.has_shell))
+    }
+
+    /// Whether a fact depends on the variant, and the tag does not show which one this is.
+    fn may_differ_in<T: PartialEq>(&self, fact: impl Fn(ImageRow) -> T) -> bool {
+        self.open_variants.is_some_and(|it| it.differ_in(fact))
     }
 
     /// Whether the variant is built on Alpine.
@@ -305,9 +314,8 @@ impl RecognizedImage<'_> {
             self.program.curl_since.as_deref().is_some_and(|it| !is_before(self.tag, it));
         let tool = match program {
             _ if self.is_copy => Tool::Unknown,
-            _ if self.open_variants.is_some_and(|it| it.differ_in(|it| (it.curl, it.wget))) => {
-                Tool::Unknown
-            }
+            "curl" if self.may_differ_in(|it| it.product.curl) => Tool::Unknown,
+            "wget" if self.may_differ_in(|it| it.product.wget) => Tool::Unknown,
             "sh" if self.start().is_some_and(|it| !it.has_shell) => Tool::Absent,
             "curl" if has_curl => Tool::Present,
             "curl" => self.product.curl,

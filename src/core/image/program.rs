@@ -43,6 +43,9 @@ pub struct Program {
     /// Further TCP ports that it can open without a setting that names them, such as those for its cluster.
     #[serde(default)]
     pub more_ports: Vec<u32>,
+    /// Like `more_ports`, for ports that need a variable with this prefix, such as one that turns on plugins.
+    #[serde(default)]
+    pub optional_ports: BTreeMap<String, Vec<u32>>,
     /// All variables that replace the first of its `ports`. `None` if they are not known.
     pub port_variables: Option<Vec<String>>,
     /// Prefixes of the other variables that can open a port.
@@ -59,6 +62,8 @@ pub struct Program {
     /// The directories of persistent data, the oldest first. Of those with the same `since`, any will do.
     #[serde(default)]
     pub data: Vec<Data>,
+    /// The data directory of other variants. This one does not start if it finds data there.
+    pub former_data: Option<String>,
     /// Further directories without which the data is incomplete.
     #[serde(default)]
     pub more_data: Vec<String>,
@@ -138,6 +143,9 @@ pub struct Program {
     /// The names that get no more updates, each with its successor.
     #[serde(default)]
     pub moved: BTreeMap<String, String>,
+    /// The last release under each of those names, if later releases differ in a fact.
+    #[serde(default)]
+    pub last_release: BTreeMap<String, String>,
     /// The names without the tag `latest`, each with the name that has the current versions.
     #[serde(default)]
     pub without_latest: BTreeMap<String, String>,
@@ -175,7 +183,7 @@ enum ToolName {
 }
 
 /// How an image starts. A service's `command` replaces the `arguments`, and its `entrypoint` replaces both fields.
-#[derive(Debug, Deserialize)]
+#[derive(Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Start {
     /// The words of `ENTRYPOINT`.
@@ -423,6 +431,13 @@ impl Program {
     /// Returns the image of the program that it runs, such as `postgres` for all images of PostgreSQL.
     pub fn origin(&self) -> &str {
         self.like.as_ref().or(self.runs.as_ref()).or(self.names.first()).map_or("", String::as_str)
+    }
+
+    /// Returns the tag that decides which version the image `name` is. If that name has ended, `latest` and other tags
+    /// without a version stay at its last release.
+    pub(super) fn release<'a>(&'a self, name: &str, tag: Option<&'a str>) -> Option<&'a str> {
+        let last = self.last_release.get(name).filter(|last| !is_before(tag, last));
+        last.map(String::as_str).or(tag)
     }
 
     /// Whether it has a role.

@@ -11,7 +11,7 @@ use crate::image::product::Product;
 use crate::image::program::{Program, Protocol, is_before};
 
 /// The fields that `like` does not take, because they are about the names and tags of one image.
-const OF_NAMES: [&str; 4] = ["moved", "newest", "variant", "without-latest"];
+const OF_NAMES: [&str; 5] = ["last-release", "moved", "newest", "variant", "without-latest"];
 
 /// The fields that `runs` takes.
 const OF_PROGRAM: [&str; 7] = ["boot", "kind", "one-writer", "ports", "speaks", "title", "upgrade"];
@@ -61,13 +61,9 @@ impl ImageVariants {
         variant.map_or(self.usual, |(_, row)| *row)
     }
 
-    pub(super) fn has_variants(&self) -> bool {
-        !self.variants.is_empty()
-    }
-
     /// Whether a fact differs between the variants.
-    pub(super) fn differ_in<T: PartialEq>(&self, fact: impl Fn(&'static Product) -> T) -> bool {
-        self.variants.iter().any(|(_, row)| fact(row.product) != fact(self.usual.product))
+    pub(super) fn differ_in<T: PartialEq>(&self, fact: impl Fn(ImageRow) -> T) -> bool {
+        self.variants.iter().any(|(_, row)| fact(*row) != fact(self.usual))
     }
 }
 
@@ -212,6 +208,7 @@ mod tests {
             assert!(it.data.is_sorted_by_key(|it| it.since), "{it:?}");
             assert!(it.first_start.is_empty() || !it.data.is_empty(), "{it:?}");
             assert!(it.other_ports.is_none() || !it.ports.is_empty(), "{it:?}");
+            assert!(it.last_release.keys().all(|name| it.moved.contains_key(name)), "{it:?}");
             let mut renamed = it.moved.keys().chain(it.without_latest.keys());
             assert!(renamed.all(|name| it.names.contains(name)), "{it:?}");
         }

@@ -287,7 +287,9 @@ fn ports_in(value: &str, takes_number: bool) -> Vec<Option<u32>> {
             Some((host, port)) => ANY_HOST.contains(&host).then_some(port)?,
             None => takes_number.then_some(item)?,
         };
-        if port.contains('$') { Some(None) } else { parse_port(port).map(Some) }
+        // Pi-hole marks a port as optional, redirecting or secure with letters, as in `443os`.
+        let number = if takes_number { port.trim_end_matches(['o', 'r', 's']) } else { port };
+        if port.contains('$') { Some(None) } else { parse_port(number).map(Some) }
     });
     ports.collect()
 }

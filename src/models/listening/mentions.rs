@@ -7,6 +7,7 @@ use swarm_plan_core::stack::field::{FieldValue, has_unknown};
 use swarm_plan_core::stack::model::text;
 
 use crate::models::listening::published_targets;
+use crate::models::listening::settings_files::has_settings_file;
 use crate::models::listening::stock::may_open_unnamed;
 use crate::models::mounts::path_contains;
 use crate::models::services::{command_line, has_unknown_variable};
@@ -43,7 +44,9 @@ fn may_name_port_in(service: &Service, port: u32, counts: impl Fn(&str) -> bool)
 pub(crate) fn lacks_port(service: &Service, program: &Program, port: u32) -> bool {
     let has_all_settings = match program.other_ports {
         None => false,
-        Some(Settings::Options) => service.entrypoint.is_none(),
+        Some(Settings::Options) => {
+            service.entrypoint.is_none() && !has_settings_file(service, program)
+        }
         Some(Settings::Config | Settings::Plugins) => {
             service.entrypoint.is_none() && !has_files(service, program)
         }
@@ -75,4 +78,5 @@ pub(crate) fn has_files(service: &Service, program: &Program) -> bool {
     !service.configs.is_empty()
         || service.secrets.iter().any(|it| text(it.target.as_ref()).contains(['/', '.']))
         || service.volumes.iter().any(|it| !is_data(text(it.target.as_ref())))
+        || has_settings_file(service, program)
 }

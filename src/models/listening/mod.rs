@@ -8,6 +8,7 @@
 mod listeners;
 mod mentions;
 mod mismatch;
+mod settings_files;
 mod stock;
 mod uses;
 

@@ -10,7 +10,7 @@ use swarm_plan_core::value::shell::is_shell;
 
 use crate::models::calls::config::mounts::{ContainerMounts, Mount};
 use crate::models::execution::command_words;
-use crate::models::mounts::path_contains;
+use crate::models::listening::settings_files::may_have_settings;
 use crate::models::services::{command_line, recognized_image};
 
 /// A service whose image has default ports in the table of programs.
@@ -75,7 +75,11 @@ pub(super) fn may_open_unnamed(service: &Service, program: &Program, port: u32) 
         .iter()
         .filter(|it| program.more_port_variables.contains(&it.name.value));
     let mut arguments = command_line(service).chain(variables.flat_map(|it| &it.value));
+    let is_turned_on = |(prefix, ports): (&String, &Vec<u32>)| {
+        ports.contains(&port) && service.environment.iter().any(|it| it.name.starts_with(prefix))
+    };
     program.more_ports.contains(&port)
+        || program.optional_ports.iter().any(is_turned_on)
         || arguments.any(|argument| program.port_modes.iter().any(|it| argument.contains(it)))
 }
 
@@ -90,21 +94,4 @@ pub(crate) fn ignored_port_variable<'a>(
             && program.ignores_port_in(&it.name)
             && text(it.value.as_ref()).parse() == Ok(port)
     })
-}
-
-/// Whether a program may read settings from the mount at `target`: it looks there, or the service tells it to.
-fn may_have_settings(target: &str, service: &Service, program: &Program) -> bool {
-    if program.other_ports == Some(Settings::Options) {
-        return false;
-    }
-    let is_password =
-        target.starts_with("/run/secrets/") && !target.contains('.') && !target.contains("conf");
-    let names_config = |name: &str| {
-        ["CONF", "ENV_FILE", "PLUGINS_FILE", "TEMPLATE"].iter().any(|it| name.contains(it))
-    };
-    let variables = service.environment.iter().filter(|it| names_config(&it.name));
-    let mut settings = command_line(service).chain(variables.flat_map(|it| &it.value));
-
-    program.port_files.iter().any(|it| path_contains(it, target) || path_contains(target, it))
-        || !is_password && settings.any(|it| it.contains(target))
 }

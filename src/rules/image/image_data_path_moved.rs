@@ -4,8 +4,7 @@
 //!
 //! PostgreSQL 18 and newer store each major version's data in its own directory under `/var/lib/postgresql`. To
 //! avoid silently ignoring your old data, the image refuses to start if a volume is mounted at
-//! `/var/lib/postgresql/data`. This also affects `postgres:latest` and an image without a tag, because both refer
-//! to the newest version.
+//! `/var/lib/postgresql/data`. This also affects `postgres:latest` and an image without a tag.
 //!
 //! ## Example
 //!
@@ -34,9 +33,13 @@
 //!   data: {}
 //! ```
 //!
+//! ## Details
+//!
+//! Ghost 7 and the `next` tags reject content at `/var/lib/ghost/content`. Mount it at `/home/ghost/content`.
+//!
 //! ## Source
 //!
-//! docker-library/postgres#1259.
+//! docker-library/postgres#1259; docker-library/docs#2695.
 
 use swarm_plan_core::image::RecognizedImage;
 use swarm_plan_core::image::image_repository_name;
@@ -46,6 +49,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::message_format::backticked;
 use crate::models::services::recognized_image;
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::built::unmodified_image_assumption;
@@ -56,7 +60,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Image,
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
-    check: Check::Service(check),
+    check: Check::Several(&[Check::Service(check), Check::Service(check_former_directory)]),
     in_table: Some("wrong data path"),
     ..Rule::DEFAULT
 };
@@ -83,6 +87,28 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             backticked(path)
         ));
     }
+}
+
+/// Reports a mount at the data directory of another variant. It only stops the program if it has data, which the
+/// files don't show.
+fn check_former_directory(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
+    let Some(known) = recognized_image(service) else { return };
+    let Some((former, path)) = known.program().former_data.as_ref().zip(known.data()) else {
+        return;
+    };
+
+    let mut targets = service.volumes.iter().filter_map(|it| it.target.as_ref());
+    let Some(target) = targets.find(|it| it.trim_end_matches('/') == former) else { return };
+    let message = format!(
+        "this version of {} will not start with data at {}",
+        known.title(),
+        backticked(former)
+    );
+    context
+        .draft()
+        .assuming(Assumption::Likely)
+        .report(target, message)
+        .help(format!("change the target of this mount to {}", backticked(path)));
 }
 
 /// Returns the targets of the mounts with which this version of a program does not start.

@@ -109,14 +109,12 @@ fn is_for(login: &ScriptLogin, image: &Text) -> bool {
     }
 
     match &login.expiry {
-        Some(Expiry::Ecr) => host.contains(".dkr.ecr."),
-        Some(Expiry::Google) => host.ends_with("gcr.io") || host.ends_with(".pkg.dev"),
-        Some(Expiry::Azure) => host.ends_with(".azurecr.io"),
         Some(Expiry::JobToken(name)) if is_of_gitlab(name) => {
             let is_registry = host.starts_with("registry.") || host.contains("gitlab.");
             is_registry && !super::registry_login_needed::PUBLIC.contains(&host)
         }
         Some(Expiry::JobToken(_)) => host == "ghcr.io",
+        Some(cloud) => cloud.is_of_cloud_registry(host),
         // It might replace the login that expires.
         None => true,
     }

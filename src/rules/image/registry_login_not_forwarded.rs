@@ -130,8 +130,12 @@ fn may_need_script_login(service: &Named<Service>, image: &Image, stack: &Stack)
 /// Returns whether the login might be needed to pull the image. On Docker Hub, the user must also
 /// be the owner of the image.
 fn is_for(login: &ScriptLogin, image: &Image) -> bool {
+    // The tool of a cloud, such as `gcloud auth configure-docker`, need not name the registry.
+    if login.registry.is_empty() {
+        return login.expiry.as_ref().is_some_and(|it| it.is_of_cloud_registry(&image.domain));
+    }
+
     let owner = image.path.split('/').next();
-    !login.registry.is_empty()
-        && login.registry == image.domain
+    login.registry == image.domain
         && (image.domain != "docker.io" || login.user.as_deref() == owner)
 }

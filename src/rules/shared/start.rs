@@ -3,7 +3,7 @@
 use swarm_plan_core::image::program::Start;
 use swarm_plan_core::stack::Service;
 
-use crate::models::message_format::backticked;
+use crate::models::message_format::backticked_snippet;
 use crate::models::services::{command_line, recognized_image};
 
 fn image_start(service: &Service) -> Option<&'static Start> {
@@ -32,7 +32,7 @@ pub(crate) fn default_arguments_step(service: &Service) -> Option<String> {
         None => Some(format!("{step}; `docker image inspect` shows them")),
         Some([]) => None,
         Some(arguments) => {
-            let quoted: Vec<_> = arguments.iter().map(|it| backticked(it)).collect();
+            let quoted: Vec<_> = arguments.iter().map(|it| backticked_snippet(it)).collect();
             Some(format!("{step}: {}", quoted.join(" and ")))
         }
     }

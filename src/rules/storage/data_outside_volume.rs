@@ -66,6 +66,7 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{
     Absence, ChangeRole, Check, Group, Rule, RuleContext, RuleImpact,
 };
+use crate::rules::image::image_data_path_moved;
 
 pub(crate) const RULE: Rule = Rule {
     id: "data-outside-volume",
@@ -74,6 +75,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Service(check),
+    covered_by: &[image_data_path_moved::RULE.id],
     absence: Absence::Common,
     can_be_info: true,
     needs_registry: true,
@@ -223,8 +225,10 @@ fn check_directories(
         program.other_storage.files.iter().any(|it| may_exist(service, it));
     let may_need_no_data =
         data.is_optional || may_have_other_storage || is_provisioned(service, known);
-    let at =
-        mount_above(service, path).map_or_else(|| service_report_location(service), |it| it.place);
+    let is_former =
+        |target: &&Text| program.former_data.as_deref() == Some(target.trim_end_matches('/'));
+    let misplaced = mount_above(service, path).or_else(|| mount_targets(service).find(is_former));
+    let at = misplaced.map_or_else(|| service_report_location(service), |it| it.place);
     let places: Vec<_> = lost.iter().map(|it| backticked(it)).collect();
     let message = not_on_volume(path);
     context.draft().assuming_if(may_need_no_data, Assumption::Possible).report(at, message).help(

@@ -7,7 +7,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::message_format::backticked;
 use crate::models::services::{is_official, resolved_image_text};
-use crate::rules::framework::finding::Help;
+use crate::rules::framework::finding::{CostRole, Help};
 use crate::rules::framework::rule::{FailureScope, RuleContext};
 use crate::rules::shared::start::{image_entrypoint, lacks_shell};
 
@@ -79,14 +79,25 @@ fn shell_help(service: &Service, sign: &str) -> Help {
         in_entrypoint("ENTRYPOINT")
     } else if let Some(entrypoint) = image_entrypoint(service) {
         in_entrypoint(&entrypoint)
+    } else if lacks_program(service) {
+        in_entrypoint("ENTRYPOINT")
+            .provided("the image has `sh`")
+            .with_cost(CostRole::Consequence, "`docker image inspect` shows the entrypoint")
     } else if resolved_image_text(service).is_some_and(is_official) {
-        // The entrypoint of an official image runs any command that it gets.
+        // The entrypoint of an official image runs any program that it gets.
         in_place
     } else {
         let with_entrypoint =
             in_entrypoint("ENTRYPOINT").provided("`docker image inspect` shows an entrypoint");
         in_place.provided("the image has no entrypoint").or(with_entrypoint)
     }
+}
+
+/// Whether the `command` has only arguments, before which the entrypoint puts the program. A shell cannot run those.
+fn lacks_program(service: &Service) -> bool {
+    const SUBCOMMANDS: [&str; 5] = ["agent", "run", "serve", "server", "start"];
+    let first = service.command.iter().flatten().next();
+    first.is_some_and(|it| it.starts_with('-') || SUBCOMMANDS.contains(&it.as_str()))
 }
 
 /// Returns the first word that only a shell understands, unless a shell may read the words.
