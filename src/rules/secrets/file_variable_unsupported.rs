@@ -54,7 +54,7 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
-use crate::rules::secrets::leak::secret_steps;
+use crate::rules::secrets::variable_help::secret_steps;
 use crate::rules::shared::built::unmodified_image_assumption;
 use crate::rules::shared::fixes::rename_variable;
 use crate::rules::shared::start::lacks_shell;

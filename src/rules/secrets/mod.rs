@@ -24,4 +24,5 @@ pub(super) mod secret_in_stack_file;
 pub(super) mod secret_path_as_value;
 pub(super) mod secret_unreadable_by_user;
 pub(super) mod ssh_key_readable;
+mod variable_help;
 mod variable_names;

@@ -49,8 +49,9 @@ use swarm_plan_core::value::interpolation::{VariableUse, substitute};
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
-use crate::rules::secrets::leak::{GENERAL, other_reader, secret_steps};
+use crate::rules::secrets::variable_help::{other_reader, read_by_application, secret_steps};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-from-variable",
@@ -86,13 +87,13 @@ fn report(service: &Service, variable: &Variable, context: &mut RuleContext) {
     context
         .report_known_part(variable.name.span(), message)
         .note(format!("`{create}` reads a secret from standard input. List it under `secrets`."))
-        .help(help(service, name) + other_reader(service, name).unwrap_or_default());
+        .help(other_reader(service, name).into_iter().fold(help(service, name), Help::then));
 }
 
 /// Says how to replace the variable `name`, with the image's `_FILE` variable if it has one.
-fn help(service: &Service, name: &str) -> String {
+fn help(service: &Service, name: &str) -> Help {
     let Some(reader) = file_support(service, name).reader() else {
-        return GENERAL.to_owned();
+        return read_by_application(&name.to_lowercase());
     };
 
     let value = reader.reference(&name.to_lowercase());
@@ -101,6 +102,7 @@ fn help(service: &Service, name: &str) -> String {
         backticked_snippet(&format!("{}: {value}", reader.variable)),
         secret_steps(&reader)
     )
+    .into()
 }
 
 /// Whether the deploy puts a credential into a variable, as all of its value or as the password of a URL.

@@ -57,7 +57,8 @@ use swarm_plan_core::stack::exposure::{Exposure, Section};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
-use crate::rules::secrets::leak::{report, variable_help};
+use crate::rules::secrets::leak::report;
+use crate::rules::secrets::variable_help::variable_help;
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-in-env-file",
@@ -76,5 +77,5 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
         return;
     }
     let help = variable_help(exposure, stack, context);
-    report(exposure, stack, &help, context);
+    report(exposure, stack, help, context);
 }

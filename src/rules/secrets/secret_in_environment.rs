@@ -76,7 +76,8 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
-use crate::rules::secrets::leak::{other_reader, report, variable_help};
+use crate::rules::secrets::leak::report;
+use crate::rules::secrets::variable_help::{other_reader, variable_help};
 use crate::rules::shared::fixes::declare;
 
 pub(crate) const RULE: Rule = Rule {
@@ -98,7 +99,7 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
 
     let patch = as_secret(exposure, stack, context);
     let help = variable_help(exposure, stack, context);
-    if let Some(finding) = report(exposure, stack, &help, context) {
+    if let Some(finding) = report(exposure, stack, help, context) {
         finding.fix(Patch::risky(patch, "move the value into a Docker secret"));
     }
 }

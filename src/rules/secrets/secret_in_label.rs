@@ -43,8 +43,10 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
-use crate::rules::secrets::leak::{out_of_git, report};
+use crate::rules::secrets::leak::report;
+use crate::rules::secrets::variable_help::out_of_git;
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-in-label",
@@ -64,14 +66,12 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     }
     let name = label_name(exposure, stack).unwrap_or_default().to_ascii_lowercase();
     let help = if name.ends_with(".basicauth.users") {
-        "use `basicauth.usersfile`, and give Traefik that file as a Docker secret".to_owned()
+        "use `basicauth.usersfile`, and give Traefik that file as a Docker secret".into()
     } else {
-        format!(
-            "keep the secret in a file, if the application can read it from there\n{}",
-            out_of_git(exposure, stack, context)
-        )
+        Help::from("keep the secret in a file, if the application can read it from there")
+            .or(out_of_git(exposure, stack, context))
     };
-    report(exposure, stack, &help, context);
+    report(exposure, stack, help, context);
 }
 
 /// Returns the name of the label that contains the secret.

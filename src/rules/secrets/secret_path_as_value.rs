@@ -64,7 +64,7 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
-use crate::rules::secrets::leak::secret_steps;
+use crate::rules::secrets::variable_help::secret_steps;
 use crate::rules::shared::built::{is_built, unmodified_image_assumption};
 use crate::rules::shared::fixes::rename_variable;
 

@@ -52,7 +52,7 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
-use crate::rules::secrets::leak::access_keys;
+use crate::rules::secrets::variable_help::access_keys;
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-unreadable-by-user",

@@ -21,6 +21,16 @@ pub(crate) fn image_entrypoint(service: &Service) -> Option<String> {
     Some(start.entrypoint.join(" "))
 }
 
+/// Returns the words with which a script in `entrypoint` starts the program as before, if they are known.
+pub(crate) fn start_in_script(service: &Service) -> Option<String> {
+    let entrypoint = image_entrypoint(service)?;
+    if service.command.is_some() {
+        return Some(format!("{entrypoint} \"$$@\""));
+    }
+    let arguments = &image_start(service)?.arguments;
+    Some(arguments.iter().fold(entrypoint, |words, it| format!("{words} {it}")))
+}
+
 /// Returns the further step of a help that adds an option. A first `command` replaces the image's default arguments,
 /// such as the `--config.file` without which blackbox-exporter exits.
 pub(crate) fn default_arguments_step(service: &Service) -> Option<String> {

@@ -1,0 +1,210 @@
+//! The helps that move the value of a variable into a Docker secret, or at least out of Git.
+
+use swarm_plan_core::image::secret_reference;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::exposure::{Exposure, Section};
+use swarm_plan_core::stack::file_support::{FileReader, FileSupport, file_reader, file_support};
+use swarm_plan_core::stack::model::{Text, text};
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::models::message_format::{backticked, backticked_snippet};
+use crate::models::services::command_line;
+use crate::rules::framework::finding::{CostRole, Help};
+use crate::rules::framework::rule::RuleContext;
+use crate::rules::secrets::leak::CREATE_SECRET;
+use crate::rules::secrets::variable_names::variable_for;
+use crate::rules::shared::start::{lacks_shell, start_in_script};
+
+/// Returns the help for a secret in a variable, naming the image's `_FILE` variable if it has one.
+pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Help {
+    let service = exposure.service.as_ref().and_then(|it| stack.service(it));
+    let as_variable = || {
+        let cost = "`docker service inspect` will still show the value";
+        out_of_git(exposure, stack, context).with_cost(CostRole::Consequence, cost)
+    };
+    let Some(name) = exposure.leak.name.as_ref() else {
+        return read_by_application("NAME").or(as_variable());
+    };
+    if name.ends_with("_FILE") {
+        return name_the_file(service, name);
+    }
+
+    // Other services can get this line, as through an anchor, and a health check or a command can read the variable.
+    let reader = service.and_then(|it| other_reader(it, name));
+    let sharing = is_shared(exposure, stack)
+        .then_some("give the secret to each service that shares this line");
+    let with_steps = |help: Help| {
+        reader.into_iter().chain(sharing).fold(help, |it, step| it.with_cost(CostRole::Step, step))
+    };
+
+    let secret = name.to_lowercase();
+    match service.map(|it| (it, file_support(it, name))) {
+        Some((_, FileSupport::Reads(reader))) => {
+            with_steps(use_file_variable(&reader, name, separator(exposure, name, context)))
+        }
+        Some((_, FileSupport::Bypassed(file))) => {
+            let step = format!(
+                "make its command set {} from {}; with a command or an entrypoint of its own, the \
+                 service might not read {}",
+                backticked(name),
+                secret_path(&secret),
+                backticked(&file),
+            );
+            with_steps(create(&secret).with_cost(CostRole::Step, &step)).or(as_variable())
+        }
+        Some((service, FileSupport::Lacks { since, .. })) => {
+            let upgrade = since.map(|it| {
+                Help::from(format!("upgrade to version {it}"))
+                    .with_cost(CostRole::Consequence, "it can read this value from a file")
+            });
+            with_steps(without_file_variable(service, name)).or_maybe(upgrade).or(as_variable())
+        }
+        Some((_, FileSupport::Unknown)) | None => {
+            with_steps(read_by_application(&secret)).or(as_variable())
+        }
+    }
+}
+
+/// Returns the help for an image whose support for secrets is unknown.
+pub(super) fn read_by_application(secret: &str) -> Help {
+    let step = format!(
+        "make the application read {} (see `swarm-plan rules secret-in-environment`)",
+        secret_path(secret)
+    );
+    create(secret).with_cost(CostRole::Step, &step)
+}
+
+/// Returns the start of a help that moves a value into the secret with this name.
+fn create(secret: &str) -> Help {
+    format!(
+        "use a Docker secret: create {}, and list it under `secrets`",
+        backticked_snippet(secret)
+    )
+    .into()
+}
+
+fn secret_path(secret: &str) -> String {
+    backticked_snippet(&format!("/run/secrets/{secret}"))
+}
+
+/// Returns the help for a variable that takes a path, but was given the secret itself.
+fn name_the_file(service: Option<&Named<Service>>, name: &str) -> Help {
+    let image = service.map_or("", |it| text(it.image.as_ref()));
+    let value = backticked_snippet(&secret_reference(image, name, "NAME"));
+    let reader = service.and_then(|it| file_reader(it, name));
+    let steps = reader.as_ref().map(secret_steps).unwrap_or_default();
+    format!("{CREATE_SECRET}{steps}\nset {} to {value}; it takes a file", backticked(name)).into()
+}
+
+/// Returns what stands between the name and the value: `=` in lists and env files, and `: ` in mappings.
+fn separator(exposure: &Exposure, name: &str, context: &RuleContext) -> &'static str {
+    let source = context.whole_text(exposure.span);
+    let line = source.get(..exposure.span.start()).and_then(|it| it.lines().next_back());
+    if line.is_some_and(|it| it.contains(&format!("{name}="))) { "=" } else { ": " }
+}
+
+fn use_file_variable(reader: &FileReader, name: &str, separator: &str) -> Help {
+    let value = reader.reference(&name.to_lowercase());
+    let setting = backticked_snippet(&format!("{}{separator}{value}", reader.variable));
+    format!("{CREATE_SECRET}{}\nreplace {} with {setting}", secret_steps(reader), backticked(name))
+        .into()
+}
+
+/// Says how to give a secret to an image that has no `_FILE` variable for `name`.
+fn without_file_variable(service: &Service, name: &str) -> Help {
+    let image = backticked(text(service.image.as_ref()));
+    let variable = backticked(name);
+    if lacks_shell(service) {
+        return format!(
+            "move the value to the application's config file, and store that as a Docker secret; \
+             {image} has no shell, and no `_FILE` variable for {variable}"
+        )
+        .into();
+    }
+
+    let secret = name.to_lowercase();
+    let (start, hint) = match start_in_script(service) {
+        Some(start) => (start, ""),
+        None => (
+            "ENTRYPOINT COMMAND".to_owned(),
+            ", and `docker image inspect` shows its entrypoint and its default command",
+        ),
+    };
+    // The last word is `$0`, so that all words of `command` are in `$@`.
+    let step = format!(
+        "replace {variable} with `entrypoint: [sh, -c, 'export {name}=\"$$(cat /run/secrets/{secret})\"; \
+         exec {start}', sh]`; {image} cannot read a file{hint}"
+    );
+    create(&secret).with_cost(CostRole::Step, &step)
+}
+
+/// Returns further lines for a help, if a secret with the plain value and the default mode is not enough.
+pub(super) fn secret_steps(reader: &FileReader) -> String {
+    let format = reader.format.map(|it| format!("\nwrite the secret as {it}"));
+    let access = access_keys(reader).map(|it| {
+        format!("\ngive the secret {it} in the service's `secrets`, or the container will exit")
+    });
+    format.into_iter().chain(access).collect()
+}
+
+/// Returns the keys that the secret of a service needs, such as `mode: 0400`, if the default ones won't do.
+pub(super) fn access_keys(reader: &FileReader) -> Option<String> {
+    let mode = reader.modes.first()?;
+    let owner = reader.owner.map(|it| format!(" and `uid: \"{it}\"`"));
+    Some(format!("`mode: {mode}`{}", owner.unwrap_or_default()))
+}
+
+/// Returns the choice that works with every image. It protects the secret only from the readers of the repository.
+pub(super) fn out_of_git(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Help {
+    if exposure.section == Section::EnvFile {
+        return "at least keep this env file out of Git".into();
+    }
+    if exposure.leak.in_default {
+        return "replace the default with `:?`, and set the variable for the deploy".into();
+    }
+
+    let name = variable_for(exposure, stack, context);
+    if precedes_variable(exposure, stack) {
+        // Docker enforces `:?` only for the last variable of a value.
+        return format!(
+            "write `${{{name}}}`, and set it for the deploy; a top-level `x-required: [\"${{{name}:?}}\"]` \
+             makes Docker check that"
+        )
+        .into();
+    }
+    format!("write `${{{name}:?}}`, and set it for the deploy").into()
+}
+
+/// Whether a variable follows the secret in the same value of an environment.
+fn precedes_variable(exposure: &Exposure, stack: &Stack) -> bool {
+    let service = exposure.service.as_ref().and_then(|it| stack.service(it));
+    let mut values = service.into_iter().flat_map(|it| &it.environment).map(|it| it.place.span);
+    values.find(|it| it.contains(exposure.span)).is_some_and(|value| {
+        stack
+            .variables
+            .iter()
+            .any(|it| value.contains(it.span) && it.span.start() >= exposure.span.end())
+    })
+}
+
+/// Whether several services get a variable from the line that exposes the secret.
+fn is_shared(exposure: &Exposure, stack: &Stack) -> bool {
+    let has_line = |service: &&Named<Service>| {
+        service.environment.iter().any(|variable| variable.place.span.contains(exposure.span))
+    };
+    stack.services.iter().filter(has_line).nth(1).is_some()
+}
+
+/// Returns a further step, if the health check or the command of a service needs a variable that is to go.
+pub(super) fn other_reader(service: &Service, name: &str) -> Option<&'static str> {
+    let reads = |word: &Text| {
+        word.split('$')
+            .skip(1)
+            .filter_map(|it| it.trim_start_matches('{').strip_prefix(name))
+            .any(|rest| !rest.starts_with(|it: char| it.is_alphanumeric() || it == '_'))
+    };
+    if service.healthcheck.iter().flat_map(|it| &it.test).any(reads) {
+        return Some("its health check then has to read the file too");
+    }
+    command_line(service).any(reads).then_some("its command then has to read the file too")
+}
