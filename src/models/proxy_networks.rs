@@ -6,6 +6,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::neighborhood::NeighborKey;
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::swarm::lifetime::has_route;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::calls::networks::{SwarmName, has_key, swarm_name};
@@ -90,6 +91,26 @@ pub(crate) fn add_network_label(
         format!("{} (before Traefik 3.2.2: {})", label("swarm"), label("docker"))
     };
     format!("add the label {label}{placeholder_hint}")
+}
+
+/// Whether a reverse proxy reaches services through the network with this key. If the proxy is not in the
+/// repository, that is taken to be a network that stacks can share, with a name such as `proxy` or a routed service.
+pub(crate) fn is_proxy_network(key: &str, stack: &Stack) -> bool {
+    const NAMES: [&str; 4] = ["caddy", "proxy", "public", "traefik"];
+
+    let kinds = [ProxyKind::Traefik, ProxyKind::Caddy, ProxyKind::Nginx];
+    let proxies: Vec<_> = kinds.into_iter().flat_map(|it| PeerService::find(stack, it)).collect();
+    if !proxies.is_empty() {
+        return proxies.iter().any(|it| it.is_on(key, stack));
+    }
+
+    let SwarmName::Exact(name) = swarm_name(key, stack) else { return false };
+    let is_routed = |service: &Service| {
+        let labels = service.deploy.iter().flat_map(|it| &it.labels);
+        has_route(labels.map(|it| (it.name.as_str(), it.value.as_str())))
+    };
+    NAMES.iter().any(|it| name.contains(it) || key.contains(it))
+        || stack.services.iter().any(|it| it.is_on_network(key) && is_routed(it))
 }
 
 /// A proxy that reads its routes from other services.

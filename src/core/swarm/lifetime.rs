@@ -285,7 +285,7 @@ pub fn has_health_check(spec: &ServiceSpec) -> bool {
 }
 
 /// Whether the labels of a service give it a route in Traefik or in `caddy-docker-proxy`.
-pub(crate) fn has_route<'a>(labels: impl Iterator<Item = (&'a str, &'a str)>) -> bool {
+pub fn has_route<'a>(labels: impl Iterator<Item = (&'a str, &'a str)>) -> bool {
     let mut is_routed = false;
     for (name, value) in labels {
         let name = name.to_ascii_lowercase();

@@ -7,8 +7,6 @@
 //!
 //! ## Example
 //!
-//! `web` connects to `cache`, but `web` is only on the `front` network, and `cache` is only on `back`.
-//!
 //! ```yaml bad
 //! services:
 //!   web:
@@ -41,6 +39,8 @@
 //!   back: {}
 //! ```
 //!
+//! If `back` were the network of a proxy, you would add `cache` to `front` instead, to keep `web` private.
+//!
 //! ## Source
 //!
 //! Docker manual, "Manage swarm service networks".
@@ -51,10 +51,11 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::calls::networks::attached_network_keys;
 use crate::models::calls::{CallTarget, NameKind, ServiceCall};
 use crate::models::message_format::{backticked, backticked_sorted_list};
+use crate::models::proxy_networks::is_proxy_network;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Help;
+use crate::rules::framework::finding::{CostRole, Help};
 use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::references::{called_service_removed, nginx_upstream_unresolved};
 
@@ -114,17 +115,54 @@ fn report(
     }
 }
 
-/// Returns the help that puts the calling `service` on a network of its `target`.
+/// Returns the help that puts the calling `service` and its `target` on one network. The network of a proxy comes
+/// last, because the services of other stacks can reach whatever is on it.
 fn help(service: &Named<Service>, call: &ServiceCall, target: &CallTarget, stack: &Stack) -> Help {
-    let name = backticked(&service.name.value);
-    let choices = networks_with_name(call, target, stack);
-    if !choices.is_empty() {
-        let which = if choices.len() == 1 { "" } else { "one of " };
-        let help =
-            format!("add {which}{} to the `networks` of {name}", backticked_sorted_list(choices));
-        return SuggestedAction::JoinNetwork { service, call: None, stack }.help_with_caveats(help);
+    let called = stack.service(&target.service.service).filter(|_| !target.is_in_other_stack);
+    let choices = called.map(|it| networks_with_name(it, call, target)).unwrap_or_default();
+    let Some(called) = called.filter(|_| !choices.is_empty()) else {
+        return help_without_network(service, call, target, stack);
+    };
+
+    let (of_proxy, private): (Vec<_>, Vec<_>) =
+        choices.into_iter().partition(|it| is_proxy_network(it, stack));
+    if !private.is_empty() {
+        return join(service, private, stack);
+    }
+    // An alias exists only on its own network.
+    if target.name == NameKind::Alias {
+        return join(service, of_proxy, stack);
     }
 
+    let mut of_caller = attached_network_keys(service);
+    of_caller.retain(|it| *it != "host" && !is_proxy_network(it, stack));
+    let first = if of_caller.is_empty() {
+        SuggestedAction::JoinNetwork { service, call: Some(call), stack }.help_with_caveats(
+            "declare a new network, and add it to the `networks` of both services",
+        )
+    } else {
+        join(called, of_caller, stack)
+    };
+    let cost = "all services on the network of the proxy can then reach it";
+    first.or(join(service, of_proxy, stack).with_cost(CostRole::Consequence, cost))
+}
+
+/// Returns the help that adds one of the networks with these `keys` to a service.
+fn join(service: &Named<Service>, keys: Vec<&str>, stack: &Stack) -> Help {
+    let which = if keys.len() == 1 { "" } else { "one of " };
+    let name = backticked(&service.name.value);
+    let help = format!("add {which}{} to the `networks` of {name}", backticked_sorted_list(keys));
+    SuggestedAction::JoinNetwork { service, call: None, stack }.help_with_caveats(help)
+}
+
+/// Returns the help for a `target` whose networks this stack does not show.
+fn help_without_network(
+    service: &Named<Service>,
+    call: &ServiceCall,
+    target: &CallTarget,
+    stack: &Stack,
+) -> Help {
+    let name = backticked(&service.name.value);
     let help = if target.name == NameKind::Alias {
         format!("add {name} to the network that has this alias")
     } else {
@@ -139,14 +177,12 @@ fn help(service: &Named<Service>, call: &ServiceCall, target: &CallTarget, stack
         .help_with_caveats(help + external)
 }
 
-/// Returns the keys of the networks on which a `target` in this stack has the name that is called.
+/// Returns the keys of the networks on which the `called` service has the name that is called.
 fn networks_with_name<'a>(
+    called: &'a Service,
     call: &ServiceCall,
     target: &CallTarget,
-    stack: &'a Stack,
 ) -> Vec<&'a str> {
-    let called = stack.service(&target.service.service).filter(|_| !target.is_in_other_stack);
-    let Some(called) = called else { return Vec::new() };
     if target.name != NameKind::Alias {
         return attached_network_keys(called);
     }
