@@ -18,6 +18,7 @@ use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
+use crate::rules::refusals::intended_network::IntendedNetwork;
 use crate::rules::refusals::{FindingWording, words};
 use crate::rules::shared::fixes::{declare, is_shared_network};
 use crate::rules::swarm::network_of_another_stack;
@@ -210,9 +211,13 @@ pub(super) fn undeclared(
     // wrong secret.
     let meant = meant.filter(|it| object != Object::Secret || is_same_secret(name, it));
     let unused = if object == Object::Network { unused_networks(context) } else { Vec::new() };
+    // On a new network, a service would still not reach the services that it calls.
+    let would_be_new = object == Object::Network && !is_shared && meant.is_none();
+    let intended = would_be_new.then(|| IntendedNetwork::instead_of(name, context)).flatten();
     // A name from a variable can have another value in the next deploy. And a file that was copied from another
     // environment can declare its own network, but still name that of the original.
-    let fix = if context.text(span).contains('$') || is_shared && !unused.is_empty() {
+    let is_doubtful = context.text(span).contains('$') || is_shared && !unused.is_empty();
+    let fix = if is_doubtful || intended.is_some() {
         None
     } else if let Some(meant) = meant {
         Patch::risky(context.corrected(span, name, meant), spelling_fix_title(Some(meant)))
@@ -227,7 +232,10 @@ pub(super) fn undeclared(
     };
 
     let help = meant.map_or_else(
-        || declaring_help(object, name, is_shared, &unused),
+        || {
+            let other = intended.map(|it| it.advice()).or_else(|| unused_advice(&unused));
+            declaring_help(object, name, is_shared, other)
+        },
         |it| did_you_mean_help(it).into(),
     );
     let words = words(
@@ -244,8 +252,16 @@ fn unused_networks<'a>(context: &RuleContext<'a>) -> Vec<&'a str> {
     keys.filter(|key| !stack.services.iter().any(|it| it.is_on_network(key))).collect()
 }
 
-/// Returns the help for an undeclared object that is no typo. One of the `unused` networks might be meant.
-fn declaring_help(object: Object, name: &str, is_shared: bool, unused: &[&str]) -> Help {
+/// Returns the advice to use one of the `unused` networks, if there are any.
+fn unused_advice(unused: &[&str]) -> Option<String> {
+    let declared = backticked_short_list(unused.iter().copied());
+    let which = if unused.len() == 1 { "" } else { "one of " };
+    (!unused.is_empty())
+        .then(|| format!("use {which}{declared}, which the stack declares but does not use"))
+}
+
+/// Returns the help for an undeclared object that is no typo. `other` is the advice to use a network that might be meant.
+fn declaring_help(object: Object, name: &str, is_shared: bool, other: Option<String>) -> Help {
     let name = backticked(name);
     let declare = if is_shared {
         format!(
@@ -258,14 +274,8 @@ fn declaring_help(object: Object, name: &str, is_shared: bool, unused: &[&str]) 
     } else {
         format!("add {name} under the top-level `{}s`", object.word())
     };
-    if unused.is_empty() {
-        return declare.into();
-    }
-
-    let declared = backticked_short_list(unused.iter().copied());
-    let which = if unused.len() == 1 { "" } else { "one of " };
-    Help::from(format!("use {which}{declared}, which the stack declares but does not use"))
-        .or(Help::from(declare).provided(&format!("you do mean {name}")))
+    let Some(other) = other else { return declare.into() };
+    Help::from(other).or(Help::from(declare).provided(&format!("you do mean {name}")))
 }
 
 /// Describes an external object that does not exist in the swarm.

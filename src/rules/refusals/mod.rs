@@ -17,6 +17,7 @@ mod files;
 mod foreign_file;
 mod images;
 mod indentation;
+mod intended_network;
 mod interpolation;
 mod keys;
 mod manager;

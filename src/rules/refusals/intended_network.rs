@@ -1,0 +1,72 @@
+//! Finds the declared network that a service needs in place of an undeclared one.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::models::calls::CallTarget;
+use crate::models::calls::networks::{DEFAULT_NETWORK, SwarmName, swarm_name};
+use crate::models::message_format::backticked_short_list;
+use crate::rules::framework::rule::RuleContext;
+
+/// The networks that lead to the services which the users of an undeclared network call, but cannot reach.
+pub(super) struct IntendedNetwork<'a> {
+    keys: BTreeSet<&'a str>,
+    called: BTreeSet<&'a str>,
+}
+
+impl<'a> IntendedNetwork<'a> {
+    /// Returns `None` if a new network with the key `undeclared` would do: its users call each other, or reach all
+    /// services that they call in another way.
+    pub(super) fn instead_of(undeclared: &str, context: &RuleContext<'a>) -> Option<Self> {
+        let stack = context.stack()?;
+        let mut found = Self { keys: BTreeSet::new(), called: BTreeSet::new() };
+
+        for caller in stack.services.iter().filter(|it| it.is_on_network(undeclared)) {
+            let calls = context.calls_of(caller).iter().filter(|it| it.is_connection());
+            for target in calls.filter_map(|it| it.target()) {
+                let Some(called) = target.service.find(stack) else { continue };
+                if !target.is_in_other_stack && called.name.value == caller.name.value {
+                    continue;
+                }
+                if called.is_on_network(undeclared) {
+                    return None;
+                }
+
+                let keys = keys_leading_to(called, target, stack);
+                if !keys.is_empty() && !keys.iter().any(|it| caller.is_on_network(it)) {
+                    found.keys.extend(keys);
+                    found.called.insert(&target.service.service);
+                }
+            }
+        }
+        (!found.keys.is_empty()).then_some(found)
+    }
+
+    /// Returns the advice to use these networks.
+    pub(super) fn advice(&self) -> String {
+        let keys = backticked_short_list(self.keys.iter().copied());
+        let called = backticked_short_list(self.called.iter().copied());
+        match (self.keys.len(), self.called.len()) {
+            (1, _) => format!("use {keys}, which leads to {called}"),
+            (_, 1) => format!("use one of {keys}, which lead to {called}"),
+            _ => format!("use those of {keys} that are needed to reach {called}"),
+        }
+    }
+}
+
+/// Returns the keys of the stack's networks that the `called` service is on.
+fn keys_leading_to<'a>(called: &Service, target: &CallTarget, stack: &'a Stack) -> Vec<&'a str> {
+    let declared = stack.networks.iter().map(|it| it.name.as_str());
+    if target.is_in_other_stack {
+        // Only a network with a fixed name can be that of another stack.
+        let is_shared = |key: &&str| {
+            matches!(swarm_name(key, stack), SwarmName::Exact(name)
+                if called.is_on_network(name) || called.is_on_network(key))
+        };
+        return declared.filter(is_shared).collect();
+    }
+
+    let keys: BTreeSet<_> = declared.chain([DEFAULT_NETWORK]).collect();
+    keys.into_iter().filter(|it| called.is_on_network(it)).collect()
+}
