@@ -32,8 +32,7 @@
 //! Dump the data while the old version is still running. Then deploy the new version with a new volume, and restore
 //! the dump. Don't copy the old volume's files, because they are still in the old format.
 //!
-//! Here, the new volume is `data-17`. swarm-plan normally warns that a new volume starts empty (`data-left-behind`), so
-//! the comment in `stack.yml` tells it that this is intentional:
+//! The comment tells swarm-plan that the new volume `data-17` is meant to start empty:
 //!
 //! ```yaml good
 //! services:
@@ -56,6 +55,7 @@
 //! - MongoDB and Elasticsearch also read data from the previous major version.
 //! - Nextcloud can't skip a major version.
 //! - MySQL can't skip 5.7, 8.0, 8.4 or 9.7.
+//! - MinIO and its fork can't read a single drive in the format from before October 2022.
 //!
 //! This rule needs an earlier version to compare with. It runs in `diff`, the hook and the editor, and in `check`
 //! with `--new`, `--live` or a snapshot.
@@ -67,7 +67,7 @@
 //!
 //! [Upgrading a PostgreSQL cluster](https://www.postgresql.org/docs/current/upgrading.html), the
 //! release notes of MongoDB, the upgrade guide of Elasticsearch, "Upgrade Paths" in the manual of MySQL, and
-//! the page of `nextcloud` on Docker Hub.
+//! the page of `nextcloud` on Docker Hub; minio/docs#624.
 
 use swarm_plan_core::image;
 use swarm_plan_core::image::upgrade::VersionJump;
@@ -87,6 +87,7 @@ use crate::rules::framework::rule::{
 };
 use crate::rules::image::image_data_path_moved::refuses_target;
 use crate::rules::shared::data::{chosen_directory, data_writer, gets_same_data, major_jump};
+use crate::rules::shared::minio::{OldDrive, rejects_old_drive};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-major-jump",
@@ -102,7 +103,49 @@ pub(crate) const RULE: Rule = Rule {
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for change in diff.changes().filter(|it| it.object == Object::Service) {
         check_change(change, diff, deployment, context);
+        check_minio_drive(change, diff, deployment, context);
     }
+}
+
+/// Reports a new release of MinIO, or its fork, that gets the drive of an old release. Their tags are days.
+fn check_minio_drive(
+    change: &Change,
+    diff: &Diff,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
+) {
+    let service = change.key.as_ref().and_then(|it| deployment.stack.service(it));
+    let Some(service) = service else { return };
+    let Some(image) = services::resolved_image_text(service).filter(|it| rejects_old_drive(it))
+    else {
+        return;
+    };
+    let Some(new) = deployment.spec(service) else { return };
+
+    let running = diff.running.services.get(&change.name);
+    let predecessors = running.map_or_else(|| removed_services(diff), |it| vec![&it.spec]);
+    let drive = predecessors.into_iter().filter(|old| gets_same_data(old, new)).find_map(|old| {
+        let container = &old.task_template.container_spec;
+        let volumes = container.env.iter().filter_map(|it| it.strip_prefix("MINIO_VOLUMES="));
+        let words = container.command.iter().chain(&container.args).map(String::as_str);
+        OldDrive::of(&container.image, words.chain(volumes))
+    });
+    let Some(drive) = drive else { return };
+
+    let message = match drive {
+        OldDrive::Certain => "this version of MinIO will not start with the drive of the old one",
+        OldDrive::Possible => {
+            "this version of MinIO will not start if its drive was created before June 2022"
+        }
+    };
+    context
+        .draft()
+        .with_acceptance_keys(["drive".to_owned()])
+        .assuming_if(drive == OldDrive::Possible, Assumption::Likely)
+        .report(image.span(), message)
+        .help("run the new version as a second service, and migrate the objects to it with `mc mirror`")
+        .service
+        .clone_from(&change.key);
 }
 
 /// Reports a service whose new image cannot read the data that an old image wrote.

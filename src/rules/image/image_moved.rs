@@ -43,12 +43,14 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::image::Image;
 
 use crate::models::message_format::backticked;
-use crate::models::services::parsed_image_reference;
+use crate::models::services::{command_line, known_env_value, parsed_image_reference};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
+use crate::rules::framework::finding::{CostRole, Help};
 use crate::rules::framework::rule::FailureScope;
 use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::built::is_built;
+use crate::rules::shared::minio::OldDrive;
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-moved",
@@ -105,15 +107,20 @@ fn check_withdrawn(service: &Named<Service>, stack: &Stack, context: &mut RuleCo
         return;
     }
 
+    let mut use_fork =
+        Help::from(format!("use a version of the maintained fork {}", backticked(fork)));
+    let settings = command_line(service).chain(known_env_value(service, "MINIO_VOLUMES"));
+    if OldDrive::of(written, settings.map(|it| it.as_str())).is_some() {
+        let cost = "it cannot read a drive in the format from before October 2022, so migrate the objects with \
+                    `mc mirror`";
+        use_fork = use_fork.with_cost(CostRole::Consequence, cost);
+    }
+
     let message = format!("{} was withdrawn, so nodes can no longer pull it", backticked(name));
     context
         .report_known_part(written, message)
         .note("Tasks only start on nodes that already have the image.")
-        .help(format!(
-            "use a version of the maintained fork {}\n\
-             or push the image to your own registry from a node that still has it",
-            backticked(fork)
-        ));
+        .help(use_fork.or("push the image to your own registry from a node that still has it"));
 }
 
 fn check_renamed(written: &Text, image: &Image, context: &mut RuleContext) {

@@ -18,6 +18,7 @@ pub(crate) mod health;
 pub(crate) mod inventory_facts;
 pub(crate) mod lifetime;
 pub(crate) mod listening;
+pub(crate) mod minio;
 pub(crate) mod mount_as_config;
 pub(crate) mod node_agent;
 pub(crate) mod order;
