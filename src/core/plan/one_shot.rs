@@ -25,6 +25,11 @@ pub enum OneShot {
 }
 
 impl OneShot {
+    /// Whether a restart delay of this many milliseconds is long enough to be the time between two runs.
+    pub fn is_schedule_delay(delay: u64) -> bool {
+        delay > LONGEST_BACKOFF
+    }
+
     /// Returns `None` for a service that is meant to keep running. `all` are the services that might connect to it.
     pub fn of<'a>(
         spec: &ServiceSpec,
@@ -50,7 +55,7 @@ impl OneShot {
 /// Whether the restart delay is the time between two runs, and not a pause after a crash.
 fn restarts_on_schedule(spec: &ServiceSpec, expectation: TaskExpectation) -> bool {
     let delay = expectation.restart_delay;
-    if !expectation.is_scheduled() || delay <= LONGEST_BACKOFF {
+    if !expectation.is_scheduled() || !OneShot::is_schedule_delay(delay) {
         return false;
     }
 

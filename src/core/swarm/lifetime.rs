@@ -7,6 +7,7 @@ use crate::shell::{CommandLine, ProgramInvocation, program_name};
 use crate::source::Named;
 use crate::stack::Service;
 use crate::stack::field::known_items;
+use crate::stack::model::Text;
 use crate::swarm::convert::NAMESPACE_LABEL;
 use crate::swarm::spec::ServiceSpec;
 use crate::value::namespace::Namespace;
@@ -62,18 +63,14 @@ impl Lifetime {
 
 impl<'a> LifetimeClues<'a> {
     fn of_service(service: &'a Named<Service>) -> Self {
-        let labels = service.deploy.iter().flat_map(|it| &it.labels);
         let check = service.healthcheck.as_ref().and_then(|it| it.test.first());
         Self {
             name: &service.name.value,
-            is_job: service.is_job()
-                || labels.clone().any(|it| it.name.value == CRON_LABEL && it.value.value == "true"),
+            is_job: service.is_job() || cron_label(service).is_some(),
             image: known_items(&service.image).next().map_or("", |it| it.value.as_str()),
             entrypoint: service.entrypoint.iter().flatten().map(|it| it.value.as_str()).collect(),
             command: service.command.iter().flatten().map(|it| it.value.as_str()).collect(),
-            is_expected_to_answer: !service.ports.is_empty()
-                || has_route(labels.map(|it| (it.name.value.as_str(), it.value.value.as_str())))
-                || service.environment.iter().any(|it| it.name.value == "VIRTUAL_HOST")
+            is_expected_to_answer: has_port_or_route(service)
                 || check.is_some_and(|it| it.value.starts_with("CMD")),
         }
     }
@@ -134,6 +131,13 @@ impl<'a> LifetimeClues<'a> {
         (has_only_options || CommandLine::of(&self.words()).commands.iter().any(starts_server))
             .then_some(known)
     }
+}
+
+fn has_port_or_route(service: &Service) -> bool {
+    let labels = service.deploy.iter().flat_map(|it| &it.labels);
+    !service.ports.is_empty()
+        || has_route(labels.map(|it| (it.name.value.as_str(), it.value.value.as_str())))
+        || service.environment.iter().any(|it| it.name.value == "VIRTUAL_HOST")
 }
 
 /// Whether a service changes the schema of a database, and then ends. The users of that database have to wait for it.
@@ -272,6 +276,20 @@ fn is_queue_worker(line: &[&str]) -> bool {
 
 /// The label with which swarm-cronjob starts a service on a schedule.
 const CRON_LABEL: &str = "swarm.cronjob.enable";
+
+/// Returns the label that hands a service to swarm-cronjob.
+pub fn cron_label(service: &Service) -> Option<&Named<Text>> {
+    let mut labels = service.deploy.iter().flat_map(|it| &it.labels);
+    labels.find(|it| it.name.value == CRON_LABEL && it.value.value == "true")
+}
+
+/// Whether a service with a [`cron_label`] is a server, which swarm-cronjob only restarts from time to time.
+pub fn is_restarted_server(service: &Named<Service>, is_called: impl FnOnce() -> bool) -> bool {
+    let signs = LifetimeClues { is_job: false, ..LifetimeClues::of_service(service) };
+    let waits_for_schedule = service.replicas().is(|it| *it == 0);
+    has_port_or_route(service)
+        || !waits_for_schedule && signs.lifetime(is_called) == Lifetime::Server
+}
 
 /// Whether swarm-cronjob starts the tasks of a service.
 pub(crate) fn is_cron_job(spec: &ServiceSpec) -> bool {

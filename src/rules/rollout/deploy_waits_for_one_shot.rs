@@ -40,12 +40,12 @@
 //! The Docker CLI, `cli/command/service/progress/progress.go`.
 
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::swarm::lifetime::Lifetime;
+use swarm_plan_core::swarm::lifetime::{Lifetime, cron_label, is_restarted_server};
 
 use crate::models::services::{backticked_name, known_replica_count, may_be_job};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
-use crate::rules::shared::lifetime::{self, JobRecipe, awaited, restarts_on_failure};
+use crate::rules::shared::lifetime::{self, JobRecipe, awaited, is_called, restarts_on_failure};
 
 pub(crate) const RULE: Rule = Rule {
     id: "deploy-waits-for-one-shot",
@@ -75,7 +75,11 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         }
 
         // If the program doesn't tell, go by `condition: none`, or by another service that waits for its end.
+        let is_scheduled = cron_label(service).is_some();
         let ends = match lifetime::of(service, stack, context) {
+            _ if is_scheduled => {
+                !is_restarted_server(service, || is_called(service, stack, context))
+            }
             Lifetime::OneShot => true,
             Lifetime::Server => false,
             Lifetime::Unknown => is_never_restarted || awaited.contains(service.name.as_str()),
@@ -91,6 +95,13 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         );
         let finding = context.report(&service.name, message);
         finding.service = Some(service.name.value.clone());
-        recipe.add_to(finding);
+        if !is_scheduled {
+            recipe.add_to(finding);
+        } else if service.is_global() {
+            finding.help("deploy without `--detach=false`");
+        } else {
+            // swarm-cronjob scales up only a replicated service, so a job would never run again.
+            finding.help("set `deploy.replicas` to 0, so that it only runs on its schedule");
+        }
     }
 }

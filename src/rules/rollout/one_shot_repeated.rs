@@ -5,8 +5,7 @@
 //! By default, Swarm restarts every task that exits, even if it succeeded. A migration therefore runs again every
 //! few seconds. If it starts by deleting data, it deletes that data each time.
 //!
-//! The settings that you would use with `docker compose`, such as `restart: "no"` and `service_completed_successfully`,
-//! don't prevent this.
+//! Compose's `restart: "no"` and `service_completed_successfully` don't prevent this.
 //!
 //! ## Example
 //!
@@ -32,15 +31,20 @@
 //!       mode: replicated-job
 //! ```
 //!
+//! If swarm-cronjob starts the service, set `restart_policy.condition` to `none` instead. It never scales up a job.
+//!
 //! ## Source
 //!
 //! Docker's manual, "Compose Deploy Specification": `restart_policy`. SwarmKit's restart
 //! supervisor, `manager/orchestrator/restart/restart.go`. Reported in docker/for-linux#1558.
+//! crazy-max/swarm-cronjob, `internal/worker/worker.go`.
 
+use swarm_plan_core::plan::OneShot;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
+use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
-use swarm_plan_core::swarm::lifetime::ending_word;
+use swarm_plan_core::swarm::lifetime::{cron_label, ending_word, is_restarted_server};
 
 use crate::models::services::{backticked_name, command_line, may_be_job};
 use crate::rules::framework::diagnostic::Severity;
@@ -58,12 +62,47 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+const NEVER_RESTART: &str = "set `deploy.restart_policy.condition` to `none`";
+
 fn check(stack: &Stack, context: &mut RuleContext) {
     let awaited = awaited(stack);
     for service in stack.services.iter().filter(|it| !may_be_job(it) && is_repeated(it)) {
-        let is_awaited = awaited.contains(service.name.value.as_str());
-        check_repeated(service, is_awaited, stack, context);
+        if let Some(label) = cron_label(service) {
+            check_scheduled(service, label, stack, context);
+        } else if !restarts_on_schedule(service) {
+            let is_awaited = awaited.contains(service.name.value.as_str());
+            check_repeated(service, is_awaited, stack, context);
+        }
     }
+}
+
+/// Reports a service that swarm-cronjob starts, whatever its command is. As a job, it would never run again.
+fn check_scheduled(
+    service: &Named<Service>,
+    label: &Named<Text>,
+    stack: &Stack,
+    context: &mut RuleContext,
+) {
+    if is_restarted_server(service, || is_called(service, stack, context)) {
+        return;
+    }
+
+    let patch = never_restart(service, context);
+    let message = format!(
+        "Swarm will restart {} each time it exits, and not only on its schedule",
+        backticked_name(service)
+    );
+    let finding = context.report(&label.name, message);
+    finding.service = Some(service.name.value.clone());
+    finding.help(NEVER_RESTART).fix(Patch::risky(patch, "never restart it"));
+}
+
+/// Whether the restart delay is the time between two runs, as `delay: 24h` is.
+fn restarts_on_schedule(service: &Service) -> bool {
+    let delay = FieldValue::of(policy(service).and_then(|it| it.delay.as_ref()));
+    delay.may_be(|nanoseconds| {
+        u64::try_from(*nanoseconds / 1_000_000).is_ok_and(OneShot::is_schedule_delay)
+    })
 }
 
 /// Reports a service that is meant to end, such as a migration. The caller has checked that Swarm restarts it even
@@ -109,12 +148,17 @@ fn check_repeated(
     if let Some(recipe) = recipe {
         recipe.add_to(finding);
     } else {
-        finding.help("set `deploy.restart_policy.condition` to `none`");
+        finding.help(NEVER_RESTART);
         finding.fix(Patch::risky(patch, "never restart it"));
     }
 }
 
 fn never_restart(service: &Named<Service>, context: &RuleContext) -> Option<Patch> {
+    if let Some(written) = policy(service).and_then(|it| it.condition.as_ref()) {
+        // A policy from an anchor is also that of other services.
+        let own = Some(written).filter(|it| it.place.via.is_none())?;
+        return context.editable_entry_at(own.span())?.replace("none");
+    }
     let path = ["deploy", "restart_policy", "condition"];
     context.editable_entry_at(service.name.span())?.insert(&path, YamlFragment::text("none"))
 }
