@@ -36,6 +36,8 @@ pub struct Builds {
     pub pushed: Arc<Vec<String>>,
     /// The images that the deploy itself builds under a fixed tag, and that nothing pushes.
     pub unpushed: Vec<String>,
+    /// The images that the deploy builds, and that nothing brings to another node, with `*` for each unknown part.
+    pub undistributed: Vec<String>,
     /// The full names of the services that the deploy also updates by command, with `*` for each unknown part.
     pub updated_services: Vec<String>,
     /// What any script creates: `secret`, `config` or `network`, and the name with `*` for each unknown part.
@@ -126,6 +128,15 @@ impl Builds {
         recipes
             .all(|it| it.dockerfile == first.dockerfile && it.target == first.target)
             .then_some(first)
+    }
+
+    /// Whether only the node that runs the deploy gets an image. `*` stands for an unknown part.
+    pub fn stays_on_one_node(&self, image: &str) -> bool {
+        let is_it = |built: &String| {
+            is_same(image_repository_name(built), image_repository_name(image))
+                && may_equal(tag_of(built), tag_of(image))
+        };
+        self.undistributed.iter().any(is_it) && !self.pushes(image)
     }
 
     /// Whether the deploy builds an image again, but leaves the service with this key on the old one.

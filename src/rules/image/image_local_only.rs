@@ -2,9 +2,9 @@
 //!
 //! ## Why
 //!
-//! `docker stack deploy` doesn't build images or copy them between nodes. If an image name doesn't include a
-//! registry, nodes look for it on Docker Hub, where names without a slash are reserved for official images. A node
-//! that can't pull the image rejects the task with `No such image`.
+//! `docker stack deploy` doesn't build images or copy them between nodes. A node can't pull an image that your deploy
+//! script builds and never pushes, or one without a slash in its name that isn't an official image. It rejects the
+//! task with `No such image`.
 //!
 //! Local images cause trouble even on a single node, because they have no registry digest. If you rebuild the image
 //! with the same tag and redeploy, Swarm sees no change and keeps running the old code.
@@ -37,12 +37,14 @@ use swarm_plan_core::image::{image_repository_name, is_official, tag};
 use swarm_plan_core::secret::is_secret_name;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
-use swarm_plan_core::stack::nodes::HoldsOnNodes;
-use swarm_plan_core::stack::{Service, Stack, VariableUse};
+use swarm_plan_core::stack::nodes::{HoldsOnNodes, SwarmNodes};
+use swarm_plan_core::stack::{Service, Stack, VariableUse, placeholder};
 
 use crate::models::message_format::backticked;
-use crate::models::services::{backticked_name, may_be_job, parsed_image_reference};
+use crate::models::services::{backticked_name, may_be_global, may_be_job, parsed_image_reference};
+use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -56,11 +58,16 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Reports an image that is in no registry, such as `myapp:1`, with at most one of two findings.
+/// Reports an image that is in no registry, such as `myapp:1`, with at most one finding.
 ///
-/// If the deploy rebuilds it under the same tag, Swarm sees no change and keeps the old tasks, even on a single node.
-/// Otherwise, the problem is that other nodes can't pull it.
+/// Other nodes can't pull it. And if the deploy rebuilds it under the same tag, Swarm sees no change and keeps the old
+/// tasks, even on a single node.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    if let Some(written) = service.image.as_ref().filter(|it| is_never_pushed(service, it, stack)) {
+        report_never_pushed(service, written, stack, context);
+        return;
+    }
+
     let Some((written, image)) = parsed_image_reference(service) else { return };
     if stays_on_old_build(service, written, stack) {
         context
@@ -100,10 +107,48 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     context
         .draft_assuming_nodes(can_move)
         .report(written, format!("{} {problem}, so other nodes cannot pull it", backticked(name)))
-        .help(format!(
-            "push the image to a registry and use its full name: {}; a private one needs `--with-registry-auth`",
-            backticked(&format!("REGISTRY/{name}:VERSION"))
-        ));
+        .help(push_help(name));
+}
+
+/// Whether the deploy builds the image on one node, although the inventory lets the service run on another.
+fn is_never_pushed(service: &Named<Service>, image: &Text, stack: &Stack) -> bool {
+    let nodes = &stack.context.nodes;
+    matches!(nodes, SwarmNodes::Known { .. })
+        && stack.context.builds.stays_on_one_node(&placeholder::replace(image, "*"))
+        && (nodes.has_several_nodes_for(service) == HoldsOnNodes::Yes
+            || nodes.confine_to_workers(service))
+        && !stack.images.facts(service).is_some_and(ImageFacts::exists)
+}
+
+fn report_never_pushed(
+    service: &Named<Service>,
+    image: &Text,
+    stack: &Stack,
+    context: &mut RuleContext,
+) {
+    let can_be_pinned = !may_be_global(service) && !stack.context.nodes.confine_to_workers(service);
+    let pin = can_be_pinned.then(|| {
+        SuggestedAction::Move(Workload::of(service, stack))
+            .help_with_caveats("add a `node.hostname` constraint for the node that builds it")
+    });
+
+    let message = format!(
+        "the deploy builds the image of {} but never pushes it, so other nodes cannot pull it",
+        backticked_name(service)
+    );
+    let push = push_help(image_repository_name(image));
+    context.report_known_part(image, message).help(Help::from(push).or_maybe(pin));
+}
+
+/// Says how to push the image with this `name`. Without a slash, it needs another name first.
+fn push_help(name: &str) -> String {
+    let push = if name.contains('/') {
+        "run `docker push` for the image between the build and the deploy".to_owned()
+    } else {
+        let full_name = backticked(&format!("REGISTRY/{name}:VERSION"));
+        format!("push the image to a registry and use its full name: {full_name}")
+    };
+    format!("{push}; a private one needs `--with-registry-auth`")
 }
 
 /// Whether the deploy builds the image under a fixed tag, and nothing else replaces the tasks.

@@ -3,6 +3,7 @@
 pub(super) mod recreated_objects;
 mod scripted_networks;
 mod scripted_volumes;
+mod undistributed;
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -15,6 +16,7 @@ use swarm_plan_core::source::normalize_path;
 
 use crate::deploy_tools::Tool;
 use crate::repository::discovery::builds::recreated_objects::{ObjectAction, ObjectCommand};
+use crate::repository::discovery::builds::undistributed::UndistributedImages;
 use crate::repository::discovery::facts::DeployFacts;
 use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::{DeployRoute, path, placeholder};
@@ -28,6 +30,7 @@ pub(super) struct BuildFacts {
     all: Arc<Vec<ImageBuild>>,
     /// The runs that build an image under a fixed tag without pushing it, each with that image.
     local: Vec<(String, String)>,
+    pub(super) undistributed: UndistributedImages,
     pushed: Arc<Vec<String>>,
     created: Arc<Vec<(&'static str, String)>>,
     network_sizes: Arc<Vec<(String, Option<u64>)>>,
@@ -119,6 +122,7 @@ impl BuildFacts {
         }
         other.rewritten.iter().for_each(|it| add(Arc::make_mut(&mut self.rewritten), it.clone()));
         self.object_commands.extend_from_slice(&other.object_commands);
+        self.undistributed.extend(&other.undistributed);
         self.wrappers.extend(other.wrappers.clone());
         other.pushed.iter().for_each(|it| add(Arc::make_mut(&mut self.pushed), it.clone()));
         other.updated.iter().for_each(|it| add(&mut self.updated, it.clone()));
@@ -249,6 +253,7 @@ impl BuildFacts {
             all: Arc::clone(&self.all),
             pushed: Arc::clone(&self.pushed),
             unpushed,
+            undistributed: self.undistributed.of(&stack.routes),
             updated_services: of_deploy(&self.updated),
             created: Arc::clone(&self.created),
             recreated: recreated.collect(),

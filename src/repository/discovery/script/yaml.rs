@@ -311,6 +311,9 @@ impl<'r, 't> Reader<'r, 't> {
             self.record_deploy(uses, &scope, stack_name.as_deref(), "", &DeployMethod::default());
         }
 
+        let program = action.split('@').next().unwrap_or_default();
+        self.facts.builds.undistributed.follow_with(&self.facts.run, program, &[]);
+
         // Each of these does nothing unless the mapping has its shape. In order, they look for an action or module that
         // may edit a stack file, an Ansible module that writes a file, one that creates a network, secret or config,
         // and an entry in a list of stacks.

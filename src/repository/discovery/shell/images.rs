@@ -4,6 +4,7 @@ use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Entry, Node};
 
 use crate::repository::discovery::builds::BuildCommand;
+use crate::repository::discovery::shell::client::DockerCall;
 use crate::repository::discovery::shell::docker::{options, positionals, subcommand};
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::ShellState;
@@ -53,9 +54,18 @@ impl ShellInterpreter<'_, '_> {
             for Entry { key, node } in script::entries(root.get("services")) {
                 let is_wanted =
                     selected_services.is_empty() || selected_services.contains(&&key.text);
-                if is_wanted && let Some(image) = built_image(node) {
-                    self.facts.builds.build_locally(&self.facts.run, image);
-                }
+                let Some(image) = built_image(node).filter(|_| is_wanted) else { continue };
+                let facts = &mut *self.facts;
+                let pattern = match image.split_once('$') {
+                    None => {
+                        facts.builds.build_locally(&facts.run, image);
+                        image.to_owned()
+                    }
+                    Some((start, _)) if start.contains(':') => format!("{start}*"),
+                    Some(_) => continue,
+                };
+                let target = DockerCall::read(state, &[]).aimed().run_state.target();
+                facts.builds.undistributed.build(&facts.run, pattern, target);
             }
         }
     }
@@ -69,12 +79,14 @@ impl ShellInterpreter<'_, '_> {
         if let Some(start) = subcommand(words, &["docker", "buildx", "image"], &["build"]) {
             // `run` identifies the script or CI job. A build in documentation belongs to none.
             let run = (!facts.is_example).then_some(facts.run.as_str());
-            facts.builds.build(
-                &build_command(&words[start..]),
-                self.repository_files,
-                &state.folders,
-                run,
-            );
+            let command = build_command(&words[start..]);
+            facts.builds.build(&command, self.repository_files, &state.folders, run);
+
+            let Some(run) = run.filter(|_| !command.pushes) else { return };
+            let target = DockerCall::read(state, &words[..start]).aimed().run_state.target();
+            for image in command.images.iter().map(|it| placeholder::display_with_wildcards(it)) {
+                facts.builds.undistributed.build(run, image, target.clone());
+            }
         } else if let Some(start) = subcommand(words, &["docker", "image"], &["push"]) {
             for image in positionals(&words[start..], &["--platform"]) {
                 facts.builds.push(image);
@@ -93,10 +105,10 @@ impl ShellInterpreter<'_, '_> {
     }
 }
 
-/// Returns the image of a service that has a `build` key, unless its name contains a variable.
+/// Returns the image of a service that has a `build` key, as it is written.
 fn built_image(service: &Node) -> Option<&str> {
     service.get("build")?;
-    service.get("image").and_then(Node::as_text).filter(|it| !it.contains('$'))
+    service.get("image").and_then(Node::as_text)
 }
 
 fn build_command(words: &[String]) -> BuildCommand {

@@ -317,6 +317,7 @@ impl ShellInterpreter<'_, '_> {
             state.wait();
         }
         self.facts.start_program(program, arguments);
+        self.facts.builds.undistributed.follow_with(&self.facts.run, program, arguments);
         self.filter(&mut state, program, arguments);
         vec![state]
     }
