@@ -43,18 +43,23 @@
 //!   edge: {external: true}
 //! ```
 //!
+//! In `CADDY_INGRESS_NETWORKS`, write the full name of a network, such as `shop_edge`.
+//!
 //! ## Source
 //!
 //! Reported in lucaslorentz/caddy-docker-proxy#228.
 
-use swarm_plan_core::source::Named;
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::calls::networks::{DEFAULT_NETWORK, SwarmName, has_key, swarm_name};
 use crate::models::execution;
-use crate::models::message_format::backticked_sorted_list;
-use crate::models::proxy_networks::{PeerService, is_called};
-use crate::models::services::{attached_network_keys, backticked_name, known_env_value};
+use crate::models::message_format::{backticked, backticked_sorted_list};
+use crate::models::proxy_networks::{PeerService, ProxyKind, described_name, is_called};
+use crate::models::services::{
+    attached_network_keys, backticked_name, known_env_value, service_report_location,
+};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
@@ -66,10 +71,12 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
-    check: Check::Service(check),
+    check: Check::Several(&[Check::Service(check), Check::Service(check_short_names)]),
     absence: Absence::Common,
     ..Rule::DEFAULT
 };
+
+const INGRESS_VARIABLE: &str = "CADDY_INGRESS_NETWORKS";
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let labels = || service.deploy.iter().flat_map(|it| &it.labels);
@@ -84,11 +91,70 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     }
 
     let proxies = proxies(stack);
-    if let Some(proxy) = proxies.first()
-        && !proxies.iter().any(|it| may_reach(*it, service, stack))
-    {
-        report(service, &label.value, *proxy, stack, context);
+    let Some(&proxy) = proxies.first() else { return };
+    if proxies.iter().any(|it| may_reach(*it, service, stack)) {
+        return;
     }
+
+    let is_shared = |it: &ShortName| service.is_on_network(it.key);
+    match (short_names(proxy, stack).into_iter().find(is_shared), proxy) {
+        // `check_short_names` reports it once, for all services.
+        (Some(_), PeerService::Own(_)) => {}
+        (Some(short), PeerService::Neighbor(_)) => short.report(label.value.place, stack, context),
+        (None, _) => report(service, &label.value, proxy, stack, context),
+    }
+}
+
+/// Reports the ingress networks of a Caddy in this stack that are named by their keys.
+fn check_short_names(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    if !ProxyKind::Caddy.runs_in(service) {
+        return;
+    }
+    let place = known_env_value(service, INGRESS_VARIABLE)
+        .map_or_else(|| service_report_location(service), |it| it.place);
+    for short in short_names(PeerService::Own(service), stack) {
+        short.report(place, stack, context);
+    }
+}
+
+/// An ingress network that Caddy cannot find, because Docker knows it under another name than its stack file does.
+struct ShortName<'a> {
+    written: String,
+    /// The key of the network in the stack that is checked.
+    key: &'a str,
+}
+
+impl ShortName<'_> {
+    fn report(&self, place: ValueLocation, stack: &Stack, context: &mut RuleContext) {
+        let written = backticked(&self.written);
+        let message = format!(
+            "Caddy will not find its ingress network {written}, because that is not the network's full name"
+        );
+        let full_name = described_name(self.key, stack);
+        context
+            .report(place, message)
+            .help(format!("replace {written} with {full_name} in Caddy's ingress networks"));
+    }
+}
+
+/// Returns the ingress networks of a proxy that are only the keys of its networks, as `edge` is for `shop_edge`.
+fn short_names<'a>(proxy: PeerService, stack: &'a Stack) -> Vec<ShortName<'a>> {
+    let declared = stack.networks.iter().map(|it| it.name.as_str()).chain([DEFAULT_NETWORK]);
+    let shared: Vec<_> = declared.filter(|it| proxy.is_on(it, stack)).collect();
+
+    let short_name = |written: String| {
+        let is_found = shared.iter().any(|key| is_called(key, &written, stack));
+        if is_found || !proxy.service().is_on_network(&written) {
+            return None;
+        }
+        let key = shared.iter().find(|key| match (proxy, swarm_name(key, stack)) {
+            (PeerService::Own(_), _) => **key == written,
+            (PeerService::Neighbor(_), SwarmName::Exact(name)) => has_key(name, &written),
+            (PeerService::Neighbor(_), _) => false,
+        })?;
+        Some(ShortName { written, key })
+    };
+    ingress_networks(proxy).into_iter().filter_map(short_name).collect()
 }
 
 fn may_reach(proxy: PeerService, service: &Named<Service>, stack: &Stack) -> bool {
@@ -130,8 +196,7 @@ fn report(
 /// The names in `CADDY_INGRESS_NETWORKS` or `--ingress-networks`. Empty if Caddy uses all its networks.
 fn ingress_networks(proxy: PeerService<'_>) -> Vec<String> {
     let words = execution::command_words(proxy.service());
-    let list =
-        known_env_value(proxy.service(), "CADDY_INGRESS_NETWORKS").map(|it| it.value.as_str());
+    let list = known_env_value(proxy.service(), INGRESS_VARIABLE).map(|it| it.value.as_str());
     list.or(ingress_option(&words))
         .into_iter()
         .flat_map(|it| it.split(','))
