@@ -3,7 +3,8 @@
 //! ## Why
 //!
 //! Each node has its own local volumes. If Swarm places the services on different nodes, they get separate volumes
-//! with the same name, and neither service sees the files that the other writes.
+//! with the same name, and neither service sees the files that the other writes. A backup that is pinned away from
+//! its database saves an empty volume.
 //!
 //! ## Example
 //!
@@ -42,22 +43,25 @@
 //!
 //! ## Source
 //!
-//! Docker's manual, "Volumes". The `local` driver keeps a volume on one node, and Swarm creates an
-//! empty one on each other node.
+//! Docker's manual, "Volumes".
 
-use swarm_plan_core::source::Named;
+use swarm_plan_core::cluster::Node;
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::model::{Mount, is_true};
-use swarm_plan_core::stack::nodes::HoldsOnNodes;
+use swarm_plan_core::stack::model::{Mount, is_true, text};
+use swarm_plan_core::stack::nodes::{HoldsOnNodes, SwarmNodes};
+use swarm_plan_core::value::constraint::{Constraint, Key, Operator};
 
+use crate::models::constraints::parsed_constraints;
 use crate::models::message_format::{backticked, backticked_short_list};
 use crate::models::mounts::{is_writable, local_volume};
 use crate::models::services::may_be_global;
-use crate::rules::advice::SuggestedAction;
+use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::placement::placing::nodes_matching_constraints;
 use std::collections::BTreeMap;
 
 pub(crate) const RULE: Rule = Rule {
@@ -66,7 +70,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Storage,
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
-    check: Check::Stack(check),
+    check: Check::Several(&[Check::Stack(check), Check::Cluster(check_on_nodes)]),
     can_be_info: true,
     in_table: Some("its shared volume is local"),
     ..Rule::DEFAULT
@@ -86,6 +90,15 @@ impl VolumeUser<'_> {
     fn may_be_global(&self) -> bool {
         may_be_global(self.service)
     }
+
+    fn only_reads(&self, volume: &str) -> bool {
+        let mounts = self.service.volumes.iter();
+        mounts.filter(|it| text(it.source.as_ref()) == volume).all(|it| is_true(&it.read_only))
+    }
+
+    fn place(&self) -> ValueLocation {
+        self.mount.source.as_ref().map_or(self.mount.place, |it| it.place)
+    }
 }
 
 fn check(stack: &Stack, context: &mut RuleContext) {
@@ -95,6 +108,83 @@ fn check(stack: &Stack, context: &mut RuleContext) {
             report(volume, &users, stack, context);
         }
     }
+    if !matches!(stack.context.nodes, SwarmNodes::Known { .. }) {
+        check_readers(stack, &have_opposite_constraints, context);
+    }
+}
+
+fn check_on_nodes(deployment: &StackOnCluster, context: &mut RuleContext) {
+    let have_no_common_node = |one: &Named<Service>, other: &Named<Service>| {
+        let [one, other] =
+            [one, other].map(|it| nodes_matching_constraints(it, deployment.cluster));
+        let is_common =
+            |node: &&Named<Node>| other.iter().any(|it| it.name.value == node.name.value);
+        // Another rule reports a service without any node.
+        !one.is_empty() && !other.is_empty() && !one.iter().any(is_common)
+    };
+    if matches!(deployment.stack.context.nodes, SwarmNodes::Known { .. }) {
+        check_readers(deployment.stack, &have_no_common_node, context);
+    }
+}
+
+/// Reports each service that only reads a volume, and can share a node with none of its writers. Writers that are
+/// apart are no mistake, because the members of a cluster can use one name for their own data.
+fn check_readers(
+    stack: &Stack,
+    are_apart: &dyn Fn(&Named<Service>, &Named<Service>) -> bool,
+    context: &mut RuleContext,
+) {
+    for (volume, users) in users_by_volume(stack) {
+        let (readers, writers): (Vec<_>, Vec<_>) =
+            users.iter().partition(|it| it.only_reads(volume));
+        // Users that can move have their own finding.
+        if readers.is_empty() || writers.is_empty() || !are_meant_to_meet(&users, stack) {
+            continue;
+        }
+        for reader in readers {
+            if writers.iter().all(|it| are_apart(reader.service, it.service)) {
+                report_reader(volume, reader, writers[0], stack, context);
+            }
+        }
+    }
+}
+
+/// Whether no node can meet the constraints of both services, as with two values of `node.hostname`.
+fn have_opposite_constraints(one: &Named<Service>, other: &Named<Service>) -> bool {
+    let exclude_each_other = |one: &Constraint, other: &Constraint| {
+        let has_same_value = one.value.text.eq_ignore_ascii_case(&other.value.text);
+        // An address can be in a subnet.
+        one.key == other.key
+            && one.key != Key::Ip
+            && match (one.operator, other.operator) {
+                (Operator::Equal, Operator::Equal) => !has_same_value,
+                (Operator::NotEqual, Operator::NotEqual) => false,
+                _ => has_same_value,
+            }
+    };
+    let [one, other] = [one, other].map(parsed_constraints);
+    one.iter().any(|own| other.iter().any(|it| exclude_each_other(own.constraint, it.constraint)))
+}
+
+fn report_reader(
+    volume: &str,
+    reader: &VolumeUser,
+    writer: &VolumeUser,
+    stack: &Stack,
+    context: &mut RuleContext,
+) {
+    let [reader_name, writer_name] = [reader, writer].map(|it| backticked(&it.service.name.value));
+    let message = format!(
+        "{reader_name} will see an empty volume {}, because it never runs on the node of {writer_name}",
+        backticked(volume)
+    );
+    let help = SuggestedAction::Move(Workload::of(reader.service, stack))
+        .help_with_caveats(format!("give {reader_name} the placement constraints of {writer_name}"))
+        .or(SuggestedAction::ReplaceMount.help_with_caveats(SHARE));
+
+    let finding = context.report(reader.place(), message);
+    finding.service = Some(reader.service.name.value.clone());
+    finding.related(writer.mount.place.span, "written here").help(help);
 }
 
 /// Returns the services that use each local volume, each with its first mount of it.
@@ -149,9 +239,9 @@ fn pin_together(pinned: Option<&VolumeUser>) -> String {
 fn report(volume: &str, users: &[VolumeUser], stack: &Stack, context: &mut RuleContext) {
     let (pinned, movable): (Vec<&VolumeUser>, Vec<&VolumeUser>) =
         users.iter().partition(|it| it.moves(stack) == HoldsOnNodes::No);
-    let (mount, other) = match (pinned.as_slice(), movable.as_slice()) {
-        ([], [first, second, ..]) => (second.mount, first.mount),
-        ([pinned, ..], [first, ..]) => (first.mount, pinned.mount),
+    let (place, other) = match (pinned.as_slice(), movable.as_slice()) {
+        ([], [first, second, ..]) => (second.place(), first.mount),
+        ([pinned, ..], [first, ..]) => (first.place(), pinned.mount),
         _ => return,
     };
 
@@ -172,7 +262,7 @@ fn report(volume: &str, users: &[VolumeUser], stack: &Stack, context: &mut RuleC
         .draft_assuming_nodes(
             users.iter().map(|it| it.moves(stack)).max().unwrap_or(HoldsOnNodes::No),
         )
-        .report(mount.source.as_ref().map_or(mount.place, |it| it.place), message)
+        .report(place, message)
         .related(other.place.span, "also mounted here")
         .help(help);
 }
