@@ -134,6 +134,7 @@ impl StackDeploy {
         used.method.builds.pushed = Arc::default();
         used.method.builds.created = Arc::default();
         used.method.builds.network_sizes = Arc::default();
+        used.method.builds.network_mtus = Arc::default();
         used.method.builds.rewritten = Arc::default();
         used.unknown.files.created.clear();
         used.unknown.files.guessed.clear();

@@ -54,6 +54,8 @@ pub struct Builds {
     pub wrapper: Option<String>,
     /// The name of each network that any script creates, with the number of addresses if `--subnet` states it.
     pub network_sizes: Arc<Vec<(String, Option<u64>)>>,
+    /// The overlay networks that any script creates, with their MTUs.
+    pub network_mtus: Arc<Vec<ScriptedMtu>>,
     /// The names, without directories, of the files that any script edits or renders, with `*` for each unknown part.
     pub rewritten: Arc<Vec<String>>,
 }
@@ -72,6 +74,23 @@ pub struct ScriptedNetwork {
     pub is_certain: bool,
     /// Whether it has the label by which a stack takes it for its own.
     pub has_stack_label: bool,
+}
+
+/// The MTU with which a script creates an overlay network.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ScriptedMtu {
+    pub network: String,
+    /// The script and the line, such as `deploy.sh:3`.
+    pub location: String,
+    /// `None` if it is not known.
+    pub mtu: Option<u32>,
+}
+
+impl ScriptedMtu {
+    /// The driver option for the MTU. It specifies the MTU of the nodes' network, not of the overlay.
+    pub const OPTION: &str = "com.docker.network.driver.mtu";
+    /// The MTU that Docker assumes for the nodes' network by default.
+    pub const DEFAULT: u32 = 1500;
 }
 
 /// A volume that a deploy script creates with `docker volume create`.

@@ -26,7 +26,7 @@
 //!
 //! ## Fix
 //!
-//! Set `com.docker.network.driver.mtu` to the MTU of the network between your nodes, which is 1450 in this example. An
+//! Set `com.docker.network.driver.mtu` to the MTU of the network between your nodes. An
 //! overlay network adds 50 bytes to each packet, and Docker subtracts these for you. If the network is already
 //! deployed, also give it a new name, because Docker doesn't update an existing network.
 //!
@@ -41,13 +41,16 @@
 //!       com.docker.network.driver.mtu: "1450"
 //! ```
 //!
+//! If a script creates the network, pass the option to `docker network create` with `--opt`.
+//!
 //! ## Source
 //!
 //! [docker network create](https://docs.docker.com/reference/cli/docker/network/create/), and moby
 //! issue 36689.
 
+use swarm_plan_core::image::build::ScriptedMtu;
 use swarm_plan_core::source::Spanned;
-use swarm_plan_core::stack::model::Network;
+use swarm_plan_core::stack::model::{Network, is_true};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::message_format::backticked;
@@ -67,12 +70,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// The driver option for the MTU. It specifies the MTU of the nodes' network, not of the overlay.
-const MTU_OPTION: &str = "com.docker.network.driver.mtu";
-/// The MTU that Docker assumes for the nodes' network by default.
-const DEFAULT_MTU: u32 = 1500;
+const MTU_OPTION: &str = ScriptedMtu::OPTION;
+const DEFAULT_MTU: u32 = ScriptedMtu::DEFAULT;
 
-/// Reports each overlay network that the deploy creates with an MTU above the smallest one in the inventory.
+/// Reports each overlay network that the stack or a script creates with an MTU above the smallest one in the inventory.
 fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let cluster = deployment.cluster;
     let nodes_with_mtu = cluster.nodes.iter().filter_map(|it| Some((it, it.mtu.as_ref()?)));
@@ -97,6 +98,8 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
         }
     }
 
+    check_scripted(deployment, &node, smallest_mtu, context);
+
     // The deploy can also create a default network that the file does not declare.
     let name = Namespace(deployment.name).qualify("default");
     let is_implicit = overlays().all(|it| it.name.value != "default")
@@ -106,6 +109,35 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
             context.report(smallest_mtu, message(&name, DEFAULT_MTU, &node, smallest_mtu.value)),
             smallest_mtu,
         );
+    }
+}
+
+/// Reports each external network of a service that scripts create with an MTU above the `least` one, that of `node`.
+fn check_scripted(
+    deployment: &StackOnCluster,
+    node: &str,
+    least: &Spanned<u32>,
+    context: &mut RuleContext,
+) {
+    let stack = deployment.stack;
+    let is_used = |key: &str| stack.services.iter().any(|it| it.is_on_network(key));
+    for network in stack.networks.iter().filter(|it| is_true(&it.external)) {
+        let name = real_name(network, deployment);
+        // If several commands create it, any of them may be the one for this swarm.
+        let commands = stack.context.builds.network_mtus.iter().filter(|it| it.network == name);
+        let smallest = commands.min_by_key(|it| it.mtu).filter(|_| is_used(&network.name));
+        let Some(ScriptedMtu { mtu: Some(mtu), location, .. }) = smallest else { continue };
+        if *mtu <= least.value {
+            continue;
+        }
+
+        let verb = if *mtu == DEFAULT_MTU { "add" } else { "use" };
+        let option = format!("`--opt {MTU_OPTION}={}`", least.value);
+        let help = format!("{verb} {option} in the `docker network create` at {location}");
+        context
+            .report(&network.name, message(&name, *mtu, node, least.value))
+            .note(container_mtu(least))
+            .help(SuggestedAction::EditNetwork.help_with_caveats(help));
     }
 }
 
@@ -120,15 +152,14 @@ fn message(network: &str, sent: u32, node: &str, accepted: u32) -> String {
     )
 }
 
-fn add_advice(finding: &mut Finding, least: &Spanned<u32>) {
+fn container_mtu(least: &Spanned<u32>) -> String {
     let overlay = least.value.saturating_sub(50);
     let encrypted = overlay.saturating_sub(26) / 4 * 4;
-    finding
-        .note(format!(
-            "Containers then use an MTU of {overlay}, or {encrypted} if the network is encrypted."
-        ))
-        .help(SuggestedAction::EditNetwork.help_with_caveats(format!(
-            "set `driver_opts: {{{MTU_OPTION}: \"{}\"}}` for the network",
-            least.value
-        )));
+    format!("Containers then use an MTU of {overlay}, or {encrypted} if the network is encrypted.")
+}
+
+fn add_advice(finding: &mut Finding, least: &Spanned<u32>) {
+    finding.note(container_mtu(least)).help(SuggestedAction::EditNetwork.help_with_caveats(
+        format!("set `driver_opts: {{{MTU_OPTION}: \"{}\"}}` for the network", least.value),
+    ));
 }

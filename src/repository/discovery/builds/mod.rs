@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use swarm_plan_core::image::build::{Builds, ImageBuild, Recipe, may_equal};
+use swarm_plan_core::image::build::{Builds, ImageBuild, Recipe, ScriptedMtu, may_equal};
 use swarm_plan_core::image::image_repository_name;
 use swarm_plan_core::plan::subnet_size;
 use swarm_plan_core::source::normalize_path;
@@ -34,6 +34,7 @@ pub(super) struct BuildFacts {
     pushed: Arc<Vec<String>>,
     created: Arc<Vec<(&'static str, String)>>,
     network_sizes: Arc<Vec<(String, Option<u64>)>>,
+    network_mtus: Arc<Vec<ScriptedMtu>>,
     rewritten: Arc<Vec<String>>,
     /// The runs that update or remove a service by command, each with that service.
     updated: Vec<(String, String)>,
@@ -120,6 +121,7 @@ impl BuildFacts {
         for size in other.network_sizes.iter() {
             add(Arc::make_mut(&mut self.network_sizes), size.clone());
         }
+        other.network_mtus.iter().for_each(|it| self.set_network_mtu(it.clone()));
         other.rewritten.iter().for_each(|it| add(Arc::make_mut(&mut self.rewritten), it.clone()));
         self.object_commands.extend_from_slice(&other.object_commands);
         self.undistributed.extend(&other.undistributed);
@@ -202,6 +204,10 @@ impl BuildFacts {
         add(Arc::make_mut(&mut self.network_sizes), (name.to_owned(), size));
     }
 
+    pub(super) fn set_network_mtu(&mut self, mtu: ScriptedMtu) {
+        add(Arc::make_mut(&mut self.network_mtus), mtu);
+    }
+
     /// Records that a command may write the file at a path, if that is in YAML or TOML.
     pub(super) fn rewrite(&mut self, file: &str) {
         if [".toml", ".yaml", ".yml"].iter().any(|it| file.ends_with(it)) {
@@ -263,6 +269,7 @@ impl BuildFacts {
                 && stack.routes.iter().all(|it| it.has_remote_client),
             wrapper: self.wrapper(&stack.routes),
             network_sizes: Arc::clone(&self.network_sizes),
+            network_mtus: Arc::clone(&self.network_mtus),
             // A playbook can treat any file as a template.
             rewritten: match stack.method.tool {
                 Some(Tool::Ansible) => Arc::new(vec!["*".to_owned()]),

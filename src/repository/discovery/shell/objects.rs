@@ -1,6 +1,6 @@
 //! Interprets the Docker commands that create or remove networks, volumes, secrets and configs, or that end their use.
 
-use swarm_plan_core::image::build::{ScriptedNetwork, ScriptedVolume};
+use swarm_plan_core::image::build::{ScriptedMtu, ScriptedNetwork, ScriptedVolume};
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::value::file_system::network_file_system;
@@ -126,6 +126,17 @@ impl ShellInterpreter<'_, '_> {
         }
 
         let Some(location) = self.command_location() else { return };
+        if is_overlay {
+            // A further operand can be a variable with any options.
+            let mtu = network_mtu(arguments).filter(|_| operands.len() == 1);
+            let network = name.to_string();
+            self.facts.builds.set_network_mtu(ScriptedMtu {
+                network,
+                location: location.clone(),
+                mtu,
+            });
+        }
+
         let subnets = subnets.iter().filter(|it| is_overlay && placeholder::is_known(it));
         let network = ScriptedNetwork {
             name: name.into_owned(),
@@ -199,6 +210,17 @@ impl ShellInterpreter<'_, '_> {
             branches: state.run_state.branches.clone(),
         });
     }
+}
+
+/// Returns the MTU among the `arguments` of `docker network create`, or else the default. `None` if it is not known.
+fn network_mtu(arguments: &[String]) -> Option<u32> {
+    let mut mtu = ScriptedMtu::DEFAULT;
+    for option in options(arguments, &["-o", "--opt"]) {
+        if let Some(value) = placeholder::settled(&option)?.strip_prefix(ScriptedMtu::OPTION) {
+            mtu = value.strip_prefix('=')?.parse().ok()?;
+        }
+    }
+    Some(mtu)
 }
 
 /// Returns the names among the `arguments` of a command, with `*` for each unknown part.
