@@ -52,7 +52,6 @@
 use swarm_plan_core::image::RecognizedImage;
 use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::field::FieldValue;
-use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::nodes::SwarmNodes;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
@@ -68,6 +67,7 @@ use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact,
 use crate::rules::placement::placing::nodes_matching_constraints;
 use crate::rules::shared::engines::{self, describe_node_engine};
 use crate::rules::shared::inventory_facts::managers;
+use crate::rules::shared::socket::has_socket;
 
 pub(crate) const RULE: Rule = Rule {
     id: "docker-api-too-old",
@@ -206,10 +206,6 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
     } else if nodes.iter().all(|it| it.engine.is_none()) {
         request.report_for_any(service, context);
     }
-}
-
-fn has_socket(service: &Service) -> bool {
-    service.volumes.iter().any(|it| text(it.source.as_ref()).ends_with("/docker.sock"))
 }
 
 /// Whether a service has the socket of Docker, or the address of its API.

@@ -36,6 +36,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{backticked_name, service_report_location};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
+use crate::rules::shared::socket::user_with_socket_group;
 
 pub(crate) const RULE: Rule = Rule {
     id: "runs-as-root",
@@ -59,6 +60,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         context
             .report(place, format!("{} runs as root", backticked_name(service)))
             .note("An attacker who can run code in the application is root in the container.")
-            .help("use another user that the image supports, such as `user: \"1000\"`");
+            .help(
+                user_with_socket_group(service).unwrap_or(
+                    "use another user that the image supports, such as `user: \"1000\"`",
+                ),
+            );
     }
 }

@@ -35,6 +35,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{backticked_name, service_report_location};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Absence, Check, Group, Preset, Rule, RuleContext, RuleImpact};
+use crate::rules::shared::socket::user_with_socket_group;
 
 pub(crate) const RULE: Rule = Rule {
     id: "user-not-set",
@@ -64,5 +65,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             service_report_location(service),
             format!("{} does not set a user, and {image}", backticked_name(service)),
         )
-        .help("add `user: \"1000\"`, or another user that the image supports");
+        .help(
+            user_with_socket_group(service)
+                .unwrap_or("add `user: \"1000\"`, or another user that the image supports"),
+        );
 }

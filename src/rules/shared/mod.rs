@@ -24,6 +24,7 @@ pub(crate) mod node_agent;
 pub(crate) mod order;
 pub(crate) mod overwritten;
 pub(crate) mod running_twin;
+pub(crate) mod socket;
 pub(crate) mod start;
 mod store_users;
 pub(crate) mod texts;
