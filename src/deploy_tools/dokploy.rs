@@ -27,6 +27,7 @@ pub(super) fn load(_: &ToolLoader, sources: &mut Sources, input: &Input) -> Stac
     let mut stack = stack::load_documents(sources, input, documents, None);
     declare_network(&mut stack);
     stack.tool.adds_networks = true;
+    stack.tool.adding_swarm_label = Some("Dokploy");
     stack
 }
 

@@ -26,6 +26,8 @@ pub struct ToolEffects {
     pub is_merged: bool,
     /// Whether the tool can attach services to networks that the files do not name.
     pub adds_networks: bool,
+    /// The name of the tool, if it adds `traefik.swarm.network` to a service whose domain it manages.
+    pub adding_swarm_label: Option<&'static str>,
     /// The name of the tool, if it resolves relative paths in its own container.
     pub resolving_container: Option<&'static str>,
     /// The values that Compose prints in a form that Docker refuses, and that no filter is known to repair.

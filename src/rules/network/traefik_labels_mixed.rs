@@ -24,7 +24,7 @@
 //!
 //! ## Fix
 //!
-//! Use the same prefix for both labels. Here, rename `traefik.docker.network` to `traefik.swarm.network`:
+//! Use the same prefix for both labels:
 //!
 //! ```yaml good
 //! services:
@@ -41,13 +41,23 @@
 //!   edge: {external: true}
 //! ```
 //!
+//! ## Details
+//!
+//! Dokploy adds `traefik.swarm.network` for a domain, so there a `traefik.docker` label without a router is info-level.
+//!
 //! ## Source
 //!
 //! Traefik 3.7.9, `pkg/provider/docker/shared_labels.go`. Traefik 2 does not know `traefik.swarm`.
+//! Dokploy/dokploy#2604.
 
-use crate::models::traefik::FaultTopic;
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::models::services::backticked_name;
+use crate::models::traefik::{FaultTopic, labels_of};
+use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::traefik::report;
 
 pub(crate) const RULE: Rule = Rule {
@@ -56,6 +66,34 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Error,
     impact: RuleImpact::Breaks,
-    check: Check::Stack(|stack, context| report(FaultTopic::MixedLabels, stack, context)),
+    check: Check::Several(&[
+        Check::Stack(|stack, context| report(FaultTopic::MixedLabels, stack, context)),
+        Check::Service(check_added_label),
+    ]),
+    can_be_info: true,
     ..Rule::DEFAULT
 };
+
+/// Reports a `traefik.docker` label that will clash with the label of the deploy tool. Only the tool knows its domains,
+/// but a service with a router of its own needs none.
+fn check_added_label(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    let Some(tool) = stack.tool.adding_swarm_label else { return };
+    let Some(labels) = labels_of(service, stack) else { return };
+    let Some(docker) = labels.tree.child("docker") else { return };
+    if labels.tree.has("swarm") || labels.router().is_some() || labels.is_open || labels.is_off() {
+        return;
+    }
+
+    let message = format!(
+        "if {tool} manages a domain of {}, Traefik will ignore the service because of its `traefik.docker` label",
+        backticked_name(service)
+    );
+    context
+        .draft()
+        .assuming(Assumption::Possible)
+        .report(docker.name_at.place, message)
+        .note(format!(
+            "{tool} adds `traefik.swarm.network`, and Traefik does not accept both kinds of labels."
+        ))
+        .help("replace `traefik.docker` with `traefik.swarm`");
+}
