@@ -2,41 +2,33 @@
 
 use std::collections::BTreeSet;
 
+use swarm_plan_core::cluster::hide::secrets_in_spec;
+use swarm_plan_core::cluster::running::DeployedState;
+use swarm_plan_core::stack::Stack;
 use swarm_plan_core::plan::diff::{Diff, revealed};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::running_text::RunningTexts;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::analysis::defaults::with_unknown_variables;
-use crate::analysis::running_values::secret_variables;
+use crate::analysis::running_values::{pair_with_files, secret_variables};
 use crate::analysis::{DeployContext, PreparationDepth, PreparedDeploy};
 
 /// Returns the secret variables that the shell sets to an empty string, although they have a value in the real swarm of
 /// the `diff`.
-///
-/// An empty value leaves no trace in the specs, so the stack is loaded again with these variables unknown. That shows
-/// their places.
 pub(super) fn find(prepared: &PreparedDeploy, diff: &Diff, sources: &Sources) -> BTreeSet<String> {
-    let context = &prepared.context;
-    let Some(origins) = context.variable_origins.filter(|_| diff.running.is_real_swarm()) else {
+    if !diff.running.is_real_swarm() || prepared.context.variable_origins.is_none() {
         return BTreeSet::new();
-    };
-    let is_emptied = |name: &&String| {
-        context.request.environment.get(*name).is_some_and(String::is_empty)
-            && origins.is_from_shell(name)
-    };
-    let emptied =
-        prepared.stack.variables.iter().map(|it| &it.name).filter(is_emptied).cloned().collect();
-
-    let context = DeployContext { depth: PreparationDepth::Specs, ..*context };
-    with_unknown_variables(&emptied, sources, &context, |marked, _| {
+    }
+    let emptied = emptied_variables(&prepared.stack, &prepared.context);
+    with_places(&emptied, sources, &prepared.context, |marked| {
         let unknown = &marked.stack.unknown_values.names;
-        let mut secrets: BTreeSet<_> =
+        let named: BTreeSet<_> =
             marked.specs.services.values().flat_map(|it| secret_variables(it, unknown)).collect();
 
+        let mut secrets = emptied.clone();
         secrets.retain(|name| {
-            emptied.contains(name)
-                && marked.specs.services.iter().any(|(key, written)| {
+            marked.specs.services.iter().any(|(key, written)| {
                     let Some((running, new)) =
                         diff.running.services.get(&written.name).zip(diff.specs.services.get(key))
                     else {
@@ -49,10 +41,42 @@ pub(super) fn find(prepared: &PreparedDeploy, diff: &Diff, sources: &Sources) ->
                         texts.add(&written, &spec);
                         texts
                     };
+let running = revealed(&running.spec, new);
+let old_values = values_in(&running);
+// The name `DATABASE_URL` is not that of a secret, but its running value has a password.
+let has_password = || old_values.has_secret_with(secrets_in_spec(&running).iter().map(AsRef::as_ref));
                     // With `${TOKEN:-none}`, the new spec has the default, which may be what runs.
-                    values_in(&revealed(&running.spec, new)).has_secret_other_than(&values_in(new))
+old_values.has_secret_other_than(&values_in(new)) && (named.contains(name) || has_password())
                 })
         });
         secrets
     })
+}
+
+/// Returns the `running` texts in the places of the variables that the shell sets to an empty string, so that the mask
+/// covers those that are secrets.
+pub(super) fn running_texts(stack: &Stack, running: &DeployedState, sources: &Sources, context: &DeployContext) -> RunningTexts {
+    with_places(&emptied_variables(stack, context), sources, context, |marked| {
+        pair_with_files(&marked.specs, &marked.stack, running)
+    })
+}
+
+fn emptied_variables(stack: &Stack, context: &DeployContext) -> BTreeSet<String> {
+    let is_emptied = |name: &&String| {
+        context.request.environment.get(*name).is_some_and(String::is_empty)
+            && context.variable_origins.is_none_or(|it| it.is_from_shell(name))
+    };
+    stack.variables.iter().map(|it| &it.name).filter(is_emptied).cloned().collect()
+}
+
+/// Passes the deploy to `inspect` with the `emptied` variables unknown. That shows their places, of which an empty value
+/// leaves no trace in the specs.
+fn with_places<T: Default>(
+    emptied: &BTreeSet<String>,
+    sources: &Sources,
+    context: &DeployContext,
+    inspect: impl FnOnce(&PreparedDeploy) -> T,
+) -> T {
+    let context = DeployContext { depth: PreparationDepth::Specs, ..*context };
+    with_unknown_variables(emptied, sources, &context, |marked, _| inspect(marked))
 }

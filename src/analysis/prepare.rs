@@ -158,7 +158,9 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> 
     if context.depth >= PreparationDepth::Secrets
         && let Some(running) = context.running().filter(|it| it.is_real_swarm())
     {
-        stack.context.running_texts = running_values::pair_with_files(&specs, &stack, running);
+        let mut texts = running_values::pair_with_files(&specs, &stack, running);
+        texts.append(super::emptied_secrets::running_texts(&stack, running, sources, &context));
+        stack.context.running_texts = texts;
     }
     // An unknown value, as in `image: app:${TAG}`, must not look like a change to the running service.
     let assumed = with_running_values(&specs, &mut facts, &stack, &context);

@@ -41,6 +41,18 @@ pub struct RunningTexts {
 struct Counterparts {
     written: Vec<String>,
     running: Vec<String>,
+    /// Whether the strings are in different fields, so that they may well be unrelated.
+    have_moved: bool,
+}
+
+/// The strings of one object that have no counterpart in their own field. An edit can have moved a secret between them.
+#[derive(Default)]
+struct Unpaired {
+    written: Vec<String>,
+    /// The running items of lists, such as the words of a command.
+    running_words: Vec<String>,
+    /// The other running strings, such as the values of labels.
+    running_values: Vec<String>,
 }
 
 impl fmt::Debug for RunningTexts {
@@ -57,21 +69,59 @@ impl RunningTexts {
 
     /// Adds the strings in which the `running` spec of an object differs from its `written` one.
     pub fn add(&mut self, written: &Value, running: &Value) {
+        let mut unpaired = Unpaired::default();
+        self.add_field(written, running, &mut unpaired);
+        self.add_moved(unpaired);
+    }
+
+    /// Adds the texts of another version of the same files, in which other variables are unknown.
+    pub fn append(&mut self, other: Self) {
+        self.counterparts.extend(other.counterparts);
+        self.unknown = self.unknown.and(&other.unknown);
+        self.secret_variables.extend(other.secret_variables);
+    }
+
+    fn add_field(&mut self, written: &Value, running: &Value, unpaired: &mut Unpaired) {
         match (written, running) {
             _ if written == running => {}
             (Value::String(written), Value::String(running)) => self.add_pair(written, running),
-            (Value::Array(written), Value::Array(running)) => self.add_items(written, running),
-            (Value::Object(fields), Value::Object(_)) => {
-                for (key, value) in fields.iter().filter(|(key, _)| !NAMES.contains(&key.as_str()))
-                {
+            (Value::String(written), _) => unpaired.written.push(written.clone()),
+            (_, Value::String(running)) => unpaired.running_values.push(running.clone()),
+            (Value::Array(_), _) | (_, Value::Array(_)) => {
+                self.add_items(items(written), items(running), unpaired);
+            }
+            _ => {
+                let objects = [written, running].into_iter().filter_map(Value::as_object);
+                let keys: BTreeSet<&str> =
+                    objects.flat_map(|it| it.keys()).map(String::as_str).collect();
+                for key in keys.into_iter().filter(|it| !NAMES.contains(it)) {
                     if key == "Env" {
-                        self.add_variables(value, &running[key]);
+                        self.add_variables(&written[key], &running[key], unpaired);
                     } else {
-                        self.add(value, &running[key]);
+                        self.add_field(&written[key], &running[key], unpaired);
                     }
                 }
             }
-            _ => {}
+        }
+    }
+
+    /// Pairs each string that has an unknown value in a new place with the running strings that the files have lost. A
+    /// value such as that of a label counts only if it starts with the same known text.
+    fn add_moved(&mut self, unpaired: Unpaired) {
+        for written in unpaired.written {
+            let Some(first) = self.unknown.ranges(&written).next() else { continue };
+            let start = &written[..first.start];
+            let has_same_start =
+                |it: &&String| start.len() >= LANDMARK.start && it.starts_with(start);
+            let values = unpaired.running_values.iter().filter(has_same_start);
+            let running: Vec<_> = values.chain(&unpaired.running_words).cloned().collect();
+            if !running.is_empty() {
+                self.counterparts.push(Counterparts {
+                    written: vec![written],
+                    running,
+                    have_moved: true,
+                });
+            }
         }
     }
 
@@ -79,24 +129,27 @@ impl RunningTexts {
         self.counterparts.push(Counterparts {
             written: vec![written.to_owned()],
             running: vec![running.to_owned()],
+            have_moved: false,
         });
     }
 
-    fn add_variables(&mut self, written: &Value, running: &Value) {
+    fn add_variables(&mut self, written: &Value, running: &Value, unpaired: &mut Unpaired) {
         let running = variables(running);
         for (name, value) in variables(written) {
-            if let Some(old) = running.get(name).filter(|it| **it != value) {
-                self.add_pair(value, old);
+            match running.get(name) {
+                Some(old) if *old != value => self.add_pair(value, old),
+                Some(_) => {}
+                None => unpaired.written.push(value.to_owned()),
             }
         }
     }
 
     /// Pairs the items of two lists. If a command has gained or lost words, any of its old words can be the secret.
-    fn add_items(&mut self, written: &[Value], running: &[Value]) {
+    fn add_items(&mut self, written: &[Value], running: &[Value], unpaired: &mut Unpaired) {
         if written.iter().any(Value::is_object) {
             for item in written {
                 let same_target = running.iter().filter(|it| it["Target"] == item["Target"]);
-                same_target.for_each(|it| self.add(item, it));
+                same_target.for_each(|it| self.add_field(item, it, unpaired));
             }
             return;
         }
@@ -106,16 +159,24 @@ impl RunningTexts {
         if added.keys().eq(removed.keys()) {
             added.values().zip(removed.values()).for_each(|(new, old)| self.add_pair(new, old));
         } else {
-            self.counterparts.push(Counterparts {
-                written: added.into_values().map(str::to_owned).collect(),
-                running: removed.into_values().map(str::to_owned).collect(),
-            });
+            let [written, running]: [Vec<_>; 2] =
+                [added, removed].map(|it| it.into_values().map(str::to_owned).collect());
+            if written.is_empty() || running.is_empty() {
+                unpaired.written.extend(written);
+            } else {
+                self.counterparts.push(Counterparts {
+                    written,
+                    running: running.clone(),
+                    have_moved: false,
+                });
+            }
+            unpaired.running_words.extend(running);
         }
     }
 
     /// Returns the running text in the place of each secret variable, and of each of the `masked` values of the files.
     pub(crate) fn secrets(&self, masked: &BTreeSet<&str>) -> BTreeSet<&str> {
-        let mut found = self.secrets_or_hashes(masked);
+        let mut found = self.secrets_or_hashes(self.counterparts.iter(), masked);
         // A snapshot has hashed what it took for secrets.
         found.retain(|it| !it.starts_with("sha256:"));
         found
@@ -123,18 +184,34 @@ impl RunningTexts {
 
     /// Whether a secret variable has a value here that it does not have in the `other` texts.
     pub fn has_secret_other_than(&self, other: &Self) -> bool {
-        let none = BTreeSet::new();
-        !self.secrets_or_hashes(&none).is_subset(&other.secrets_or_hashes(&none))
+        !self.secrets_in_same_fields().is_subset(&other.secrets_in_same_fields())
     }
 
-    fn secrets_or_hashes(&self, masked: &BTreeSet<&str>) -> BTreeSet<&str> {
+    /// Whether the running value of a secret variable includes one of the `parts`.
+    pub fn has_secret_with<'p>(&self, mut parts: impl Iterator<Item = &'p str>) -> bool {
+        let values = self.secrets_in_same_fields();
+        parts.any(|part| values.iter().any(|it| it.contains(part)))
+    }
+
+    fn secrets_in_same_fields(&self) -> BTreeSet<&str> {
+        self.secrets_or_hashes(
+            self.counterparts.iter().filter(|it| !it.have_moved),
+            &BTreeSet::new(),
+        )
+    }
+
+    fn secrets_or_hashes<'a>(
+        &self,
+        counterparts: impl Iterator<Item = &'a Counterparts>,
+        masked: &BTreeSet<&str>,
+    ) -> BTreeSet<&'a str> {
         let mut found = BTreeSet::new();
-        for Counterparts { written, running } in &self.counterparts {
+        for Counterparts { written, running, .. } in counterparts {
             for text in written {
                 let secrets = self.secret_ranges(text, masked);
                 let open: Vec<_> = self.unknown.ranges(text).chain(secrets.clone()).collect();
                 for secret in &secrets {
-                    let likeliest = starting_most_like(&text[..secret.start], running);
+                    let likeliest = starting_most_like(&text[..secret.start], running, written);
                     found.extend(likeliest.filter_map(|it| in_place_of(secret, text, &open, it)));
                 }
             }
@@ -157,6 +234,10 @@ impl RunningTexts {
     }
 }
 
+fn items(list: &Value) -> &[Value] {
+    list.as_array().map_or(&[], Vec::as_slice)
+}
+
 /// Returns the values of a list of `NAME=value` entries by their names.
 fn variables(entries: &Value) -> BTreeMap<&str, &str> {
     entries.as_array().into_iter().flatten().filter_map(|it| it.as_str()?.split_once('=')).collect()
@@ -170,13 +251,22 @@ fn words_without<'a>(words: &'a [Value], others: &[Value]) -> BTreeMap<usize, &'
 }
 
 /// Returns the `texts` that share the most with the `start` of a word, such as `--token=`. A secret that is a word by
-/// itself can be any of them, except an option.
-fn starting_most_like<'a>(start: &str, texts: &'a [String]) -> impl Iterator<Item = &'a str> {
+/// itself can be any of them, or the value of an option that the `written` words lack.
+fn starting_most_like<'a>(
+    start: &str,
+    texts: &'a [String],
+    written: &[String],
+) -> impl Iterator<Item = &'a str> {
     let shared = |text: &str| shared_length(start.chars(), text.chars());
     let most = texts.iter().map(|it| shared(it)).max().unwrap_or_default();
-    let is_possible =
-        move |text: &&str| shared(text) == most && (most > 0 || !text.starts_with("--"));
-    texts.iter().map(String::as_str).filter(is_possible)
+    let likeliest = texts.iter().map(String::as_str).filter(move |it| shared(it) == most);
+    likeliest.filter_map(move |text| {
+        if most > 0 || !text.starts_with("--") {
+            return Some(text);
+        }
+        let (option, value) = text.split_at(text.find('=')? + 1);
+        written.iter().all(|it| !it.starts_with(option)).then_some(value)
+    })
 }
 
 /// Returns the part of `running` that has the place of the `secret` in `written`. The `open` ranges of `written` can
@@ -251,6 +341,15 @@ mod tests {
             (json!(["${KEY}", "x", "--new"]), json!(["--old", "otter", "x"]), &["otter"]),
             (json!(["-v", "--key=${KEY}"]), json!(["--key=otter", "--keep", "a"]), &["otter"]),
             (json!({"Env": ["A=1", "B=${KEY}"]}), json!({"Env": ["B=otter"]}), &["otter"]),
+            (json!(["--key", "${KEY}"]), json!(["--key=otter"]), &["otter"]),
+            (
+                json!({"Env": ["B=${KEY}"], "Args": ["a"]}),
+                json!({"Args": ["a", "otter"]}),
+                &["otter"],
+            ),
+            (json!({"Command": ["--key=${KEY}"]}), json!({"Args": ["--key=otter"]}), &["otter"]),
+            (json!({"b": "/in/${KEY}"}), json!({"a": "/in/otter", "team": "shop"}), &["otter"]),
+            (json!({"Env": ["B=${KEY}"]}), json!({"team": "shop"}), &[]),
             (json!({"Image": "web:${KEY}"}), json!({"Image": "web:otter"}), &[]),
         ] {
             assert_eq!(secrets(&written, &running), expected, "{written} and {running}");
