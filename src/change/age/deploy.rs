@@ -18,6 +18,7 @@ use crate::rules;
 use crate::rules::framework::age::{Age, WhyExisting};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
+use crate::rules::framework::rule::Group;
 use crate::rules::framework::suppression::Silenced;
 
 /// Marks each finding in the `outcome` of a deploy as new or existing, compared with the `old` state. This decides what
@@ -66,19 +67,19 @@ pub(in crate::change) fn set_ages(
 /// Sets the ages of the `findings` of a deploy to a running swarm, except those that stay below the severity `least`.
 ///
 /// If the deploy undoes the last one, `since_earlier` has its edits since the state before that. A finding that comes
-/// back with that state is not new.
+/// back with that state is not new, unless it is about a reference: a service that was removed since leaves no trace.
 fn set_ages_from_edits(
     findings: &mut [TrackedFinding],
     edits: &SwarmEdits,
     since_earlier: Option<&SwarmEdits>,
     least: Severity,
 ) {
+    let comes_back = |finding: &TrackedFinding| {
+        since_earlier.is_some_and(|it| matches!(it.age_of(finding), Age::Existing(_)))
+            && rules::definition(finding.rule).group != Group::References
+    };
     let age_of = |finding: &TrackedFinding| match edits.age_of(finding) {
-        Age::New(_)
-            if since_earlier.is_some_and(|it| matches!(it.age_of(finding), Age::Existing(_))) =>
-        {
-            Age::Existing(WhyExisting::PresentBeforeLastDeploy)
-        }
+        Age::New(_) if comes_back(finding) => Age::Existing(WhyExisting::PresentBeforeLastDeploy),
         age => age,
     };
 
