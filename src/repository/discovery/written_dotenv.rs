@@ -40,10 +40,15 @@ impl UnreadDotenvs {
             return;
         }
         let lines = output.text.iter().flat_map(|it| it.lines());
-        let names =
-            lines.filter_map(|it| Some(it.split_once('=')?.0.trim().trim_start_matches("export ")));
-        let names = names.filter(|it| is_shell_identifier(it)).map(str::to_owned).collect();
-        self.0.push(DotenvWrite { file, names, moment });
+        let assignments = lines.filter_map(|it| it.trim().trim_start_matches("export ").split_once('='));
+        let (passed_on, names): (Vec<_>, Vec<_>) = assignments
+            .filter(|(name, _)| is_shell_identifier(name))
+            .partition(|(name, value)| value.replace('{', "").contains(&format!("${name}")));
+        // With `TAG=$TAG` in a here-document, the script has the variable itself, and so may the deploy.
+        if passed_on.is_empty() || !names.is_empty() {
+            let names = names.into_iter().map(|(name, _)| name.to_owned()).collect();
+            self.0.push(DotenvWrite { file, names, moment });
+        }
     }
 
     /// Adds the writes of another script.
