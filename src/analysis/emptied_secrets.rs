@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::cluster::hide::secrets_in_spec;
 use swarm_plan_core::cluster::running::DeployedState;
-use swarm_plan_core::stack::Stack;
 use swarm_plan_core::plan::diff::{Diff, revealed};
 use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::running_text::RunningTexts;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
@@ -29,25 +29,28 @@ pub(super) fn find(prepared: &PreparedDeploy, diff: &Diff, sources: &Sources) ->
         let mut secrets = emptied.clone();
         secrets.retain(|name| {
             marked.specs.services.iter().any(|(key, written)| {
-                    let Some((running, new)) =
-                        diff.running.services.get(&written.name).zip(diff.specs.services.get(key))
-                    else {
-                        return false;
-                    };
-                    let values_in = |spec: &ServiceSpec| {
-                        let mut texts = RunningTexts::new(unknown.clone(), [name.clone()].into());
-                        let [written, spec] =
-                            [written, spec].map(|it| serde_json::to_value(it).unwrap_or_default());
-                        texts.add(&written, &spec);
-                        texts
-                    };
-let running = revealed(&running.spec, new);
-let old_values = values_in(&running);
-// The name `DATABASE_URL` is not that of a secret, but its running value has a password.
-let has_password = || old_values.has_secret_with(secrets_in_spec(&running).iter().map(AsRef::as_ref));
-                    // With `${TOKEN:-none}`, the new spec has the default, which may be what runs.
-old_values.has_secret_other_than(&values_in(new)) && (named.contains(name) || has_password())
-                })
+                let Some((running, new)) =
+                    diff.running.services.get(&written.name).zip(diff.specs.services.get(key))
+                else {
+                    return false;
+                };
+                let values_in = |spec: &ServiceSpec| {
+                    let mut texts = RunningTexts::new(unknown.clone(), [name.clone()].into());
+                    let [written, spec] =
+                        [written, spec].map(|it| serde_json::to_value(it).unwrap_or_default());
+                    texts.add(&written, &spec);
+                    texts
+                };
+                let running = revealed(&running.spec, new);
+                let old_values = values_in(&running);
+                // The name `DATABASE_URL` is not that of a secret, but its running value has a password.
+                let has_password = || {
+                    old_values.has_secret_with(secrets_in_spec(&running).iter().map(AsRef::as_ref))
+                };
+                // With `${TOKEN:-none}`, the new spec has the default, which may be what runs.
+                old_values.has_secret_other_than(&values_in(new))
+                    && (named.contains(name) || has_password())
+            })
         });
         secrets
     })
@@ -55,7 +58,12 @@ old_values.has_secret_other_than(&values_in(new)) && (named.contains(name) || ha
 
 /// Returns the `running` texts in the places of the variables that the shell sets to an empty string, so that the mask
 /// covers those that are secrets.
-pub(super) fn running_texts(stack: &Stack, running: &DeployedState, sources: &Sources, context: &DeployContext) -> RunningTexts {
+pub(super) fn running_texts(
+    stack: &Stack,
+    running: &DeployedState,
+    sources: &Sources,
+    context: &DeployContext,
+) -> RunningTexts {
     with_places(&emptied_variables(stack, context), sources, context, |marked| {
         pair_with_files(&marked.specs, &marked.stack, running)
     })

@@ -11,7 +11,7 @@ use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::{FindingOrigin, JudgedFinding, TrackedFinding};
+use crate::rules::framework::finding::{FindingOrigin, Help, JudgedFinding, TrackedFinding};
 use crate::rules::{COVERED, id};
 
 /// The most other effects that a finding lists.
@@ -74,8 +74,10 @@ pub(super) fn join_unfilled_placeholders(findings: &mut Vec<JudgedFinding>) {
         first.essential_note(format!("The same goes for {more}."));
     }
     first.help(
-        "if it does, list the text that it replaces under `placeholders` in swarm-plan.toml\n\
-         or write the real values in the env file",
+        Help::from(
+            "if it does, list the text that it replaces under `placeholders` in swarm-plan.toml",
+        )
+        .or("write the real values in the env file"),
     );
     first.covered.extend(others);
     findings.push(first);

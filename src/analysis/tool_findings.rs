@@ -77,9 +77,8 @@ fn mention_compose(findings: &mut [Finding]) {
         } else {
             continue;
         };
-        if let Some(help) = &mut finding.help {
-            help.push_str("\nCompose also runs this file; ");
-            help.push_str(advice);
+        if finding.help.is_some() {
+            finding.extend_help(|it| it.then(format!("Compose also runs this file; {advice}")));
         }
     }
 }

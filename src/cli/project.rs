@@ -437,7 +437,7 @@ impl<'a> OpenProjects<'a> {
         for entry in entries {
             for mut mistake in settings.missing_files(entry.setting(), &self.disk, is_in_stack) {
                 let removal = format!("or delete the entry with `{}`", entry.remove_command());
-                mistake.help = mistake.help.map(|it| format!("{it}\n{removal}"));
+                mistake.help = mistake.help.map(|it| format!("{it}, {removal}"));
                 mistakes.push(mistake);
             }
         }

@@ -149,7 +149,7 @@ fn inventory_block(problem: &Problem, sources: &Sources) -> FindingBlock {
             .push(format!("There is {cause} at {}.", FindingLocation::of(sources, cause.span)));
         block.help.push(HelpLine::new(cause.help()));
     } else if let Some(help) = invalid_inventory::help(problem, sources) {
-        block.help = HelpLine::split(&help);
+        block.help = HelpLine::all_of(&help);
     }
     block
 }

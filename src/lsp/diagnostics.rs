@@ -138,9 +138,9 @@ impl Converter<'_> {
         let related: Vec<_> = related.collect();
 
         let mut message = finding.message().to_string();
-        for line in finding.help_lines() {
+        if let Some(help) = &finding.help {
             message.push_str("\nhelp: ");
-            message.push_str(line);
+            message.push_str(help);
         }
         for line in finding.remarks() {
             message.push_str("\nnote: ");

@@ -18,6 +18,11 @@ pub fn escape_control_chars(text: &str) -> Cow<'_, str> {
     Cow::Owned(safe)
 }
 
+/// Like [`escape_control_chars`], for a text whose line breaks stay.
+pub(crate) fn escape_within_lines(text: &str) -> String {
+    text.split('\n').map(escape_control_chars).collect::<Vec<_>>().join("\n")
+}
+
 /// Appends a character, escaped if it is dangerous.
 pub(crate) fn push(text: &mut String, c: char) {
     if is_dangerous(c) {

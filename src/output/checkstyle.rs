@@ -45,9 +45,10 @@ fn write_error_element(
     };
 
     let mut message = finding.message().to_string();
-    for help in finding.help_lines() {
+    if let Some(help) = &finding.help {
+        // The message is an attribute, which has only one line.
         message.push_str("; ");
-        message.push_str(help);
+        message.push_str(&help.replace(":\n", ": ").replace('\n', "; "));
     }
 
     let error = writer.create_element("error").with_attributes([

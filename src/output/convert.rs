@@ -14,7 +14,6 @@ use crate::masking::escape::write_json;
 use crate::output::json::{RangeJson, range};
 use crate::output::{escape_control_chars, place, wrap_to};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::diagnostic::help_lines;
 
 const SCHEMA: &str = "swarm-plan/convert/1";
 
@@ -192,9 +191,9 @@ impl ConversionReport<'_> {
                 wrap_to(&escape_control_chars(message), label.len() + 2, 2, width)
             )?;
             self.write_places(out, &notes)?;
-            for action in help_lines(choices) {
+            if !choices.is_empty() {
                 // The prefix is 8 columns wide, and later lines are aligned with its end.
-                writeln!(out, "  help: {}", wrap_to(&escape_control_chars(action), 8, 8, width))?;
+                writeln!(out, "  help: {}", wrap_to(&escape_control_chars(choices), 8, 8, width))?;
             }
         }
         Ok(())

@@ -5,6 +5,7 @@ use std::io;
 
 use termcolor::WriteColor;
 
+use crate::masking::escape::escape_within_lines;
 use crate::masking::mask::stream;
 use crate::output::{CheckReport, StackDiagnostics, escape_control_chars, place};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
@@ -46,9 +47,9 @@ fn annotation(report: &CheckReport, stack: &StackDiagnostics, finding: &Diagnost
     }
 
     let mut message = escape_control_chars(finding.message()).into_owned();
-    for help in finding.help_lines() {
+    if let Some(help) = &finding.help {
         message.push_str("\nhelp: ");
-        message.push_str(&escape_control_chars(help));
+        message.push_str(&escape_within_lines(help));
     }
     let _ = write!(text, ",title={}::{}", property(finding.rule), data(&message));
     text

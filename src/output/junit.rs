@@ -9,7 +9,7 @@ use quick_xml::Writer;
 use quick_xml::events::BytesText;
 use termcolor::WriteColor;
 
-use crate::output::xml::{self, FileFindings, fit};
+use crate::output::xml::{self, FileFindings, fit, fit_lines};
 use crate::output::{CheckReport, StackDiagnostics, place};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::suppression::Silenced;
@@ -142,9 +142,11 @@ fn write_finding_case<W: io::Write>(
 
     let mut text =
         format!("{file}:{line}:{column}: {}: {}", finding.severity, fit(finding.message()));
-    let help = finding.help_lines().map(|help| ("help", help));
-    for (lead, more) in help.chain(finding.remarks().map(|note| ("note", &**note))) {
-        text.extend(["\n", lead, ": ", &*fit(more)]);
+    if let Some(help) = &finding.help {
+        text.extend(["\nhelp: ", &fit_lines(help)]);
+    }
+    for note in finding.remarks() {
+        text.extend(["\nnote: ", &*fit(note)]);
     }
 
     case.write_inner_content(|writer| {

@@ -13,7 +13,7 @@ use crate::output::Comparison;
 use crate::output::{ReportedFinding, StackDiagnostics};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Fix};
-use crate::rules::framework::finding::{Finding, JudgedFinding};
+use crate::rules::framework::finding::{Help, JudgedFinding};
 use crate::rules::framework::suppression::Silenced;
 
 /// The findings of a stack with its secrets masked.
@@ -88,14 +88,21 @@ impl Mask {
     pub(crate) fn reported(&self, reported: &ReportedFinding) -> ReportedFinding {
         let mut masked = reported.clone();
         let JudgedFinding { stated, effects, outages, .. } = &mut masked.finding.judged;
-        let Finding { diagnostic, cause, .. } = stated;
-        let texts = diagnostic.texts_mut().chain(effects).chain(outages);
+        let texts = stated.printed_texts_mut().chain(effects).chain(outages);
         let names = masked.services.iter_mut().chain(&mut masked.names.subject);
         for text in texts.chain(&mut masked.accepted_by).chain(names) {
             *text = self.redact(text);
         }
-        cause.doubt = cause.doubt.map_paths(|it| self.redact(it));
+        stated.cause.doubt = stated.cause.doubt.map_paths(|it| self.redact(it));
         masked
+    }
+
+    /// Masks a help, as [`Self::diagnostic`] masks its text.
+    pub(crate) fn help(&self, mut help: Help) -> Help {
+        for text in help.texts_mut() {
+            *text = self.message(text);
+        }
+        help
     }
 
     /// Masks a finding. Drops a fix that contains a secret, because a masked edit would destroy the value.

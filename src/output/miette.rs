@@ -42,6 +42,7 @@ use ::miette::{Diagnostic, LabeledSpan, NamedSource, Severity, SourceCode};
 
 use crate::analysis::Analysis;
 use crate::masking::escape;
+use crate::masking::escape::escape_within_lines;
 use crate::output::{StackDiagnostics, escape_control_chars, without_secrets};
 use crate::rules;
 use crate::rules::framework::diagnostic;
@@ -96,11 +97,9 @@ impl Finding {
             elsewhere: Vec::new(),
         });
 
-        let advice: Vec<_> = finding
-            .help_lines()
-            .chain(finding.notes.iter().map(String::as_str))
-            .map(escape_control_chars)
-            .collect();
+        let help = finding.help.as_deref().map(escape_within_lines);
+        let notes = finding.notes.iter().map(|it| escape_control_chars(it).into_owned());
+        let advice: Vec<_> = help.into_iter().chain(notes).collect();
         Self {
             message: escape_control_chars(finding.message()).into(),
             severity: match finding.severity {

@@ -145,7 +145,7 @@ impl ReportedFinding {
                 .collect(),
             // The error is in `notes` too. Listing it here lets a report drop it without `-v`.
             docker_notes: Vec::from_iter(error),
-            help: self.help.as_deref().map(HelpLine::split).unwrap_or_default(),
+            help: HelpLine::all_of(self.typed_help()),
             ignore_comments: Vec::from_iter(ignore_comment),
             ..FindingBlock::new(self.severity, &self.message)
         }

@@ -7,6 +7,7 @@ use serde_json::{Map, Value, json};
 use swarm_plan_core::source::{Columns, SourceId, Span};
 use termcolor::WriteColor;
 
+use crate::masking::escape::escape_within_lines;
 use crate::masking::escape::write_json;
 use crate::output::outline::Outlines;
 use crate::output::uri::encoded;
@@ -133,9 +134,11 @@ fn result(
     print: &str,
 ) -> Map<String, Value> {
     let mut text = escape_control_chars(finding.message()).into_owned();
-    let help = finding.help_lines().map(|it| ("help", it));
-    for (prefix, detail) in help.chain(finding.remarks().map(|it| ("note", &**it))) {
-        text.extend(["\n", prefix, ": ", &*escape_control_chars(detail)]);
+    if let Some(help) = &finding.help {
+        text.extend(["\nhelp: ", &escape_within_lines(help)]);
+    }
+    for note in finding.remarks() {
+        text.extend(["\nnote: ", &*escape_control_chars(note)]);
     }
 
     let mut location = locator.location(finding.span);

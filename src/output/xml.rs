@@ -38,3 +38,8 @@ pub(super) fn by_file<'a>(
     }
     files
 }
+
+/// Like [`fit`], for a text whose line breaks stay.
+pub(super) fn fit_lines(text: &str) -> String {
+    text.lines().map(fit).collect::<Vec<_>>().join("\n")
+}

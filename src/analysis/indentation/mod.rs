@@ -243,7 +243,7 @@ impl<'a> Mistake<'a> {
         finding.service = None;
         finding.related.clear();
         finding.fix = Patch::risky(Some(Patch { edits: self.edits(), changes }), &help);
-        finding.help = Some(help);
+        finding.help(help);
     }
 
     /// Returns the edits that replace the indentation of each line that moves.

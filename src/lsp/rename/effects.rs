@@ -5,6 +5,7 @@ use crate::change::consequences;
 use crate::change::old_state::OldFiles;
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::{StackDeploy, Workspace};
+use crate::output::finding::HelpLine;
 use crate::output::join_abbreviated;
 use crate::rules::id;
 
@@ -25,7 +26,8 @@ pub(super) fn left_running(
 
     let describe = |rule: &str| {
         let finding = findings.iter().find(|it| it.rule == rule)?;
-        Some(format!("{}; {}", finding.message(), finding.help_lines().next()?))
+        let help = HelpLine::all_of(finding.typed_help());
+        Some(format!("{}; {}", finding.message(), help.first()?.whole_text()))
     };
     if let Some(impact) = describe(id::SINGLE_WRITER_START_FIRST) {
         return Err(format!(

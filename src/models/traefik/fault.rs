@@ -8,6 +8,7 @@ use crate::models::calls::route::RouteFault;
 use crate::models::message_format::did_you_mean_help;
 use crate::models::subject::{FindingSubject, step};
 use crate::models::traefik::version::ReleaseRange;
+use crate::rules::framework::finding::Help;
 
 /// Says which rule reports a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -83,7 +84,7 @@ pub(crate) struct TraefikFault {
     pub is_repeat: bool,
     /// The last release whose keys are known, if the fault is uncertain because the proxy can be newer.
     pub known_up_to: Option<TraefikRelease>,
-    pub help: String,
+    pub help: Help,
     /// A word as it is written, and as it was probably meant.
     pub spelling: Option<(String, String)>,
 }
@@ -109,12 +110,12 @@ impl TraefikFault {
             shared_name: None,
             is_repeat: false,
             known_up_to: None,
-            help: String::new(),
+            help: Help::default(),
             spelling: None,
         }
     }
 
-    pub(crate) fn help(self, help: impl Into<String>) -> Self {
+    pub(crate) fn help(self, help: impl Into<Help>) -> Self {
         Self { help: help.into(), ..self }
     }
 

@@ -10,6 +10,7 @@ use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, Tra
 use crate::models::traefik::labels::TraefikLabels;
 use crate::models::traefik::rule::{MatcherCall, RuleExpression, RuleParseError, parse};
 use crate::models::traefik::view::{ProviderEntry, ProxyView};
+use crate::rules::framework::finding::Help;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ProviderSelection {
@@ -131,10 +132,12 @@ pub(super) fn check(entry: &ProviderEntry, view: &ProxyView) -> Option<TraefikFa
     let fault =
         |note| TraefikFault::new(FaultTopic::NotRead, FaultEffect::Other(note), at, message);
     match entry.selection {
-        ProviderSelection::NotEnabled => Some(fault("Traefik has `exposedByDefault=false`.").help(
-            "add the label `traefik.enable=true` to publish its routes\n\
-             or add `traefik.enable=false` if it should not be published",
-        )),
+        ProviderSelection::NotEnabled => Some(
+            fault("Traefik has `exposedByDefault=false`.").help(
+                Help::from("add the label `traefik.enable=true` to publish its routes")
+                    .or("add `traefik.enable=false` if it should not be published"),
+            ),
+        ),
         ProviderSelection::Excluded => {
             let constraints = backticked_snippet(view.provider()?.child("constraints")?.written());
             let fault = fault("")

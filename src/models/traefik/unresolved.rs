@@ -17,6 +17,7 @@ use crate::models::traefik::startup::EntryPoint;
 use crate::models::traefik::view::{
     CrossStackLink, LabelLevel, OfContainer, ProxyView, TraefikDefinition,
 };
+use crate::rules::framework::finding::Help;
 
 /// Checks the names in a definition, or in the options of the proxy.
 pub(super) struct ReferenceChecker<'a> {
@@ -471,15 +472,15 @@ impl<'a> EntryPointNames<'a> {
     ///
     /// It lists the `usable` entry points. It also offers to define a new one called `name`, unless that is a typo, is
     /// not a valid name, or is already taken.
-    fn help(&self, name: &str, is_misspelled: bool) -> String {
+    fn help(&self, name: &str, is_misspelled: bool) -> Help {
         let address = if self.is_udp { ":PORT/udp" } else { ":PORT" };
         if self.usable.is_empty() {
-            return format!("define an entry point with the address `{address}`");
+            return format!("define an entry point with the address `{address}`").into();
         }
 
         let usable = backticked_sorted_list(self.usable.iter().copied());
         if is_misspelled || !is_plain_name(name) || self.is_defined(name) {
-            return format!("use an entry point that Traefik has: {usable}");
+            return format!("use an entry point that Traefik has: {usable}").into();
         }
 
         // Another entry point can be public or lack TLS, so name one only if it is a synonym, such as `websecure` for
@@ -491,12 +492,14 @@ impl<'a> EntryPointNames<'a> {
         };
         let option = self.proxy.option(&format!("entryPoints.{name}.address"), address);
         let tls = if self.is_udp { "" } else { ", without TLS unless you configure it" };
-        format!(
-            "Traefik has {}; use {choice}\n\
-             or add {option} and publish that port; this will expose every router that names it \
-             or has no `entrypoints`{tls}",
+        Help::from(format!(
+            "Traefik has {}; use {choice}",
             backticked_short_list(self.usable.iter().copied())
-        )
+        ))
+        .or(format!(
+            "add {option} and publish that port; this will expose every router that names it \
+             or has no `entrypoints`{tls}"
+        ))
     }
 }
 

@@ -185,6 +185,7 @@ fn finding(block: &FindingBlock, page: &mut String) -> fmt::Result {
             remark.label,
             prose(&remark.text)
         )?;
+        remark.steps.iter().try_for_each(|it| writeln!(page, "<p>{}</p>", prose(it)))?;
         remark
             .commands
             .iter()

@@ -5,7 +5,7 @@ use std::hash::Hash;
 use indexmap::{IndexMap, IndexSet};
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use crate::output::finding::{FindingBlock, OtherPlace, OwnNames, orphans};
+use crate::output::finding::{FindingBlock, HelpLine, OtherPlace, OwnNames, orphans};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::Grouping;
@@ -42,7 +42,7 @@ impl Remedy {
     }
 
     fn of_block(block: &FindingBlock) -> Self {
-        let help = block.help.iter().map(|it| it.text.clone() + &it.commands.concat());
+        let help = block.help.iter().map(HelpLine::whole_text);
         Self::new(block.rule, block.severity, &help.collect::<String>(), &block.names)
     }
 }
@@ -113,8 +113,7 @@ pub(crate) fn group_by_remedy(
         if can_share {
             // `Remedy` compares helps without the name of each finding's own service. A help that lists several
             // services then differs for each of them, so also join blocks whose full texts are equal.
-            let help: String =
-                block.help.iter().map(|it| it.text.clone() + &it.commands.concat()).collect();
+            let help: String = block.help.iter().map(HelpLine::whole_text).collect();
             let text = (block.is_existing, block.rule, block.severity, block.message.clone(), help);
             key = keys_by_text.entry(text).or_insert(key).clone();
         }

@@ -43,6 +43,7 @@ impl RemarkLine {
             parts.extend(self.commands.iter().map(|it| message_to_markdown(it)));
             return parts.join(", ");
         }
+        parts.extend(self.steps.iter().map(|it| message_to_markdown(it)));
         parts.extend(self.commands.iter().map(|it| code(it)));
         parts.join("<br>")
     }

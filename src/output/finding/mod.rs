@@ -24,7 +24,8 @@ use swarm_plan_core::source::{Sources, Span};
 use crate::output::place;
 use crate::output::text::join_at_most;
 use crate::rules::framework::acceptance;
-use crate::rules::framework::diagnostic::{Severity, help_lines};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::{Help, HelpAlternative};
 
 /// With more locations than this, only the first [`MAX_LOCATIONS_PER_FILE`] of each file are listed.
 const MAX_LOCATIONS: usize = 20;
@@ -93,10 +94,12 @@ pub(crate) struct FindingLocation {
     pub column: usize,
 }
 
-/// One action that helps to resolve a finding.
+/// One way to resolve a finding.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct HelpLine {
     pub text: String,
+    /// Each starts with its number.
+    pub steps: Vec<String>,
     /// Each is printed on its own line and never wrapped, so that it can be copied.
     pub commands: Vec<String>,
 }
@@ -114,8 +117,10 @@ pub(crate) struct IgnoreHint {
 pub(crate) struct RemarkLine {
     /// `note`, `help` or `also`.
     pub label: &'static str,
-    /// A help ends with a colon if commands follow.
+    /// A help ends with a colon if steps or commands follow.
     pub text: String,
+    /// Each starts with its number.
+    pub steps: Vec<String>,
     pub commands: Vec<String>,
 }
 
@@ -148,12 +153,19 @@ impl HelpLine {
 
     /// Creates a help line that introduces commands.
     pub(crate) fn with_commands(text: impl Into<String>, commands: Vec<String>) -> Self {
-        Self { text: text.into(), commands }
+        Self { text: text.into(), steps: Vec::new(), commands }
     }
 
-    /// Returns a line for each action in the help of a rule.
-    pub(crate) fn split(help: &str) -> Vec<Self> {
-        help_lines(help).map(Self::new).collect()
+    /// Returns a line for each alternative in the help of a rule.
+    pub(crate) fn all_of(help: &Help) -> Vec<Self> {
+        let line = |HelpAlternative { line, steps }| Self { steps, ..Self::new(line) };
+        help.alternatives().into_iter().map(line).collect()
+    }
+
+    /// Returns all of its words, for comparing it with another.
+    pub(crate) fn whole_text(&self) -> String {
+        let parts = [&self.text].into_iter().chain(&self.steps).chain(&self.commands);
+        parts.map(String::as_str).collect::<Vec<_>>().join(" ")
     }
 
     fn into_remark(self) -> RemarkLine {
@@ -162,7 +174,7 @@ impl HelpLine {
             text if text.is_empty() => "run:".to_owned(),
             text => text + ":",
         };
-        RemarkLine { label: "help", text, commands: self.commands }
+        RemarkLine { label: "help", text, steps: self.steps, commands: self.commands }
     }
 }
 
@@ -219,8 +231,12 @@ impl FindingBlock {
     /// Returns the notes, the help, the ignore comments, and then the other findings.
     pub(crate) fn remarks(&self) -> Vec<RemarkLine> {
         let notes = self.notes.iter().chain(&self.pinned_notes);
-        let notes =
-            notes.map(|it| RemarkLine { label: "note", text: it.clone(), commands: Vec::new() });
+        let notes = notes.map(|it| RemarkLine {
+            label: "note",
+            text: it.clone(),
+            steps: Vec::new(),
+            commands: Vec::new(),
+        });
         let help = self.help.iter().cloned().chain(self.ignore_help());
         notes.chain(help.map(HelpLine::into_remark)).chain(self.also()).collect()
     }
@@ -236,7 +252,12 @@ impl FindingBlock {
         let omitted =
             (omitted > 0).then(|| format!("{count} ({} lists them all)", self.option_for_all));
         let mut lines = self.others.iter().map(ToString::to_string).chain(omitted);
-        Some(RemarkLine { label: ALSO, text: lines.next()?, commands: lines.collect() })
+        Some(RemarkLine {
+            label: ALSO,
+            text: lines.next()?,
+            steps: Vec::new(),
+            commands: lines.collect(),
+        })
     }
 
     /// Replaces the path of each location.
@@ -258,12 +279,13 @@ impl FindingBlock {
                 .insert(acceptance::comment(name));
         }
 
-        by_line.into_iter().map(|((path, line), comments)| {
+        by_line.into_iter().enumerate().map(|(index, ((path, line), comments))| {
             let is_only_file = self.locations.iter().all(|it| it.path == *path);
             let target =
                 if is_only_file { format!("line {line}") } else { format!("{path}:{line}") };
             let these = if comments.len() == 1 { "this comment" } else { "these comments" };
-            let text = format!("if this is intentional, add {these} above {target}");
+            let start = if self.help.is_empty() && index == 0 { "if" } else { "or, if" };
+            let text = format!("{start} this is intentional, add {these} above {target}");
             HelpLine::with_commands(text, comments.into_iter().collect())
         })
     }

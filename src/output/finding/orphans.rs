@@ -22,7 +22,9 @@ impl FindingBlock {
     pub(super) fn join_orphans(&mut self, own: &str, mut others: Vec<Self>) -> Vec<Self> {
         let all = names(own, &others).join(" ");
         for help in &mut self.help {
-            help.text = with_arguments(&help.text, own, &all);
+            for text in help.steps.iter_mut().chain([&mut help.text]) {
+                *text = with_arguments(text, own, &all);
+            }
         }
         self.ignore_comments.extend(others.iter().flat_map(|it| it.ignore_comments.clone()));
 

@@ -151,6 +151,12 @@ impl FindingFrame {
         self.bullet(&prefix, &remark.text, out)?;
 
         let indent = self.bullet_indent(&prefix);
+        for step in &remark.steps {
+            let step = escape_control_chars(step);
+            let wrapped = wrap_to(&step, indent, indent + "1. ".len(), prose_width(self.width));
+            writeln!(out, "{:indent$}{wrapped}", "")?;
+        }
+
         // A command must stay on one line, so that it can be copied.
         let width = if remark.label == ALSO { prose_width(self.width) } else { usize::MAX };
         remark.commands.iter().try_for_each(|it| {

@@ -40,7 +40,8 @@ impl UnreadDotenvs {
             return;
         }
         let lines = output.text.iter().flat_map(|it| it.lines());
-        let assignments = lines.filter_map(|it| it.trim().trim_start_matches("export ").split_once('='));
+        let assignments =
+            lines.filter_map(|it| it.trim().trim_start_matches("export ").split_once('='));
         let (passed_on, names): (Vec<_>, Vec<_>) = assignments
             .filter(|(name, _)| is_shell_identifier(name))
             .partition(|(name, value)| value.replace('{', "").contains(&format!("${name}")));

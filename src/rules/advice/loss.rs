@@ -100,8 +100,8 @@ impl ActionCost {
             | Self::FilesOfTask
             | Self::FilesOfMount
             | Self::FilesOfOldVolume => CostRole::DataCaveat,
-            Self::AnonymousClients
-            | Self::AliasOfRunningService
+            Self::AnonymousClients => CostRole::Preparation,
+            Self::AliasOfRunningService
             | Self::DefaultNetwork
             | Self::Mode
             | Self::Name(_)

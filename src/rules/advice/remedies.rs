@@ -11,6 +11,7 @@ use crate::models::constraints::constraints;
 use crate::rules::advice::{
     NodeChange, SuggestedAction, Workload, label_command, misspelled_label,
 };
+use crate::rules::framework::finding::Help;
 
 /// The most remedies in the help of one finding.
 const MAX_OFFERED: usize = 3;
@@ -27,7 +28,7 @@ pub(crate) struct RemedyWriter<'a> {
 
 impl RemedyWriter<'_> {
     /// Returns a help with the best of the `remedies` that let all tasks run, or `None` if there is no such remedy.
-    pub(crate) fn help(self, remedies: &[Remedy]) -> Option<String> {
+    pub(crate) fn help(self, remedies: &[Remedy]) -> Option<Help> {
         let mut working: Vec<_> =
             remedies.iter().filter(|it| it.leaves == 0 && self.is_safe(&it.fix)).collect();
         working.sort_by_key(|it| is_drastic(&it.fix));
@@ -36,7 +37,7 @@ impl RemedyWriter<'_> {
             .iter()
             .take(MAX_OFFERED)
             .map(|it| self.instruction(&it.fix).unwrap_or_else(|| self.action(&it.fix)));
-        actions.reduce(|all, next| format!("{all}\nor {next}"))
+        actions.map(Help::from).reduce(Help::or)
     }
 
     /// Describes any remedy in one line for JSON, including the number of tasks that would still be pending.

@@ -35,6 +35,7 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::{File, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -69,7 +70,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     for (program, key) in stack.files.iter().filter_map(program_of) {
         context
             .report(key, format!("the file seems to belong to {program}, not to Docker"))
-            .help(format!("{PASS_STACK_FILE}\nor exclude this file in the settings"));
+            .help(Help::from(PASS_STACK_FILE).or("exclude this file in the settings"));
     }
 }
 

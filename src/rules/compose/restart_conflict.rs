@@ -47,6 +47,7 @@ use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -101,9 +102,9 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         .report(key, message)
         .related(policy.place.span, "Docker uses this policy")
         .help(if condition == "any" {
-            "remove `restart`\nor set `condition` if the service is meant to end"
+            Help::from("remove `restart`").or("set `condition` if the service is meant to end")
         } else {
-            "remove `restart`"
+            "remove `restart`".into()
         })
         .fix(Patch::safe(patch, "remove `restart`").map(Fix::without_effect));
 }

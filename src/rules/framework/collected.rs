@@ -56,7 +56,7 @@ impl Finding {
     pub(crate) fn counted(mut self) -> Self {
         self.unlisted.get_or_insert(1);
         self.related = Vec::new();
-        self.help = None;
+        self.clear_help();
         self.clear_notes();
         self.fix = None;
         self

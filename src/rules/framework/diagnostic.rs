@@ -77,7 +77,7 @@ pub struct Diagnostic {
     pub service: Option<String>,
     /// Related locations that explain the finding.
     pub related: Vec<Label>,
-    /// Advice on how to resolve the finding, with one action on each line.
+    /// Advice on how to resolve the finding, with one alternative or one numbered step on each line.
     pub help: Option<String>,
     /// Additional information, such as Docker's own error message.
     pub notes: Vec<String>,
@@ -90,15 +90,6 @@ pub const ALSO_HERE: &str = "also here";
 /// Returns the note that quotes an error of Docker.
 pub(crate) fn docker_note(error: impl fmt::Display) -> String {
     format!("Docker's error: {error}")
-}
-
-/// Splits help into its actions. A line break inside a code span is part of a value from the user's files.
-pub(crate) fn help_lines(help: &str) -> impl Iterator<Item = &str> {
-    let mut is_in_code = false;
-    help.split(move |character| {
-        is_in_code ^= character == '`';
-        character == '\n' && !is_in_code
-    })
 }
 
 /// A location related to a finding, with a short explanation.
@@ -209,11 +200,6 @@ impl Diagnostic {
     /// Returns advice on how to resolve the finding.
     pub fn advice(&self) -> Option<&Sentence> {
         self.help.as_ref().map(Sentence::of)
-    }
-
-    /// Returns each action of the help.
-    pub(crate) fn help_lines(&self) -> impl Iterator<Item = &str> {
-        self.help.as_deref().into_iter().flat_map(help_lines)
     }
 
     /// Returns additional information, such as Docker's own error message.

@@ -51,6 +51,7 @@ use crate::models::message_format::backticked;
 use crate::models::services::recognized_image;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::built::unmodified_image_assumption;
 
@@ -81,11 +82,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             let name = backticked(name);
             finding.note(format!("{name} without a version is PostgreSQL 18 or newer."));
         }
-        finding.help(format!(
-            "use the version that wrote the data (see its `PG_VERSION` file)\n\
-             or mount an empty or migrated volume at {}",
-            backticked(path)
-        ));
+        finding.help(
+            Help::from("use the version that wrote the data (see its `PG_VERSION` file)")
+                .or(format!("mount an empty or migrated volume at {}", backticked(path))),
+        );
     }
 }
 

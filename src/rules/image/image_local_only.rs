@@ -73,7 +73,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         context
             .report(written, format!("the deploy rebuilds {}, but {} will keep the old image", backticked(written), backticked_name(service)))
             .note("An image that is not pushed has no digest, so with the same tag the service does not change.")
-            .help("use a new tag for each build, such as the commit\nor push the image to a registry");
+            .help(Help::from("use a new tag for each build, such as the commit").or("push the image to a registry"));
         return;
     }
 

@@ -49,6 +49,7 @@ use crate::models::message_format::backticked;
 use crate::models::services::parsed_image_reference;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -88,5 +89,5 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         "The deploy will succeed, but the nodes cannot pull the image, so no new task will \
              start.",
     );
-    finding.help("correct the name or the tag\nor push the image before the deploy");
+    finding.help(Help::from("correct the name or the tag").or("push the image before the deploy"));
 }

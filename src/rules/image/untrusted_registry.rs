@@ -44,6 +44,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::message_format::backticked;
 use crate::models::services::resolved_image_text;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -70,5 +71,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let registry = name.split('/').next().unwrap_or_default();
     context
         .report(image, format!("the settings do not allow images from {}", backticked(registry)))
-        .help("use an image from an allowed registry\nor add this registry to `allow`");
+        .help(
+            Help::from("use an image from an allowed registry").or("add this registry to `allow`"),
+        );
 }

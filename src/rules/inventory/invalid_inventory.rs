@@ -27,11 +27,11 @@
 //! `swarm-plan schema nodes`.
 
 use swarm_plan_core::cluster::{Kind, Problem, inventory};
-use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::Sources;
 
 use crate::models::message_format::{backticked, backticked_sorted_list, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -70,7 +70,7 @@ fn check(problem: &Problem, context: &mut RuleContext) {
 ///
 /// Returns `None` for the kinds that `invalid-inventory` doesn't report, such as `Drift`, a difference from the running
 /// swarm.
-pub(crate) fn help(problem: &Problem, sources: &Sources) -> Option<Sentence> {
+pub(crate) fn help(problem: &Problem, sources: &Sources) -> Option<Help> {
     let text = match &problem.kind {
         Kind::Syntax if inventory::is_docker_listing(&sources.get(problem.span.source).text) => {
             "use the output of plain `docker node ls`, without any other lines".to_owned()
@@ -84,20 +84,27 @@ pub(crate) fn help(problem: &Problem, sources: &Sources) -> Option<Sentence> {
         }
         Kind::UnknownKey { key, known } => {
             if let Some(meant) = did_you_mean(key, known.iter().copied()) {
-                return Some(meant);
+                return Some(meant.into());
             }
             match inventory::proper_location(key, known) {
                 Some(location) => format!("put it {location}"),
-                None => format!(
-                    "rename it to {} to keep it as a note\nor use one of {}",
-                    backticked(&format!("x-{key}")),
-                    backticked_sorted_list(known.iter().copied())
-                ),
+                None => {
+                    return Some(
+                        Help::from(format!(
+                            "rename it to {} to keep it as a note",
+                            backticked(&format!("x-{key}"))
+                        ))
+                        .or(format!(
+                            "use one of {}",
+                            backticked_sorted_list(known.iter().copied())
+                        )),
+                    );
+                }
             }
         }
         Kind::UnknownWord { word, known, .. } => {
             if let Some(meant) = did_you_mean(word, known.iter().copied()) {
-                return Some(meant);
+                return Some(meant.into());
             }
             format!("use one of {}", backticked_sorted_list(known.iter().copied()))
         }

@@ -67,6 +67,7 @@ use swarm_plan_core::swarm::spec::PortConfig;
 
 use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::amounts::format_node_list;
 use crate::rules::shared::inventory_facts::published_places;
@@ -138,11 +139,16 @@ fn report_between_nodes(
     for row in rows {
         finding.note(format!("{}: {}", row.ports, row.purpose.traffic()));
     }
-    finding.help(format!(
-        "open {} to the other nodes in the firewall of {}; {LISTING_HINT}\n\
-         then allow the same in the inventory, with `from: cluster`",
-        ports.join(", "),
-        backticked(&name.value),
+    finding.help(Help::in_steps(
+        "let the nodes reach each other",
+        [
+            format!(
+                "open {} to the other nodes in the firewall of {}; {LISTING_HINT}",
+                ports.join(", "),
+                backticked(&name.value)
+            ),
+            "allow the same in the inventory, with `from: cluster`".to_owned(),
+        ],
     ));
 }
 
@@ -229,14 +235,15 @@ fn report_published(
         context.draft().downgrade_if(!closed.is_everywhere, Severity::Warning).report(at, message);
     finding.service = Some(service.name.value.clone());
     let alternative = if closed.is_everywhere {
-        "or do not publish it".to_owned()
+        Help::from("do not publish it")
     } else {
-        format!(
-            "if clients use only the other nodes, add `# swarm-plan: ignore[{}] REASON` to this line",
-            RULE.id
-        )
+        Help::from(format!("add `# swarm-plan: ignore[{}] REASON` to this line", RULE.id))
+            .provided("clients use only the other nodes")
     };
-    finding.help(format!("open {ports} to only the clients that need it, in the firewall and in the inventory; {LISTING_HINT}\n{alternative}"));
+    let open = format!(
+        "open {ports} to only the clients that need it, in the firewall and in the inventory; {LISTING_HINT}"
+    );
+    finding.help(Help::from(open).or(alternative));
 
     if closed.nodes.iter().flat_map(|node| &node.firewall).any(|firewall| firewall.opens(ports)) {
         finding.note("The port is open only to nodes of the swarm.");

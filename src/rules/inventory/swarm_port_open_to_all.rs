@@ -50,6 +50,7 @@ use swarm_plan_core::value::constraint::{Address, Role};
 
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::framework::shared_cause::SharedCause;
 use crate::rules::shared::inventory_facts::data_path_port;
@@ -70,11 +71,10 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
         let Some(firewall) = &node.firewall else { continue };
         if firewall.default.value == Policy::Allow {
             let message = "the firewall allows everything, including the Swarm ports";
-            context
-                .draft()
-                .assuming(Assumption::Likely)
-                .report(&firewall.default, message)
-                .help("use `default: deny` and list the allowed ports\nor remove `firewall`");
+            context.draft().assuming(Assumption::Likely).report(&firewall.default, message).help(
+                Help::from("use `default: deny` and list the allowed ports")
+                    .or("remove `firewall`"),
+            );
             continue;
         }
 

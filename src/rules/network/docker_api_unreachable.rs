@@ -57,6 +57,7 @@ use crate::models::message_format::backticked;
 use crate::models::services::{backticked_name, command_line, image_basename};
 use crate::models::traefik::{TraefikProxy, proxy_of};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -93,7 +94,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         };
 
         let finding = context.report_call(call, message);
-        finding.help("use a socket proxy\nor mount `/var/run/docker.sock`");
+        finding.help(Help::from("use a socket proxy").or("mount `/var/run/docker.sock`"));
         if proxy_of(service, stack).is_some_and(|it| is_endpoint(call, it)) {
             finding.note("Traefik will find no services, and their routes will return 404.");
             finding.at_least(Severity::Error);

@@ -65,6 +65,7 @@ use crate::models::revert::Revert;
 use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
@@ -154,33 +155,33 @@ fn came_with_last_deploy(change: &RouteChange, diff: &Diff, stack: &Stack) -> bo
 ///
 /// `removed` is the full name of the route's service, if the change removes that too. Without `is_certain`, Traefik
 /// might still serve the route.
-fn describe(
-    change: &RouteChange,
-    removed: Option<&str>,
-    is_certain: bool,
-) -> (String, &'static str) {
+fn describe(change: &RouteChange, removed: Option<&str>, is_certain: bool) -> (String, Help) {
     match (change.closed_port, removed) {
         // The address keeps its router but loses a port. Either the proxy stops publishing that port, or the router
         // leaves its entry point.
-        (Some(port), _) if change.cause == change.route.proxy => {
-            (format!(" on port {port}"), "publish that port for the entry point of the router")
+        (Some(port), _) if change.cause == change.route.proxy => (
+            format!(" on port {port}"),
+            "publish that port for the entry point of the router".into(),
+        ),
+        (Some(port), _) => {
+            (format!(" on port {port}"), "keep the entry point on the router".into())
         }
-        (Some(port), _) => (format!(" on port {port}"), "keep the entry point on the router"),
         _ if !is_certain => (
             String::new(),
-            "make sure that Traefik reads the labels, for example with `traefik.enable=true`",
+            "make sure that Traefik reads the labels, for example with `traefik.enable=true`"
+                .into(),
         ),
         _ if !change.new_services.is_empty() => (
             format!(
                 "; requests will reach {} instead",
                 backticked_short_list(change.new_services.iter().map(String::as_str))
             ),
-            "keep a router for the old URL",
+            "keep a router for the old URL".into(),
         ),
         (None, Some(name)) => (
             format!(" without {}", backticked_short_list([name])),
-            "keep the service\nor route the URL to another service",
+            Help::from("keep the service").or("route the URL to another service"),
         ),
-        (None, None) => (String::new(), "keep serving the old URL, or redirect it"),
+        (None, None) => (String::new(), "keep serving the old URL, or redirect it".into()),
     }
 }

@@ -48,6 +48,7 @@ use crate::models::listening::may_name_port;
 use crate::models::services::backticked_name;
 use crate::models::traefik::{self, TraefikSection, labels_of};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::built::known_or_base;
 use crate::rules::shared::listening::may_use_tls;
@@ -92,18 +93,18 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         let speaks_only_http = || has_default_setup && !may_use_tls(service, server);
         // `Native` is a protocol other than HTTP, which no `scheme` can repair. The other two cases depend on whether
         // the port uses TLS, so they need the default setup.
-        let (message, help) = match server.protocol(number) {
+        let (message, help): (_, Help) = match server.protocol(number) {
             Some(Protocol::Native) => (
                 format!("Traefik sends HTTP to {target}, which speaks {}", server.speaks),
-                "remove the router\nor use a TCP router: `traefik.tcp.routers.NAME`".to_owned(),
+                Help::from("remove the router").or("use a TCP router: `traefik.tcp.routers.NAME`"),
             ),
             Some(Protocol::Https) if sends_plain_http && has_default_setup => (
                 format!("Traefik sends plain HTTP to {target}, which speaks only TLS"),
-                tls_help(server, &label),
+                tls_help(server, &label).into(),
             ),
             Some(Protocol::Http) if scheme == Some("https") && speaks_only_http() => (
                 format!("Traefik uses TLS for {target}, which speaks plain HTTP"),
-                format!("remove the label `{label}`"),
+                format!("remove the label `{label}`").into(),
             ),
             _ => continue,
         };

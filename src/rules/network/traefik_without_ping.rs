@@ -80,7 +80,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         is_built_in && proxy.form == OptionsSyntax::Flag && !may_get_ping(&command, service);
 
     let (reason, help) = if needs_ping && !proxy.options.has("ping") {
-        let also = if lacks_flag { "\nalso add `--ping` to the health check" } else { "" };
+        let also = if lacks_flag { "; also add `--ping` to the health check" } else { "" };
         (
             "the option `ping` is off",
             format!("configure Traefik with {}{also}", proxy.option("ping", "")),

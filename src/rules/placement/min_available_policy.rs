@@ -57,7 +57,7 @@ use crate::models::services::{
     host_port, may_be_global, may_have_one_per_node, may_start_first, recognized_image,
 };
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Help};
 use crate::rules::framework::rule::{
     CapacityRole, Check, Group, Rule, RuleContext, StackOnCluster,
 };
@@ -137,19 +137,21 @@ fn occasion(breach: &Breach, plan: &Plan) -> String {
     format!(" if {} fails", names.join(", "))
 }
 
-fn help(service: &Service, breach: &Breach) -> &'static str {
+fn help(service: &Service, breach: &Breach) -> Help {
     let can_start_first = !may_start_first(service)
         && !may_have_one_per_node(service)
         && service.ports.iter().all(|it| host_port(it).is_none());
     match breach {
         _ if recognized_image(service).is_some_and(|it| it.product.single_writer) => {
-            "reduce `min-available` for this service, because two of its tasks cannot share their data"
+            "reduce `min-available` for this service, because two of its tasks cannot share their data".into()
         }
         Breach::Update { .. } if can_start_first => {
-            "set `order: start-first` in `update_config` and `rollback_config`"
+            "set `order: start-first` in `update_config` and `rollback_config`".into()
         }
-        Breach::Update { .. } => "reduce `update_config.parallelism`\nor run tasks on more nodes",
-        _ if may_be_global(service) => "allow more nodes",
-        _ => "run more replicas, and allow enough nodes for them",
+        Breach::Update { .. } => {
+            Help::from("reduce `update_config.parallelism`").or("run tasks on more nodes")
+        }
+        _ if may_be_global(service) => "allow more nodes".into(),
+        _ => "run more replicas, and allow enough nodes for them".into(),
     }
 }

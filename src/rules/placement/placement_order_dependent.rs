@@ -138,7 +138,9 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
             format_count(unlucky.tasks as u64, "task")
         ));
     }
-    finding.help(help.unwrap_or_else(|| format!(
+    finding.help(help.unwrap_or_else(|| {
+        format!(
         "reserve less, or add constraints that keep other services off the nodes that {name} needs"
-    )));
+    ).into()
+    }));
 }

@@ -44,6 +44,7 @@ use swarm_plan_core::stack::Service;
 
 use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::placing::{
     Obstacle, is_blocked_by, nodes_matching_constraints, oversized_reservation,
@@ -76,7 +77,8 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
     );
     let help = tried_help(Shortage::Now, service, deployment, context);
     let help = help.unwrap_or_else(|| {
-        format!("reserve at most {}\nor let the service run on a larger node", oversized.capacity)
+        Help::from(format!("reserve at most {}", oversized.capacity))
+            .or("let the service run on a larger node")
     });
     context.report(oversized.place.unwrap_or(service.name.place), message).help(help);
 }

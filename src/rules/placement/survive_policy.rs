@@ -62,6 +62,7 @@ use swarm_plan_core::stack::Service;
 
 use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleImpact;
 use crate::rules::framework::rule::{
     CapacityRole, Check, Group, Rule, RuleContext, StackOnCluster,
@@ -132,10 +133,10 @@ fn report(
             let finding = context.report(service.name.place, message);
             finding.service = Some(service.name.value.clone());
             finding.note(format!("The setting `survive` contains {}.", backticked(policy)));
-            finding.help(format!(
-                "let the task run on another node\nor remove {} from `survive`",
-                backticked(policy)
-            ));
+            finding.help(
+                Help::from("let the task run on another node")
+                    .or(format!("remove {} from `survive`", backticked(policy))),
+            );
             if let Some(message) = moved.outcome.message() {
                 context.quote_docker(message);
             }

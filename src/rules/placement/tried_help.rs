@@ -6,6 +6,7 @@ use swarm_plan_core::stack::Service;
 
 use crate::models::constraints::has_unknown_constraint;
 use crate::rules::advice::RemedyWriter;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 
 /// Returns up to three changes that each end the `shortage` of a service, or `None` if the simulation has found none.
@@ -14,7 +15,7 @@ pub(super) fn tried_help(
     service: &Named<Service>,
     deployment: &StackOnCluster,
     context: &RuleContext,
-) -> Option<String> {
+) -> Option<Help> {
     let plan = &context.simulation?.remedies(shortage)?;
     let index = plan.place_of(&deployment.spec(service)?.name)?;
     let remedies = match shortage {

@@ -163,9 +163,7 @@ fn report(
     let is_old_shortage = is_compared_with_files
         && context.simulation.is_some_and(SimulationView::keeps_pending_count);
     let help = help_with_leftover(&holders, deployment, context).unwrap_or_else(|| {
-        tried_help(Shortage::Now, service, deployment, context)
-            .unwrap_or_else(|| blame.help.to_owned())
-            .into()
+        tried_help(Shortage::Now, service, deployment, context).unwrap_or_else(|| blame.help.into())
     });
     let finding = context
         .draft()

@@ -57,14 +57,11 @@ pub(super) fn report_blocked(
             let other_option =
                 (end.kind != DeadEndKind::StartFirstHostPort).then_some(other_option);
             // A help from the simulation already says what `stop-first` costs.
-            let help = tried.map_or_else(
-                || {
-                    SuggestedAction::StopFirst(order.place, service)
-                        .help_with_caveats("use `order: stop-first`")
-                        .or_maybe(other_option)
-                },
-                Help::from,
-            );
+            let help = tried.unwrap_or_else(|| {
+                SuggestedAction::StopFirst(order.place, service)
+                    .help_with_caveats("use `order: stop-first`")
+                    .or_maybe(other_option)
+            });
             report_stuck_update(service, order, &end, why, help, context);
         }
     }

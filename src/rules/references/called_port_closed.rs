@@ -71,6 +71,7 @@ use crate::models::message_format::{backticked, backticked_short_list};
 use crate::models::services::{attached_network_keys, services_key_span};
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{
     Absence, ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
@@ -153,9 +154,11 @@ fn check_closed_port(
     finding.service = service.map(|it| it.name.value.clone());
     finding.help(match purpose {
         PortNeed::Logs | PortNeed::Image => {
-            "keep the port; the Docker daemon cannot use overlay networks"
+            "keep the port; the Docker daemon cannot use overlay networks".into()
         }
-        PortNeed::Call => "keep the port\nor call the service by its name on a common network",
+        PortNeed::Call => {
+            Help::from("keep the port").or("call the service by its name on a common network")
+        }
     });
 }
 

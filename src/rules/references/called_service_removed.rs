@@ -75,6 +75,7 @@ use crate::models::calls::{AddressRole, ServiceCall, incoming};
 use crate::models::message_format::backticked;
 use crate::models::services::services_key_span;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{
     Absence, ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
@@ -213,7 +214,7 @@ fn origin(call: &ServiceCall) -> String {
 /// The change through which a service loses a name.
 struct Loss {
     clause: String,
-    help: &'static str,
+    help: Help,
     /// The service in the stack file, if it is still there under any name.
     span: Option<Span>,
     /// Whether the deploy leaves the old service running.
@@ -236,7 +237,8 @@ impl Loss {
             |it: &Remark| matches!(it, Remark::RenamedFrom { old, .. } if old == name.service);
         if let Some(new) = changes().find(|it| it.remarks.iter().any(is_renamed)) {
             let clause = format!("{service} is renamed to {}", backticked(&new.name));
-            let help = "use the new name\nor add the old one to the `aliases` of the service";
+            let help = Help::from("use the new name")
+                .or("add the old one to the `aliases` of the service");
             return Some(Self { clause, help, span: new.span, runs_on });
         }
 
@@ -248,7 +250,12 @@ impl Loss {
             let fate = if runs_on { "was removed from the stack file" } else { "will be removed" };
             let clause = format!("{service} {fate}");
             let help = "change the caller, or keep the service";
-            return (runs_on || is_deleted).then_some(Self { clause, help, span: None, runs_on });
+            return (runs_on || is_deleted).then_some(Self {
+                clause,
+                help: help.into(),
+                span: None,
+                runs_on,
+            });
         };
 
         let stays_on_network =
@@ -259,6 +266,11 @@ impl Loss {
             let clause = format!("{service} will leave {}", backticked(name.network));
             (clause, "keep both services on a common network")
         };
-        Some(Self { clause, help, span: stack.service(key).map(|it| it.name.span()), runs_on })
+        Some(Self {
+            clause,
+            help: help.into(),
+            span: stack.service(key).map(|it| it.name.span()),
+            runs_on,
+        })
     }
 }

@@ -95,12 +95,12 @@ fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             LostInput::File(file) | LostInput::RequiredFile(file) => (
                 file,
                 format!("the deploy needs {}, which is missing", backticked_path(file)),
-                "restore the file, or update the reference to it",
+                "restore the file, or update the reference to it".into(),
             ),
             LostInput::Untracked(file) => (
                 file,
                 format!("the deploy needs the untracked file {}", backticked_path(file)),
-                "add it with `git add`\nor ignore it if it is secret",
+                Help::from("add it with `git add`").or("ignore it if it is secret"),
             ),
             LostInput::Command(script) => (
                 script,
@@ -109,7 +109,8 @@ fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
                     backticked_path(script),
                     backticked(deployment.name)
                 ),
-                "restore the command\nor list the stack with `swarm-plan add -c FILE NAME`",
+                Help::from("restore the command")
+                    .or("list the stack with `swarm-plan add -c FILE NAME`"),
             ),
         };
         let Some(span) = mention(file, stack).or_else(|| services_key_span(stack)) else {
@@ -136,7 +137,7 @@ fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             format!("the deploy no longer sets {}", backticked_short_list(lost_variables));
         context
             .report_known_part(first.place, message)
-            .help("set it again\nor list it under `given` in the settings");
+            .help(Help::from("set it again").or("list it under `given` in the settings"));
     }
 }
 
@@ -169,6 +170,6 @@ pub(crate) fn of_command(script: &str, file: &str, new_name: Option<&str>) -> Fi
         format!("{} deploys {}, which is {fate}", backticked_path(script), backticked_path(file));
     let mut finding =
         Finding::new(Diagnostic::new(RULE.id, RULE.severity, Span::default(), message));
-    finding.help("change or remove the command\nor restore the file");
+    finding.help(Help::from("change or remove the command").or("restore the file"));
     finding
 }

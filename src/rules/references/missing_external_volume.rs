@@ -51,6 +51,7 @@ use swarm_plan_core::stack::problem::{Object, Problem};
 
 use crate::models::message_format::{backticked, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -77,7 +78,11 @@ fn check(problem: &Problem, context: &mut RuleContext) {
     finding.note("Docker does not check this. A node without the volume creates an empty one.");
     finding
         .note("If the service has already run with this name, copy the data that it has written.")
-        .help(did_you_mean(name, known.iter().map(String::as_str)).unwrap_or_else(|| {
-            "create the volume on the nodes and add it to the inventory\nor correct the name".into()
-        }));
+        .help(did_you_mean(name, known.iter().map(String::as_str)).map_or_else(
+            || {
+                Help::from("create the volume on the nodes and add it to the inventory")
+                    .or("correct the name")
+            },
+            Help::from,
+        ));
 }

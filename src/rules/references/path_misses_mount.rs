@@ -51,6 +51,7 @@ use crate::models::service_update::ServiceUpdate;
 use crate::models::services::{backticked_name, command_line};
 use crate::models::unmounted_paths::UnmountedPath;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{
     Absence, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
@@ -152,12 +153,12 @@ fn check_change(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleCont
         let (message, help) = if path.old_path == path.setting.value {
             (
                 format!("{setting} still names {new}, which {name} will no longer mount"),
-                format!("keep the mount\nor change {setting} too"),
+                Help::from("keep the mount").or(format!("change {setting} too")),
             )
         } else {
             (
                 format!("{setting} will name {new}, which {name} does not mount"),
-                format!("keep {old}\nor change the target of the mount to match"),
+                Help::from(format!("keep {old}")).or("change the target of the mount to match"),
             )
         };
         let finding = context.report(path.setting.place, message);

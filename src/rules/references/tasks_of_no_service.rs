@@ -45,6 +45,7 @@ use crate::models::calls::{AddressRole, HostResolution, TASKS};
 use crate::models::message_format::{backticked, closest_spelling, did_you_mean_help};
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -63,9 +64,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-const HELP: &str = "deploy that service with this stack\n\
-     or use the name of another service\n\
-     or remove the hostname if it is not needed";
+fn help() -> Help {
+    Help::from("deploy that service with this stack")
+        .or("use the name of another service")
+        .or("remove the hostname if it is not needed")
+}
 
 fn check(stack: &Stack, context: &mut RuleContext) {
     for call in context.calls().iter().filter(|it| it.resolution == HostResolution::Missing) {
@@ -85,8 +88,8 @@ fn check(stack: &Stack, context: &mut RuleContext) {
             backticked(name)
         );
         let help = match meant {
-            Some(key) => did_you_mean_help(&format!("{TASKS}{key}")),
-            None => HELP.into(),
+            Some(key) => did_you_mean_help(&format!("{TASKS}{key}")).into(),
+            None => help(),
         };
         context.report_call(call, message).help(with_file_edit_caveat(call, stack, help));
     }

@@ -13,6 +13,7 @@ use swarm_plan_core::yaml::Node;
 use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 
 /// The name of a declared object, and whether it is external.
@@ -99,7 +100,10 @@ fn report_one(
         .downgrade_if(stack.unknown.variables, Severity::Info)
         .report(name.place, format!("no service uses the {word} {shown}"));
     finding.note(note);
-    finding.help(format!("remove {shown}{also}{unless}\nor add it to the service that needs it"));
+    finding.help(
+        Help::from(format!("remove {shown}{also}{unless}"))
+            .or("add it to the service that needs it"),
+    );
     finding.fix(Patch::risky(patch, format!("remove the {word}")));
 }
 

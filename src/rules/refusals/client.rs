@@ -283,8 +283,9 @@ fn empty_file(object: Object) -> FindingWording {
     let word = object.word();
     let message = format!("the {word} file is empty, and Swarm rejects an empty {word}");
     let help = match object {
-        Object::Config => "add content, at least a line break",
-        _ => "write the secret into the file and keep that out of Git\nor remove the secret",
+        Object::Config => "add content, at least a line break".into(),
+        _ => Help::from("write the secret into the file and keep that out of Git")
+            .or("remove the secret"),
     };
 
     words(message, SuggestedAction::EditContent(object).help_with_caveats(help))

@@ -52,7 +52,7 @@ fn report_local_networks(stack: &Stack, context: &mut RuleContext) {
             .with_caveat((!created.is_certain).then(|| caveat.to_owned()))
             .report(&declared.name, format!("the deploy creates {name} as a local network, which services cannot use"))
             .help(format!(
-                "use `--driver overlay` in {}\nif the local network already exists, also choose another name",
+                "use `--driver overlay` in {}; if the local network already exists, also choose another name",
                 created.location
             ));
     }

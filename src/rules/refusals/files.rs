@@ -40,8 +40,8 @@ pub(super) fn env_file(
     if let Some((help, fix)) = spelling_correction(span, path, context) {
         return words(message, help).spelling_fix(fix);
     }
-    let words =
-        words(message, help_for_missing_file(span, reason, is_ignored, context)).mild(is_ignored);
+    let words = words(message, help_for_missing_file(span, reason, is_ignored, false, context))
+        .mild(is_ignored);
     if path.trim_start_matches(['.', '/']) == "stack.env" {
         return words.note(
             "Portainer writes `stack.env` only for Compose stacks. A Swarm stack needs the file in the \
@@ -75,10 +75,16 @@ fn help_for_missing_file(
     span: Span,
     reason: &Unreadable,
     is_ignored: bool,
+    is_secret: bool,
     context: &RuleContext,
-) -> String {
+) -> Help {
+    let create = |place: &str| {
+        let caution =
+            if is_secret { ", and keep it out of Git unless it is encrypted" } else { "" };
+        Help::from(format!("create the file{place}{caution}"))
+    };
     if reason.is_locked() {
-        return "run `git-crypt unlock` before the deploy".to_owned();
+        return "run `git-crypt unlock` before the deploy".into();
     }
 
     let written = context.text(span).trim_start_matches(['"', '\'']);
@@ -89,22 +95,19 @@ fn help_for_missing_file(
             "write {}, because the path is relative to {}",
             word::backticked_path(path),
             path_origin(context)
-        );
+        )
+        .into();
     }
 
-    let help = if written.starts_with('~') {
-        "write `${HOME}` or an absolute path, because Docker does not expand `~` here"
+    if written.starts_with('~') {
+        "write `${HOME}` or an absolute path, because Docker does not expand `~` here".into()
     } else if is_ignored {
-        "create the file on the machine that runs the deploy; Git ignores it"
+        "create the file on the machine that runs the deploy; Git ignores it".into()
     } else if written.starts_with('/') {
-        "create the file on the machine that runs the deploy\nor correct the path"
+        create(" on the machine that runs the deploy").or("correct the path")
     } else {
-        &format!(
-            "create the file\nor correct the path, which is relative to {}",
-            path_origin(context)
-        )
-    };
-    help.to_owned()
+        create("").or(format!("correct the path, which is relative to {}", path_origin(context)))
+    }
 }
 
 /// Names the directory in which relative paths start. For a stack on standard input, that is the one of the command.
@@ -175,15 +178,9 @@ pub(super) fn content(
     if let Some((help, fix)) = spelling_correction(span, path, context) {
         return Some(words(message, help).spelling_fix(fix));
     }
-    let help = help_for_missing_file(span, reason, is_ignored, context);
-    // Whoever creates a secret's file might commit it. That needs no warning if Git ignores the file, or if git-crypt
-    // encrypts it (`is_locked`).
-    let caution = if object == Object::Secret.word() && !is_ignored && !reason.is_locked() {
-        "\nkeep the file out of Git, unless it is encrypted"
-    } else {
-        ""
-    };
-    Some(words(message, format!("{help}{caution}")).mild(is_ignored))
+    let is_secret = object == Object::Secret.word();
+    let help = help_for_missing_file(span, reason, is_ignored, is_secret, context);
+    Some(words(message, help).mild(is_ignored))
 }
 
 /// Describes a reference to an object that the stack does not declare.
@@ -269,7 +266,8 @@ fn declaring_help(object: Object, name: &str, is_shared: bool, other: Option<Str
         )
     } else if object == Object::Network {
         format!(
-            "add {name} under the top-level `networks`\nif another stack creates it, declare it with `external: true`"
+            "add {name} under the top-level `networks`; \
+            if another stack creates it, declare it with `external: true`"
         )
     } else {
         format!("add {name} under the top-level `{}s`", object.word())

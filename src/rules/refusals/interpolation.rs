@@ -4,6 +4,7 @@ use swarm_plan_core::source::Span;
 
 use crate::models::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::edit::Patch;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::{FindingWording, words};
 use crate::rules::shared::dollars::{PasswordHash, doubled};
@@ -58,8 +59,8 @@ fn meant_as_variable(
     }
 
     if rest.starts_with('+') || rest.starts_with(":+") {
-        let help = "write the resulting value\n\
-             or set it in a new variable; only Compose supports this syntax";
+        let help = Help::from("write the resulting value")
+            .or("set it in a new variable; only Compose supports this syntax");
         return Some(words(wording(expression), help));
     }
 

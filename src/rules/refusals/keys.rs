@@ -72,21 +72,23 @@ pub(super) fn forbidden(
     let fix = context.editable_entry_at(span).and_then(|it| moved(&it, key));
     words(
         format!("Docker rejects {} in a stack file", backticked(key)),
-        instead(key).unwrap_or(advice),
+        instead(key).unwrap_or_else(|| advice.into()),
     )
     .fix(fix)
 }
 
-fn instead(key: &str) -> Option<&'static str> {
+fn instead(key: &str) -> Option<Help> {
     Some(match key {
-        "mem_limit" => "use `deploy.resources.limits.memory`",
-        "memswap_limit" => "remove `memswap_limit`; Swarm has no limit for swap",
-        "cpu_quota" => "use `deploy.resources.limits.cpus`",
-        "cpu_shares" => "remove `cpu_shares`\nor use `deploy.resources.limits.cpus`",
-        "cpuset" => "remove `cpuset`; Swarm cannot assign a task to specific CPUs",
-        "extends" => "repeat the keys\nor share them with an anchor and `<<: *NAME`",
-        "volume_driver" => "set `driver` of the volume under the top-level `volumes`",
-        "volumes_from" => "declare the volume at the top level, and mount it in both services",
+        "mem_limit" => "use `deploy.resources.limits.memory`".into(),
+        "memswap_limit" => "remove `memswap_limit`; Swarm has no limit for swap".into(),
+        "cpu_quota" => "use `deploy.resources.limits.cpus`".into(),
+        "cpu_shares" => Help::from("remove `cpu_shares`").or("use `deploy.resources.limits.cpus`"),
+        "cpuset" => "remove `cpuset`; Swarm cannot assign a task to specific CPUs".into(),
+        "extends" => Help::from("repeat the keys").or("share them with an anchor and `<<: *NAME`"),
+        "volume_driver" => "set `driver` of the volume under the top-level `volumes`".into(),
+        "volumes_from" => {
+            "declare the volume at the top level, and mount it in both services".into()
+        }
         _ => return None,
     })
 }

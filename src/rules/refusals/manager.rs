@@ -14,6 +14,7 @@ use swarm_plan_core::value::image;
 use crate::models::constraints::{RESERVE, is_resource};
 use crate::models::message_format::backticked;
 use crate::rules::framework::edit::Patch;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::client::credentials;
 use crate::rules::refusals::schema::choice;
@@ -66,7 +67,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
         Refused::MeshPortWithDnsrr => reporter.emit(
             &table::DNSRR_WITH_INGRESS_PORT,
             "`endpoint_mode: dnsrr` does not work with a port in the routing mesh",
-            "publish the port with `mode: host`\nor remove `endpoint_mode`",
+            Help::from("publish the port with `mode: host`").or("remove `endpoint_mode`"),
         ),
         Refused::PortTaken { port, .. } => reporter.emit_with(&table::PORT_CONFLICT, |context| {
             let port = match *port {
@@ -249,7 +250,7 @@ fn duplicate_port(span: Span, first: Option<&Other>, context: &RuleContext) -> F
 
     words(
         "the service publishes the same port twice",
-        "remove one of the ports\nor publish a different one",
+        Help::from("remove one of the ports").or("publish a different one"),
     )
     .fix(Patch::safe(patch, "remove the second port"))
 }
@@ -375,7 +376,7 @@ fn template(fault: &TemplateFault, of: &Templated) -> FindingWording {
     let Templated::Env(entry) = of else { return words(message, help) };
     let names_swarm_field = [".Node.", ".Service.", ".Task."].iter().any(|it| entry.contains(it));
     match fault.kind {
-        TemplateFaultKind::UnknownFunction => words(message, format!("{ESCAPE}\nor {RENDER}")),
+        TemplateFaultKind::UnknownFunction => words(message, Help::from(ESCAPE).or(RENDER)),
         _ if names_swarm_field => words(message, help),
         _ => words(message, ESCAPE),
     }

@@ -105,7 +105,7 @@ struct ProblemReporter<'p, 'f, 's> {
 
 impl ProblemReporter<'_, '_, '_> {
     /// Reports a fixed message if `refusal` is the running rule.
-    fn emit(&mut self, refusal: &Rule, message: &str, help: &str) {
+    fn emit(&mut self, refusal: &Rule, message: &str, help: impl Into<Help>) {
         self.emit_with(refusal, |_| words(message, help));
     }
 

@@ -8,6 +8,7 @@ use swarm_plan_core::value::client::ClientEvidence;
 
 use crate::models::message_format::backticked;
 use crate::rules::framework::edit::{Patch, YamlCursor};
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::{FindingWording, merge_keys, words};
 
@@ -27,14 +28,13 @@ pub(super) fn duplicate_key(
     let key = backticked(key);
     let removal = remove_redundant_entry(first, again, context)
         .map(|(patch, which)| (patch, format!("remove the {which} {key}")));
-    let help = if let Some((_, title)) = &removal {
-        title.clone()
+    let help: Help = if let Some((_, title)) = &removal {
+        title.clone().into()
     } else if may_be_section {
-        format!(
-            "if it is the top-level {key}, remove its indentation\nor merge both into one {key}"
-        )
+        Help::from(format!("if it is the top-level {key}, remove its indentation"))
+            .or(format!("merge both into one {key}"))
     } else {
-        format!("merge both into one {key}")
+        format!("merge both into one {key}").into()
     };
     let words = words(format!("key {key} is defined twice"), help)
         .related(first, "first defined here")

@@ -10,6 +10,7 @@ use crate::models::message_format::{
     backticked, backticked_sorted_list, did_you_mean, spelling_fix_title,
 };
 use crate::rules::framework::edit::{Patch, YamlCursor};
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::near;
 use crate::rules::refusals::table;
@@ -120,8 +121,8 @@ fn written<'a>(span: Span, context: &RuleContext<'a>) -> &'a str {
 fn name(key: &str, names: Names) -> FindingWording {
     let help = match names {
         Names::Object if key.contains('$') => {
-            "use a fixed key, because Docker does not replace variables in keys\n\
-             move the variable to the `name` of the network, volume, config or secret"
+            "use a fixed key, because Docker does not replace variables in keys; \
+            move the variable to the `name` of the network, volume, config or secret"
         }
         Names::Object if key.ends_with(':') => "remove the second colon",
         Names::Object => "use letters, digits, `.`, `_` and `-`",
@@ -272,13 +273,13 @@ fn describe_wrong_type(
 
     let wants_number = expected.iter().copied().all(types::is_number);
     let help = if actual_type == Type::Text && text.contains("${") && wants_number {
-        "write the number itself; Docker does not convert a variable here".to_owned()
+        "write the number itself; Docker does not convert a variable here".into()
     } else if actual_type == Type::Text && text.contains('$') && expected == [Type::Bool] {
-        "write `true` or `false` itself; Docker does not convert a variable here".to_owned()
+        "write `true` or `false` itself; Docker does not convert a variable here".into()
     } else if matches!(specification::last_key(&violation.path), Some("target" | "published"))
         && ports::is_range(written(span, context))
     {
-        ports::range_help(span, context)
+        ports::range_help(span, context).into()
     } else {
         help(violation, expected, actual_type, written(span, context))
     };
@@ -331,32 +332,33 @@ fn with_space(line: &str, is_list: bool) -> Option<String> {
 }
 
 /// Says how to rewrite `text`, which has the type `found`, as one of the `expected` types.
-fn help(violation: &Violation, expected: &[Type], found: Type, text: &str) -> String {
+fn help(violation: &Violation, expected: &[Type], found: Type, text: &str) -> Help {
     let wants_text = expected.contains(&Type::Text);
     let wants_number = expected.iter().copied().all(types::is_number);
     let key = specification::last_key(&violation.path);
 
     match found {
         Type::Mapping if wants_text && key == Some("constraints") => {
-            "write the constraint with `==` or `!=`, such as `node.role == manager`".to_owned()
+            "write the constraint with `==` or `!=`, such as `node.role == manager`".into()
         }
         Type::Mapping if wants_text && matches!(key, Some("labels" | "environment")) => {
             "write an item of this list as `NAME=VALUE`, in quotes if it has a colon and a space"
-                .to_owned()
+                .into()
         }
-        Type::Number | Type::Integer if wants_text => "put the value in quotes".to_owned(),
+        Type::Number | Type::Integer if wants_text => "put the value in quotes".into(),
         Type::Text if wants_number && text.parse::<f64>().is_ok() => {
-            "write the number without quotes".to_owned()
+            "write the number without quotes".into()
         }
         Type::Text if expected == [Type::Bool] => {
-            "write `true` or `false` without quotes; `yes` and `on` are strings".to_owned()
+            "write `true` or `false` without quotes; `yes` and `on` are strings".into()
         }
         Type::Null => match key {
             Some(key) => {
-                format!("write a value after {}\nor remove the key", backticked(&format!("{key}:")))
+                Help::from(format!("write a value after {}", backticked(&format!("{key}:"))))
+                    .or("remove the key")
             }
-            None => "write a value".to_owned(),
+            None => "write a value".into(),
         },
-        _ => format!("write {}", types::listed(expected)),
+        _ => format!("write {}", types::listed(expected)).into(),
     }
 }

@@ -8,6 +8,7 @@ use crate::models::message_format::{
     backticked, backticked_sorted_list, did_you_mean_help, spelling_fix_title,
 };
 use crate::rules::framework::edit::{Patch, YamlCursor};
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::expected::{ANY, has_mostly_keys_of, resembles};
 use crate::rules::refusals::meant_key::{KeyHome, nearest, similar};
@@ -52,14 +53,14 @@ pub(super) fn describe(
             }
             _ => None,
         };
-        let choices: Vec<_> = homes.iter().map(|home| move_to(home, key, site)).collect();
-        return words(message, choices.join("\nor ")).fix(fix);
+        let choices = homes.iter().map(|home| move_to(home, key, site));
+        return words(message, choices.fold(Help::default(), Help::or)).fix(fix);
     }
 
     let help = similar(key, record)
         .map(|it| did_you_mean_help(it).into())
         .or_else(|| help_from_appearance(key, record, violation, site.as_ref()?))
-        .unwrap_or_else(|| without_guess(key, record));
+        .map_or_else(|| without_guess(key, record), |it: String| it.into());
     words(message, help)
 }
 
@@ -151,19 +152,18 @@ fn at_top_level(key: &str, site: &YamlCursor) -> Option<String> {
 }
 
 /// Returns advice for a key that resembles no valid one.
-fn without_guess(key: &str, record: &Record) -> String {
+fn without_guess(key: &str, record: &Record) -> Help {
     let name = backticked(key);
     let valid: Vec<_> = record.known(NEWEST).map(|it| it.name).collect();
 
     if valid.len() <= LISTED {
-        format!(
-            "use a key that Docker accepts here: {}\nor remove {name}",
-            backticked_sorted_list(valid)
-        )
+        Help::from(format!("use a key that Docker accepts here: {}", backticked_sorted_list(valid)))
+            .or(format!("remove {name}"))
     } else if record.is_extension("x-", NEWEST) {
-        format!("rename {name} to {} to keep it as a note\nor remove {name}", extension(key))
+        Help::from(format!("rename {name} to {} to keep it as a note", extension(key)))
+            .or(format!("remove {name}"))
     } else {
-        format!("remove {name}")
+        format!("remove {name}").into()
     }
 }
 

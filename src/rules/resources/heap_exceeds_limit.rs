@@ -46,6 +46,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::execution;
 use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 /// Options that set the size of a heap or cache, each with its default unit in bytes.
@@ -119,13 +120,17 @@ fn report(at: &Text, size: Option<i64>, limit: &Spanned<i64>, context: &mut Rule
         .report(at, message)
         .note("When the container reaches the limit, the kernel kills the process.")
         .related(limit.span(), "the limit")
-        .help(format!(
-            "increase the memory limit to about {}\n\
-             or reduce {} to about {}",
-            format_memory(size.saturating_add(size / 2)),
-            setting(at),
-            format_memory(limit.value / 4 * 3)
-        ));
+        .help(
+            Help::from(format!(
+                "increase the memory limit to about {}",
+                format_memory(size.saturating_add(size / 2))
+            ))
+            .or(format!(
+                "reduce {} to about {}",
+                setting(at),
+                format_memory(limit.value / 4 * 3)
+            )),
+        );
 }
 
 /// Names the option in `text` that sets the size.

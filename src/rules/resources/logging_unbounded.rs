@@ -37,6 +37,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::message_format::backticked;
 use crate::models::services::service_report_location;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Absence, Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -64,8 +65,8 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
             backticked(&service.name.value)
         );
         context.report(at, message).help(
-            "add `logging: {options: {max-size: 10m}}`\n\
-             or set `log-opts` in `daemon.json` on each node",
+            Help::from("add `logging: {options: {max-size: 10m}}`")
+                .or("set `log-opts` in `daemon.json` on each node"),
         );
     }
 }

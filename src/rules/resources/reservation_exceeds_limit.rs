@@ -44,6 +44,7 @@ use swarm_plan_core::value::cpus;
 
 use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -98,8 +99,9 @@ fn check_cpus(service: &Named<Service>, context: &mut RuleContext) {
         .help(help(&reserved, &most));
 }
 
-fn help(reservation: &str, limit: &str) -> String {
-    format!("increase the limit to at least {reservation}\nor reserve {limit} or less")
+fn help(reservation: &str, limit: &str) -> Help {
+    Help::from(format!("increase the limit to at least {reservation}"))
+        .or(format!("reserve {limit} or less"))
 }
 
 fn waste_note(name: &str, excess: &str) -> String {

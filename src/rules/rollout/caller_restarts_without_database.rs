@@ -93,7 +93,7 @@ use crate::models::services::{
     start_first_setting, update_config_of,
 };
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::PartialRelease;
+use crate::rules::framework::finding::{Help, PartialRelease};
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
@@ -176,9 +176,9 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let finding = context.report(&caller.name, message);
         finding.service = Some(caller.name.value.clone());
         finding.help(match outage {
-            Outage::Deployed => format!("deploy {database} first\n{SEE_STEPS}"),
-            Outage::Starting => format!("wait until {database} has started"),
-            Outage::Lasting => format!("get {database} running first"),
+            Outage::Deployed => Help::from(format!("deploy {database} first")).then(SEE_STEPS),
+            Outage::Starting => format!("wait until {database} has started").into(),
+            Outage::Lasting => format!("get {database} running first").into(),
         });
         finding.partial_release = partial_release.flatten().filter(|it| it.is_possible());
 

@@ -54,6 +54,7 @@ use swarm_plan_core::plan::diff::Diff;
 
 use crate::models::message_format::backticked_sorted_list;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
@@ -99,6 +100,6 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         );
         let finding = context.report(&down[0].name, message);
         finding.service = Some(down[0].name.value.clone());
-        finding.help(format!("deploy them one by one\n{SEE_STEPS}"));
+        finding.help(Help::from("deploy them one by one").then(SEE_STEPS));
     }
 }

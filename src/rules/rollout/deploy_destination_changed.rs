@@ -46,6 +46,7 @@ use swarm_plan_core::plan::diff::Diff;
 use crate::models::message_format::{backticked, backticked_path};
 use crate::models::services::services_key_span;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
@@ -79,5 +80,5 @@ fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         .with_acceptance_keys([moved.new.as_deref().unwrap_or("default")])
         .report(span, message)
         .note("The services will keep running in the old swarm, and their data stays there.")
-        .help("copy the data to the new swarm first\nor keep the destination");
+        .help(Help::from("copy the data to the new swarm first").or("keep the destination"));
 }

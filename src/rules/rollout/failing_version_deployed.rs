@@ -222,7 +222,7 @@ fn check_previous_spec(
     let finding = context.draft().downgrade_to(Severity::Warning).report(span, message);
     finding.service.clone_from(&change.key);
     finding.notes.extend(prospect.map(|it| it.note));
-    finding.help(format!("{}\n{IF_FIXED}", help(target.other_image())));
+    finding.help(format!("{}; {IF_FIXED}", help(target.other_image())));
     finding.partial_release = partial_release;
 }
 

@@ -46,6 +46,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::{backticked_name, may_be_job, service_report_location};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -81,10 +82,11 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     // During a `start_period`, Docker checks at `start_interval` instead of `interval`.
     let (wait, written, help) = if check.start_period > 0 {
         let written = in_file.and_then(|it| it.start_interval.as_ref());
-        (check.start_interval, written, "use a shorter `start_interval`, such as `5s`")
+        (check.start_interval, written, "use a shorter `start_interval`, such as `5s`".into())
     } else {
         let written = in_file.and_then(|it| it.interval.as_ref());
-        let help = "add `start_period: 2m` to `healthcheck`\nor set a shorter `interval`";
+        let help =
+            Help::from("add `start_period: 2m` to `healthcheck`").or("set a shorter `interval`");
         (check.interval, written, help)
     };
     if wait <= MAX_WAIT {

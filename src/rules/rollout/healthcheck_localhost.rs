@@ -141,7 +141,7 @@ fn check_next_server(command: &HealthCommand, assumption: Assumption, context: &
     }
 
     let may_use_ipv6 = matches!(host, "localhost" | "[::1]");
-    let second_step = if may_use_ipv6 { "\nuse `127.0.0.1` in the health check" } else { "" };
+    let second_step = if may_use_ipv6 { "; use `127.0.0.1` in the health check" } else { "" };
     context
         .draft()
         .assuming(assumption)

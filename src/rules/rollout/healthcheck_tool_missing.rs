@@ -46,6 +46,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::message_format::backticked;
 use crate::models::services::{command_line, resolved_image_text, service_report_location};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::health::HealthCommand;
 
@@ -106,9 +107,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         context.report(command.place_of(program), message)
     };
     finding.help(if is_built {
-        "install it in the last stage of the Dockerfile\nor use a command that is in the image"
+        Help::from("install it in the last stage of the Dockerfile")
+            .or("use a command that is in the image")
     } else {
-        "use a command that is in the image, or a different image"
+        "use a command that is in the image, or a different image".into()
     });
 }
 

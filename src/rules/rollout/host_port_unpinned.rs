@@ -159,7 +159,7 @@ fn report(
     let mut help = "add a `node.hostname` constraint for the node that clients use".to_owned();
     if start_first_setting(service).is_some() {
         // On one node, the new task would wait forever for the old task's port.
-        help.push_str("\nalso use `order: stop-first`");
+        help.push_str("; also use `order: stop-first`");
     }
 
     let name = backticked_name(service);

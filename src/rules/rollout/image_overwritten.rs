@@ -64,6 +64,7 @@ use swarm_plan_core::plan::diff::{Change, Diff, ServiceNote};
 use crate::models::manual_change::{IMAGE_PATH, is_same_image, overwritten, without_digest};
 use crate::models::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
@@ -100,7 +101,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             overwritten(change, diff, &facts.histories).iter().any(|it| it.path == IMAGE_PATH);
 
         let name = backticked(&change.name);
-        let (message, help) = if undoes_manual_change {
+        let (message, help): (_, Help) = if undoes_manual_change {
             (
                 format!(
                     "this deploy will overwrite a manual change: {name} runs {}",
@@ -109,14 +110,15 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
                 format!(
                     "write {} to keep it",
                     backticked_snippet(&format!("image: {running_image}"))
-                ),
+                )
+                .into(),
             )
         } else if change.service_notes.contains(&ServiceNote::WithoutDigest)
             && !is_missing_release(change, running_image, deployment)
         {
             (
                 format!("{name} will restart, and will no longer be pinned to a digest"),
-                "let the deploy look the image up\nor use `--resolve-image changed`".to_owned(),
+                Help::from("let the deploy look the image up").or("use `--resolve-image changed`"),
             )
         } else {
             continue;

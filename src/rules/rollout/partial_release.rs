@@ -11,7 +11,7 @@ use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::deploy_tools::{DeployFlags, ResolveImage};
 use crate::models::message_format::{backticked, backticked_sorted_list};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, JudgedFinding, PartialRelease};
+use crate::rules::framework::finding::{Finding, Help, JudgedFinding, PartialRelease};
 use crate::rules::framework::rule::{FailureScope, RuleContext};
 use crate::rules::rollout::prospect::down_callee;
 
@@ -56,7 +56,7 @@ impl PartialRelease {
     }
 
     /// Returns the line of help that pipes `swarm-plan config --only` into the deploy.
-    fn help(&self, stack: &Stack) -> String {
+    fn help(&self, stack: &Stack) -> Help {
         let print = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "config")
             .option("--only", &self.keys.join(","))
             .with_stack(&self.stack_name);
@@ -70,10 +70,8 @@ impl PartialRelease {
         } else {
             format!("export {} and ", backticked_sorted_list(variable_names))
         };
-        format!(
-            "to release only the other services, {export}run `{print} | {watch} -- {}`",
-            self.deploy
-        )
+        Help::from(format!("{export}run `{print} | {watch} -- {}`", self.deploy))
+            .provided("you want to release only the other services")
     }
 
     /// Adds the command to the help of a finding, without the `faulty` services, or says why there is none.
@@ -83,8 +81,8 @@ impl PartialRelease {
         }
 
         if self.is_possible() {
-            let help = finding.help.take().map(|it| it + "\n").unwrap_or_default();
-            finding.help(help + &self.help(stack));
+            let release = self.help(stack);
+            finding.extend_help(|it| it.or(release.clone()));
         } else if let Some(reason) = self.obstacle {
             finding.essential_note(format!(
                 "The other changes cannot be released on their own, because {reason}."

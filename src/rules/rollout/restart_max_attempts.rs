@@ -50,7 +50,7 @@ use crate::models::message_format::backticked;
 use crate::models::services::may_be_job;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Help};
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::lifetime;
 
@@ -119,9 +119,10 @@ fn report<'f>(
     let finding = context.draft().mild_unless_added_if(is_mild).report(attempts, message);
     finding.service = Some(service.name.value.clone());
     finding.fix(Patch::risky(patch, "count only the restarts of the last 2m"));
-    finding.help(format!(
-        "remove `{key_to_remove}`\nor add `window: 2m` to count only recent restarts"
-    ));
+    finding.help(
+        Help::from(format!("remove `{key_to_remove}`"))
+            .or("add `window: 2m` to count only recent restarts"),
+    );
     finding.note(if service.is_global() {
         "Swarm counts all restarts since the service was last changed."
     } else {

@@ -143,7 +143,7 @@ fn check_tasks(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleConte
         finding.help(
             SuggestedAction::Restart(Workload::of(service, deployment.stack)).help_with_caveats(
                 format!(
-                    "{USE_ANY}\nrun `{}` to start it again",
+                    "{USE_ANY}; run `{}` to start it again",
                     SuggestedCommand::restart_service(&swarm, &change.name)
                 ),
             ),

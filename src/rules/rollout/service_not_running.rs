@@ -162,7 +162,7 @@ fn trouble_of_new_tasks(change: &Change, context: &RuleContext) -> Option<Troubl
     }
 
     let undone_by_hand = |message| {
-        let help = format!("deploy a fix, or the version that is running now\n{IF_FIXED}");
+        let help = format!("deploy a fix, or the version that is running now; {IF_FIXED}");
         Some(Trouble { message, help, is_retried: false })
     };
     let message = match change.retry()? {
@@ -183,7 +183,7 @@ fn trouble_of_new_tasks(change: &Change, context: &RuleContext) -> Option<Troubl
     // `watch` only explains the current version, and this one may have been replaced.
     let tasks = SuggestedCommand::docker(&context.swarm_selection(), "service ps --no-trunc")
         .argument(&change.name);
-    let help = format!("run `{tasks}` to see why\n{IF_FIXED}");
+    let help = format!("run `{tasks}` to see why; {IF_FIXED}");
     Some(Trouble { message, help, is_retried: true })
 }
 

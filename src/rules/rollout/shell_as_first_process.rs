@@ -38,6 +38,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::execution::{ShellScript, commands, shell_script};
 use crate::models::services::may_be_job;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -60,6 +61,6 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     if !is_replaced && !is_true(&service.init) && !may_be_job(service) {
         context
             .report(script.place, "the shell might not forward the stop signal to the application")
-            .help("write `exec` before the command\nor add `init: true`");
+            .help(Help::from("write `exec` before the command").or("add `init: true`"));
     }
 }

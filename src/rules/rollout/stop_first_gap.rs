@@ -40,6 +40,7 @@ use crate::models::services::{
     host_port, known_replica_count, may_start_first, recognized_image, service_report_location,
 };
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Absence, Check, Group, Preset, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -64,7 +65,8 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
             backticked(&service.name.value)
         );
         context.report(service_report_location(service), message).help(
-            "set `order: start-first` in `update_config` and `rollback_config`\nor run 2 replicas",
+            Help::from("set `order: start-first` in `update_config` and `rollback_config`")
+                .or("run 2 replicas"),
         );
     }
 }

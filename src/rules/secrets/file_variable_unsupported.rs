@@ -54,7 +54,7 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
-use crate::rules::secrets::variable_help::secret_steps;
+use crate::rules::secrets::variable_help::rename_to_file_variable;
 use crate::rules::shared::built::unmodified_image_assumption;
 use crate::rules::shared::fixes::rename_variable;
 use crate::rules::shared::start::lacks_shell;
@@ -141,12 +141,7 @@ fn report(
             (format!("replace the variable with {}", backticked_snippet(&setting)).into(), None)
         }
         FileSupport::Reads(reader) => (
-            format!(
-                "rename the variable to {}{}",
-                backticked(&reader.variable),
-                secret_steps(&reader)
-            )
-            .into(),
+            rename_to_file_variable(&reader),
             rename_variable(context, service, name, &reader.variable)
                 .filter(|_| reader.takes_plain_secret()),
         ),

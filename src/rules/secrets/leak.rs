@@ -5,14 +5,19 @@ use swarm_plan_core::stack::exposure::{Exposure, Section};
 use swarm_plan_core::stack::{Stack, VariableUse};
 
 use crate::models::message_format::backticked;
+use crate::models::message_format::backticked_snippet;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Help};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::secrets::rotation::with_rotation;
 
-/// The first step of moving a value into a secret.
-pub(super) const CREATE_SECRET: &str = "create a Docker secret, and list it under `secrets`";
+/// Returns a help that moves a value into the Docker secret with this `name`. The `steps` follow its creation.
+pub(super) fn use_secret(name: &str, steps: impl IntoIterator<Item = String>) -> Help {
+    let create =
+        format!("create the secret {}, and list it under `secrets`", backticked_snippet(name));
+    Help::in_steps("use a Docker secret", [create].into_iter().chain(steps))
+}
 
 /// How SOPS starts an encrypted value.
 const SOPS_VALUE: &str = "ENC[AES256_GCM,";

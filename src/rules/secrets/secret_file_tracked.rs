@@ -81,16 +81,19 @@ fn check(stack: &Stack, context: &mut RuleContext) {
                 "anyone who has the Git repository can read the secret {}",
                 backticked(&secret.name.value)
             );
-            let help = format!(
-                "create a secret with a new value and a new name\n\
-                 declare it with that `name` and `external: true` instead of `file`\n\
-                 run {}",
-                backticked_snippet(&format!("git rm --cached {}", argument(&path)))
+            let untrack = backticked_snippet(&format!("git rm --cached {}", argument(&path)));
+            let help = Help::in_steps(
+                "replace it with an external secret",
+                [
+                    "create a secret with a new value and a new name",
+                    "declare it with that `name` and `external: true` instead of `file`",
+                    &format!("run {untrack}"),
+                ],
             );
             context
                 .report(file, message)
                 .note("The history of the repository keeps the old secret.")
-                .help(Help::from(help).with_caveat(ANY_SECRET));
+                .help(help.with_caveat(ANY_SECRET));
         }
     }
 }

@@ -51,6 +51,7 @@ use crate::models::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
+use crate::rules::secrets::leak::use_secret;
 use crate::rules::secrets::variable_help::{other_reader, read_by_application, secret_steps};
 
 pub(crate) const RULE: Rule = Rule {
@@ -97,12 +98,9 @@ fn help(service: &Service, name: &str) -> Help {
     };
 
     let value = reader.reference(&name.to_lowercase());
-    format!(
-        "create a Docker secret, and replace the variable with {}{}",
-        backticked_snippet(&format!("{}: {value}", reader.variable)),
-        secret_steps(&reader)
-    )
-    .into()
+    let setting = backticked_snippet(&format!("{}: {value}", reader.variable));
+    let replace = format!("replace the variable with {setting}");
+    use_secret(&name.to_lowercase(), secret_steps(&reader).into_iter().chain([replace]))
 }
 
 /// Whether the deploy puts a credential into a variable, as all of its value or as the password of a URL.

@@ -43,8 +43,9 @@ use swarm_plan_core::stack::exposure::{Exposure, Section};
 use swarm_plan_core::stack::model::text;
 
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
-use crate::rules::secrets::leak::{CREATE_SECRET, report};
+use crate::rules::secrets::leak::{report, use_secret};
 use crate::rules::shared::start::{image_entrypoint, lacks_shell};
 
 pub(crate) const RULE: Rule = Rule {
@@ -67,16 +68,18 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
 }
 
 /// Returns the help that lets a shell read the secret. The shell has to call the entrypoint that it replaces.
-fn help(exposure: &Exposure, stack: &Stack) -> String {
+fn help(exposure: &Exposure, stack: &Stack) -> Help {
     let service = exposure.service.as_ref().and_then(|it| stack.service(it));
     if let Some(service) = service.filter(|it| lacks_shell(it)) {
         let example = match file_variables(text(service.image.as_ref()))[..] {
             [(_, only)] => format!(", such as `{only}`"),
             _ => String::new(),
         };
-        return format!(
-            "{CREATE_SECRET}\n\
-             pass its path to an option or a variable that takes a file{example}; the image has no shell"
+        return use_secret(
+            "NAME",
+            [format!(
+                "pass its path to an option or a variable that takes a file{example}; the image has no shell"
+            )],
         );
     }
 
@@ -88,9 +91,14 @@ fn help(exposure: &Exposure, stack: &Stack) -> String {
             " if the image has a shell; `docker image inspect` shows the entrypoint",
         ),
     };
-    format!(
-        "{CREATE_SECRET}\n\
-         replace `command` with `entrypoint: [sh, -c, 'exec {entrypoint} COMMAND']`{lookup}\n\
-         in that command, write `\"$$(cat /run/secrets/NAME)\"` for the secret"
+    let replace = format!(
+        "replace `command` with `entrypoint: [sh, -c, 'exec {entrypoint} COMMAND']`{lookup}"
+    );
+    use_secret(
+        "NAME",
+        [
+            replace,
+            "in that command, write `\"$$(cat /run/secrets/NAME)\"` for the secret".to_owned(),
+        ],
     )
 }

@@ -65,7 +65,7 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     if exposure.section != Section::Config {
         return;
     }
-    let help = "replace the config with an external Docker secret that has its absolute path as `target`\n\
-         keep its file out of Git, unless it is encrypted";
+    let help = "replace the config with an external Docker secret that has its absolute path as `target`; \
+            keep its file out of Git, unless it is encrypted";
     report(exposure, stack, help, context);
 }

@@ -51,6 +51,7 @@ use swarm_plan_core::stack::model::Text;
 
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::report;
 
@@ -74,10 +75,13 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
         |options: &[Named<Text>]| options.iter().any(|it| it.value.span().contains(exposure.span));
     let mut of_volumes = stack.volumes.iter().filter_map(|it| it.driver_opts.as_deref());
     let help = match of_volumes.find(|it| has_secret(it)) {
-        Some(options) if options.iter().any(|it| it.value.value == "cifs") => SuggestedAction::EditVolume.help_with_caveats(
-            "mount the share on each node (see `swarm-plan rules secret-in-driver-option`)",
-        ),
-        _ => "use a variable to keep the secret out of the repository\nor configure the driver on each node".into(),
+        Some(options) if options.iter().any(|it| it.value.value == "cifs") => {
+            SuggestedAction::EditVolume.help_with_caveats(
+                "mount the share on each node (see `swarm-plan rules secret-in-driver-option`)",
+            )
+        }
+        _ => Help::from("use a variable to keep the secret out of the repository")
+            .or("configure the driver on each node"),
     };
     report(exposure, stack, help, context);
 }

@@ -40,7 +40,7 @@ use swarm_plan_core::stack::exposure::{Exposure, Section};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
-use crate::rules::secrets::leak::{CREATE_SECRET, report};
+use crate::rules::secrets::leak::{report, use_secret};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-in-healthcheck",
@@ -57,7 +57,9 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     if exposure.section != Section::Healthcheck {
         return;
     }
-    let help =
-        format!("{CREATE_SECRET}\nwrite `$$(cat /run/secrets/NAME)` for it, in a `CMD-SHELL` test");
-    report(exposure, stack, &help, context);
+    let help = use_secret(
+        "NAME",
+        ["write `$$(cat /run/secrets/NAME)` for it, in a `CMD-SHELL` test".to_owned()],
+    );
+    report(exposure, stack, help, context);
 }

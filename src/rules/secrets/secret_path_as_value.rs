@@ -64,7 +64,7 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
-use crate::rules::secrets::variable_help::secret_steps;
+use crate::rules::secrets::variable_help::{rename_to_file_variable, with_secret_steps};
 use crate::rules::shared::built::{is_built, unmodified_image_assumption};
 use crate::rules::shared::fixes::rename_variable;
 
@@ -116,18 +116,11 @@ fn report_known_image(
         format!("{} is set to a path, and {product} uses the path as the {what}", backticked(name));
     let (help, patch) = if reader.variable == name {
         let secret = value.rsplit('/').next().unwrap_or_default();
-        (format!("write the path as {}", backticked(&reader.reference(secret))), None)
+        (format!("write the path as {}", backticked(&reader.reference(secret))).into(), None)
     } else {
         let patch = rename_variable(context, service, name, &reader.variable)
             .filter(|_| reader.takes_plain_secret());
-        (
-            format!(
-                "rename the variable to {}{}",
-                backticked(&reader.variable),
-                secret_steps(reader)
-            ),
-            patch,
-        )
+        (rename_to_file_variable(reader), patch)
     };
 
     context
@@ -146,15 +139,15 @@ fn report_other_image(
     doubt: Assumption,
     context: &mut RuleContext,
 ) {
-    let steps = reader.map(secret_steps).unwrap_or_default();
     let file = backticked(&reader.map_or_else(|| format!("{name}_FILE"), |it| it.variable.clone()));
     let what = kind_of_value(name);
     let message =
         format!("{} is set to a path, which most applications use as the {what}", backticked(name));
 
-    context.draft().assuming(doubt).report(value, message).help(format!(
-        "use {file} if the image supports it{steps}\nor read the file in an entrypoint script"
-    ));
+    context.draft().assuming(doubt).report(value, message).help(
+        with_secret_steps(format!("use {file} if the image supports it"), reader)
+            .or("read the file in an entrypoint script"),
+    );
 }
 
 fn kind_of_value(name: &str) -> &'static str {

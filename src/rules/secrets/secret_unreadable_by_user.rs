@@ -50,7 +50,7 @@ use crate::models::message_format::backticked;
 use crate::models::services::backticked_name;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Help};
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::variable_help::access_keys;
 
@@ -185,10 +185,10 @@ fn report<'f>(
     let source = backticked(text(file.source.as_ref()));
     let owner = id_or_root(file.uid.as_ref());
 
-    let help = if user.is_number {
-        format!("add `uid: \"{name}\"`\nor use a mode such as `0444`")
+    let help: Help = if user.is_number {
+        Help::from(format!("add `uid: \"{name}\"`")).or("use a mode such as `0444`")
     } else {
-        "add `uid` with the number of this user\nor use a mode such as `0444`".to_owned()
+        Help::from("add `uid` with the number of this user").or("use a mode such as `0444`")
     };
     // `uid` only takes a number, and owning the file only helps if the mode lets the owner read.
     let patch = if user.is_number && file.uid.is_none() && mode.value & OWNER_READS != 0 {

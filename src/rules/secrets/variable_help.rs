@@ -11,7 +11,7 @@ use crate::models::message_format::{backticked, backticked_snippet};
 use crate::models::services::command_line;
 use crate::rules::framework::finding::{CostRole, Help};
 use crate::rules::framework::rule::RuleContext;
-use crate::rules::secrets::leak::CREATE_SECRET;
+use crate::rules::secrets::leak::use_secret;
 use crate::rules::secrets::variable_names::variable_for;
 use crate::rules::shared::start::{lacks_shell, start_in_script};
 
@@ -33,9 +33,7 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
     let reader = service.and_then(|it| other_reader(it, name));
     let sharing = is_shared(exposure, stack)
         .then_some("give the secret to each service that shares this line");
-    let with_steps = |help: Help| {
-        reader.into_iter().chain(sharing).fold(help, |it, step| it.with_cost(CostRole::Step, step))
-    };
+    let with_steps = |help: Help| help.and_maybe(reader).and_maybe(sharing);
 
     let secret = name.to_lowercase();
     match service.map(|it| (it, file_support(it, name))) {
@@ -50,7 +48,7 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
                 secret_path(&secret),
                 backticked(&file),
             );
-            with_steps(create(&secret).with_cost(CostRole::Step, &step)).or(as_variable())
+            with_steps(use_secret(&secret, [step])).or(as_variable())
         }
         Some((service, FileSupport::Lacks { since, .. })) => {
             let upgrade = since.map(|it| {
@@ -71,16 +69,7 @@ pub(super) fn read_by_application(secret: &str) -> Help {
         "make the application read {} (see `swarm-plan rules secret-in-environment`)",
         secret_path(secret)
     );
-    create(secret).with_cost(CostRole::Step, &step)
-}
-
-/// Returns the start of a help that moves a value into the secret with this name.
-fn create(secret: &str) -> Help {
-    format!(
-        "use a Docker secret: create {}, and list it under `secrets`",
-        backticked_snippet(secret)
-    )
-    .into()
+    use_secret(secret, [step])
 }
 
 fn secret_path(secret: &str) -> String {
@@ -93,7 +82,8 @@ fn name_the_file(service: Option<&Named<Service>>, name: &str) -> Help {
     let value = backticked_snippet(&secret_reference(image, name, "NAME"));
     let reader = service.and_then(|it| file_reader(it, name));
     let steps = reader.as_ref().map(secret_steps).unwrap_or_default();
-    format!("{CREATE_SECRET}{steps}\nset {} to {value}; it takes a file", backticked(name)).into()
+    let set = format!("set {} to {value}; it takes a file", backticked(name));
+    use_secret("NAME", steps.into_iter().chain([set]))
 }
 
 /// Returns what stands between the name and the value: `=` in lists and env files, and `: ` in mappings.
@@ -106,8 +96,8 @@ fn separator(exposure: &Exposure, name: &str, context: &RuleContext) -> &'static
 fn use_file_variable(reader: &FileReader, name: &str, separator: &str) -> Help {
     let value = reader.reference(&name.to_lowercase());
     let setting = backticked_snippet(&format!("{}{separator}{value}", reader.variable));
-    format!("{CREATE_SECRET}{}\nreplace {} with {setting}", secret_steps(reader), backticked(name))
-        .into()
+    let replace = format!("replace {} with {setting}", backticked(name));
+    use_secret(&name.to_lowercase(), secret_steps(reader).into_iter().chain([replace]))
 }
 
 /// Says how to give a secret to an image that has no `_FILE` variable for `name`.
@@ -135,16 +125,30 @@ fn without_file_variable(service: &Service, name: &str) -> Help {
         "replace {variable} with `entrypoint: [sh, -c, 'export {name}=\"$$(cat /run/secrets/{secret})\"; \
          exec {start}', sh]`; {image} cannot read a file{hint}"
     );
-    create(&secret).with_cost(CostRole::Step, &step)
+    use_secret(&secret, [step])
 }
 
-/// Returns further lines for a help, if a secret with the plain value and the default mode is not enough.
-pub(super) fn secret_steps(reader: &FileReader) -> String {
-    let format = reader.format.map(|it| format!("\nwrite the secret as {it}"));
+/// Returns further steps for a help, if a secret with the plain value and the default mode is not enough.
+pub(super) fn secret_steps(reader: &FileReader) -> Vec<String> {
+    let format = reader.format.map(|it| format!("write the secret as {it}"));
     let access = access_keys(reader).map(|it| {
-        format!("\ngive the secret {it} in the service's `secrets`, or the container will exit")
+        format!("give the secret {it} in the service's `secrets`, or the container will exit")
     });
     format.into_iter().chain(access).collect()
+}
+
+/// Returns a help that renames a variable to the one that a `reader` takes.
+pub(super) fn rename_to_file_variable(reader: &FileReader) -> Help {
+    with_secret_steps(
+        format!("rename the variable to {}", backticked(&reader.variable)),
+        Some(reader),
+    )
+}
+
+/// Returns a help with an `action`, and then the [`secret_steps`] of a `reader`.
+pub(super) fn with_secret_steps(action: String, reader: Option<&FileReader>) -> Help {
+    let steps = reader.into_iter().flat_map(secret_steps);
+    steps.fold(action.into(), |help: Help, step| help.and_maybe(Some(step)))
 }
 
 /// Returns the keys that the secret of a service needs, such as `mode: 0400`, if the default ones won't do.

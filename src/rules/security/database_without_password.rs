@@ -59,6 +59,7 @@ use crate::models::services::{
 };
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::built::unmodified_image_assumption;
 
@@ -107,7 +108,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     {
         let help = SuggestedAction::ClosePort(port, context)
             .help_with_caveats("remove the port")
-            .or(SuggestedAction::RequireLogin.help_with_caveats(&advice));
+            .or(SuggestedAction::RequireLogin.help_with_caveats(advice.clone()));
         let message = format!(
             "anyone who can reach a node can read and delete the data of {}",
             known.product.speaks
@@ -138,7 +139,7 @@ fn is_in_protected_mode(service: &Service, known: &RecognizedImage) -> bool {
 }
 
 /// Says how to give a database a password. Redis ignores variables such as `REDIS_PASSWORD`, which people try first.
-fn password_advice(service: &Service, known: &RecognizedImage, context: &RuleContext) -> String {
+fn password_advice(service: &Service, known: &RecognizedImage, context: &RuleContext) -> Help {
     let with_option = |server: &str| {
         // Without an option such as `--appendonly yes`, Redis would start without its data.
         let (options, reminder) = match plain_options(service, context) {
@@ -146,19 +147,24 @@ fn password_advice(service: &Service, known: &RecognizedImage, context: &RuleCon
             None => (vec!["OPTIONS"], ", with your current options in place of `OPTIONS`"),
         };
         let start = [&[server], options.as_slice()].concat().join(" ");
-        format!(
-            "read a password from a Docker secret with `command: sh -c 'exec docker-entrypoint.sh {start} \
+        let read = format!(
+            "read that secret with `command: sh -c 'exec docker-entrypoint.sh {start} \
              --requirepass \"$$(cat /run/secrets/NAME)\"'`{reminder}"
-        )
+        );
+        vec!["create a Docker secret for it, and list it under `secrets`".to_owned(), read]
     };
-    match (known.name(), known.program().origin()) {
+    let steps = match (known.name(), known.program().origin()) {
         ("redis", _) => with_option("redis-server"),
         ("valkey/valkey", _) => with_option("valkey-server"),
         (_, "redis") => {
-            "set `requirepass` in a configuration file that you mount as a Docker secret".to_owned()
+            vec![
+                "set `requirepass` in a configuration file that you mount as a Docker secret"
+                    .to_owned(),
+            ]
         }
-        _ => "set a password from a Docker secret".to_owned(),
-    }
+        _ => vec!["set a password from a Docker secret".to_owned()],
+    };
+    Help::in_steps("require a password", steps)
 }
 
 /// Returns the options that a service gives to Redis, or `None` if they can't be copied into a shell command, because

@@ -91,18 +91,22 @@ const VARIABLES: &[(&str, &[&str], &str)] = &[
 const APIS: &[(&str, &[u32])] = &[("KONG_ADMIN_LISTEN", &[8001, 8444])];
 
 /// How to turn on a login, by one of the options or variables that the table of programs lists under `open`.
-const LOGINS: &[(&str, &str)] = &[
+const LOGINS: &[(&str, &[&str])] = &[
     (
         "DOZZLE_AUTH_",
-        "set `DOZZLE_AUTH_PROVIDER=simple`\n\
-         mount the output of Dozzle's `generate` command as a secret at `/data/users.yml`",
+        &[
+            "set `DOZZLE_AUTH_PROVIDER=simple`",
+            "mount the output of Dozzle's `generate` command as a secret at `/data/users.yml`",
+        ],
     ),
     (
         "REGISTRY_AUTH",
-        "set `REGISTRY_AUTH=htpasswd` and `REGISTRY_AUTH_HTPASSWD_REALM=registry`\n\
-         point `REGISTRY_AUTH_HTPASSWD_PATH` to a secret from `htpasswd -B`",
+        &[
+            "set `REGISTRY_AUTH=htpasswd` and `REGISTRY_AUTH_HTPASSWD_REALM=registry`",
+            "point `REGISTRY_AUTH_HTPASSWD_PATH` to a secret from `htpasswd -B`",
+        ],
     ),
-    ("web.config.file", "pass a file with `basic_auth_users` to `--web.config.file`"),
+    ("web.config.file", &["pass a file with `basic_auth_users` to `--web.config.file`"]),
 ];
 
 /// The port on which Traefik serves its dashboard without authentication.
@@ -249,35 +253,32 @@ fn check_options(service: &Named<Service>, stack: &Stack, context: &mut RuleCont
 /// Returns the steps that put the dashboard of Traefik behind a login.
 fn dashboard_help(service: &Named<Service>, stack: &Stack, context: &RuleContext) -> Help {
     let form = proxy_of(service, stack).map(|it| it.form).unwrap_or_default();
-    let mut help = format!(
-        "replace {} with {}\n",
+    let switch = format!(
+        "replace {} with {}",
         form.name("api.insecure"),
         form.option("api.dashboard", "true")
     );
     if let Some(router) = dashboard_router(service, stack) {
-        let help = Help::from(format!(
-            "{help}open the dashboard through the existing router {router}, which should require \
-             authentication"
-        ));
-        // Without the option, the dashboard is no longer on its port.
-        return match closing_help(service, TRAEFIK, context) {
-            Some(closing) => help.then(closing.to_string()),
-            None => help,
-        };
-    }
-    help.push_str(
-        "replace its port with a router to `api@internal`\n\
-         protect that router with `basicauth.usersfile`, whose file is a Docker secret",
-    );
-
-    // Traefik drops the labels of a service without a port, even if no router uses it.
-    if labels_of(service, stack).is_none_or(|it| it.balancers().next().is_none()) {
-        help.push_str(
-            "\nif the router is in labels, also add `traefik.enable=true` and \
-             `traefik.http.services.dashboard.loadbalancer.server.port=8080`",
+        let open = format!(
+            "open the dashboard through the existing router {router}, which should require authentication"
         );
+        // Without the option, the dashboard is no longer on its port.
+        let closing = closing_help(service, TRAEFIK, context).map(|it| it.to_string());
+        return Help::in_steps("serve the dashboard only through its router", [switch, open])
+            .and_maybe(closing);
     }
-    help.into()
+
+    let steps = [
+        &switch,
+        "replace its port with a router to `api@internal`",
+        "protect that router with `basicauth.usersfile`, whose file is a Docker secret",
+    ];
+    // Traefik drops the labels of a service without a port, even if no router uses it.
+    let lacks_port = labels_of(service, stack).is_none_or(|it| it.balancers().next().is_none());
+    Help::in_steps("serve the dashboard behind a login", steps).and_maybe(lacks_port.then_some(
+        "if the router is in labels, also add `traefik.enable=true` and \
+         `traefik.http.services.dashboard.loadbalancer.server.port=8080`",
+    ))
 }
 
 /// Returns the option to stop publishing a `port` of the container, with its costs.
@@ -376,13 +377,12 @@ fn check_published_page(service: &Named<Service>, stack: &Stack, context: &mut R
 fn login_help(service: &Service, image: &str) -> Option<Help> {
     let login = program_for_image(image)?.open.as_ref()?;
     let setting = login.variables.first().or(login.options.first())?;
-    let steps = match LOGINS.iter().find(|(known, _)| known == setting) {
-        Some((_, steps)) => (*steps).to_owned(),
-        None => format!("require authentication with its {} settings", backticked(setting)),
+    let help = match LOGINS.iter().find(|(known, _)| known == setting) {
+        Some((_, steps)) => Help::in_steps("turn on its login", steps.iter().copied()),
+        None => format!("require authentication with its {} settings", backticked(setting)).into(),
     };
 
-    let help =
-        Help::from(steps).with_cost(CostRole::Consequence, "all its clients then need credentials");
+    let help = help.with_cost(CostRole::Consequence, "all its clients then need credentials");
     Some(match default_arguments_step(service).filter(|_| login.variables.is_empty()) {
         Some(step) => help.with_cost(CostRole::Step, &step),
         None => help,

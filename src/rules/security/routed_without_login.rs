@@ -66,6 +66,7 @@ use crate::models::traefik::{
     ProxyView, TraefikDefinition, TraefikProtocol, TraefikSection, traefik_routing_table,
 };
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{
     Absence, Check, Group, Grouping, Rule, RuleContext, RuleImpact,
 };
@@ -155,13 +156,7 @@ fn check_router(
     let name = router.object.name();
     let label =
         format!("traefik.http.middlewares.{name}-login.basicauth.usersfile=/run/secrets/users");
-    finding.help(format!(
-        "give Traefik a file from `htpasswd` as the Docker secret `users`\n\
-         add the label {}\n\
-         add {} to the router's `middlewares`; clients of this route will then need credentials",
-        backticked_snippet(&label),
-        backticked(&format!("{name}-login"))
-    ));
+    finding.help(Help::in_steps("put a login in front of the route", ["give Traefik a file from `htpasswd` as the Docker secret `users`".to_owned(), format!("add the label {}", backticked_snippet(&label)), format!("add {} to the router's `middlewares`; clients of this route will then need credentials", backticked(&format!("{name}-login")))]));
     if !may_be_private(router, view) {
         finding.at_least(Severity::Warning);
     }

@@ -38,6 +38,7 @@ use crate::models::message_format::backticked;
 use crate::models::mounts::{host_path, is_read_only, is_writable, path_contains};
 use crate::models::services::backticked_name;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 /// The directories of a node's system.
@@ -108,8 +109,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
                 .report(source, message)
                 .note("An attacker in the container can get root access to the node.")
                 .help(
-                    "make the mount read-only\n\
-                     or mount only the files that the service has to write",
+                    Help::from("make the mount read-only")
+                        .or("mount only the files that the service has to write"),
                 );
         }
     }

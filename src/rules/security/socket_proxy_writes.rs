@@ -39,6 +39,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::resolved_image_text;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -63,9 +64,9 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         context
             .report(value, "with `POST` every service that reaches this proxy can change the swarm")
             .help(
-                "remove `POST` if its clients only read\n\
-                 otherwise keep all other services off its networks, and add `# swarm-plan: \
-                 ignore[socket-proxy-writes] REASON`",
+                Help::from("remove `POST` if its clients only read")
+                    .or("keep all other services off its networks, and add `# swarm-plan: \
+                 ignore[socket-proxy-writes] REASON`"),
             );
     }
 }

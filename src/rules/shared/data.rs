@@ -153,3 +153,10 @@ pub(crate) fn share(mount: &Mount) -> Option<(Option<&str>, &str)> {
     let server = options.get("o").and_then(|it| it.split(',').find(|it| it.starts_with("addr=")));
     Some((server, options.get("device")?))
 }
+
+/// Whether a volume `after` only adds the server to an NFS volume `before` that names none, so that no node could mount it.
+pub(crate) fn repairs_share(before: &Mount, after: &Mount) -> bool {
+    let Some((None, old_device)) = share(before) else { return false };
+    old_device.starts_with(':')
+        && share(after).is_some_and(|(_, device)| device.ends_with(old_device))
+}

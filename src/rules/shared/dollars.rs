@@ -50,8 +50,7 @@ impl PasswordHash {
     /// Returns advice that shows only the prefix, because the rest of the hash is secret.
     pub(crate) fn help(&self) -> String {
         let file = if self.is_of_traefik {
-            "use `basicauth.usersfile`, and give Traefik that file as a Docker secret\n\
-             until then, "
+            "use `basicauth.usersfile`, and give Traefik that file as a Docker secret; until then, "
         } else {
             ""
         };

@@ -51,6 +51,7 @@ use crate::models::message_format::backticked_path;
 use crate::models::mounts::{host_path, path_contains};
 use crate::models::services::{backticked_name, may_be_global};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{
     Absence, Check, Group, Grouping, Rule, RuleContext, RuleImpact,
 };
@@ -125,10 +126,15 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             .report_known_part(source, message)
             .note("Swarm does not create or copy it. Without it, the node will reject the task.")
             .note("If all nodes mount it, list it under `shared-paths` in `nodes.yml`.")
-            .help(format!(
-                "add a label to the nodes that have it\n\
-                 require that label with a constraint such as `node.labels.{} == true`",
-                service.name.value
+            .help(Help::in_steps(
+                "keep the service on the nodes that have the path",
+                [
+                    "add a label to the nodes that have it".to_owned(),
+                    format!(
+                        "require that label with a constraint such as `node.labels.{} == true`",
+                        service.name.value
+                    ),
+                ],
             ));
     }
 }

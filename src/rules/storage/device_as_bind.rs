@@ -69,10 +69,12 @@ const ALLOWED: &[&str] = &[
     "zero",
 ];
 
-/// The help for a service that needs an NVIDIA GPU.
-const RESERVE_GPU: &str = "in the node's `daemon.json`, set `default-runtime` to `nvidia`, and list the GPU under \
-     `node-generic-resources`\n\
-     replace the device with `generic_resources` under `deploy.resources.reservations`";
+/// The steps that give a service an NVIDIA GPU.
+const RESERVE_GPU: [&str; 2] = [
+    "in the node's `daemon.json`, set `default-runtime` to `nvidia`, and list the GPU under \
+     `node-generic-resources`",
+    "replace the device with `generic_resources` under `deploy.resources.reservations`",
+];
 
 pub(crate) const RULE: Rule = Rule {
     id: "device-as-bind",
@@ -104,7 +106,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
 pub(crate) fn help(path: &str) -> Help {
     let name = path.strip_prefix("/dev/").unwrap_or(path);
     if name.starts_with("nvidia") {
-        return RESERVE_GPU.into();
+        return Help::in_steps("reserve the GPU instead", RESERVE_GPU);
     }
 
     let is_serial = ["tty", "serial/"].iter().any(|it| name.starts_with(it));

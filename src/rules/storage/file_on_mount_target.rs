@@ -58,6 +58,7 @@ use crate::models::message_format::backticked_path;
 use crate::models::services::may_be_on_windows;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -137,6 +138,9 @@ fn check_read_only(service: &Named<Service>, stack: &Stack, context: &mut RuleCo
             .assuming(Assumption::Likely)
             .report(inner.place, format!("Docker cannot create {target} inside a read-only mount"))
             .related(outer.place.span, "the read-only mount, whose source lacks this path")
-            .help("create the path in the source of the outer mount\nor use another target");
+            .help(
+                Help::from("create the path in the source of the outer mount")
+                    .or("use another target"),
+            );
     }
 }

@@ -124,8 +124,11 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             let corrected = || corrected_variable(name, service, &known, change, old);
             let Some(span) = changed.or_else(corrected) else { continue };
             // The data still has the value from before the last deploy, unless that has moved it to a new place.
-            let is_source =
-                |path: &str| [&format!(".Env[{name}"), ".Secrets[", ".Mounts[", ".Env[PGDATA"].iter().any(|it| path.contains(it));
+            let is_source = |path: &str| {
+                [&format!(".Env[{name}"), ".Secrets[", ".Mounts[", ".Env[PGDATA"]
+                    .iter()
+                    .any(|it| path.contains(it))
+            };
             let revert = Revert::of(&service.name.value, diff, deployment.stack);
             if revert.is_some_and(|it| it.restores(is_source)) {
                 continue;

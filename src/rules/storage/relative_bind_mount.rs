@@ -176,7 +176,7 @@ fn help(service: &Service, mount: &Mount, moves: HoldsOnNodes, context: &RuleCon
     } else if may_be_global(service) {
         " that exists on every node"
     } else {
-        "\nadd a constraint for the nodes that have it"
+        "; add a constraint for the nodes that have it"
     };
     SuggestedAction::ReplaceMount.help_with_caveats(format!("use an absolute path{pin}"))
 }

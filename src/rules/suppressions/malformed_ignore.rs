@@ -34,6 +34,7 @@
 use crate::models::message_format::closest_spelling;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::framework::suppression::{Directive, Malformed};
 
@@ -49,17 +50,19 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(directive: &Directive, context: &mut RuleContext) {
     let Some(malformed) = directive.malformed else { return };
-    let (message, help) = match malformed {
+    let (message, help): (_, Help) = match malformed {
         Malformed::Verb => (
             "swarm-plan comments can only be `ignore[…]` or `ignore-file[…]`",
-            "write `# swarm-plan: ignore[RULE] REASON`",
+            "write `# swarm-plan: ignore[RULE] REASON`".into(),
         ),
-        Malformed::NoRules => {
-            ("the ignore comment does not name a rule", "write `# swarm-plan: ignore[RULE] REASON`")
-        }
+        Malformed::NoRules => (
+            "the ignore comment does not name a rule",
+            "write `# swarm-plan: ignore[RULE] REASON`".into(),
+        ),
         Malformed::NotAtTop => (
             "`ignore-file` has no effect below the first key",
-            "move the comment to the top of the file\nor use `ignore[…]` for the next block",
+            Help::from("move the comment to the top of the file")
+                .or("use `ignore[…]` for the next block"),
         ),
     };
     let patch = if malformed == Malformed::Verb { verb(directive, context) } else { None };

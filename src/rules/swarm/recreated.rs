@@ -82,7 +82,7 @@ fn explain(finding: &mut Finding, removal: &RefusedRemoval) {
         backticked_short_list(removal.users.iter().copied())
     ));
     finding.help(format!(
-        "create each version under a new name, instead of removing the {kind}\n\
-         set `name` to that name in the stack file"
+        "create each version under a new name, instead of removing the {kind}; \
+            set `name` to that name in the stack file"
     ));
 }

@@ -47,6 +47,7 @@ use swarm_plan_core::stack::{Stack, VariableUse};
 
 use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -74,10 +75,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     let Some(first) = lost.first() else { return check_written_file(stack, context) };
 
     let load = if stack.context.is_deployed_by_powershell { IN_POWERSHELL } else { IN_SHELL };
-    context.report(location(first), message(&lost)).help(format!(
-        "run `{load}` before the deploy\n\
-         pass `--env-file .env` to swarm-plan to check with these values"
-    ));
+    context.report(location(first), message(&lost)).help(format!("run `{load}` before the deploy; to check with these values, pass `--env-file .env` to swarm-plan"));
 }
 
 /// Reports the variables of a `.env` that is not in the repository, because the job of the deploy writes it.
@@ -100,10 +98,7 @@ fn check_written_file(stack: &Stack, context: &mut RuleContext) {
     context
         .report_known_part(location(first), message(&lost))
         .note(format!("An earlier command writes `.env`, but nothing loads it for the deploy at {deploy}."))
-        .help(format!(
-            "set the variables in the environment of the deploy command\n\
-             or quote the values in `.env`, and run `{IN_SHELL}` in its directory, in the shell that deploys"
-        ));
+        .help(Help::from("set the variables in the environment of the deploy command").or(format!("quote the values in `.env`, and run `{IN_SHELL}` in its directory, in the shell that deploys")));
 }
 
 /// Whether the stack itself has a use for `.env`: as an `env_file`, a mount, a config or a secret.

@@ -48,6 +48,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::message_format::backticked;
 use crate::rules::compose::quotes_in_value::{inside, is_for_shell};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -101,7 +102,9 @@ fn check_env_files(service: &Service, context: &mut RuleContext) {
                     value,
                     format!("Docker does not replace {} in {}", backticked(used), backticked(name)),
                 )
-                .help("write the value itself\nor set the variable under `environment`");
+                .help(
+                    Help::from("write the value itself").or("set the variable under `environment`"),
+                );
         } else if inside(&value.value).is_some_and(|it| !it.is_empty()) {
             context
                 .report(value, format!("the quotes are part of the value of {}", backticked(name)))

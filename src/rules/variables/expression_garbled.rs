@@ -42,6 +42,7 @@ use swarm_plan_core::value::interpolation::{ErrorKind, substitute};
 
 use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::texts::{self, KeyOrText};
 
@@ -91,7 +92,8 @@ fn check(stack: &Stack, context: &mut RuleContext) {
             backticked(&format!("{{{name}…}}"))
         );
         context.report(span, message).help(
-            "set the whole value before the deploy\nor write `$$` for a shell in the container",
+            Help::from("set the whole value before the deploy")
+                .or("write `$$` for a shell in the container"),
         );
     });
 }

@@ -88,7 +88,7 @@ fn check_variable(
         ));
     }
     finding.help(format!(
-        "move the expression to the deploy script, and export its result as {name}\nwrite only {} here",
+        "move the expression to the deploy script, and export its result as {name}; write only {} here",
         backticked(&format!("${{{}}}", variable.written))
     ));
 }

@@ -58,6 +58,7 @@ use swarm_plan_core::stack::{Stack, VariableUse};
 
 use crate::models::message_format::{backticked, backticked_sorted_list};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::framework::shared_cause::SharedCause;
 use crate::rules::variables::unset_variable::may_be_secret;
@@ -119,7 +120,7 @@ fn not_exported(lost: &LostVariable, used: &VariableUse, context: &mut RuleConte
         .caused_by(cause)
         .report(ValueLocation { span: used.span, ..used.place }, message)
         .note(consequence(lost))
-        .help("add `export`\nor run `set -a` before the assignment or `source`");
+        .help(Help::from("add `export`").or("run `set -a` before the assignment or `source`"));
 }
 
 fn dropped_by_sudo(dropped: &[(&LostVariable, &VariableUse)], context: &mut RuleContext) {

@@ -4,6 +4,7 @@ use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
 use crate::output::diff::report::problems::Problem;
 use crate::output::diff::report::stack::{ComparedStack, StackState};
 use crate::output::doubts::UnknownEffects;
+use crate::output::finding::HelpLine;
 use crate::output::needs;
 use crate::output::status_symbols::StatusSymbol;
 use crate::rules::framework::change::ChangeDoubt;
@@ -48,8 +49,8 @@ pub(super) fn doubts<'a>(
     for Problem { finding, block, .. } in problems {
         let cause = finding.as_ref().map_or(&ChangeDoubt::Other, |it| &it.cause.doubt);
         if !(has_doubtful_row && matches!(cause, ChangeDoubt::ShownInRows)) {
-            let help = block.help.first().map(|it| it.text.as_str());
-            doubts.add(cause, block.rule, &block.message, help);
+            let help = block.help.first().map(HelpLine::whole_text);
+            doubts.add(cause, block.rule, &block.message, help.as_deref());
         }
     }
 

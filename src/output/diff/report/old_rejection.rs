@@ -146,8 +146,9 @@ pub(super) fn suggest_listing(blocks: &mut [FindingBlock], stacks: &[ComparedSta
 
     for (index, commands) in commands_by_block {
         let commands = crate::output::join_at_most(&commands, MAX_COMMANDS, "or");
+        let start = if blocks[index].help.is_empty() { "if" } else { "or, if" };
         blocks[index].help.push(HelpLine::new(format!(
-            "if your deploy adds or edits files, run {commands} with another `-c` or with `--rewritten-by`"
+            "{start} your deploy adds or edits files, run {commands} with another `-c` or with `--rewritten-by`"
         )));
     }
 }

@@ -11,6 +11,7 @@ use crate::output::join_abbreviated;
 use crate::output::plan::causes;
 use crate::output::reported_finding::ReportedFinding;
 use crate::rules::framework::diagnostic::docker_note;
+use crate::rules::framework::finding::step_as_note;
 use crate::rules::framework::finding::{FindingOrigin, NoteRole};
 use crate::rules::framework::rule::FailureScope;
 use crate::rules::{SEE_STEPS, id};
@@ -95,10 +96,10 @@ pub(super) fn of_comparison(
 ) -> Vec<Problem> {
     let findings = reviewed.review.status_findings.iter();
     let mut problems: Vec<_> = findings.map(|it| Problem::of(mask.reported(it))).collect();
-    // The steps are printed, so the help need not say how to see them.
+    // The steps are printed, so no note needs to say how to see them.
     if reviewed.review.order.shows_steps {
         for problem in &mut problems {
-            problem.block.help.retain(|it| it.text != SEE_STEPS);
+            problem.block.notes.retain(|it| *it != step_as_note(SEE_STEPS));
         }
     }
 
@@ -209,9 +210,14 @@ fn add_advice(problem: &mut Problem, shown: &JsonChange) {
         problem.finding.as_ref().is_some_and(|it| it.origin == FindingOrigin::Change);
     let help = &mut problem.block.help;
     let is_known = |own: &HelpLine| {
-        own.text.contains(advice.command.as_ref().unwrap_or(&advice.text)) || *own == advice.help()
+        own.whole_text().contains(advice.command.as_ref().unwrap_or(&advice.text))
+            || *own == advice.help()
     };
     if (is_about_update || help.is_empty()) && !help.iter().any(is_known) {
-        help.push(advice.help());
+        let mut line = advice.help();
+        if !help.is_empty() {
+            line.text = format!("or {}", if line.text.is_empty() { "run" } else { &line.text });
+        }
+        help.push(line);
     }
 }

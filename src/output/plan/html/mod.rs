@@ -228,7 +228,7 @@ fn finding_json(finding: &FindingBlock) -> Value {
     let remarks = finding
         .remarks()
         .into_iter()
-        .map(|it| json!({ "label": it.label, "text": it.text, "commands": it.commands }));
+        .map(|it| json!({ "label": it.label, "text": it.text, "steps": it.steps, "commands": it.commands }));
     json!({
         "severity": finding.severity.word(),
         "message": finding.message,

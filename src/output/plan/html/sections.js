@@ -6,9 +6,10 @@ const verdictCard = (verdict, ...children) => make("header", { class: `card verd
 
 /** A finding, with the same text as in the terminal. */
 function findingCard(it) {
-  const remark = ({ label, text, commands }) => (label === "also"
+  const remark = ({ label, text, steps, commands }) => (label === "also"
     ? [make("p", null, make("b", null, "Also:")), make("ul", null, [text, ...commands].map((place) => make("li", null, withCode(place))))]
     : [make("p", null, make("b", null, label === "help" ? "Help: " : "Note: "), withCode(text)),
+      ...steps.map((step) => make("p", null, withCode(step))),
       commands.length ? make("pre", { class: "mono" }, commands.join("\n")) : null]);
   return make("div", { class: "card certain finding" },
     make("p", null, make("b", { class: it.severity === "error" ? "bad" : "doubtful" }, it.severity), ": ", withCode(it.message)),

@@ -3,6 +3,7 @@
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::shlex;
 
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{FailureScope, RuleContext};
 use crate::rules::shared::texts::{self, KeyOrText};
 
@@ -26,7 +27,9 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
                     node.place.part(at, text.len()),
                     "Docker ignores everything after `#` in this command",
                 )
-                .help("put the word with `#` in quotes\nor write the command as a list");
+                .help(
+                    Help::from("put the word with `#` in quotes").or("write the command as a list"),
+                );
         }
     });
 }

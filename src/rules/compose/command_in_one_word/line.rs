@@ -8,6 +8,7 @@ use swarm_plan_core::value::shlex;
 
 use crate::models::message_format::backticked;
 use crate::rules::framework::edit::Patch;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 
 /// Reports a list whose only item is a whole command line, such as `command: ["npm start"]`. Docker splits a string
@@ -35,7 +36,9 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
                 format!("Docker reads the list item {} as one word", backticked(&word.value)),
             )
             .note("Docker does not split the items of a list.")
-            .help("write one item for each word\nor write the command without brackets")
+            .help(
+                Help::from("write one item for each word").or("write the command without brackets"),
+            )
             .fix(Patch::risky(patch, "write the command without brackets"));
     }
 }

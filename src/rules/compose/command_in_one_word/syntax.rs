@@ -37,7 +37,10 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
                     place,
                     "Docker removes `\\\\`, so the shell reads each line as a separate command",
                 )
-                .help("write the whole script as one list item\nor put the command on one line");
+                .help(
+                    Help::from("write the whole script as one list item")
+                        .or("put the command on one line"),
+                );
         } else if let Some(word) = syntax_without_shell(entrypoint, words) {
             let sign = if word.value.contains("$(") { "$(…)" } else { word.value.as_str() };
             let message = format!(

@@ -56,7 +56,7 @@ pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
         Some(devices) if key == "devices" && !is_default => Some(for_devices(devices)),
         _ if is_default || is_replaced => None,
         Some(_) if key == "shm_size" => Some(for_shared_memory(problem, context).into()),
-        Some(value) => replacement_help(key, value).map(Help::from),
+        Some(value) => replacement_help(key, value),
         None => None,
     };
     let help = help.unwrap_or_else(|| format!("remove {}", backticked(key)).into());
@@ -162,22 +162,21 @@ fn is_harmless(key: &str, value: &Node) -> bool {
 /// the same effect in a swarm.
 ///
 /// `value` only matters for `network_mode`. With `None`, the caller just advises removing the key.
-fn replacement_help(key: &str, value: &Node) -> Option<&'static str> {
-    Some(match key {
+fn replacement_help(key: &str, value: &Node) -> Option<Help> {
+    let action = match key {
         "build" => "build and push the image before the deploy; the nodes pull `image`",
         "cgroup_parent" => {
             "remove `cgroup_parent`; `daemon.json` can set it, but only for all containers of a node"
         }
         "container_name" => {
-            "remove `container_name`\n\
-             if other services call this name, add it to the `aliases` of a network"
+            "remove `container_name`; if other services call this name, add it to the `aliases` of a network"
         }
 
         "domainname" => "write the full name in `hostname`",
         "expose" => "remove `expose`; services on the same network can connect to every port",
         "external_links" => "add both services to the same external network",
         "links" => "remove `links`; services on the same network can connect by name",
-        "network_mode" => network_mode(value.as_text().unwrap_or_default()),
+        "network_mode" => return Some(network_mode(value.as_text().unwrap_or_default())),
         "privileged" => {
             "remove `privileged`; if the service fails with \"Operation not permitted\", add a capability such as `NET_ADMIN` with `cap_add`"
         }
@@ -186,31 +185,32 @@ fn replacement_help(key: &str, value: &Node) -> Option<&'static str> {
              only for all containers of a node"
         }
         "pid" => {
-            "remove `pid`\n\
-             if the service monitors the node, mount the node's `/proc` read-only and point it there"
+            "remove `pid`; if the service monitors the node, mount the node's `/proc` read-only and point it there"
         }
         _ => return None,
-    })
+    };
+    Some(action.into())
 }
 
-fn network_mode(mode: &str) -> &'static str {
+fn network_mode(mode: &str) -> Help {
     match mode.split(':').next().unwrap_or_default() {
         "host" => {
             "replace it with an external network named `host`; the service then has no other network, \
-             so calls by name fail"
+             so calls by name fail".into()
         }
         "service" | "container" => {
-            "tasks cannot share the network of another container, so this traffic does not \
-             pass through it\n\
-             remove `network_mode`, put both services on one network, and replace `localhost` \
-             with the name of the other service\n\
-             if that is a VPN, enable its proxy and set it in this application; all other \
-             traffic bypasses the VPN\n\
-             or run both applications in one image"
+            let steps = [
+                "remove `network_mode`, put both services on one network, and replace `localhost` \
+                 with the name of the other service",
+                "if that is a VPN, enable its proxy and set it in this application; all other \
+                 traffic bypasses the VPN",
+            ];
+            let goal = "connect the services by name, because tasks cannot share the network of another container";
+            Help::in_steps(goal, steps).or("run both applications in one image")
         }
         "none" => {
-            "to block outside traffic, attach the service only to a network with `internal: true`"
+            "to block outside traffic, attach the service only to a network with `internal: true`".into()
         }
-        _ => "remove `network_mode`, and list the networks of the service under `networks`",
+        _ => "remove `network_mode`, and list the networks of the service under `networks`".into(),
     }
 }

@@ -51,7 +51,7 @@ pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
     let help = match key.as_str() {
         "depends_on" if !is_default => {
             format!(
-                "remove `depends_on`\nmake {name} retry until the services that it needs are ready"
+                "remove `depends_on`; make {name} retry until the services that it needs are ready"
             )
         }
         "tmpfs" if !is_default => tmpfs_help(problem, context),
@@ -85,7 +85,7 @@ fn tmpfs_help(problem: &Problem, context: &RuleContext) -> String {
 
     if paths.clone().any(|it| runs_programs(&it)) {
         format!(
-            "{help}\ndrop the paths with `exec`, because such a mount does not allow executables"
+            "{help}; drop the paths with `exec`, because such a mount does not allow executables"
         )
     } else {
         help

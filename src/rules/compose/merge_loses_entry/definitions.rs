@@ -5,6 +5,7 @@ use swarm_plan_core::yaml::Node;
 
 use crate::models::message_format::{backticked, backticked_short_list};
 use crate::rules::compose::merge_loses_entry::files::{entries, pairs};
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 
 pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
@@ -35,7 +36,9 @@ fn check_section(section: &str, earlier_file: &Node, later_file: &Node, context:
                 "A definition in a later file replaces the whole definition of the \
                          earlier one.",
             )
-            .help(format!("define {name} in only one file\nor repeat the missing keys"));
+            .help(
+                Help::from(format!("define {name} in only one file")).or("repeat the missing keys"),
+            );
     }
 }
 

@@ -20,7 +20,7 @@ pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
             "remove the second path in the container; Docker uses only the first one".into()
         }
         "z" | "Z" => format!(
-            "remove {}\nif the nodes use SELinux, label the directory there",
+            "remove {}; if the nodes use SELinux, label the directory there",
             backticked(option)
         )
         .into(),

@@ -10,6 +10,9 @@ use std::fmt;
 /// set a password                                    harmless, so it comes first
 /// or remove the port; that will cut off `web`       the cost stays with the option that has it
 /// ```
+///
+/// A finding keeps this type until it is printed. Reports for people print its [`Self::alternatives`], and the formats
+/// for programs its text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Help {
     options: Vec<HelpOption>,
@@ -24,8 +27,19 @@ pub(crate) struct Help {
 struct HelpOption {
     /// A clause that says when it applies, such as `you need access from outside`.
     condition: Option<String>,
+    /// What to do. If there are `steps`, it is their goal.
     action: String,
+    steps: Vec<String>,
     costs: Vec<(CostRole, String)>,
+}
+
+/// An option of a help in words.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct HelpAlternative {
+    /// Starts with "or", unless it is the first. Ends with a colon if steps follow.
+    pub line: String,
+    /// The steps with their numbers, as in `1. create the secret`.
+    pub steps: Vec<String>,
 }
 
 /// Where a help shows a cost of one of its options.
@@ -33,13 +47,25 @@ struct HelpOption {
 pub(crate) enum CostRole {
     /// It says what the action leads to, on the same line.
     Consequence,
-    /// It is a further action, on a line of its own.
+    /// It is an action that must come before the others.
+    Preparation,
+    /// It is a further action.
     Step,
     /// It prevents a loss of data. Reports show it as a note, so it must be a sentence that makes sense on its own.
     DataCaveat,
 }
 
 impl Help {
+    /// Creates a help with one option, which reaches a `goal` by these `steps`, in their order.
+    pub(crate) fn in_steps(
+        goal: impl Into<String>,
+        steps: impl IntoIterator<Item = impl Into<String>>,
+    ) -> Self {
+        let steps = steps.into_iter().map(Into::into).collect();
+        let option = HelpOption { action: goal.into(), steps, ..HelpOption::default() };
+        Self { options: vec![option], ..Self::default() }
+    }
+
     /// Adds the options of `other` as alternatives.
     pub(crate) fn or(mut self, other: impl Into<Self>) -> Self {
         let other = other.into();
@@ -85,6 +111,7 @@ impl Help {
         for option in &mut help.options {
             option.costs.retain(|(_, text)| !self.costs_if_deployed.contains(text));
         }
+        help.last_steps.retain(|it| !self.costs_if_deployed.contains(it));
         Some(help)
     }
 
@@ -93,10 +120,50 @@ impl Help {
         self.with_cost(CostRole::DataCaveat, &sentence.into())
     }
 
-    /// Adds an action that follows all options.
+    /// Adds a `step` to each option that the help has so far, unless it is `None` because it is known not to apply.
+    pub(crate) fn and_maybe(mut self, step: Option<impl Into<String>>) -> Self {
+        let Some(step) = step.map(Into::into) else { return self };
+        for option in &mut self.options {
+            if option.steps.is_empty() {
+                option.action = with_clause(&option.action, &step);
+            } else {
+                option.steps.push(step.clone());
+            }
+        }
+        self
+    }
+
+    /// Adds an action that is needed whichever option is chosen. Reports show it as a note.
     pub(crate) fn then(mut self, step: impl Into<String>) -> Self {
         self.last_steps.push(step.into());
         self
+    }
+
+    /// Like [`Self::then`], for an action that only a service which is already deployed needs.
+    pub(super) fn then_if_deployed(mut self, step: &str) -> Self {
+        self.costs_if_deployed.push(step.to_owned());
+        self.then(step)
+    }
+
+    /// Returns each option in words. All but the first start with "or".
+    pub(crate) fn alternatives(&self) -> Vec<HelpAlternative> {
+        let options = self.ordered_options().into_iter().enumerate();
+        options.map(|(index, it)| it.in_words(index == 0, |step| self.is_shared(step))).collect()
+    }
+
+    /// Returns the actions that belong to no single option.
+    pub(super) fn general_steps(&self) -> impl Iterator<Item = &str> {
+        let steps = self.options.first().into_iter().flat_map(HelpOption::further_steps);
+        steps.filter(|it| self.is_shared(it)).chain(self.last_steps.iter().map(String::as_str))
+    }
+
+    /// Returns each text that a report can print, so that its secrets can be masked.
+    pub(crate) fn texts_mut(&mut self) -> impl Iterator<Item = &mut String> {
+        let of_options = self.options.iter_mut().flat_map(|it| {
+            let costs = it.costs.iter_mut().map(|(_, text)| text);
+            it.condition.iter_mut().chain([&mut it.action]).chain(&mut it.steps).chain(costs)
+        });
+        of_options.chain(&mut self.last_steps).chain(&mut self.costs_if_deployed)
     }
 
     /// Returns the warnings that protect data, each once.
@@ -112,7 +179,7 @@ impl Help {
 
     /// Returns the further steps that every option needs.
     pub(super) fn common_steps(&self) -> Vec<String> {
-        let steps = self.options.first().into_iter().flat_map(|it| it.costs(CostRole::Step));
+        let steps = self.options.first().into_iter().flat_map(HelpOption::further_steps);
         steps.filter(|it| self.is_common(it)).map(str::to_owned).collect()
     }
 
@@ -125,9 +192,14 @@ impl Help {
         options
     }
 
-    /// Whether all options need this `step`, so that the help names it once, at its end.
+    /// Whether all options need this `step`.
     fn is_common(&self, step: &str) -> bool {
-        self.options.iter().all(|it| it.costs(CostRole::Step).any(|it| it == step))
+        self.options.iter().all(|it| it.further_steps().any(|it| it == step))
+    }
+
+    /// Whether there are several options, and all need this `step`, so that the help names it only once.
+    fn is_shared(&self, step: &str) -> bool {
+        self.options.len() > 1 && self.is_common(step)
     }
 }
 
@@ -141,16 +213,37 @@ impl HelpOption {
         self.costs.is_empty() && self.condition.is_none()
     }
 
-    /// Returns its condition, its action and what that leads to.
-    fn line(&self, is_first: bool) -> String {
+    /// Returns the costs that are actions.
+    fn further_steps(&self) -> impl Iterator<Item = &str> {
+        self.costs(CostRole::Preparation).chain(self.costs(CostRole::Step))
+    }
+
+    /// Returns its condition, its action, what that leads to, and the further steps for which `is_shared` is false.
+    fn in_words(&self, is_first: bool, is_shared: impl Fn(&str) -> bool) -> HelpAlternative {
         let start = match (&self.condition, is_first) {
             (None, true) => String::new(),
             (None, false) => "or ".to_owned(),
             (Some(condition), true) => format!("if {condition}, "),
             (Some(condition), false) => format!("or, if {condition}, "),
         };
-        self.costs(CostRole::Consequence)
-            .fold(start + &self.action, |it, cost| with_clause(&it, cost))
+        let consequences = self.costs(CostRole::Consequence);
+        let line = consequences.fold(start + &self.action, |it, cost| with_clause(&it, cost));
+
+        // Without a goal to number them under, the actions share its line.
+        if self.steps.is_empty() {
+            let steps = self.further_steps().filter(|it| !is_shared(it));
+            let line = steps.fold(line, |it, step| with_clause(&it, step));
+            return HelpAlternative { line, steps: Vec::new() };
+        }
+
+        let own = self.steps.iter().map(String::as_str);
+        let all = self.costs(CostRole::Preparation).chain(own).chain(self.costs(CostRole::Step));
+        let steps: Vec<_> = all.filter(|it| !is_shared(it)).collect();
+        if let [only] = steps[..] {
+            return HelpAlternative { line: format!("{line}: {only}"), steps: Vec::new() };
+        }
+        let numbered = (1..).zip(steps).map(|(number, step)| format!("{number}. {step}"));
+        HelpAlternative { line: line + ":", steps: numbered.collect() }
     }
 }
 
@@ -171,18 +264,15 @@ impl<T: Into<String>> From<T> for Help {
 }
 
 impl fmt::Display for Help {
-    /// Writes one action on each line, as JSON has them. The caveats are not part of this text.
+    /// Writes each alternative, each numbered step and each general step on a line, as JSON has them. The caveats are
+    /// not part of this text.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let options = self.ordered_options();
         let mut lines = Vec::new();
-        for (index, option) in options.iter().enumerate() {
-            lines.push(option.line(index == 0));
-
-            let is_last = index + 1 == options.len();
-            let steps = option.costs(CostRole::Step).filter(|it| is_last || !self.is_common(it));
-            lines.extend(steps.map(str::to_owned));
+        for HelpAlternative { line, steps } in self.alternatives() {
+            lines.push(line);
+            lines.extend(steps);
         }
-        lines.extend(self.last_steps.iter().cloned());
+        lines.extend(self.general_steps().map(str::to_owned));
         f.write_str(&lines.join("\n"))
     }
 }
@@ -223,7 +313,20 @@ mod tests {
         let help = rename("shrink it".into()).or(closing());
         assert_eq!(
             help.to_string(),
-            "shrink it\nrename it\nor remove the port; that will cut off `web`"
+            "shrink it; rename it\nor remove the port; that will cut off `web`"
+        );
+    }
+
+    #[test]
+    fn only_several_steps_are_numbered() {
+        let login = || Help::in_steps("require a password", ["set it"]);
+        assert_eq!(login().to_string(), "require a password: set it");
+
+        let help = login().and_maybe(Some("read it")).with_cost(CostRole::Preparation, "share it");
+        assert_eq!(
+            closing().or(help).to_string(),
+            "remove the port; that will cut off `web`\n\
+             or require a password:\n1. share it\n2. set it\n3. read it"
         );
     }
 }

@@ -68,11 +68,10 @@ impl JudgedFinding {
         }
 
         let Self { stated, effects, outages, covered, .. } = self;
-        let Finding { diagnostic, further_steps, cause, .. } = stated;
-        for text in diagnostic.texts_mut().chain(further_steps).chain(effects).chain(outages) {
+        for text in stated.printed_texts_mut().chain(effects).chain(outages) {
             *text = redact(text);
         }
-        cause.doubt = cause.doubt.map_paths(redact);
+        stated.cause.doubt = stated.cause.doubt.map_paths(redact);
         for finding in covered {
             finding.redact(redact);
         }

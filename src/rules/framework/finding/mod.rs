@@ -14,9 +14,9 @@ mod judged;
 mod text;
 mod tracked;
 
-pub(crate) use help::{CostRole, Help, with_clause};
+pub(crate) use help::{CostRole, Help, HelpAlternative, with_clause};
 pub(crate) use judged::JudgedFinding;
-pub(crate) use text::{Note, NoteRole};
+pub(crate) use text::{Note, NoteRole, step_as_note};
 pub(crate) use tracked::TrackedFinding;
 
 use std::ops::{Deref, DerefMut};
@@ -45,8 +45,10 @@ pub(crate) struct Finding {
     pub diagnostic: Diagnostic,
     /// The role of each of the diagnostic's notes. Any further notes are background.
     note_roles: Vec<NoteRole>,
-    /// The text of its help, and the help that replaces it if the service is not deployed yet.
-    first_deploy_help: Option<Box<(String, Help)>>,
+    /// The help whose text the diagnostic has.
+    typed_help: Help,
+    /// The help that replaces it if the service is not deployed yet.
+    first_deploy_help: Option<Box<Help>>,
     /// What its help asks for besides the edit, such as a new name for a volume. That remains to be done after its fix.
     pub further_steps: Vec<String>,
     /// Whether the message names its service, so that a report need not repeat the name.
@@ -111,6 +113,7 @@ impl Finding {
     /// Creates a finding that states nothing but its diagnostic.
     pub(crate) fn new(diagnostic: Diagnostic) -> Self {
         Self {
+            typed_help: diagnostic.help.clone().map(Help::from).unwrap_or_default(),
             diagnostic,
             note_roles: Vec::new(),
             first_deploy_help: None,

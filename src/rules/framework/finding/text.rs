@@ -39,46 +39,66 @@ impl NoteRole {
 impl Finding {
     /// Sets the advice on how to resolve the finding. It replaces an earlier help and the caveats of that.
     pub(crate) fn help(&mut self, help: impl Into<Help>) -> &mut Self {
-        let help = help.into();
-        self.set_help(&help);
-        self.first_deploy_help =
-            help.before_first_deploy().map(|it| Box::new((help.to_string(), it)));
+        self.first_deploy_help = None;
+        self.set_help(help.into());
         self
     }
 
     /// Sets the advice that replaces the help if the service is not deployed yet, and so has no tasks and no data.
     pub(crate) fn help_before_first_deploy(&mut self, help: impl Into<Help>) -> &mut Self {
-        self.first_deploy_help = self.diagnostic.help.clone().map(|it| Box::new((it, help.into())));
+        self.first_deploy_help = Some(Box::new(help.into()));
         self
     }
 
-    /// Adds a line to the help that only a service which is already deployed needs.
+    /// Adds to its help, and to the one for a service that is not deployed yet.
+    pub(crate) fn extend_help(&mut self, extend: impl Fn(Help) -> Help) {
+        self.first_deploy_help = self.first_deploy_help.take().map(|it| Box::new(extend(*it)));
+        let help = extend(std::mem::take(&mut self.typed_help));
+        self.set_help(help);
+    }
+
+    /// Adds a step to the help that only a service which is already deployed needs.
     pub(crate) fn add_step_if_deployed(&mut self, step: &str) {
-        let Some(help) = self.diagnostic.help.take() else { return };
-        let longer = format!("{help}\n{step}");
-        let first = self.first_deploy_help.take().map_or_else(|| help.into(), |it| it.1);
-        self.first_deploy_help = Some(Box::new((longer.clone(), first)));
-        self.diagnostic.help = Some(longer);
+        let help = std::mem::take(&mut self.typed_help);
+        self.set_help(help.then_if_deployed(step));
     }
 
     /// Leaves out the advice that protects the tasks, the data and the clients of a deployed service.
     pub(crate) fn assume_first_deploy(&mut self) {
-        let Some(helps) = self.first_deploy_help.take() else { return };
-        let (usual, first) = *helps;
-        // A later step can have added lines to the help, or replaced it.
-        let added = self.diagnostic.help.as_ref().and_then(|it| it.strip_prefix(&usual));
-        let Some(added) = added.map(str::to_owned) else { return };
-        self.set_help(&first);
-        self.diagnostic.help = Some(format!("{first}{added}"));
+        let stated = self.first_deploy_help.take().map(|it| *it);
+        if let Some(help) = stated.or_else(|| self.typed_help.before_first_deploy()) {
+            self.set_help(help);
+        }
     }
 
-    fn set_help(&mut self, help: &Help) {
+    /// Returns its help, which is empty if it has none. The diagnostic has the same help as text.
+    pub(crate) fn typed_help(&self) -> &Help {
+        &self.typed_help
+    }
+
+    /// Removes its help.
+    pub(crate) fn clear_help(&mut self) {
+        self.first_deploy_help = None;
+        self.typed_help = Help::default();
+        self.diagnostic.help = None;
+    }
+
+    /// Returns each of its texts that a report can print, so that its secrets can be masked.
+    pub(crate) fn printed_texts_mut(&mut self) -> impl Iterator<Item = &mut String> {
+        let helps = self.first_deploy_help.as_deref_mut().into_iter().chain([&mut self.typed_help]);
+        let own = self.diagnostic.texts_mut().chain(&mut self.further_steps);
+        own.chain(helps.flat_map(Help::texts_mut))
+    }
+
+    fn set_help(&mut self, help: Help) {
         self.diagnostic.help = Some(help.to_string());
         self.further_steps = help.common_steps();
         self.take_caveats();
-        for caveat in help.caveats() {
-            self.add_note(NoteRole::Caveat, caveat.to_owned());
+        let general_steps = help.general_steps().map(step_as_note);
+        for note in help.caveats().into_iter().map(str::to_owned).chain(general_steps) {
+            self.add_note(NoteRole::Caveat, note);
         }
+        self.typed_help = help;
     }
 
     /// Adds a related location.
@@ -153,4 +173,11 @@ impl Finding {
         }
         caveats
     }
+}
+
+/// Returns the note for a `step` that is needed whichever option of a help is chosen.
+pub(crate) fn step_as_note(step: &str) -> String {
+    let mut characters = step.chars();
+    let initial = characters.next().into_iter().flat_map(char::to_uppercase);
+    initial.chain(characters).chain(['.']).collect()
 }

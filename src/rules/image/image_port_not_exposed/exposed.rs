@@ -6,6 +6,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::listening::{PortUse, mentions_port, routed_ports};
 use crate::models::message_format::backticked_short_list;
 use crate::models::services::recognized_image;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
@@ -25,6 +26,9 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
         let exposed = backticked_short_list(exposed.iter().map(String::as_str));
         context
             .report(label, format!("Traefik uses port {port}, but the image exposes {exposed}"))
-            .help("use the port on which the application listens\nor add this one to `EXPOSE`");
+            .help(
+                Help::from("use the port on which the application listens")
+                    .or("add this one to `EXPOSE`"),
+            );
     }
 }

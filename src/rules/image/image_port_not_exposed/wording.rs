@@ -9,6 +9,7 @@ use crate::models::listening::{Listener, ListenerSource, MovedSide, PortMismatch
 use crate::models::message_format::backticked;
 use crate::models::services::backticked_name;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 
 /// The most further uses that one finding names.
@@ -80,7 +81,7 @@ impl LostConnection {
         }
     }
 
-    fn help(&self, server: &str) -> String {
+    fn help(&self, server: &str) -> Help {
         let PortMismatch { port_use, old_port, listener } = &self.mismatch;
         let port = port_use.port;
         if self.mismatch.moved_side() != MovedSide::Use {
@@ -89,15 +90,14 @@ impl LostConnection {
             } else {
                 format!("in {}", self.client())
             };
-            return format!(
-                "use port {} {place} too\nor keep port {old_port} in both places",
-                listener.port
-            );
+            return Help::from(format!("use port {} {place} too", listener.port))
+                .or(format!("keep port {old_port} in both places"));
         }
 
-        let help = format!("keep port {old_port} here\nor make {server} listen on {port}");
+        let help = Help::from(format!("keep port {old_port} here"))
+            .or(format!("make {server} listen on {port}"));
         if port_use.kind == UseKind::Published {
-            format!("{help}\nto change only the outside port, write `{port}:{old_port}`")
+            help.or(format!("write `{port}:{old_port}`, to change only the outside port"))
         } else {
             help
         }

@@ -108,7 +108,7 @@ fn port_advice(service: &Service, labels: &TraefikLabels) -> &'static str {
     if has_port || labels.router().is_none() {
         ""
     } else {
-        "\nalso add `traefik.http.services.NAME.loadbalancer.server.port=PORT`"
+        "; also add `traefik.http.services.NAME.loadbalancer.server.port=PORT`"
     }
 }
 

@@ -8,6 +8,7 @@ use crate::models::message_format::backticked;
 use crate::models::services::may_be_global;
 use crate::rules::advice::{Workload, label_command};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 
 /// Reports a constraint such as `node.labels.tier == ${TIER}` if no node has the label `tier`. The variable is unknown,
@@ -40,6 +41,6 @@ pub(super) fn check(
                 constraint,
                 format!("no node has the label {}, so no value can match", backticked(label)),
             )
-            .help(format!("run `{update} NODE`{node}\nor correct the constraint"));
+            .help(Help::from(format!("run `{update} NODE`{node}")).or("correct the constraint"));
     }
 }

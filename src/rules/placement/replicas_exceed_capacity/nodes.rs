@@ -6,6 +6,7 @@ use swarm_plan_core::stack::Service;
 
 use crate::models::message_format::backticked;
 use crate::models::services::has_one_node;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::placement::placing::{
     Obstacle, ReplicaLimit, is_blocked_by, nodes_matching_constraints, replica_limit,
@@ -40,10 +41,8 @@ pub(super) fn check(
     let help = tried_help(Shortage::Now, service, deployment, context);
     let finding = context.report(place, message);
     finding.help(help.unwrap_or_else(|| {
-        format!(
-            "run at most {}\nor increase `max_replicas_per_node`",
-            format_count(allowed, "replica")
-        )
+        Help::from(format!("run at most {}", format_count(allowed, "replica")))
+            .or("increase `max_replicas_per_node`")
     }));
     if let Some(limit) = limit {
         finding.related(limit.place.span, "the limit for each node");

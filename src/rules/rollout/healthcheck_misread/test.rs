@@ -8,6 +8,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::message_format::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::edit::Patch;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::rollout::healthcheck_misread::shell;
 
@@ -123,7 +124,10 @@ fn check_script(kind: &Text, script: &Text, arguments: &[Text], context: &mut Ru
     let may_work = !matches!(script.value.as_str(), "curl" | "wget");
     let finding = context.draft().assuming_if(may_work, Assumption::Likely).report(kind, message);
     finding
-        .help("replace `CMD-SHELL` with `CMD`\nor write the whole command as one string")
+        .help(
+            Help::from("replace `CMD-SHELL` with `CMD`")
+                .or("write the whole command as one string"),
+        )
         .fix(fix);
 }
 
@@ -145,7 +149,7 @@ fn check_program(kind: &Text, program: &Text, arguments: &[Text], context: &mut 
                 "every health check will fail, because Docker reads the whole command as an \
                  executable name",
             )
-            .help("replace `CMD` with `CMD-SHELL`\nor write one item for each word")
+            .help(Help::from("replace `CMD` with `CMD-SHELL`").or("write one item for each word"))
             .fix(Patch::risky(patch, "replace `CMD` with `CMD-SHELL`"));
         return;
     }

@@ -87,7 +87,7 @@ fn help(service: &Service, image_has_none: bool) -> String {
         "add a `healthcheck`, unless the image already defines one"
     };
     let condition = if restarts_on_failure(service) {
-        "\nalso set `restart_policy.condition: any`, or an unhealthy task might stay down"
+        "; also set `restart_policy.condition: any`, or an unhealthy task might stay down"
     } else {
         ""
     };

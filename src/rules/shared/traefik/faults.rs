@@ -56,9 +56,9 @@ impl TraefikFault {
         let place = self.at.narrowed(context);
         // Output masks a secret only as a whole, so no piece of it may be quoted.
         let (message, help) = if is_hidden {
-            ("Traefik cannot use this setting", "check its value, which is hidden here")
+            ("Traefik cannot use this setting", "check its value, which is hidden here".into())
         } else {
-            (self.message.as_str(), self.help.as_str())
+            (self.message.as_str(), self.help.clone())
         };
         let meant = self.spelling.as_ref().map(|(_, meant)| meant.as_str());
         let fix = Patch::risky(self.patch(place, context), spelling_fix_title(meant));

@@ -16,7 +16,7 @@ use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 use crate::models::message_format::{backticked, backticked_sorted_list};
 use crate::models::services::backticked_name;
 use crate::rules::framework::acceptance;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Help};
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::storage::data_left_behind::moved::{AddedConstraints, NodeStorage, node_storage};
 
@@ -78,14 +78,13 @@ impl<'a> DataHomes<'a> {
             backticked_name(self.service),
             backticked(name),
         );
-        let help = if has_left {
-            "restore a backup on the new node before the deploy".to_owned()
+        let help: Help = if has_left {
+            "restore a backup on the new node before the deploy".into()
         } else if is_down {
-            format!(
-                "bring {home} back, and keep the service there\nor restore a backup on the new node before the deploy"
-            )
+            Help::from(format!("bring {home} back, and keep the service there"))
+                .or("restore a backup on the new node before the deploy")
         } else {
-            format!("copy the {kind} to the new node before the deploy")
+            format!("copy the {kind} to the new node before the deploy").into()
         };
 
         // If the service is unchanged, any restart would move it, so the finding does not count as new in this change.
@@ -115,9 +114,12 @@ impl<'a> DataHomes<'a> {
         let finding = self.report(&earlier, message, true, context);
         // A report offers the comment by itself only if the finding fails the command.
         let comment = acceptance::comment(&finding.name_in_comment());
-        finding.help(format!(
-            "save what it has written on {now}, and then move it back to {home}\nor accept the move with the comment `{comment}`"
-        ));
+        finding.help(
+            Help::from(format!(
+                "save what it has written on {now}, and then move it back to {home}"
+            ))
+            .or(format!("accept the move with the comment `{comment}`")),
+        );
     }
 
     /// Reports a move since the `earlier` spec. Before and after the move, the same comment accepts it.

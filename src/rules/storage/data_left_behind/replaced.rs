@@ -16,9 +16,11 @@ use crate::models::mounts::path_contains;
 use crate::models::service_update::ServiceUpdate;
 use crate::models::unmounted_paths::UnmountedPath;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::data::{
-    DataDirectory, chosen_directory, data_mounts, gets_same_data, major_jump, share, storage,
+    DataDirectory, chosen_directory, data_mounts, gets_same_data, major_jump, repairs_share, share,
+    storage,
 };
 use crate::rules::storage::data_left_behind::reverted::RevertedMove;
 
@@ -32,7 +34,7 @@ struct Loss<'a> {
     destination: Option<String>,
     /// The end of the message.
     reason: String,
-    help: String,
+    help: Help,
 }
 
 /// Reports the data of the `old` spec that the `new` one does not find.
@@ -113,13 +115,13 @@ fn reverted_move(running: &RunningService, new: &ServiceSpec, loss: &Loss) -> Op
 }
 
 /// Returns the message and the help for a service that goes back to its earlier data.
-fn describe_return(subject: &str, current: &str, earlier: &str) -> (String, String) {
+fn describe_return(subject: &str, current: &str, earlier: &str) -> (String, Help) {
     let [current, earlier] = [current, earlier].map(backticked_path);
     (
         format!(
             "{subject} will return to its data in {earlier}; what it has written since stays in {current}"
         ),
-        format!("save what you need from {current}, but do not overwrite {earlier}"),
+        format!("save what you need from {current}, but do not overwrite {earlier}").into(),
     )
 }
 
@@ -198,8 +200,12 @@ fn advise_migration(loss: &mut Loss, old: &ServiceSpec, new: &ServiceSpec) {
     let (source, destination) = (backticked_path(&loss.storage), backticked_path(destination));
     loss.reason = format!(", unless you migrate it from {source} to {destination}");
     loss.help = match jump.skipped {
-        Some(step) => format!("keep {source}, and deploy version {step} first to upgrade the data"),
-        None => format!("dump the data before the deploy, then restore it into {destination}"),
+        Some(step) => {
+            format!("keep {source}, and deploy version {step} first to upgrade the data").into()
+        }
+        None => {
+            format!("dump the data before the deploy, then restore it into {destination}").into()
+        }
     };
 }
 
@@ -208,6 +214,7 @@ fn may_have_same_files(before: &Mount, after: &Mount) -> bool {
     after.source == before.source
         || storage(after) == storage(before)
         || share(after).is_some_and(|it| Some(it) == share(before))
+        || repairs_share(before, after)
         || after.target == before.target && share(before).is_some() && has_unknown_option(after)
 }
 
@@ -227,9 +234,8 @@ fn lost_mount<'a>(before: &Mount, after: Option<&'a Mount>) -> Loss<'a> {
         after,
         destination: after.map(|it| it.source.clone()).filter(|it| !it.is_empty()),
         reason,
-        help: format!(
-            "keep {source}\nor copy the data before the deploy if the destination is empty"
-        ),
+        help: Help::from(format!("keep {source}"))
+            .or("copy the data before the deploy if the destination is empty"),
     }
 }
 
@@ -256,14 +262,15 @@ fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'
     }
 
     // A directory without a location is on no mount.
-    let (reason, help) = match (old_directory.location(), new_directory.location()) {
+    let (reason, help): (_, Help) = match (old_directory.location(), new_directory.location()) {
         (Some(old), Some(new)) if may_be_same_path(&old, &new) => return None,
         (None, _) => (
             ": the data is in the old task, and the new mount is empty".to_owned(),
             format!(
                 "copy {} out of the running task before the deploy",
                 backticked_path(old_directory.path)
-            ),
+            )
+            .into(),
         ),
         (Some(old), new) => (
             format!(
@@ -271,9 +278,8 @@ fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'
                 backticked_path(&old),
                 backticked_path(new.as_deref().unwrap_or(new_directory.path))
             ),
-            "keep its directory and the target of its mount\n\
-             or copy the data before the deploy if the destination is empty"
-                .to_owned(),
+            Help::from("keep its directory and the target of its mount")
+                .or("copy the data before the deploy if the destination is empty"),
         ),
     };
 
@@ -301,7 +307,7 @@ fn unmounted_directory<'a>(update: ServiceUpdate, stack: &Stack) -> Option<Loss<
             ": {setting} names {}, which will not be on a mount",
             backticked_path(&path.setting.value)
         ),
-        help: format!("point {setting} to where {} is mounted", backticked_path(source)),
+        help: format!("point {setting} to where {} is mounted", backticked_path(source)).into(),
     })
 }
 

@@ -6,6 +6,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::message_format::backticked;
 use crate::models::mounts::{drive, find_volume_declaration};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{FailureScope, RuleContext};
 use crate::rules::storage::windows_path::path::may_be_for_windows;
 
@@ -40,7 +41,10 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
         if let Some(volume) = declared {
             finding
                 .related(volume.name.span(), "this volume is not mounted")
-                .help("give the volume a longer name\nor use the long form of the mount")
+                .help(
+                    Help::from("give the volume a longer name")
+                        .or("use the long form of the mount"),
+                )
                 .at_least(Severity::Error);
         } else {
             finding.help("give the volume a longer name, and add it to the top-level `volumes`");

@@ -12,6 +12,7 @@ use swarm_plan_core::value::namespace::Namespace;
 use crate::models::message_format::backticked;
 use crate::models::services::known_replica_count;
 use crate::models::subject::FindingSubject;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{FailureScope, RuleContext, StackOnCluster};
 use crate::rules::placement::placing::nodes_matching_constraints;
 use crate::rules::shared::claims::second_is_refused;
@@ -207,8 +208,9 @@ fn report_pending(
         .report(port.at, format!("{name} of {file} needs port {number} of the same nodes"));
     finding.service = Some(service.name.value.clone());
     finding.stated_stops = Some(FailureScope::Tasks);
-    finding
-        .note("Some tasks will stay pending.")
-        .help("publish a different port in one of the stacks\nor run them on different nodes");
+    finding.note("Some tasks will stay pending.").help(
+        Help::from("publish a different port in one of the stacks")
+            .or("run them on different nodes"),
+    );
     context.quote_docker("host-mode port already in use");
 }

@@ -5,6 +5,7 @@ use swarm_plan_core::swarm::spec::{PortConfig, ServiceSpec};
 
 use crate::models::message_format::backticked;
 use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{FailureScope, RuleContext, StackOnCluster};
 
 /// Reports a port that a running service still has when the deploy gives it to another. Even moving a port from `web`
@@ -44,7 +45,8 @@ pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut Rule
             .assuming_if(change.may_fail(), Assumption::Likely)
             .report_known_part(span, message);
         finding.service.clone_from(&change.key);
-        finding.help("publish a different port\nor free the port in an earlier deploy");
+        finding
+            .help(Help::from("publish a different port").or("free the port in an earlier deploy"));
 
         if let Some(error) = change.message() {
             if change.may_fail() {
