@@ -1,5 +1,6 @@
 //! Compares today's report with those of the bases.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -7,6 +8,7 @@ use swarm_plan_core::source::Files;
 
 use crate::analysis::match_findings::{FindingTally, TallyEntry};
 use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::analysis::vocabulary::VOCABULARY;
 use crate::change::base::{ChangeBase, Predecessor};
 use crate::change::context::ChangeContext;
 use crate::change::departed_services::DepartedServices;
@@ -15,8 +17,10 @@ use crate::change::lost_inputs::ReportedVersion;
 use crate::change::{ChangeProximity, RepositoryChange, debug_log, destination, lost_inputs};
 use crate::deploy::report::{RepositoryFinding, RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{InputError, SharedFileSource, StackDeploy, full_path};
+use crate::masking::mask::Mask;
 use crate::repository::disk::ReadAhead;
 use crate::rules;
+use crate::rules::framework::change::FixedError;
 use crate::rules::framework::change::{ChangeFacts, LostInput};
 use crate::rules::framework::diagnostic::Severity;
 
@@ -361,27 +365,29 @@ fn record_deploy_facts(
     facts.would_removal_be_new = !already_ran_stack_rm;
 }
 
-/// Returns the rules of the errors for which Docker rejects the `old` version of a stack, and which the `new` one lacks.
-fn fixed_rejections(old: &StackReport, new: &StackReport) -> Vec<&'static str> {
+/// Returns the errors for which Docker rejects the `old` version of a stack, and which the `new` one lacks. Their
+/// messages are masked here, because a report need not know the secrets of that version.
+fn fixed_rejections(old: &StackReport, new: &StackReport) -> Vec<FixedError> {
+    let mask = LazyCell::new(|| Mask::new([(&old.sources, old.hidden())].into_iter(), &VOCABULARY));
     let [old, new] = [old, new]
         .map(|report| report.findings.iter().map(|it| &it.tracked).filter(|it| it.is_rejection()));
     let are_fixed = FindingTally::of(new).lacks(old.clone());
-    old.zip(are_fixed).filter(|(_, is_fixed)| *is_fixed).map(|(it, _)| it.rule).collect()
+    let fixed = old.zip(are_fixed).filter(|(_, is_fixed)| *is_fixed);
+    fixed.map(|(it, _)| FixedError { rule: it.rule, message: mask.message(&it.message) }).collect()
 }
 
 impl ChangeFacts {
     /// Describes the first error that the change fixes, among those for which Docker rejected the stack.
-    pub(crate) fn fixed_error(&self) -> Option<&'static str> {
-        self.fixed_rejections.first().map(|it| rules::definition(it).summary)
+    pub(crate) fn fixed_error(&self) -> Option<String> {
+        self.fixed_rejections.first().map(|it| it.message.clone())
     }
 
     /// Whether Docker certainly rejected the previous version, and accepts this one.
     pub(crate) fn fixes_rejection(&self) -> bool {
         // A file that a commit lacks might still have existed when it was deployed.
         !self.is_rejected
-            && self
-                .fixed_rejections
-                .iter()
-                .any(|it| ![rules::id::MISSING_FILE, rules::id::ENV_FILE_MISSING].contains(it))
+            && self.fixed_rejections.iter().any(|it| {
+                ![rules::id::MISSING_FILE, rules::id::ENV_FILE_MISSING].contains(&it.rule)
+            })
     }
 }

@@ -200,7 +200,13 @@ fn is_shown_by_key(edit: &WrittenEdit, diff: &Diff) -> bool {
     let depth = if settings.first().is_some_and(|it| it == "deploy") { 2 } else { 1 };
     let setting = settings[..depth.min(settings.len())].join(".");
     // For an object such as a network, any changed field counts.
-    let shows_edit = |field: &Field| !is_service || field.name.starts_with(&setting);
+    let shows_edit = |field: &Field| {
+        // `dns` is not the start of `dns_search`.
+        let rest = field.name.strip_prefix(&setting);
+        !is_service
+            || setting.is_empty()
+            || rest.is_some_and(|it| !it.starts_with(|c: char| c == '_' || c.is_alphanumeric()))
+    };
     change.outcome == Outcome::Create || change.fields.iter().any(shows_edit)
 }
 

@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use gen_lsp_types::{Code, Diagnostic, DiagnosticSeverity};
 use swarm_plan_core::source::{Files, SourceId};
+use swarm_plan_core::stack::keys;
 use swarm_plan_core::yaml;
 
 use crate::lsp::check::{self, CheckSnapshot, SharedSnapshot};
@@ -262,7 +263,7 @@ impl Server {
         let is_needed = self.role(path) == DocumentRole::Draft
             && (discover::reason_to_pass(text, Kind::Compose).is_none()
                 || !is_compose && (document.is_edited || !self.files().is_tracked(path)));
-        if !is_needed || is_pipeline(text) {
+        if !is_needed || has_other_services(text) {
             return None;
         }
 
@@ -342,9 +343,17 @@ fn moved(mut diagnostic: Diagnostic, changed: &ChangedLines) -> Option<Diagnosti
     Some(diagnostic)
 }
 
-/// Whether a YAML file has the `services` of a CI job, as `.gitlab-ci.yml` does, and not those of a stack.
-fn is_pipeline(text: &str) -> bool {
+/// Whether a YAML file has the `services` of a CI job, as `.gitlab-ci.yml` does, or the classes of a PHP application,
+/// and not those of a stack.
+fn has_other_services(text: &str) -> bool {
     let root = yaml::parse(SourceId::default(), text).root;
-    root.get("services").is_some_and(|it| it.as_list().is_some())
+    let services =
+        root.get("services").and_then(|it| it.as_map()).into_iter().flat_map(|it| &it.entries);
+    let settings: Vec<_> =
+        services.filter_map(|it| it.node.as_map()).flat_map(|it| &it.entries).collect();
+    let is_of_container = |key: &str| keys::lookup(&["services", "web", key]).is_some();
+
+    !settings.is_empty() && !settings.iter().any(|it| is_of_container(&it.key.text))
+        || root.get("services").is_some_and(|it| it.as_list().is_some())
         || ["jobs", "pipeline", "stages", "steps"].iter().any(|it| root.get(it).is_some())
 }

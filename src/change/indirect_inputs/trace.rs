@@ -601,7 +601,10 @@ impl<'a> Trace<'a> {
                 let is_shorter_path =
                     own_file.ends_with(named) && Path::new(own_file).ends_with(named);
                 // A longer path, such as `/srv/repo/shop/stack.yml`, can mean it too.
-                is_shorter_path || named.ends_with(own_file)
+                is_shorter_path
+                    || named
+                        .strip_suffix(own_file)
+                        .is_some_and(|it| !it.ends_with(char::is_alphanumeric))
             })
         };
         named_stacks.is_empty()

@@ -97,15 +97,20 @@ impl DiffReport<'_> {
         writeln!(out, "</body>\n</html>")
     }
 
-    /// Writes the `main` element: the verdict, the changes, the findings, the closing sentences, and the optional
-    /// listings. With `has_plan`, it also leaves an empty element in which the script draws the plans.
+    /// Writes the `main` element: the verdict, the errors, the changes, the other findings, the closing sentences, and
+    /// the optional listings.
+    ///
+    /// With `has_plan`, it also leaves an empty element in which the script draws the plans.
     ///
     /// All text must be escaped, with `shown`, or with `prose` if backticks in it mark code.
     fn write_main_element(&self, has_plan: bool, page: &mut String) -> fmt::Result {
         writeln!(page, "<main class=\"changes\">")?;
         self.banner(page)?;
+        let (errors, others): (Vec<_>, Vec<_>) =
+            self.findings.iter().partition(|it| it.severity == Severity::Error);
+        errors.into_iter().try_for_each(|it| finding(it, page))?;
         self.sections.iter().try_for_each(|it| section(it, page))?;
-        self.findings.iter().try_for_each(|it| finding(it, page))?;
+        others.into_iter().try_for_each(|it| finding(it, page))?;
         self.closing
             .iter()
             .try_for_each(|it| writeln!(page, "<p class=\"remark\">{}</p>", prose(it)))?;

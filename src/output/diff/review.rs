@@ -46,8 +46,8 @@ pub(crate) struct DiffReview {
     pub old_specs: OldSpecs,
     /// Whether Docker rejects the base of the change, but not the new version.
     pub fixes_rejection: bool,
-    /// Why it rejects the base. This is the summary of a rule, because the secrets of a skipped base are not masked.
-    pub fixed_error: Option<&'static str>,
+    /// Why it rejects the base. The secrets of that base are already masked.
+    pub fixed_error: Option<String>,
     /// The sentence that names the compared commit, if that is not the base of the change.
     pub base_note: Option<String>,
     /// The sentence that says that the deploy undoes the last one.
@@ -127,7 +127,7 @@ pub(crate) struct RejectedComparison {
     /// Empty unless Docker rejects the old files too.
     pub effects: EffectsIfAccepted,
     /// Another reason for which Docker rejected the old files, if the change removes one.
-    pub fixed_error: Option<&'static str>,
+    pub fixed_error: Option<String>,
     /// The files of the new version.
     pub sources: Sources,
     pub mask: Mask,

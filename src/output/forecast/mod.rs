@@ -177,7 +177,10 @@ impl UpdateForecast {
                 "no downtime if health-checked"
             }
             UpdateEffect::Rolling => "no downtime if it starts instantly",
-            UpdateEffect::Loses(Downtime::Unready) => "requests fail: no health check",
+            UpdateEffect::Loses(Downtime::Unready) if self.is_one_batch() => {
+                "requests fail: no health check"
+            }
+            UpdateEffect::Loses(Downtime::Unready) => "some requests can fail: no health check",
             UpdateEffect::Loses(Downtime::StaleRoutes { length: None, .. }) => {
                 "Traefik drops some requests"
             }

@@ -28,7 +28,10 @@ pub(super) fn sentence(report: &CheckReport) -> Option<String> {
 /// Names the first secret that is passed through a variable, and counts the others.
 fn secrets(findings: &[ListedFinding]) -> Option<String> {
     let first = findings.first()?;
-    let name = first.keys_at(first.unmasked().span).pop()?;
+    // The finding is at the name, which an item of a list has in one string with its value.
+    let span = first.unmasked().span;
+    let written = first.stack.unmasked().sources.get(span.source).text.get(span.range())?;
+    let name = written.trim_matches(['"', '\'']).split('=').next()?;
 
     // Several services can get the same secret.
     let messages: IndexSet<_> = findings.iter().map(|it| &it.unmasked().message).collect();

@@ -40,7 +40,7 @@ pub(crate) struct ChangeFacts {
     /// The edits of the stack files that the comparison of the specs does not show.
     pub unshown_edits: Vec<UnshownEdit>,
     /// The rules for which Docker rejected the previous version, as far as the change fixes their errors.
-    pub fixed_rejections: Vec<&'static str>,
+    pub fixed_rejections: Vec<FixedError>,
     /// Whether Docker rejects this version.
     pub is_rejected: bool,
     /// The name that the stack seemed to have before, if that or its new name is only inferred.
@@ -190,4 +190,12 @@ impl ChangeDoubt {
             Self::ShownInRows | Self::Other => self.clone(),
         }
     }
+}
+
+/// An error of the old version of a stack that the change removes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct FixedError {
+    pub rule: &'static str,
+    /// Its secrets are masked.
+    pub message: String,
 }

@@ -76,6 +76,7 @@ pub(crate) const RULE: Rule = Rule {
     covered_by: &[crate::rules::secrets::secret_path_as_value::RULE.id],
     absence: Absence::Specific,
     in_change: ChangeRole::EachRestart,
+    cuts_service_off: true,
     ..Rule::DEFAULT
 };
 

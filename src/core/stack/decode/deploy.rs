@@ -139,7 +139,11 @@ impl StackDecoder<'_> {
             }
             _ => None,
         };
-        let constraints = self.texts(fields, "constraints", "Constraints");
+        let mut constraints = self.texts(fields, "constraints", "Constraints");
+        // `- node.labels.db: true` is a mapping, which Docker rejects. It still shows that a constraint is meant.
+        let items = fields.get("constraints").and_then(Node::as_list).unwrap_or_default();
+        let mappings = items.iter().filter(|it| it.as_map().is_some());
+        constraints.extend(mappings.map(|it| Spanned::new(String::new(), it.place)));
 
         Placement {
             place: node.place,

@@ -290,7 +290,9 @@ impl<'a> EditWriter<'a> {
         // Neither an edit of the service nor a variable explains the change, which leaves the declaration of the
         // volume, secret, config or network as the cause.
         if DECLARED.contains(&key) && variables.is_empty() {
-            Some(format!("from the top-level `{key}`"))
+            // The source of a bind mount also changes if the stack file moves.
+            let is_declared = self.versions.new.as_ref()?.keys().any(|(section, _)| section == key);
+            is_declared.then(|| format!("from the top-level `{key}`"))
         } else {
             (!variables.is_empty())
                 .then(|| format!("from {}", join_with_and(&Vec::from_iter(variables))))

@@ -64,7 +64,7 @@ pub(crate) struct ComparedStack {
     /// Whether Docker rejects the previous version, and accepts this one.
     pub is_fixed: bool,
     /// A reason for which it rejects the previous version, and which the change removes.
-    pub fixed_error: Option<&'static str>,
+    pub fixed_error: Option<String>,
     /// The sentence that names the compared commit, if that is not the one that the user named.
     pub base_note: Option<String>,
     /// Sentences about the deploy as a whole.
@@ -145,7 +145,7 @@ impl ComparedStack {
             rows: rows::of_comparison(reviewed, &document, &mask, options),
             problems: problems::of_comparison(reviewed, &document, &mask),
             is_fixed: review.fixes_rejection,
-            fixed_error: review.fixed_error,
+            fixed_error: review.fixed_error.clone(),
             base_note: review.base_note.clone(),
             needs: needs(reviewed, &mask),
             all_gaps: review.not_checked.clone(),
@@ -204,7 +204,7 @@ impl ComparedStack {
         let mut stack = Self {
             rows,
             problems,
-            fixed_error: rejected.fixed_error,
+            fixed_error: rejected.fixed_error.clone(),
             ..Self::new(about, label, StackState::Refused)
         };
         if stack.is_still_rejected() {

@@ -62,7 +62,7 @@ pub(super) fn ending(verdict: &Verdict, counts: &Counts) -> Ending {
     let fixed: Vec<_> =
         counts.stacks.iter().filter(|it| it.is_fixed && it.state != StackState::Fails).collect();
     let mut still_rejected = counts.stacks.iter().filter(|it| it.is_still_rejected());
-    let partial_repair = still_rejected.find_map(|it| it.fixed_error);
+    let partial_repair = still_rejected.find_map(|it| it.fixed_error.as_ref());
     let mut repair = partial_repair.map(|it| format!("This change fixes another error: {it}."));
     if let Some(first) = fixed.first() {
         let names = counts.stack_names(&fixed.iter().map(|it| &it.label).collect::<Vec<_>>());

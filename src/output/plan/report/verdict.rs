@@ -5,6 +5,7 @@ use swarm_plan_core::plural::format_count;
 
 use crate::analysis::outcome::DeployStatus;
 use crate::output::ReportedFinding;
+use crate::output::forecast::Downtime;
 use crate::output::plan::report::SwarmSummary;
 use crate::output::plan::wording::{
     might_stop_tasks, simulated_causes, success, tasks, verdict, with_down_nodes,
@@ -84,10 +85,13 @@ fn add_accepted_risk(
         services.rows().filter(|it| it.downtime.is_some()).map(|it| planned.name_of(it.service))
     });
     let interrupted = Vec::from_iter(interrupted.collect::<IndexSet<_>>());
+    let mut rows = swarms.contents().flat_map(|it| it.services.rows());
+    let goes_down = rows.any(|it| it.downtime.as_ref().is_some_and(Downtime::fails_all_requests));
     let option = if sections.shows(PlanSection::Updates) { "" } else { " (--show updates)" };
     let (start, names, end) = match (&leaving_data[..], &interrupted[..]) {
         ([], []) => return,
-        ([], names) => ("updates interrupt", names, option),
+        ([], names) if goes_down => ("updates interrupt", names, option),
+        ([], names) => ("in updates, some requests can fail at", names, option),
         (names, _) => ("a node failure can leave", names, " without data"),
     };
 
@@ -178,17 +182,21 @@ fn findings_clause<'a>(
         format!("{errors} will break {}", services.as_deref().unwrap_or("the stack"))
     };
 
-    // The words of the table come first. A message has the details, but only fits its own finding.
-    let has_short_message = alike.len() == 1 && worst.message.len() <= LONGEST_CAUSE;
-    let cause = match rules::definition(worst.rule).in_table {
-        None if has_short_message => worst.message.as_str(),
-        _ => worst.short_cause(),
-    };
+    // A message only fits its own finding.
+    let cause = if alike.len() == 1 { cause_of(worst) } else { worst.short_cause() };
     let rest = match others.len() {
         0 => String::new(),
         more => format!(", and {}", format_count(more, "more error")),
     };
     format!("{outcome}: {cause}{}{rest}", assumption_of(worst))
+}
+
+/// Names the problem of a finding by the words of the table, or else by its own message, unless that is too long.
+fn cause_of(finding: &ReportedFinding) -> &str {
+    match rules::definition(finding.rule).in_table {
+        None if finding.message.len() <= LONGEST_CAUSE => &finding.message,
+        _ => finding.short_cause(),
+    }
 }
 
 /// Returns the name that the table has for the service of a finding, such as `shop_web` if there are several stacks.
@@ -256,12 +264,12 @@ fn result_despite_findings<'a>(
                 )
             }
             None if services.is_empty() => {
-                format!("some tasks might not start: {}", risks[0].short_cause())
+                format!("some tasks might not start: {}", cause_of(risks[0]))
             }
             None => format!(
                 "the tasks of {} might not start: {}{}",
                 join_abbreviated(&Vec::from_iter(services)),
-                risks[0].short_cause(),
+                cause_of(risks[0]),
                 assumption_of(risks[0])
             ),
         };
@@ -270,7 +278,7 @@ fn result_despite_findings<'a>(
         with_data.filter(|it| it.len() <= LONGEST_RESULT).unwrap_or(uncertain_start)
     } else if let Some(error) = other_findings.iter().find(|it| it.severity == Severity::Error) {
         // This error keeps no task from running, as with a closed port, so the promise stands and the error follows.
-        format!("{result}, but {}", error.short_cause())
+        format!("{result}, but {}", cause_of(error))
     } else if about_missing_objects.is_empty() {
         match data_risk {
             Some(risk) => format!("{result}, but {risk}"),

@@ -206,7 +206,7 @@ fn add_notes(finding: &mut Finding, service: &Service, culprit: &Culprit) {
     if culprit.fails_alone {
         let key = backticked(&culprit.parsed.constraint.key_part.text);
         let all = || backticked_sorted_list(culprit.values.iter().map(String::as_str));
-        finding.note(match culprit.values.len() {
+        finding.essential_note(match culprit.values.len() {
             0 => format!("No node has {key}."),
             1 => format!("The only value of {key} on the nodes is {}.", all()),
             _ => format!("The values of {key} on the nodes are {}.", all()),
