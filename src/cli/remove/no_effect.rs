@@ -89,7 +89,7 @@ fn advice_for_script(path: &Path, project: &Project) -> String {
     if !commands.is_empty() {
         format!("to stop checking what it deploys, run:{commands}")
     } else if project.given_up.iter().any(|it| is_below(&it.path)) {
-        "to stop reading deploy scripts, list your stacks with `swarm-plan add`, and set `discover = false` in swarm-plan.toml"
+        "to stop reading deploy scripts, list your stacks with `swarm-plan add -c FILE NAME`, and set `discover = false` in swarm-plan.toml"
             .to_owned()
     } else {
         "pass a stack file, or the name of a listed stack".to_owned()

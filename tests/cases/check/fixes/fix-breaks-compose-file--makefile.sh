@@ -9,6 +9,7 @@ services:
       swarm.cronjob.enable: "true"
     deploy:
       replicas: 0
+      restart_policy: {condition: none}
       placement: {constraints: [node.role == manager]}
 END
 commit

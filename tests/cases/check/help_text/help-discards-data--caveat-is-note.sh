@@ -1,4 +1,4 @@
-# A caveat that protects data is a note, and each further step has a line of its own.
+# A caveat that protects data is a note, and the further step stays with its alternative.
 . "$LIB/lib.sh"
 put stack.yml <<'END'
 services:
@@ -7,4 +7,4 @@ services:
 END
 run check stack.yml --select data-outside-volume --format json
 holds 'any("copy the data" in it for it in findings[0]["notes"]) and "copy" not in findings[0]["help"]'
-holds '[";" in it for it in findings[0]["help"].splitlines()] == [False, False]'
+holds '[it.count(";") for it in findings[0]["help"].splitlines()] == [1]'

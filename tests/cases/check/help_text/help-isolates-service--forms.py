@@ -5,7 +5,7 @@ from mocks import expect, put, run
 
 
 def follow(of_worker: str, of_cache: str, variable: str = "CACHE_HOST: cache") -> tuple[str, bool]:
-    """Returns the first line of the help, and whether the fix declares the network."""
+    """Returns the first action of the help, and whether the fix declares the network."""
     put("stack.yml", f"""services:
   worker:
     image: example/shop:4.2
@@ -19,7 +19,7 @@ networks:
 """)
     found = run("check --select undefined-network --format json").findings()[0]["help"]
     run("check --select undefined-network --fix --unsafe-fixes")
-    return found.splitlines()[0], "\n  oldnet:" in Path("stack.yml").read_text()
+    return found.splitlines()[0].split(";")[0], "\n  oldnet:" in Path("stack.yml").read_text()
 
 
 DECLARED = ("add `oldnet` under the top-level `networks`", True)

@@ -11,4 +11,4 @@ docker stack deploy -c stack.yml shop
 END
 commit
 echo 'secrets: {mail_key: {external: true}}' >> stack.yml
-run diff HEAD; says 'no longer rejects shop'; says 'fixes an error: [^.]*secret'; once mail_key
+run diff HEAD; says 'no longer rejects shop'; says 'fixes an error: secret .mail_key. is not declared'; once 'needs the secret mail_key'

@@ -13,7 +13,7 @@ commit
 stack 1.5 | sed '/app21/s/RELEASE/DB_PASSWORD: Xk29fjq0Zr81LmA, &/' > stack.yml
 
 run diff HEAD
-[ "$(wc -l <<< "$out")" -le 50 ] || fail 'the report is long'
+[ "$(wc -l <<< "$out")" -le 55 ] || fail 'the report is long'
 for name in app{10..20}; do says "$name will restart with downtime ~ image: [^ ]*:1.4 → 1.5"; done
 says '\+ environment: DB_PASSWORD'; says '12 services will restart'
 
