@@ -27,6 +27,7 @@ use crate::repository::discovery::{
 };
 use crate::repository::disk::{Checkout, Disk, ReadAhead, Remembered};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::invisible;
 
 /// The number of named files in one batch of a thread. A batch lists each directory only once.
@@ -520,6 +521,7 @@ fn diagnostic(it: &Mistake, sources: &Sources) -> Diagnostic {
     if let Some(help) = &it.help {
         found.help(help);
     }
+    let mut found = Finding::new(found);
     invisible::explain(&mut found, sources);
-    found
+    found.diagnostic
 }

@@ -10,6 +10,7 @@ pub(crate) mod calls;
 pub(crate) mod constraints;
 pub(crate) mod execution;
 pub(crate) mod files;
+pub(crate) mod help;
 pub(crate) mod listening;
 pub(crate) mod manual_change;
 pub(crate) mod message_format;

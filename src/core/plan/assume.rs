@@ -78,16 +78,16 @@ pub fn hash_assumed_values(
         let mut written = to_json(&written.services.get(key));
 
         // Hashing changes only the text of strings, so both specs list them in the same order.
-        let mut hashes: BTreeMap<_, _> =
+        let mut replacements: BTreeMap<_, _> =
             strings(&mut revealed).into_iter().zip(strings(&mut hashed)).collect();
-        hashes.retain(|plain, hash| **plain != **hash);
+        replacements.retain(|plain, hash| **plain != **hash);
         for text in strings(&mut written) {
-            hashes.remove(&text);
+            replacements.remove(&text);
         }
 
         let mut json = to_json(spec);
         for text in strings(&mut json) {
-            if let Some(hash) = hashes.get(&text) {
+            if let Some(hash) = replacements.get(&text) {
                 text.clone_from(hash);
             }
         }

@@ -98,7 +98,8 @@ fn is_phrase(value: &str) -> bool {
         "replace" => matches!(next(at), "me" | "this" | "with" | "by"),
         "change" => asks_for_change(&words[at + 1..]),
         "changeme" => has_instruction(&words[at + 1..]),
-        // The bare word is a weak password.
+        // The bare word is a weak password, and digits suggest a generated one.
+        "example" if value.contains(char::is_numeric) => false,
         "example" => at == 0 && words.len() > 1 && words.last().is_some_and(|it| WHAT.contains(it)),
         "not" => next(at) == "set",
         "here" => at > 0 && WHAT.contains(&words[at - 1]),

@@ -5,10 +5,10 @@ use swarm_plan_core::source::Span;
 
 use crate::models::calls::config::traefik::tree::TraefikLocation;
 use crate::models::calls::route::RouteFault;
+use crate::models::help::Help;
 use crate::models::message_format::did_you_mean_help;
 use crate::models::subject::{FindingSubject, step};
 use crate::models::traefik::version::ReleaseRange;
-use crate::rules::framework::finding::Help;
 
 /// Says which rule reports a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

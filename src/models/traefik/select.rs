@@ -5,12 +5,12 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 
 use crate::models::calls::config::traefik::tree::{TraefikNode, has_unknown_part, may_be_equal};
+use crate::models::help::Help;
 use crate::models::message_format::{backticked, backticked_snippet};
 use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::models::traefik::labels::TraefikLabels;
 use crate::models::traefik::rule::{MatcherCall, RuleExpression, RuleParseError, parse};
 use crate::models::traefik::view::{ProviderEntry, ProxyView};
-use crate::rules::framework::finding::Help;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ProviderSelection {

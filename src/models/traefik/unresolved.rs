@@ -5,6 +5,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::neighbors::{NeighborService, names};
 
 use crate::models::calls::config::traefik::tree::{TraefikNode, has_unknown_part, may_be_equal};
+use crate::models::help::Help;
 use crate::models::message_format::{
     backticked, backticked_short_list, backticked_sorted_list, closest_spelling,
 };
@@ -17,7 +18,6 @@ use crate::models::traefik::startup::EntryPoint;
 use crate::models::traefik::view::{
     CrossStackLink, LabelLevel, OfContainer, ProxyView, TraefikDefinition,
 };
-use crate::rules::framework::finding::Help;
 
 /// Checks the names in a definition, or in the options of the proxy.
 pub(super) struct ReferenceChecker<'a> {

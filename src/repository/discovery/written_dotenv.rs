@@ -44,7 +44,7 @@ impl UnreadDotenvs {
             lines.filter_map(|it| it.trim().trim_start_matches("export ").split_once('='));
         let (passed_on, names): (Vec<_>, Vec<_>) = assignments
             .filter(|(name, _)| is_shell_identifier(name))
-            .partition(|(name, value)| value.replace('{', "").contains(&format!("${name}")));
+            .partition(|(name, value)| uses_variable(value, name));
         // With `TAG=$TAG` in a here-document, the script has the variable itself, and so may the deploy.
         if passed_on.is_empty() || !names.is_empty() {
             let names = names.into_iter().map(|(name, _)| name.to_owned()).collect();
@@ -133,4 +133,11 @@ fn may_read_dotenv(program: &str, arguments: &[String]) -> bool {
         ProgramAction::Exports => names_dotenv,
         _ => true,
     }
+}
+
+/// Whether a `value` has `$NAME` or `${NAME…}` for this `name`.
+fn uses_variable(value: &str, name: &str) -> bool {
+    let mut rests =
+        value.split('$').skip(1).filter_map(|it| it.trim_start_matches('{').strip_prefix(name));
+    rests.any(|it| !it.starts_with(|next: char| next == '_' || next.is_alphanumeric()))
 }

@@ -5,7 +5,7 @@ use std::fmt;
 
 use swarm_plan_core::source::{Sources, Span};
 
-use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::finding::Finding;
 
 /// The maximum length in bytes of a line that is searched. Longer lines are machine-generated.
 const MAX_LINE_LENGTH: usize = 2_000;
@@ -68,7 +68,7 @@ impl fmt::Display for InvisibleCharacter {
 
 /// Points an error to the invisible character that causes it, if there is one, and returns it. The
 /// original help and fix are dropped, because they would remove a correct key or keep the character.
-pub(crate) fn explain(error: &mut Diagnostic, sources: &Sources) -> Option<InvisibleCharacter> {
+pub(crate) fn explain(error: &mut Finding, sources: &Sources) -> Option<InvisibleCharacter> {
     let invisible = InvisibleCharacter::at(sources, error.span)?;
     error.related(invisible.span, format!("this is {invisible}")).help(invisible.help());
     error.fix = None;

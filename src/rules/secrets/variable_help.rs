@@ -113,8 +113,21 @@ fn without_file_variable(service: &Service, name: &str) -> Help {
     }
 
     let secret = name.to_lowercase();
+    let export = format!("export {name}=\"$$(cat /run/secrets/{secret})\"");
+    // A new entrypoint would drop whatever the service's own does, such as reading another secret.
+    if service.entrypoint.is_some() {
+        let step = format!(
+            "remove {variable}, and make the service's `entrypoint` run `{export}` in a shell before \
+             it starts the program; {image} cannot read a file"
+        );
+        return use_secret(&secret, [step]);
+    }
+
     let (start, hint) = match start_in_script(service) {
         Some(start) => (start, ""),
+        None if service.command.is_some() => {
+            ("ENTRYPOINT \"$$@\"".to_owned(), ", and `docker image inspect` shows its entrypoint")
+        }
         None => (
             "ENTRYPOINT COMMAND".to_owned(),
             ", and `docker image inspect` shows its entrypoint and its default command",
@@ -122,8 +135,8 @@ fn without_file_variable(service: &Service, name: &str) -> Help {
     };
     // The last word is `$0`, so that all words of `command` are in `$@`.
     let step = format!(
-        "replace {variable} with `entrypoint: [sh, -c, 'export {name}=\"$$(cat /run/secrets/{secret})\"; \
-         exec {start}', sh]`; {image} cannot read a file{hint}"
+        "replace {variable} with `entrypoint: [sh, -c, '{export}; exec {start}', sh]`; \
+         {image} cannot read a file{hint}"
     );
     use_secret(&secret, [step])
 }

@@ -103,6 +103,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let Some(known) = known_or_base(service, deployment.stack) else { continue };
         let old = diff.running.services.get(&change.name);
         let Some((old, new)) = old.zip(deployment.spec(service)) else { continue };
+        let is_running = diff.running.is_real_swarm() && old.versions().serving().next().is_some();
         let old = &old.spec.task_template.container_spec;
         let new = &new.task_template.container_spec;
 
@@ -115,19 +116,30 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             continue;
         }
 
+        let has_unseen_variables = may_have_had_unseen_variables(service, change, old);
         for name in &known.program().first_start {
             // A database that never started has no password to keep.
-            if is_password(name) && !could_start(&known, old) {
+            if is_password(name)
+                && !(is_running || has_unseen_variables || could_start(&known, old))
+            {
                 continue;
             }
             let changed = changed_variable(name, service, change, old, new);
-            let corrected = || corrected_variable(name, service, &known, change, old);
+            let corrected = || {
+                corrected_variable(name, service, &known, change, old)
+                    .filter(|_| !has_unseen_variables)
+            };
             let Some(span) = changed.or_else(corrected) else { continue };
             // The data still has the value from before the last deploy, unless that has moved it to a new place.
             let is_source = |path: &str| {
-                [&format!(".Env[{name}"), ".Secrets[", ".Mounts[", ".Env[PGDATA"]
-                    .iter()
-                    .any(|it| path.contains(it))
+                [
+                    &format!(".Env[{name}"),
+                    ".Secrets[",
+                    &format!(".Mounts[{}]", target.unwrap_or_default()),
+                    ".Env[PGDATA",
+                ]
+                .iter()
+                .any(|it| path.contains(it))
             };
             let revert = Revert::of(&service.name.value, diff, deployment.stack);
             if revert.is_some_and(|it| it.restores(is_source)) {
@@ -220,6 +232,13 @@ fn corrected_variable(
         _ => is_password(name) && !may_set_elsewhere(name, known, old),
     };
     was_wrong.then(|| added.name.span())
+}
+
+/// Whether the `old` container may have got values that its spec doesn't show, from an env file or from the shell.
+fn may_have_had_unseen_variables(service: &Service, change: &Change, old: &ContainerSpec) -> bool {
+    !service.env_file.is_empty()
+        || change.fields.iter().any(|it| it.name == "env_file")
+        || old.env.iter().any(|it| is_password(it) && !it.contains('='))
 }
 
 fn is_password(name: &str) -> bool {

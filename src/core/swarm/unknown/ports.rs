@@ -76,10 +76,10 @@ pub(crate) struct PortRefusal<'a> {
 }
 
 /// Returns the refusals of the variable ports of a stack. `name_of` gives the name of a service in the swarm.
-pub(crate) fn refusals<'a>(
-    stack: &'a Stack,
+pub(crate) fn refusals(
+    stack: &Stack,
     name_of: impl Fn(&str) -> Option<String>,
-) -> Vec<PortRefusal<'a>> {
+) -> Vec<PortRefusal<'_>> {
     if stack.unknown_values.names.is_empty() {
         return Vec::new();
     }

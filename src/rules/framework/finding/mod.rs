@@ -9,12 +9,11 @@
 //! Two more types carry a finding to the user. `RepositoryFinding` in `deploy/report/` adds the stacks that share
 //! it and whether a baseline accepts it. `FindingBlock` is the form that `output/finding/` prints.
 
-mod help;
 mod judged;
 mod text;
 mod tracked;
 
-pub(crate) use help::{CostRole, Help, HelpAlternative, with_clause};
+pub(crate) use crate::models::help::{CostRole, Help, HelpAlternative, with_clause};
 pub(crate) use judged::JudgedFinding;
 pub(crate) use text::{Note, NoteRole, step_as_note};
 pub(crate) use tracked::TrackedFinding;

@@ -91,7 +91,7 @@ class Advice:
 
 
 ADVICE = {
-    "secret-in-environment": Advice({SECRET_FILE: f"      POSTGRES_PASSWORD: {PASSWORD}\n"}, "create a Docker secret", {
+    "secret-in-environment": Advice({SECRET_FILE: f"      POSTGRES_PASSWORD: {PASSWORD}\n"}, "use a Docker secret", {
         f"      POSTGRES_PASSWORD: {PASSWORD}\n": SECRET_FILE}),
     "server-stays-down": Advice({"# db.deploy": "restart_policy: {condition: on-failure}"}, "`any`", {"on-failure": "any"}),
     "insecure-admin-interface": Advice(

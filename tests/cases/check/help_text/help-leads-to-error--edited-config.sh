@@ -15,8 +15,8 @@ configs:
   site: {file: ./site.conf}
 END
 run check --show all
-says 'treats a path = help: a config .{20,30} needs a new name'; says 'also add .traefik.http.services'; says 'changes the secret'
+says 'treats a path; a config .{20,30} needs a new name'; says 'also add .traefik.http.services'; says 'changes the secret'
 sed -i 's/{file:/{name: "site-${HASH:-1}", file:/' stack.yml
-run check --show all; says 'for the address'; lacks 'treats a path = help: a config'
+run check --show all; says 'for the address'; lacks 'treats a path; a config'
 echo '  banner: {data: Welcome}' >> stack.yml
 run check --show all; says 'replace .data. with .file'

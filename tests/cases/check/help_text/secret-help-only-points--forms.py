@@ -30,3 +30,6 @@ script = entrypoint.split("'")[1].replace("$$", "$").replace("/run/secrets/", ""
 script = script.replace("/opt/keycloak/bin/kc.sh", "sh server")
 started = subprocess.run(["sh", "-c", script, "sh", "start"], capture_output=True, text=True, check=True)
 expect(started.stdout == "from-file start\n", f"the server gets {started.stdout!r}")
+
+# A second secret must not replace the entrypoint that reads the first.
+check(KEYCLOAK, "KEYCLOAK_ADMIN_PASSWORD", entrypoint).says("make the service's `entrypoint` run `export").lacks("ENTRYPOINT COMMAND")

@@ -103,7 +103,7 @@ impl Help {
     }
 
     /// Returns the help for a service that is not deployed yet, if that differs.
-    pub(super) fn before_first_deploy(&self) -> Option<Self> {
+    pub(crate) fn before_first_deploy(&self) -> Option<Self> {
         if self.costs_if_deployed.is_empty() {
             return None;
         }
@@ -140,7 +140,7 @@ impl Help {
     }
 
     /// Like [`Self::then`], for an action that only a service which is already deployed needs.
-    pub(super) fn then_if_deployed(mut self, step: &str) -> Self {
+    pub(crate) fn then_if_deployed(mut self, step: &str) -> Self {
         self.costs_if_deployed.push(step.to_owned());
         self.then(step)
     }
@@ -152,7 +152,7 @@ impl Help {
     }
 
     /// Returns the actions that belong to no single option.
-    pub(super) fn general_steps(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn general_steps(&self) -> impl Iterator<Item = &str> {
         let steps = self.options.first().into_iter().flat_map(HelpOption::further_steps);
         steps.filter(|it| self.is_shared(it)).chain(self.last_steps.iter().map(String::as_str))
     }
@@ -167,7 +167,7 @@ impl Help {
     }
 
     /// Returns the warnings that protect data, each once.
-    pub(super) fn caveats(&self) -> Vec<&str> {
+    pub(crate) fn caveats(&self) -> Vec<&str> {
         let mut caveats = Vec::new();
         for caveat in self.options.iter().flat_map(|it| it.costs(CostRole::DataCaveat)) {
             if !caveats.contains(&caveat) {
@@ -178,7 +178,7 @@ impl Help {
     }
 
     /// Returns the further steps that every option needs.
-    pub(super) fn common_steps(&self) -> Vec<String> {
+    pub(crate) fn common_steps(&self) -> Vec<String> {
         let steps = self.options.first().into_iter().flat_map(HelpOption::further_steps);
         steps.filter(|it| self.is_common(it)).map(str::to_owned).collect()
     }
