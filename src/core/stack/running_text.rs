@@ -335,7 +335,9 @@ mod tests {
             (json!("${HOST}"), json!("otter"), &[]),
             (json!("/hook/n3w-value/in"), json!("/hook/otter/in"), &["otter"]),
             (json!("${HOST}:${KEY}@é"), json!("db:ott:er@é"), &["ott:er"]),
-            (json!("Host(b) Path(/${KEY}) x"), json!("Host(a) Path(/otter) y"), &["otter"]),
+            (json!("Host(b) Path(/${KEY}) && x"), json!("Host(a) Path(/otter) && y"), &["otter"]),
+            // So little known text could be a part of the secret.
+            (json!("Path(/${KEY}) x"), json!("Path(/otter) y"), &["otter) y"]),
             (json!("Host(a) Path(/${KEY})"), json!("Host(a)"), &[]),
             (json!(["to", "b", "${KEY}"]), json!(["to", "a", "otter"]), &["otter"]),
             (json!(["${KEY}", "x", "--new"]), json!(["--old", "otter", "x"]), &["otter"]),

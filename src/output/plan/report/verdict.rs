@@ -90,9 +90,9 @@ fn add_accepted_risk(
     let option = if sections.shows(PlanSection::Updates) { "" } else { " (--show updates)" };
     let (start, names, end) = match (&leaving_data[..], &interrupted[..]) {
         ([], []) => return,
-        ([], names) if goes_down => ("updates interrupt", names, option),
-        ([], names) => ("in updates, some requests can fail at", names, option),
-        (names, _) => ("a node failure can leave", names, " without data"),
+        ([], names) if goes_down => ("updates interrupt", names, option.to_owned()),
+        ([], names) => ("updates can interrupt", names, format!(" for some requests{option}")),
+        (names, _) => ("a node failure can leave", names, " without data".to_owned()),
     };
 
     let with = |services: String| format!("{}; {start} {services}{end}", result.text);
