@@ -4,9 +4,11 @@ use swarm_plan_core::image::Kind;
 use swarm_plan_core::secret::LeakSeverity;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::Exposure;
+use swarm_plan_core::stack::model::text;
 
+use crate::models::mounts::data_mount;
 use crate::models::services::recognized_image;
-use crate::rules::framework::finding::Help;
+use crate::rules::framework::finding::{CostRole, Help};
 use crate::rules::shared::first_start::keeps_first_value;
 
 /// Parts of the names of keys that applications use to encrypt or hash the data that they store.
@@ -36,6 +38,9 @@ const DATABASE_PASSWORD: &str =
 /// The same for another program, such as Grafana.
 const FIRST_START_VALUE: &str = "An existing volume keeps the old value from the first start, so change it in the application too.";
 
+/// The caveat for a database that loses its data with any edit.
+const DATA_IN_TASK: &str = "The data is not on a volume, so save it before you deploy this edit.";
+
 /// The caveat for a secret whose purpose is not known.
 pub(super) const ANY_SECRET: &str = "Before you change the value, check whether a database still expects it, or data \
      is encrypted with it.";
@@ -50,9 +55,22 @@ pub(super) fn with_rotation(help: Help, exposure: &Exposure, stack: &Stack) -> H
     let help = help.then(ROTATE);
     let name = leak.name.as_deref().unwrap_or_default().to_ascii_uppercase().replace('-', "_");
     let service = exposure.service.as_ref().and_then(|it| stack.service(it));
-    let is_database = service
-        .and_then(|it| recognized_image(it))
-        .is_some_and(|it| it.product.kind == Kind::Database);
+    let database =
+        service.and_then(|it| recognized_image(it)).filter(|it| it.product.kind == Kind::Database);
+    let is_database = database.is_some();
+    let has_data_in_task = service.zip(database).is_some_and(|(service, known)| {
+        // A mount whose path is a variable may hold the data.
+        let has_unknown_mount =
+            service.volumes.iter().any(|it| !text(it.target.as_ref()).starts_with('/'));
+        !known.product.data.is_empty()
+            && !has_unknown_mount
+            && data_mount(service, &known).is_none()
+    });
+    let help = if has_data_in_task {
+        help.with_cost_if_deployed(CostRole::DataCaveat, DATA_IN_TASK)
+    } else {
+        help
+    };
 
     if DATA_KEYS.iter().any(|it| name.contains(it)) {
         help.with_caveat(DATA_KEY)

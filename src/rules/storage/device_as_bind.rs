@@ -111,7 +111,11 @@ pub(crate) fn help(path: &str) -> Help {
 
     let is_serial = ["tty", "serial/"].iter().any(|it| name.starts_with(it));
     let within_swarm = if is_serial {
-        Help::from("share the serial port over TCP with `ser2net` on its node")
+        let steps = [
+            "run `ser2net` on its node, and let only the nodes reach that port, because it has no login",
+            "remove the device, and give the application that address",
+        ];
+        Help::in_steps("share the serial port over TCP", steps)
             .provided("the application supports that")
     } else {
         Help::from("remove the device").provided("the application works without it")

@@ -43,7 +43,11 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
         .report(texts::word(option, context), message)
         .note("Let's Encrypt might reach the wrong instance, which makes the challenge fail.")
         .help(
-            Help::from("use a different tool to renew the certificates")
+            Help::in_steps("renew the certificates outside Traefik", [
+                "get them with an ACME client such as `lego` or `certbot`",
+                "mount them as Docker secrets, and list them under `tls.certificates` in a file of the file provider",
+                "remove the certificate resolver, and `certresolver` from its routers",
+            ])
                 .or(SuggestedAction::RunOne(service, stack).help_with_caveats("run 1 replica")),
         );
 }
