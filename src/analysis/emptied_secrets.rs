@@ -64,7 +64,14 @@ pub(super) fn running_texts(
     sources: &Sources,
     context: &DeployContext,
 ) -> RunningTexts {
-    with_places(&emptied_variables(stack, context), sources, context, |marked| {
+    // Loading the stack again takes time, and reports show no running value of `environment` anyway.
+    let is_used_elsewhere = |name: &String| {
+        let mut uses = stack.variables.iter().filter(|it| it.name == *name);
+        uses.any(|it| it.path.get(2).is_none_or(|key| key != "environment"))
+    };
+    let mut emptied = emptied_variables(stack, context);
+    emptied.retain(is_used_elsewhere);
+    with_places(&emptied, sources, context, |marked| {
         pair_with_files(&marked.specs, &marked.stack, running)
     })
 }

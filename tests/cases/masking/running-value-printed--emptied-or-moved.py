@@ -15,6 +15,7 @@ def compare(running: str, written: str, **variables: str) -> None:
 
 
 compare("command: tunnel run ${TOKEN}", "command: tunnel run ${TOKEN}", TOKEN="")
+compare('environment: {CODE: "${TOKEN}"}', 'environment: {CODE: "${TOKEN}"}', TOKEN="")
 compare("command: tunnel run ${TOKEN}", 'command: tunnel run\n    environment: {TOKEN: "${TOKEN}"}')
 compare("command: serve --smtp=${TOKEN}", "entrypoint: serve --smtp=${TOKEN}")
 compare("command: serve --smtp=${TOKEN}", "command: serve --smtp ${TOKEN}")
