@@ -56,8 +56,8 @@ pub(super) fn find(prepared: &PreparedDeploy, diff: &Diff, sources: &Sources) ->
     })
 }
 
-/// Returns the `running` texts in the places of the variables that the shell sets to an empty string, so that the mask
-/// covers those that are secrets.
+/// Finds the running values of the variables that the shell sets to an empty string, so that secrets among them are
+/// masked. For `tunnel run ${TOKEN}`, that is the last word of the running command.
 pub(super) fn running_texts(
     stack: &Stack,
     running: &DeployedState,

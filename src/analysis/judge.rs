@@ -92,8 +92,8 @@ pub(crate) fn judge<'a>(
 }
 
 impl PreparedDeploy<'_> {
-    /// Returns the outcome of this deploy, given the `report` of the rules about another form of it, such as one with
-    /// values in place of hashes.
+    /// Returns the outcome of this deploy, with the findings in `report`. The rules may have found those in another
+    /// form of the deploy, such as one whose running values are not hashed.
     pub(crate) fn outcome_with(
         &self,
         report: DeployFindings,

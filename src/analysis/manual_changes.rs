@@ -38,7 +38,7 @@ pub(super) fn search(
     }
 
     let mut histories = history.of_services(swarm, &services);
-    // What a release has set is no manual change, even if its commit has since left the history.
+    // A value that `docker stack deploy` set is not a manual change, even if Git no longer has that commit.
     for (key, revert) in Revert::all(diff, &prepared.stack).iter().filter(|it| it.1.follows_release)
     {
         let history = histories.get_mut(&diff.specs.services[*key].name);

@@ -50,7 +50,7 @@ pub(crate) struct DeployFindings {
 }
 
 impl DeployFindings {
-    /// Passes the texts of the findings that are `chosen` through `redact`, also if a comment silences them.
+    /// Applies `redact` to the texts of the `chosen` findings, including those that an ignore comment silences.
     pub(crate) fn redact(
         &mut self,
         chosen: impl Fn(&Diagnostic) -> bool,

@@ -40,7 +40,7 @@ impl Objection {
     }
 }
 
-/// What follows from the objections to a batch of fixes.
+/// The result of trying a batch of fixes that raised objections.
 #[derive(Default)]
 pub(super) struct FailedBatch {
     /// The fixes that are at fault, each with the reason.

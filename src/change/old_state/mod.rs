@@ -23,7 +23,7 @@ use crate::change::history::FixedRejection;
 use crate::change::swarm_values::RealSwarm;
 use crate::deploy::DeployInputs;
 
-/// What a deploy is compared with. Only `change` can reach the values of its services.
+/// The old side of a comparison: stack files or a swarm. Only the `change` module can read its services' values.
 ///
 /// It caches the nodes of the first deploy that it is used with, so it must not be reused with another inventory.
 #[derive(Debug)]
@@ -84,7 +84,7 @@ impl OldState {
         self.files()?.impact.as_ref()
     }
 
-    /// Adds what the comparison of a whole repository has found out. A swarm is no part of such a comparison.
+    /// Adds the results of comparing the whole repository. Does nothing for a swarm.
     pub(crate) fn with_impact(mut self, impact: Option<StackImpact>) -> Self {
         if let Self::Files(files) = &mut self {
             files.impact = impact;
@@ -97,7 +97,7 @@ impl OldState {
         self.files()?.fixed_rejection.as_ref()
     }
 
-    /// The other parts of the change that follows this state. There are none unless the state is a revision.
+    /// Returns what else changes in the repository. It is empty unless the old side is a Git revision.
     pub(super) fn change_context(&self) -> &ChangeContext {
         static NONE: LazyLock<ChangeContext> = LazyLock::new(ChangeContext::default);
         self.impact().map_or(&NONE, |it| &it.context)
