@@ -7,7 +7,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::services::{may_be_job, may_start_first};
 
 /// The last line in the help of these rules. A report that shows the steps leaves it out.
-pub(crate) const SEE_STEPS: &str = "add `--show steps` to your `diff` command to see the steps";
+pub(crate) const SEE_STEPS: &str = "add `--show steps` to your `diff` command to see how";
 
 /// A service whose tasks the deploy replaces.
 pub(super) struct RestartedService<'a> {
