@@ -138,7 +138,7 @@ impl Converter<'_> {
         let related: Vec<_> = related.collect();
 
         let mut message = finding.message().to_string();
-        if let Some(help) = &finding.help {
+        if let Some(help) = &finding.help_beside_notes() {
             message.push_str("\nhelp: ");
             message.push_str(help);
         }

@@ -142,7 +142,7 @@ fn write_finding_case<W: io::Write>(
 
     let mut text =
         format!("{file}:{line}:{column}: {}: {}", finding.severity, fit(finding.message()));
-    if let Some(help) = &finding.help {
+    if let Some(help) = &finding.help_beside_notes() {
         text.extend(["\nhelp: ", &fit_lines(help)]);
     }
     for note in finding.remarks() {

@@ -97,7 +97,8 @@ impl Finding {
             elsewhere: Vec::new(),
         });
 
-        let help = finding.help.as_deref().map(escape_within_lines);
+        let help = finding.help_beside_notes();
+        let help = help.as_deref().map(escape_within_lines);
         let notes = finding.notes.iter().map(|it| escape_control_chars(it).into_owned());
         let advice: Vec<_> = help.into_iter().chain(notes).collect();
         Self {

@@ -134,7 +134,7 @@ fn result(
     print: &str,
 ) -> Map<String, Value> {
     let mut text = escape_control_chars(finding.message()).into_owned();
-    if let Some(help) = &finding.help {
+    if let Some(help) = &finding.help_beside_notes() {
         text.extend(["\nhelp: ", &escape_within_lines(help)]);
     }
     for note in finding.remarks() {

@@ -74,6 +74,12 @@ impl Help {
         self
     }
 
+    /// Whether the kind of its first option starts with these words.
+    pub(crate) fn starts_with_kind(&self, words: &str) -> bool {
+        let kind = self.options.first().and_then(|it| it.kind.as_deref());
+        kind.is_some_and(|it| it.starts_with(words))
+    }
+
     /// Returns the help with kinds instead of actions, for comparing it with that of another finding.
     pub(crate) fn generalized(&self) -> Self {
         let mut help = self.clone();
@@ -284,13 +290,14 @@ impl<T: Into<String>> From<T> for Help {
 }
 
 impl fmt::Display for Help {
-    /// Writes each alternative, each numbered step and each general step on a line, as JSON has them. The caveats are
-    /// not part of this text.
+    /// Writes each alternative, numbered step, further clause and general step on a line, as JSON has them. The caveats
+    /// are not part of this text.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut lines = Vec::new();
-        for HelpAlternative { line, steps, snippets } in Self::alternatives([self]) {
+        for alternative in Self::alternatives([self]) {
+            let HelpAlternative { line, steps, snippets, further_clauses } = alternative;
             lines.push(line);
-            lines.extend(steps.into_iter().chain(snippets));
+            lines.extend(steps.into_iter().chain(snippets).chain(further_clauses));
         }
         lines.extend(self.general_steps().map(str::to_owned));
         f.write_str(&lines.join("\n"))
@@ -312,6 +319,17 @@ mod tests {
             help.to_string(),
             "remove the port; that will cut off `web`\nor, if you need access, use a proxy"
         );
+    }
+
+    #[test]
+    fn a_third_clause_gets_a_line_of_its_own() {
+        let help =
+            closing().with_cost(CostRole::Step, "rename it").with_cost(CostRole::Step, "wait");
+        assert_eq!(help.to_string(), "remove the port; that will cut off `web`\nrename it\nwait");
+        assert_eq!(help.in_one_line(), "remove the port; that will cut off `web`; rename it; wait");
+
+        let text = "run `set -a; . .env; set +a` (first; or later); that loads it";
+        assert_eq!(Help::from(text).to_string(), text);
     }
 
     #[test]

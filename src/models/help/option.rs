@@ -38,11 +38,15 @@ pub(crate) struct HelpAlternative {
     pub steps: Vec<String>,
     /// Each is printed on its own line and never wrapped, so that it can be copied.
     pub snippets: Vec<String>,
+    /// The clauses that would follow a second semicolon in the line or in a step. Reports show them as notes below.
+    pub further_clauses: Vec<String>,
 }
 
 /// Where a help shows a cost of one of its options.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum CostRole {
+    /// It says when the action is safe, and follows it after a comma.
+    Precondition,
     /// It says what the action leads to, on the same line.
     Consequence,
     /// It is an action that must come before the others.
@@ -85,9 +89,11 @@ impl HelpOption {
             (Some(condition), true) => format!("if {condition}, "),
             (Some(condition), false) => format!("or, if {condition}, "),
         };
-        let consequences = self.costs(CostRole::Consequence);
+        let preconditions = self.costs(CostRole::Precondition);
+        let action =
+            preconditions.fold(format!("{start}{}", self.action), |it, cost| it + ", " + cost);
         let line =
-            consequences.fold(format!("{start}{}", self.action), |it, cost| with_clause(&it, cost));
+            self.costs(CostRole::Consequence).fold(action, |it, cost| with_clause(&it, cost));
 
         // Without a goal to number them under, the actions share its line.
         if self.steps.is_empty() {
@@ -106,9 +112,17 @@ impl HelpOption {
         self.alternative(line, numbered.collect())
     }
 
-    fn alternative(&self, line: String, steps: Vec<String>) -> HelpAlternative {
+    fn alternative(&self, mut line: String, mut steps: Vec<String>) -> HelpAlternative {
+        let texts = [&mut line].into_iter().chain(&mut steps);
+        let further_clauses = texts.flat_map(take_further_clauses).collect();
+
         let colon = if steps.is_empty() && self.snippets.is_empty() { "" } else { ":" };
-        HelpAlternative { line: line + colon, steps, snippets: self.snippets.clone() }
+        HelpAlternative {
+            line: line + colon,
+            steps,
+            snippets: self.snippets.clone(),
+            further_clauses,
+        }
     }
 }
 
@@ -142,12 +156,45 @@ pub(super) fn command_line(command: &str, arguments: &[String]) -> String {
 impl HelpAlternative {
     pub(super) fn in_one_line(&self) -> String {
         let parts = [self.steps.as_slice(), &self.snippets].concat();
-        if parts.is_empty() {
+        let line = if parts.is_empty() {
             self.line.clone()
         } else {
             format!("{} {}", self.line, parts.join("; "))
+        };
+        self.further_clauses.iter().fold(line, |it, clause| with_clause(&it, clause))
+    }
+}
+
+/// Cuts a `text` after its second clause, and returns the later ones.
+fn take_further_clauses(text: &mut String) -> Vec<String> {
+    let Some(&end) = semicolons(text).get(1) else { return Vec::new() };
+    let mut rest = text.split_off(end);
+
+    let mut clauses = Vec::new();
+    for start in semicolons(&rest).into_iter().rev() {
+        clauses.push(rest.split_off(start)["; ".len()..].to_owned());
+    }
+    clauses.reverse();
+    clauses
+}
+
+/// Returns the offsets of the semicolons between clauses. Those in brackets, or in code such as `set -a; . .env`, are
+/// a part of their clause.
+fn semicolons(text: &str) -> Vec<usize> {
+    let mut offsets = Vec::new();
+    let mut is_in_code = false;
+    let mut open_brackets = 0_usize;
+    for (offset, character) in text.char_indices() {
+        match character {
+            '`' => is_in_code = !is_in_code,
+            _ if is_in_code => {}
+            '(' => open_brackets += 1,
+            ')' => open_brackets = open_brackets.saturating_sub(1),
+            ';' if open_brackets == 0 && text[offset..].starts_with("; ") => offsets.push(offset),
+            _ => {}
         }
     }
+    offsets
 }
 
 /// Returns `advice`, followed by a `clause` that says what it costs.

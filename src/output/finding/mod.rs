@@ -25,7 +25,7 @@ use crate::output::place;
 use crate::output::text::join_at_most;
 use crate::rules::framework::acceptance;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Help, HelpAlternative};
+use crate::rules::framework::finding::{Help, HelpAlternative, step_as_note};
 
 /// With more locations than this, only the first [`MAX_LOCATIONS_PER_FILE`] of each file are listed.
 const MAX_LOCATIONS: usize = 20;
@@ -115,6 +115,12 @@ pub(crate) struct RemarkLine {
     pub commands: Vec<String>,
 }
 
+impl RemarkLine {
+    fn note(text: String) -> Self {
+        Self { label: "note", text, steps: Vec::new(), commands: Vec::new() }
+    }
+}
+
 impl FindingLocation {
     /// Returns the location at which a span starts.
     pub(crate) fn of(sources: &Sources, span: Span) -> Self {
@@ -189,18 +195,16 @@ impl FindingBlock {
     /// Returns the notes, the help, the ignore comments, and then the other findings.
     pub(crate) fn remarks(&self) -> Vec<RemarkLine> {
         let notes = self.notes.iter().chain(&self.pinned_notes);
-        let notes = notes.map(|it| RemarkLine {
-            label: "note",
-            text: it.clone(),
-            steps: Vec::new(),
-            commands: Vec::new(),
-        });
+        let mut remarks: Vec<_> = notes.cloned().map(RemarkLine::note).collect();
+
         let ignore_help: Vec<_> = self.ignore_help().collect();
-        let alternatives = Help::alternatives(self.help.iter().chain(&ignore_help));
-        let help = alternatives.into_iter().map(|HelpAlternative { line, steps, snippets }| {
-            RemarkLine { label: "help", text: line, steps, commands: snippets }
-        });
-        notes.chain(help).chain(self.also()).collect()
+        for alternative in Help::alternatives(self.help.iter().chain(&ignore_help)) {
+            let HelpAlternative { line, steps, snippets, further_clauses } = alternative;
+            remarks.push(RemarkLine { label: "help", text: line, steps, commands: snippets });
+            remarks.extend(further_clauses.iter().map(|it| RemarkLine::note(step_as_note(it))));
+        }
+        remarks.extend(self.also());
+        remarks
     }
 
     /// Returns the remark that names the other findings, one on each line.

@@ -22,6 +22,8 @@ pub(crate) enum ActionCost {
     NeedsRestart,
     /// Other clones no longer have a file that has left Git.
     FileOfClones,
+    /// The same for this number of env files, which only the deploy and scripts read.
+    EnvFilesOfClones(usize),
     /// The old service runs next to its replacement.
     Orphan,
     /// Tasks stop before their replacements start, unlike in an update.
@@ -103,6 +105,7 @@ impl ActionCost {
             | Self::FilesOfMount
             | Self::FilesOfOldVolume => CostRole::DataCaveat,
             Self::AnonymousClients | Self::FileOfClones => CostRole::Preparation,
+            Self::EnvFilesOfClones(_) => CostRole::Precondition,
             Self::AliasOfRunningService
             | Self::DefaultNetwork
             | Self::Mode
@@ -210,8 +213,8 @@ impl fmt::Display for ActionCost {
             }
             Self::FilesOfMount => "a new location will start empty, so copy the data first",
             Self::Callers(services) if services.is_empty() => {
-                "without the port, clients outside the swarm will be cut off, and only \
-                 services on its networks can connect"
+                "clients outside the swarm will then be cut off, and only services on its networks \
+                 can connect"
             }
             Self::Callers(services) => &format!(
                 "closing the port will cut off {} and all clients outside the swarm, so change \
@@ -222,13 +225,13 @@ impl fmt::Display for ActionCost {
             Self::FileOfClones => {
                 "first supply the file in another way to any script, CI job or Compose file that reads it from Git"
             }
+            Self::EnvFilesOfClones(1) => "once your deploy and scripts get it from elsewhere",
+            Self::EnvFilesOfClones(_) => "once your deploy and scripts get them from elsewhere",
             Self::AnonymousClients => {
                 "give the credentials to the clients first, or they will be rejected"
             }
             Self::Needs(all) => &format!("the service then also needs {}", all.join(" and ")),
-            Self::DownInUpdate => {
-                "with `stop-first`, its only task will be down during each update"
-            }
+            Self::DownInUpdate => "its only task will then be down during each update",
             Self::PartsOfStack => {
                 "that container will not have the networks, volumes and routes of the stack"
             }

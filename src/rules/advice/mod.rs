@@ -46,7 +46,7 @@ use crate::models::message_format::backticked;
 use crate::models::services::{
     known_replica_count, may_be_global, may_skip_virtual_ip, may_start_first,
 };
-use crate::rules::framework::finding::{Help, with_clause};
+use crate::rules::framework::finding::{CostRole, Help, with_clause};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::engines::UPDATES_ALIASES_SINCE;
 
@@ -134,6 +134,8 @@ pub(crate) enum SuggestedAction<'a> {
     UseHostPorts(&'a Service),
     /// Take a file out of Git.
     Untrack,
+    /// Take this number of env files out of Git.
+    UntrackEnvFiles(usize),
     /// Make a program ask for a password.
     RequireLogin,
     /// Stop publishing a port.
@@ -230,6 +232,7 @@ impl SuggestedAction<'_> {
             }
             Self::RequireLogin => losses.push(ActionCost::AnonymousClients),
             Self::Untrack => losses.push(ActionCost::FileOfClones),
+            Self::UntrackEnvFiles(count) => losses.push(ActionCost::EnvFilesOfClones(*count)),
             Self::RemoveStack => losses.push(ActionCost::Stack),
             Self::RemoveOrphanedStack { specs, others } => losses = of_stack(specs, others),
             Self::FreePort => losses.push(ActionCost::PortUntilDeploy),
@@ -292,6 +295,16 @@ pub(crate) fn remove_key(key: &str) -> Help {
 /// Returns the help that keeps the files at a `path` of a task in a named volume, without its costs.
 pub(crate) fn mount_volume_at(path: &str) -> Help {
     Help::naming(&backticked(path), |it| format!("mount a named volume at {it}"))
+}
+
+/// What remains of a leak if the secret only leaves the repository.
+pub(crate) const STILL_INSPECTABLE: &str = "`docker service inspect` will still show the value";
+
+/// Returns the help that keeps env files with passwords out of Git. `files` stands for `count` of them.
+pub(crate) fn untrack_env_files(files: &str, count: usize) -> Help {
+    SuggestedAction::UntrackEnvFiles(count)
+        .help_with_caveats(format!("at least keep {files} out of Git"))
+        .with_cost(CostRole::Consequence, STILL_INSPECTABLE)
 }
 
 /// Returns the words that explain the variable which a command has instead of an inferred stack name.

@@ -9,6 +9,7 @@ use swarm_plan_core::source::{Span, Spanned, ValueLocation};
 use swarm_plan_core::stack::problem::Problem;
 
 use crate::models::calls::{CallSource, ServiceCall};
+use crate::rules::framework::finding::step_as_note;
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::shortened;
@@ -200,6 +201,14 @@ impl Diagnostic {
     /// Returns advice on how to resolve the finding.
     pub fn advice(&self) -> Option<&Sentence> {
         self.help.as_ref().map(Sentence::of)
+    }
+
+    /// Returns the help for a format that also prints the notes. A step that all alternatives need is both the last line
+    /// of the help and a note, and is left out here.
+    pub(crate) fn help_beside_notes(&self) -> Option<String> {
+        let lines = self.help.as_ref()?.split('\n');
+        let own: Vec<_> = lines.filter(|it| !self.notes.contains(&step_as_note(it))).collect();
+        (!own.is_empty()).then(|| own.join("\n"))
     }
 
     /// Returns additional information, such as Docker's own error message.

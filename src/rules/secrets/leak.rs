@@ -2,15 +2,19 @@
 
 use swarm_plan_core::secret::{Confidence, LeakKind, LeakSeverity};
 use swarm_plan_core::stack::exposure::{Exposure, Section};
+use swarm_plan_core::stack::file_support::file_support;
 use swarm_plan_core::stack::{Stack, VariableUse};
 
 use crate::models::message_format::backticked;
 use crate::models::message_format::backticked_snippet;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, Help};
+use crate::rules::framework::finding::{ExposedPassword, Finding, Help, PasswordKind};
 use crate::rules::framework::rule::RuleContext;
+use crate::rules::secrets::holder::Holder;
+use crate::rules::secrets::names::PasswordNames;
 use crate::rules::secrets::rotation::with_rotation;
+use crate::rules::secrets::token_words::token_type;
 
 /// Returns a help that moves a value into the Docker secret with this `name`. The `steps` follow its creation.
 pub(super) fn use_secret(name: &str, steps: impl IntoIterator<Item = String>) -> Help {
@@ -18,6 +22,9 @@ pub(super) fn use_secret(name: &str, steps: impl IntoIterator<Item = String>) ->
         format!("create the secret {}, and list it under `secrets`", backticked_snippet(name));
     Help::in_steps("use a Docker secret", [create].into_iter().chain(steps))
 }
+
+/// The kind of the help that suits any image. See [`Help::of_kind`].
+pub(super) const READ_BY_APPLICATION: &str = "read by the application";
 
 /// How SOPS starts an encrypted value.
 const SOPS_VALUE: &str = "ENC[AES256_GCM,";
@@ -46,6 +53,19 @@ pub(super) fn report<'f>(
     };
     let help = with_rotation(help, exposure, stack);
 
+    let names = PasswordNames::of(exposure, stack, context);
+    let message = message(exposure, names.holder.as_ref());
+    let password = ExposedPassword {
+        kind: kind(exposure, &names, context.rule()),
+        name: names.holder.as_ref().map(|it| it.name.clone()).or_else(|| leak.name.clone()),
+        default_of: variables_around(exposure, stack).next().map(|it| it.name.clone()),
+        file_variable: file_variable(exposure, &names, stack),
+        has_general_help: help.starts_with_kind(READ_BY_APPLICATION),
+        is_substitute: leak.gravity == LeakSeverity::Placeholder
+            || matches!(leak.kind, LeakKind::Hash { .. }),
+        can_leave_git: exposure.section == Section::EnvFile && !is_encrypted,
+    };
+
     // A certain credential keeps the rule's level. A likely harmless value, such as a placeholder in a config, is info,
     // and so is a default that the deploy may replace. Anything else is at most a warning.
     let draft = if is_certain(exposure) {
@@ -61,20 +81,51 @@ pub(super) fn report<'f>(
     // Proxies document a password hash in a label as the way to set up a login. It is only info, except in the change
     // that adds it.
     let is_usual = exposure.section == Section::Label && matches!(leak.kind, LeakKind::Hash { .. });
-    let finding = draft.mild_unless_added_if(is_usual).report(exposure.span, message(exposure));
+    let finding = draft.mild_unless_added_if(is_usual).report(exposure.span, message);
+    finding.cause.password = Some(Box::new(password));
     finding.note(readers(exposure)).help(help);
     Some(finding)
 }
 
-/// Whether the deploy may set the variable whose default is exposed.
-fn may_replace_default(exposure: &Exposure, stack: &Stack) -> bool {
-    let Exposure { span, .. } = exposure;
-    let is_around = |variable: &&VariableUse| {
+/// Returns how a password is written. `rule` is the one that reports it.
+fn kind(exposure: &Exposure, names: &PasswordNames, rule: &'static str) -> PasswordKind {
+    if !matches!(exposure.section, Section::Environment | Section::Extension | Section::EnvFile) {
+        PasswordKind::Elsewhere(rule)
+    } else if exposure.leak.in_default {
+        PasswordKind::Default
+    } else if names.holder.as_ref().is_some_and(|it| it.is_only_password) {
+        PasswordKind::WholeValue
+    } else {
+        PasswordKind::InValue
+    }
+}
+
+/// Returns the variable with which the service can read the password from a file.
+fn file_variable(exposure: &Exposure, names: &PasswordNames, stack: &Stack) -> Option<String> {
+    let service = stack.service(names.service.as_ref()?)?;
+    let name = names.replaceable(exposure)?;
+    let reader = file_support(service, name).reader()?;
+    // Some images take a path in the variable that also takes the value.
+    Some(reader.variable).filter(|it| it != name)
+}
+
+/// Returns the variables whose default is exposed.
+fn variables_around<'a>(
+    exposure: &Exposure,
+    stack: &'a Stack,
+) -> impl Iterator<Item = &'a VariableUse> {
+    let span = exposure.span;
+    let candidates = if exposure.leak.in_default { &stack.variables[..] } else { &[] };
+    candidates.iter().filter(move |variable| {
         variable.span.source == span.source
             && variable.span.start() < span.end()
             && span.start() < variable.span.end()
-    };
-    stack.unknown.variables || stack.variables.iter().filter(is_around).any(|it| it.is_set)
+    })
+}
+
+/// Whether the deploy may set the variable whose default is exposed.
+fn may_replace_default(exposure: &Exposure, stack: &Stack) -> bool {
+    stack.unknown.variables || variables_around(exposure, stack).any(|it| it.is_set)
 }
 
 /// Whether an uncertain leak most likely gives nothing away: a placeholder in a config, which is usually
@@ -108,10 +159,15 @@ fn is_certain(exposure: &Exposure) -> bool {
 }
 
 /// Says where a secret is, what kind it is and how long, but never its value.
-fn message(exposure: &Exposure) -> String {
+fn message(exposure: &Exposure, holder: Option<&Holder>) -> String {
     let leak = &exposure.leak;
-    let default = if leak.in_default { "the default of " } else { "" };
-    let place = place(exposure);
+    let is_of_place = own_name(exposure).is_some() || holder.is_some_and(|it| it.is_only_password);
+    let default = match (leak.in_default, is_of_place) {
+        (false, _) => "",
+        (true, true) => "the default of ",
+        (true, false) => "a default in ",
+    };
+    let place = place(exposure, holder);
     if let LeakKind::Hash { .. } = leak.kind {
         return format!("{default}{place} contains a password hash");
     }
@@ -124,11 +180,7 @@ fn message(exposure: &Exposure) -> String {
         LeakKind::UrlPassword | LeakKind::ConnectionString => "password",
         _ => "secret",
     };
-    let which = match leak.kind {
-        LeakKind::Token { provider, kind } if kind.contains(provider) => format!("{kind}, "),
-        LeakKind::Token { provider, kind } => format!("{provider} {kind}, "),
-        _ => String::new(),
-    };
+    let which = token_type(leak).map(|it| format!("{it}, ")).unwrap_or_default();
 
     let characters = if leak.length == 1 { "character" } else { "characters" };
     let is_token = matches!(leak.kind, LeakKind::Token { .. });
@@ -139,7 +191,7 @@ fn message(exposure: &Exposure) -> String {
 }
 
 /// Describes the secret's location: its variable, label or option, or else its part of the stack.
-fn place(exposure: &Exposure) -> String {
+fn place(exposure: &Exposure, holder: Option<&Holder>) -> String {
     let (kind, whole) = match exposure.section {
         Section::Environment | Section::Extension => ("", "the environment"),
         Section::Command => ("", "the command"),
@@ -153,13 +205,20 @@ fn place(exposure: &Exposure) -> String {
         Section::Other => ("", "the stack file"),
     };
 
-    // In a connection string, the name is only a field such as `Password`, so it is not shown.
-    match &exposure.leak.name {
-        Some(name) if exposure.leak.kind != LeakKind::ConnectionString => {
-            format!("{kind}{}", backticked(name))
+    match (own_name(exposure), holder) {
+        // A long value can have settings of its own, as `JAVA_OPTS: -Dmail.password=hunter2` does.
+        (Some(own), Some(holder)) if own != holder.name && !holder.is_only_password => {
+            format!("{} in {kind}{}", backticked(own), backticked(&holder.name))
         }
-        _ => whole.to_owned(),
+        (_, Some(holder)) => format!("{kind}{}", backticked(&holder.name)),
+        (Some(own), None) => format!("{kind}{}", backticked(own)),
+        (None, None) => whole.to_owned(),
     }
+}
+
+/// Returns the name by which the secret was recognized. In a connection string, that is only a field such as `Password`.
+fn own_name(exposure: &Exposure) -> Option<&str> {
+    exposure.leak.name.as_deref().filter(|_| exposure.leak.kind != LeakKind::ConnectionString)
 }
 
 /// Returns the note that explains who can read the secret.

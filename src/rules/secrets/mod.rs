@@ -1,9 +1,12 @@
 //! Secrets in plain text.
 //!
 //! Start with `leak`, which reports the secrets that the loader has found, for rules such as
-//! `secret_in_environment`. `rotation` adds the advice to replace them. Each of the other modules is one rule.
+//! `secret_in_environment`. `holder`, `names` and `token_words` supply the names in their findings, and
+//! `variable_help` and `rotation` the advice. Each of the other modules is one rule.
 
+mod holder;
 mod leak;
+mod names;
 
 pub(super) mod env_and_file_both_set;
 pub(super) mod file_variable_unsupported;
@@ -24,5 +27,5 @@ pub(super) mod secret_in_stack_file;
 pub(super) mod secret_path_as_value;
 pub(super) mod secret_unreadable_by_user;
 pub(super) mod ssh_key_readable;
+mod token_words;
 mod variable_help;
-mod variable_names;

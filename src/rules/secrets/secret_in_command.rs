@@ -46,6 +46,7 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::{report, use_secret};
+use crate::rules::secrets::names::PasswordNames;
 use crate::rules::shared::start::{image_entrypoint, lacks_shell};
 
 pub(crate) const RULE: Rule = Rule {
@@ -64,11 +65,12 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     if exposure.section != Section::Command {
         return;
     }
-    report(exposure, stack, help(exposure, stack), context);
+    let secret = PasswordNames::of(exposure, stack, context).secret;
+    report(exposure, stack, help(exposure, stack, &secret), context);
 }
 
 /// Returns the help that lets a shell read the secret. The shell has to call the entrypoint that it replaces.
-fn help(exposure: &Exposure, stack: &Stack) -> Help {
+fn help(exposure: &Exposure, stack: &Stack, secret: &str) -> Help {
     let service = exposure.service.as_ref().and_then(|it| stack.service(it));
     if let Some(service) = service.filter(|it| lacks_shell(it)) {
         let example = match file_variables(text(service.image.as_ref()))[..] {
@@ -76,7 +78,7 @@ fn help(exposure: &Exposure, stack: &Stack) -> Help {
             _ => String::new(),
         };
         return use_secret(
-            "NAME",
+            secret,
             [format!(
                 "pass its path to an option or a variable that takes a file{example}; the image has no shell"
             )],
@@ -96,10 +98,10 @@ fn help(exposure: &Exposure, stack: &Stack) -> Help {
         "replace `command` with `entrypoint: [sh, -c, 'exec {entrypoint} COMMAND']`{lookup}"
     );
     use_secret(
-        "NAME",
+        secret,
         [
             replace,
-            "in that command, write `\"$$(cat /run/secrets/NAME)\"` for the secret".to_owned(),
+            format!("in that command, write `\"$$(cat /run/secrets/{secret})\"` for the secret"),
         ],
     )
     .of_kind(format!("read by a shell{lookup}"))

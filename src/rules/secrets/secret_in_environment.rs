@@ -77,6 +77,7 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::report;
+use crate::rules::secrets::names::PasswordNames;
 use crate::rules::secrets::variable_help::{other_reader, variable_help};
 use crate::rules::shared::fixes::declare;
 
@@ -104,9 +105,6 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// The longest name of a secret that Swarm accepts.
-const LONGEST_NAME: usize = 64;
-
 /// Replaces the variable with its `_FILE` variable and an external secret, which the user creates
 /// before the deploy.
 fn as_secret(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Option<Patch> {
@@ -120,7 +118,7 @@ fn as_secret(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Optio
         .reader()
         .filter(|it| it.is_verified && it.takes_plain_secret())?;
     let file = reader.variable.clone();
-    let secret = secret_name(stack, service, name)?;
+    let secret = PasswordNames::of(exposure, stack, context).secret;
     let is_taken = service.environment.iter().any(|it| it.name.value == file)
         || stack.secrets.iter().any(|it| it.name.value == secret);
     if is_taken {
@@ -132,17 +130,6 @@ fn as_secret(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Optio
     replace_variable(variable, &file, &path, context)?
         .and(list_secret(service, &secret, exposure.span.source, context)?)?
         .and(declare(context, exposure.span.source, "secrets", &secret)?)
-}
-
-/// Returns a name for the secret that replaces `variable`, or `None` if Swarm would refuse it.
-fn secret_name(stack: &Stack, service: &Named<Service>, variable: &str) -> Option<String> {
-    // The name of an external secret is global in the swarm, so it includes the stack and service.
-    let name = [stack.context.stack_name.as_str(), &service.name.value, variable].join("_");
-    let name = name.trim_start_matches('_').to_ascii_lowercase();
-
-    let is_allowed = |it: char| it.is_ascii_alphanumeric() || "_-.".contains(it);
-    let is_valid = name.len() <= LONGEST_NAME && name.chars().all(is_allowed);
-    is_valid.then_some(name)
 }
 
 /// Returns the variable `name`, if the stack file sets it to the exposed secret and nothing else.

@@ -41,6 +41,7 @@ use swarm_plan_core::stack::exposure::{Exposure, Section};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::{report, use_secret};
+use crate::rules::secrets::names::PasswordNames;
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-in-healthcheck",
@@ -57,9 +58,8 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     if exposure.section != Section::Healthcheck {
         return;
     }
-    let help = use_secret(
-        "NAME",
-        ["write `$$(cat /run/secrets/NAME)` for it, in a `CMD-SHELL` test".to_owned()],
-    );
+    let secret = PasswordNames::of(exposure, stack, context).secret;
+    let step = format!("write `$$(cat /run/secrets/{secret})` for it, in a `CMD-SHELL` test");
+    let help = use_secret(&secret, [step]).of_kind("read by the health check");
     report(exposure, stack, help, context);
 }

@@ -43,7 +43,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{CostRole, Help};
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::report;
 use crate::rules::secrets::variable_help::out_of_git;
@@ -70,9 +70,7 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     } else {
         let in_file = Help::from("give that program the path of a Docker secret instead")
             .provided("the program that reads this label can read a file");
-        out_of_git(exposure, stack, context)
-            .with_cost(CostRole::Consequence, "`docker service inspect` will still show the value")
-            .or(in_file)
+        out_of_git(exposure, stack, context).or(in_file)
     };
     report(exposure, stack, help, context);
 }

@@ -9,25 +9,27 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::message_format::{backticked, backticked_snippet};
 use crate::models::services::command_line;
-use crate::rules::advice::SuggestedAction;
+use crate::rules::advice::{STILL_INSPECTABLE, untrack_env_files};
 use crate::rules::framework::finding::{CostRole, Help};
 use crate::rules::framework::rule::RuleContext;
-use crate::rules::secrets::leak::use_secret;
-use crate::rules::secrets::variable_names::variable_for;
+use crate::rules::secrets::leak::{READ_BY_APPLICATION, use_secret};
+use crate::rules::secrets::names::PasswordNames;
 use crate::rules::shared::start::{lacks_shell, start_in_script};
 
 /// Returns the help for a secret in a variable, naming the image's `_FILE` variable if it has one.
 pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Help {
     let service = exposure.service.as_ref().and_then(|it| stack.service(it));
-    let as_variable = || {
-        let cost = "`docker service inspect` will still show the value";
-        out_of_git(exposure, stack, context).with_cost(CostRole::Consequence, cost)
+    let names = PasswordNames::of(exposure, stack, context);
+    let secret = names.secret.as_str();
+    let as_variable = || out_of_git(exposure, stack, context);
+    let Some(holder) = &names.holder else {
+        let removal = "remove the password from this line".to_owned();
+        return read_by_application(secret, &[], removal).or(as_variable());
     };
-    let Some(name) = exposure.leak.name.as_ref() else {
-        return read_by_application("NAME").or(as_variable());
-    };
-    if name.ends_with("_FILE") {
-        return name_the_file(service, name);
+    let name = holder.name.as_str();
+    let is_replaceable = names.replaceable(exposure).is_some();
+    if is_replaceable && name.ends_with("_FILE") {
+        return name_the_file(service, name, secret);
     }
 
     // Other services can get this line, as through an anchor, and a health check or a command can read the variable.
@@ -35,42 +37,68 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
     let sharing = is_shared(exposure, stack)
         .then_some("give the secret to each service that shares this line");
     let with_steps = |help: Help| help.and_maybe(reader).and_maybe(sharing);
+    let further: Vec<_> = reader.into_iter().chain(sharing).collect();
+    let removal = removal_step(name, holder.is_only_password);
 
-    let secret = name.to_lowercase();
-    match service.map(|it| (it, file_support(it, name))) {
+    match service.filter(|_| is_replaceable).map(|it| (it, file_support(it, name))) {
         Some((_, FileSupport::Reads(reader))) => {
-            with_steps(use_file_variable(&reader, name, separator(exposure, name, context)))
+            let separator = separator(exposure, name, context);
+            with_steps(use_file_variable(&reader, name, secret, separator))
         }
         Some((_, FileSupport::Bypassed(file))) => {
             let step = format!(
                 "make its command set {} from {}; with a command or an entrypoint of its own, the \
                  service might not read {}",
                 backticked(name),
-                secret_path(&secret),
+                secret_path(secret),
                 backticked(&file),
             );
-            with_steps(use_secret(&secret, [step]).of_kind("read by the command")).or(as_variable())
+            let removal = format!("remove {} from `environment`", backticked(name));
+            read_then_remove(secret, "read by the command", step, &further, removal)
+                .or(as_variable())
         }
         Some((service, FileSupport::Lacks { since, .. })) => {
             let upgrade = since.map(|it| {
                 Help::from(format!("upgrade to version {it}"))
                     .with_cost(CostRole::Consequence, "it can read this value from a file")
             });
-            with_steps(without_file_variable(service, name)).or_maybe(upgrade).or(as_variable())
+            let help = with_steps(without_file_variable(service, name, secret));
+            help.or_maybe(upgrade).or(as_variable())
         }
         Some((_, FileSupport::Unknown)) | None => {
-            with_steps(read_by_application(&secret)).or(as_variable())
+            read_by_application(secret, &further, removal).or(as_variable())
         }
     }
 }
 
-/// Returns the help for an image whose support for secrets is unknown.
-pub(super) fn read_by_application(secret: &str) -> Help {
+/// Returns the step that takes a password out of the variable `name`, and so ends its finding.
+pub(super) fn removal_step(name: &str, is_only_password: bool) -> String {
+    let part = if is_only_password { "" } else { "the password from " };
+    // A top-level key such as `x-password` is there for its anchor, and YAML rejects an alias without one.
+    let aliases = if is_only_password && name.starts_with("x-") { " and its aliases" } else { "" };
+    format!("remove {part}{}{aliases}", backticked(name))
+}
+
+/// Returns the help for an image whose support for secrets is unknown. The `further` steps precede the `removal`.
+pub(super) fn read_by_application(secret: &str, further: &[&str], removal: String) -> Help {
     let step = format!(
         "make the application read {} (see `swarm-plan rules secret-in-environment`)",
         secret_path(secret)
     );
-    use_secret(secret, [step]).of_kind("read by the application")
+    read_then_remove(secret, READ_BY_APPLICATION, step, further, removal)
+}
+
+/// Returns a help of this `kind`. The old value goes last, because the service needs it until it reads the secret.
+fn read_then_remove(
+    secret: &str,
+    kind: &str,
+    reading: String,
+    further: &[&str],
+    removal: String,
+) -> Help {
+    let steps = further.iter().map(|it| (*it).to_owned());
+    use_secret(secret, [reading].into_iter().chain(steps).chain([removal]))
+        .of_kind(format!("{kind} {further:?}"))
 }
 
 fn secret_path(secret: &str) -> String {
@@ -78,14 +106,14 @@ fn secret_path(secret: &str) -> String {
 }
 
 /// Returns the help for a variable that takes a path, but was given the secret itself.
-fn name_the_file(service: Option<&Named<Service>>, name: &str) -> Help {
+fn name_the_file(service: Option<&Named<Service>>, name: &str, secret: &str) -> Help {
     let image = service.map_or("", |it| text(it.image.as_ref()));
-    let value = backticked_snippet(&secret_reference(image, name, "NAME"));
+    let value = backticked_snippet(&secret_reference(image, name, secret));
     let reader = service.and_then(|it| file_reader(it, name));
     let steps = reader.as_ref().map(secret_steps).unwrap_or_default();
     let set = format!("set {} to {value}; it takes a file", backticked(name));
-    let kind = format!("{value} {steps:?}");
-    use_secret("NAME", steps.into_iter().chain([set])).of_kind(kind)
+    let kind = format!("{} {steps:?}", secret_reference(image, name, ""));
+    use_secret(secret, steps.into_iter().chain([set])).of_kind(kind)
 }
 
 /// Returns what stands between the name and the value: `=` in lists and env files, and `: ` in mappings.
@@ -95,28 +123,29 @@ fn separator(exposure: &Exposure, name: &str, context: &RuleContext) -> &'static
     if line.is_some_and(|it| it.contains(&format!("{name}="))) { "=" } else { ": " }
 }
 
-fn use_file_variable(reader: &FileReader, name: &str, separator: &str) -> Help {
-    let value = reader.reference(&name.to_lowercase());
+fn use_file_variable(reader: &FileReader, name: &str, secret: &str, separator: &str) -> Help {
+    let value = reader.reference(secret);
     let setting = backticked_snippet(&format!("{}{separator}{value}", reader.variable));
     let replace = format!("replace {} with {setting}", backticked(name));
-    replace_with_file_variable(reader, name, replace)
+    replace_with_file_variable(reader, name, secret, replace)
 }
 
-/// Returns the help that creates a secret for the variable `name`, and ends with the step that `replaces` it.
+/// Returns the help that creates a `secret` for the variable `name`, and ends with the step that `replaces` it.
 pub(super) fn replace_with_file_variable(
     reader: &FileReader,
     name: &str,
+    secret: &str,
     replaces: String,
 ) -> Help {
     let steps = secret_steps(reader);
     // Such as `_FILE`, or a whole name that cannot be derived from the other.
     let addition = reader.variable.replacen(name, "", 1);
     let kind = format!("{addition} {} {steps:?}", reader.reference(""));
-    use_secret(&name.to_lowercase(), steps.into_iter().chain([replaces])).of_kind(kind)
+    use_secret(secret, steps.into_iter().chain([replaces])).of_kind(kind)
 }
 
 /// Says how to give a secret to an image that has no `_FILE` variable for `name`.
-fn without_file_variable(service: &Service, name: &str) -> Help {
+fn without_file_variable(service: &Service, name: &str, secret: &str) -> Help {
     let image = backticked(text(service.image.as_ref()));
     let variable = backticked(name);
     if lacks_shell(service) {
@@ -127,7 +156,6 @@ fn without_file_variable(service: &Service, name: &str) -> Help {
         return Help::from(action).of_kind("move to a config file");
     }
 
-    let secret = name.to_lowercase();
     let export = format!("export {name}=\"$$(cat /run/secrets/{secret})\"");
     // A new entrypoint would drop whatever the service's own does, such as reading another secret.
     if service.entrypoint.is_some() {
@@ -135,7 +163,7 @@ fn without_file_variable(service: &Service, name: &str) -> Help {
             "remove {variable}, and make the service's `entrypoint` run `{export}` in a shell before \
              it starts the program; {image} cannot read a file"
         );
-        return use_secret(&secret, [step]).of_kind("read by its own entrypoint");
+        return use_secret(secret, [step]).of_kind("read by its own entrypoint");
     }
 
     let (start, hint) = match start_in_script(service) {
@@ -153,7 +181,7 @@ fn without_file_variable(service: &Service, name: &str) -> Help {
         "replace {variable} with `entrypoint: [sh, -c, '{export}; exec {start}', sh]`; \
          {image} cannot read a file{hint}"
     );
-    use_secret(&secret, [step]).of_kind(format!("read by a new entrypoint{hint}"))
+    use_secret(secret, [step]).of_kind(format!("read by a new entrypoint{hint}"))
 }
 
 /// Returns further steps for a help, if a secret with the plain value and the default mode is not enough.
@@ -189,14 +217,18 @@ pub(super) fn access_keys(reader: &FileReader) -> Option<String> {
 /// Returns the choice that works with every image. It protects the secret only from the readers of the repository.
 pub(super) fn out_of_git(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Help {
     if exposure.section == Section::EnvFile {
-        return SuggestedAction::Untrack
-            .help_with_caveats("at least keep this env file out of Git");
+        return untrack_env_files("this env file", 1);
     }
+    move_to_deploy(exposure, stack, context).with_cost(CostRole::Consequence, STILL_INSPECTABLE)
+}
+
+/// Returns the help that takes a secret in a stack file from a variable of the deploy.
+fn move_to_deploy(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Help {
     if exposure.leak.in_default {
         return "replace the default with `:?`, and set the variable for the deploy".into();
     }
 
-    let name = variable_for(exposure, stack, context);
+    let name = PasswordNames::of(exposure, stack, context).variable;
     if precedes_variable(exposure, stack) {
         // Docker enforces `:?` only for the last variable of a value.
         return Help::naming(&name, |name| {

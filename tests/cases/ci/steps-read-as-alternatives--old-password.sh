@@ -9,4 +9,4 @@ out=$(cat "$HOME"/reports/*.md)
 says 'help: use a Docker secret:<br>1\\?\. create the secret'
 lacks 'help: (1|if the value was committed)'
 run check --format checkstyle
-says 'use a Docker secret: 1\. create [^;]*; 2\. make [^;]*; or write'
+says 'use a Docker secret: 1\. create [^;]*; 2\. make [^;]*; 3\. remove [^;]*; or write'

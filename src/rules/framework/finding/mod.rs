@@ -10,11 +10,13 @@
 //! it and whether a baseline accepts it. `FindingBlock` is the form that `output/finding/` prints.
 
 mod judged;
+mod password;
 mod text;
 mod tracked;
 
 pub(crate) use crate::models::help::{CostRole, Help, HelpAlternative, with_clause};
 pub(crate) use judged::JudgedFinding;
+pub(crate) use password::{ExposedPassword, PassedSecret, PasswordKind};
 pub(crate) use text::{Note, NoteRole, step_as_note};
 pub(crate) use tracked::TrackedFinding;
 
@@ -92,6 +94,10 @@ pub(crate) struct FindingCause {
     pub is_indentation: bool,
     /// Why the effect of a change is unknown, if that is what it reports.
     pub doubt: ChangeDoubt,
+    /// The password in plain text that it reports.
+    pub password: Option<Box<ExposedPassword>>,
+    /// The secret that it reports because a variable passes it.
+    pub passed_secret: Option<Box<PassedSecret>>,
 }
 
 /// How a rule has come to a finding.

@@ -19,7 +19,7 @@ commit
 run check; says 'remove the port.*will take down the route .front'
 sed -i 's/replicated/global/' stack.yml
 for command in 'check --new' 'diff --git HEAD'; do
-    run $command; says 'down until the deploy; that will take down the route .shop.example.org'
+    run $command; says 'down until the deploy = note: That will take down the route .shop.example.org'
 done
 git checkout -q .; sed -i '/site:/,$d' stack.yml
 run check --new; says 'service rm shop_site.; that will take down the route .front'
