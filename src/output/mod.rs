@@ -48,7 +48,6 @@ mod text;
 mod unified_diff;
 mod unused;
 mod uri;
-mod verdict_text;
 pub(crate) mod views;
 mod watch;
 mod xml;

@@ -8,7 +8,6 @@ use crate::analysis::outcome;
 use crate::analysis::verdict::{Entry, ProblemAssessment};
 use crate::output::finding::{FindingBlock, FindingLocation, IgnoreHint, OwnNames};
 use crate::output::status_symbols::StatusSymbol;
-use crate::output::verdict_text::with_service;
 use crate::output::{FindingMetadata, fingerprint};
 use crate::rules;
 use crate::rules::framework::duplicates::CopyKeys;
@@ -168,6 +167,11 @@ impl From<outcome::DeployStatus> for StatusSymbol {
             outcome::DeployStatus::Fails => Self::Fails,
         }
     }
+}
+
+/// Puts the `service` in front of a `message`, as in "in web, unknown key `imgae`".
+pub(super) fn with_service(message: &str, service: Option<&str>) -> String {
+    service.map_or_else(|| message.to_owned(), |it| format!("in {it}, {message}"))
 }
 
 /// Returns the value of `verdict` in JSON.

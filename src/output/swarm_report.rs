@@ -16,9 +16,9 @@ use crate::output::links::WebLinks;
 use crate::output::markdown::{escape_markdown, message_to_markdown};
 use crate::output::not_checked;
 use crate::output::plan::TerminalPage;
+use crate::output::reported_finding::with_service;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::text::{join_abbreviated, join_with_and};
-use crate::output::verdict_text::{Omission, VerdictText, with_service};
 
 /// A stack that Docker rejects, and that a report therefore leaves out.
 #[derive(Clone, Debug)]
@@ -31,9 +31,6 @@ pub(crate) struct Rejection {
     /// The command that shows all problems of the stack.
     pub check_command: String,
 }
-
-/// The most characters of a verdict, which then fits in two lines of 80 columns.
-pub(super) const LONGEST_VERDICT: usize = 140;
 
 /// One swarm of a report.
 pub(crate) struct SwarmSection<T> {
@@ -143,6 +140,11 @@ impl<T> Swarms<T> {
     /// Whether the report has the sections of several swarms.
     pub(super) fn are_several(&self) -> bool {
         self.named().count() > 1
+    }
+
+    /// Whether the run covers several swarms, including those whose stacks Docker all rejects.
+    pub(super) fn needs_names(&self) -> bool {
+        self.0.len() > 1
     }
 
     /// Writes a document for each swarm. The first has the others under `other_swarms`.
@@ -277,19 +279,21 @@ impl<T> Swarms<T> {
 
     /// Returns the text of the verdict. It starts with the rejected stacks, and goes on with the `result` of the others.
     pub(super) fn verdict(&self, result: Option<SwarmResult>) -> String {
-        let text = match (self.rejected(), result) {
+        match (self.rejected(), result) {
             (rejected, None) => rejected.unwrap_or_default(),
-            (None, Some(SwarmResult { subject: None, text, .. })) => text,
-            (None, Some(SwarmResult { subject: Some(subject), text, .. })) => {
-                VerdictText::from(format!("{subject}: ")).or(Omission::Context, "").then(text)
+            (None, Some(SwarmResult { subject: None, text })) => text,
+            (None, Some(SwarmResult { subject: Some(subject), text })) => {
+                format!("{subject}: {text}")
             }
-            (Some(rejected), Some(others)) => rejected.then(others.after_rejection()),
-        };
-        text.fitted()
+            (Some(rejected), Some(SwarmResult { subject, text })) => {
+                let subject = subject.as_deref().unwrap_or("the other stacks");
+                format!("{rejected}; in {subject}, {text}")
+            }
+        }
     }
 
     /// Says which stacks Docker will reject, if any, and why it will reject the first.
-    fn rejected(&self) -> Option<VerdictText> {
+    fn rejected(&self) -> Option<String> {
         let first = self.rejections().next()?;
         let error = first.errors.first()?;
         // "Docker will reject wiki: in wiki, …" would only repeat the name.
@@ -297,22 +301,13 @@ impl<T> Swarms<T> {
             error.services.first().filter(|it| !error.names_services && **it != first.name);
         let cause = with_service(&error.message, service.map(String::as_str));
 
-        let labels: Vec<_> = self.rejections().map(|it| it.label.as_str()).collect();
-        let [named, counted] = match &labels[1..] {
-            [] => [String::new(), String::new()],
-            others => [join_abbreviated(others), format_count(others.len(), "more stack")]
-                .map(|it| format!("; it will also reject {it}")),
+        let others: Vec<_> = self.rejections().skip(1).map(|it| it.label.as_str()).collect();
+        let rest = if others.is_empty() {
+            String::new()
+        } else {
+            format!("; it will also reject {}", join_abbreviated(&others))
         };
-        let start = format!("Docker will reject {}", first.label);
-        let text = VerdictText::from(format!("{start}: {cause}{named}"))
-            .or(Omission::Names, format!("{start}: {cause}{counted}"))
-            .or(Omission::Context, format!("{start}: {}{counted}", error.message))
-            .or(Omission::Cause, format!("Docker will reject {}", join_abbreviated(&labels)))
-            .or(
-                Omission::Cause,
-                format!("Docker will reject {}", format_count(labels.len(), "stack")),
-            );
-        Some(text)
+        Some(format!("Docker will reject {}: {cause}{rest}", first.label))
     }
 }
 
@@ -320,34 +315,28 @@ impl<T> Swarms<T> {
 pub(super) struct SwarmResult {
     /// The stacks that the `text` is about, or `None` for all.
     pub subject: Option<String>,
-    pub text: VerdictText,
-    /// The importance of the `text`, which decides whether it or the cause of a rejection is omitted first.
-    pub role: Omission,
+    pub text: String,
 }
 
 impl SwarmResult {
-    fn after_rejection(self) -> VerdictText {
-        let subject = self.subject.as_deref().unwrap_or("the other stacks");
-        let text = VerdictText::from(format!("; in {subject}, ")).then(self.text).into_secondary();
-        match self.role {
-            Omission::OtherProblem => text.or(self.role, "; other stacks need attention"),
-            role => text.or(role, ""),
-        }
-    }
-
     /// Returns the first of the results with the worst status, and counts the other swarms that have problems. `noun`
     /// is the word for one of them.
     pub(super) fn worst(results: Vec<(DeployStatus, Self)>, noun: &str) -> Option<Self> {
         let worst = results.iter().map(|(status, _)| *status).max()?;
         let troubled = results.iter().filter(|(status, _)| *status > DeployStatus::Works).count();
-        let (_, mut first) = results.into_iter().find(|(status, _)| *status == worst)?;
-        if troubled > 1 {
-            let verb = if troubled == 2 { "needs" } else { "need" };
-            let others = format_count(troubled - 1, &format!("other {noun}"));
-            let mention = format!("; {others} also {verb} attention");
-            first.text = first.text.then(mention).or(Omission::OtherProblem, "");
-        }
-        Some(first)
+        let (_, first) = results.into_iter().find(|(status, _)| *status == worst)?;
+        Some(first.with_other_swarms(troubled.saturating_sub(1), noun))
+    }
+
+    /// Adds the `count` of the other swarms that have problems. `noun` is the word for one of them.
+    pub(super) fn with_other_swarms(self, count: usize, noun: &str) -> Self {
+        let verb = match count {
+            0 => return self,
+            1 => "needs",
+            _ => "need",
+        };
+        let others = format_count(count, &format!("other {noun}"));
+        Self { text: format!("{}; {others} also {verb} attention", self.text), ..self }
     }
 }
 

@@ -7,26 +7,37 @@ use crate::analysis::verdict::PortsOutcome;
 use crate::output::ports::{PortsNodes, SwarmPorts};
 use crate::output::swarm_report::{SwarmResult, Swarms};
 use crate::output::text::join_abbreviated;
-use crate::output::verdict_text::Omission;
 use crate::rules;
 use crate::rules::inventory::swarm_port_open_to_all::first_open_port;
 
 /// Returns the result of the swarms with the most serious outcome.
 pub(super) fn result(swarms: &Swarms<SwarmPorts>) -> Option<SwarmResult> {
     let outcome = swarms.contents().map(SwarmPorts::outcome).min_by_key(|it| rank(*it))?;
-    let (names, worst): (Vec<_>, Vec<_>) =
+    let (mut names, mut worst): (Vec<_>, Vec<_>) =
         swarms.named().filter(|(_, ports)| ports.outcome() == outcome).unzip();
+    // Each swarm has reasons of its own for these outcomes, and the line only gives those of the first.
+    if matches!(outcome, PortsOutcome::Unreliable | PortsOutcome::AtRisk) {
+        names.truncate(1);
+        worst.truncate(1);
+    }
 
-    let subject = if !swarms.are_several() {
-        worst[0].title().map(str::to_owned)
-    } else if worst.len() < swarms.contents().count() && outcome != PortsOutcome::Unconfirmed {
+    let is_about_some =
+        worst.len() < swarms.contents().count() && outcome != PortsOutcome::Unconfirmed;
+    let subject = if swarms.needs_names() && (is_problem(outcome) || is_about_some) {
         Some(join_abbreviated(&names))
-    } else {
+    } else if swarms.are_several() {
         None
+    } else {
+        worst[0].title().map(str::to_owned)
     };
-    let is_problem = rank(outcome) < rank(PortsOutcome::Unconfirmed);
-    let role = if is_problem { Omission::OtherProblem } else { Omission::Routine };
-    Some(SwarmResult { subject, text: describe_outcome(outcome, &worst).into(), role })
+
+    let troubled = swarms.contents().filter(|it| is_problem(it.outcome())).count();
+    let result = SwarmResult { subject, text: describe_outcome(outcome, &worst) };
+    Some(result.with_other_swarms(troubled.saturating_sub(worst.len()), swarms.noun()))
+}
+
+fn is_problem(outcome: PortsOutcome) -> bool {
+    rank(outcome) < rank(PortsOutcome::Unconfirmed)
 }
 
 /// Orders the outcomes, starting with the most serious.
@@ -46,7 +57,6 @@ fn rank(outcome: PortsOutcome) -> u8 {
 fn describe_outcome(outcome: PortsOutcome, swarms: &[&SwarmPorts]) -> String {
     match outcome {
         PortsOutcome::Blocked => "a firewall blocks a required port".to_owned(),
-        // For these two outcomes, the line only gives the reason of the first swarm.
         PortsOutcome::Unreliable => swarms[0].problem.unwrap_or_default().to_owned(),
         PortsOutcome::AtRisk => risks(swarms[0]).join("; "),
         PortsOutcome::NoPort => "no port is published".to_owned(),

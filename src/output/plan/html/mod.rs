@@ -177,7 +177,7 @@ fn answer(swarm: &SwarmSummary, map: Option<&ServiceMap>) -> Value {
         "fault": verdict_word(planned.fault()),
         "hides_nodes": planned.hides_nodes(),
         "assumed_nodes": wording::assumed_nodes(planned),
-        "result": { "verdict": verdict_word(planned.status.into()), "text": swarm_result(planned).fitted() },
+        "result": { "verdict": verdict_word(planned.status.into()), "text": swarm_result(planned) },
         "findings": findings(planned),
         "effects": failure_effects(planned),
         "needs": needs(planned),

@@ -30,7 +30,6 @@ use crate::output::table::ColumnTable;
 use crate::output::text::{
     comma_list_abbreviated, join_abbreviated, join_abbreviated_with_or, join_with_and,
 };
-use crate::output::verdict_text::Omission;
 use crate::rules::advice::SuggestedAction;
 
 const SCHEMA: &str = "swarm-plan/maintenance/1";
@@ -62,12 +61,9 @@ impl MaintenanceReport<'_> {
 
     fn conclusion(&self) -> Conclusion {
         let results = self.swarms.named().map(|(name, swarm)| {
-            let subject = if self.swarms.are_several() { name } else { swarm.stack };
-            let text = swarm.summary.as_str().into();
-            (
-                swarm.status,
-                SwarmResult { subject: Some(subject.to_owned()), text, role: Omission::Answer },
-            )
+            let subject = if self.swarms.needs_names() { name } else { swarm.stack };
+            let text = swarm.summary.clone();
+            (swarm.status, SwarmResult { subject: Some(subject.to_owned()), text })
         });
         // Images are unchecked in nearly every run, and that caveat would teach people to skip the others.
         let mut gaps: NotChecked = self.swarms.contents().map(|it| &it.not_checked).collect();

@@ -1,12 +1,10 @@
 //! Names a problem in the verdict of a plan by the message of its finding.
 
 use indexmap::IndexSet;
-use swarm_plan_core::plural::format_count;
 
 use crate::output::ReportedFinding;
 use crate::output::plan::SwarmPlan;
 use crate::output::text::join_abbreviated;
-use crate::output::verdict_text::{Omission, VerdictText};
 use crate::rules::framework::assumption::Assumption;
 
 /// Returns the `outcome` that `all` findings have, followed by the message of the `first`, as in "the deploy will fail
@@ -16,48 +14,21 @@ pub(super) fn named_problem<'a>(
     first: &'a ReportedFinding,
     all: &[&'a ReportedFinding],
     outcome: impl Fn(Option<&str>) -> String,
-) -> VerdictText {
+) -> String {
     let names: IndexSet<_> = all.iter().filter_map(|it| name_in_table(planned, it)).collect();
     let names = Vec::from_iter(names);
-    let listed = (!names.is_empty()).then(|| join_abbreviated(&names));
-    let counted = (!names.is_empty()).then(|| count_if_several(&names));
-
-    let message = &first.message;
-    let of_service = first.message_with_service();
-    // The cause after the names of the services, and the cause without them.
-    let (cause, bare_cause) = match (all.iter().all(|it| it.message == *message), names.len()) {
-        (true, 1) => (format!(": {message}"), format!(": {of_service}")),
-        (true, _) => (format!(": {message}"), format!(": {message}")),
-        // A message is only true of its own finding.
-        (false, 1) => (format!("; for example, {message}"), format!("; for example, {of_service}")),
-        (false, _) => {
-            (format!("; for example, {of_service}"), format!("; for example, {of_service}"))
-        }
-    };
-
-    let wording = |services: Option<&String>, cause: &str| {
-        format!("{}{cause}{}", outcome(services.map(String::as_str)), assumption_of(first))
-    };
     // With several stacks, the table has `shop_web`, which says more than the `web` in the message.
     let repeats_name = first.names_service && names == first.service.as_deref().as_slice();
-    let with_cause = if repeats_name {
-        VerdictText::from(wording(None, &cause))
-    } else {
-        VerdictText::from(wording(listed.as_ref(), &cause))
-            .or(Omission::Names, wording(counted.as_ref(), &cause))
-            .or(Omission::Context, wording(None, &bare_cause))
-    };
-    with_cause
-        .or(Omission::Cause, wording(listed.as_ref(), ""))
-        .or(Omission::Cause, wording(counted.as_ref(), ""))
-}
+    let services = (!names.is_empty() && !repeats_name).then(|| join_abbreviated(&names));
 
-/// Returns the name of a single service, or else the number of the `services`.
-pub(super) fn count_if_several(services: &[&str]) -> String {
-    match services {
-        [only] => (*only).to_owned(),
-        several => format_count(several.len(), "service"),
-    }
+    let message = &first.message;
+    let cause = match (all.iter().all(|it| it.message == *message), names.len()) {
+        (true, _) => format!(": {message}"),
+        // A message is only true of its own finding.
+        (false, 1) => format!("; for example, {message}"),
+        (false, _) => format!("; for example, {}", first.message_with_service()),
+    };
+    format!("{}{cause}{}", outcome(services.as_deref()), assumption_of(first))
 }
 
 /// Returns the name that the table has for the service of a finding, such as `shop_web` if there are several stacks.

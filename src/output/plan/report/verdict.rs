@@ -7,14 +7,13 @@ use crate::analysis::outcome::DeployStatus;
 use crate::output::ReportedFinding;
 use crate::output::forecast::Downtime;
 use crate::output::plan::report::SwarmSummary;
-use crate::output::plan::report::named_problem::{count_if_several, named_problem};
+use crate::output::plan::report::named_problem::named_problem;
 use crate::output::plan::wording::{
-    down_nodes_clause, might_stop_tasks, simulated_causes, success, tasks, verdict,
+    answer, down_nodes_clause, might_stop_tasks, simulated_causes, success, tasks, verdict,
 };
 use crate::output::plan::{PlanSection, ShownSections, SwarmPlan};
-use crate::output::swarm_report::{LONGEST_VERDICT, SwarmResult, Swarms};
+use crate::output::swarm_report::{SwarmResult, Swarms};
 use crate::output::text::{join_abbreviated, join_with_and};
-use crate::output::verdict_text::{Omission, VerdictText};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{FailureScope, Group};
@@ -37,42 +36,38 @@ pub(super) fn result(
         return None;
     }
 
-    let role = if asks_about_failure { Omission::Answer } else { Omission::OtherProblem };
     let mut result = if all_work && all.len() > 1 {
         SwarmResult {
             // This branch only has rejections if the user asked about a failure. The swarms are not counted then.
             subject: (!has_rejections).then(|| format_count(all.len(), swarms.noun())),
-            text: success(&all).into(),
-            role,
+            text: success(&all),
         }
     } else {
-        worst_result(swarms, role)?
+        worst_result(swarms)?
     };
     // Even a working plan can have a risk worth naming, such as updates that interrupt a service.
     if all_work && !asks_about_failure {
-        result.text = result.text.then(accepted_risk(swarms, sections));
+        result.text += &accepted_risk(swarms, sections);
     }
     Some(result)
 }
 
-fn worst_result(swarms: &Swarms<SwarmSummary>, role: Omission) -> Option<SwarmResult> {
+fn worst_result(swarms: &Swarms<SwarmSummary>) -> Option<SwarmResult> {
     let results = swarms.named().map(|(name, SwarmSummary { planned, .. })| {
         let subject = match planned.labels {
-            // Without nodes, every problem is a finding, which has its own location.
-            [_, _, ..] if swarms.are_several() && planned.hides_nodes() => None,
-            [_, _, ..] if swarms.are_several() && name.len() <= LONGEST_VERDICT / 3 => Some(name),
+            [_, _, ..] if swarms.needs_names() => Some(name),
             [_, _, ..] if !planned.rejected.is_empty() => None,
             _ => Some(planned.title()),
         };
         let subject = subject.map(str::to_owned);
-        (planned.status, SwarmResult { subject, text: swarm_result(planned), role })
+        (planned.status, SwarmResult { subject, text: swarm_result(planned) })
     });
     SwarmResult::worst(results.collect(), swarms.noun())
 }
 
 /// Names the worst risk that leaves the status alone: data that `check` only mentions at the info level, or else updates
 /// that lose requests, which most small swarms accept.
-fn accepted_risk(swarms: &Swarms<SwarmSummary>, sections: ShownSections) -> VerdictText {
+fn accepted_risk(swarms: &Swarms<SwarmSummary>, sections: ShownSections) -> String {
     let leaving_data: Vec<_> = swarms.contents().flat_map(SwarmSummary::leaving_data).collect();
     let interrupted = swarms.contents().flat_map(|SwarmSummary { planned, services, .. }| {
         services.rows().filter(|it| it.downtime.is_some()).map(|it| planned.name_of(it.service))
@@ -82,29 +77,32 @@ fn accepted_risk(swarms: &Swarms<SwarmSummary>, sections: ShownSections) -> Verd
     let goes_down = rows.any(|it| it.downtime.as_ref().is_some_and(Downtime::fails_all_requests));
     let option = if sections.shows(PlanSection::Updates) { "" } else { " (--show updates)" };
     let (start, names, end) = match (&leaving_data[..], &interrupted[..]) {
-        ([], []) => return VerdictText::default(),
+        ([], []) => return String::new(),
         ([], names) if goes_down => ("updates interrupt", names, option.to_owned()),
         ([], names) => ("updates can interrupt", names, format!(" for some requests{option}")),
         (names, _) => ("a node failure can leave", names, " without data".to_owned()),
     };
 
-    let with = |services: String| format!("; {start} {services}{end}");
-    let in_full = VerdictText::from(with(join_abbreviated(names)));
-    match names {
-        [first, rest @ ..] if !rest.is_empty() => {
-            in_full.or(Omission::Names, with(format!("{first} and {} more", rest.len())))
-        }
-        _ => in_full,
+    format!("; {start} {}{end}", join_abbreviated(names))
+}
+
+/// Returns the result of one swarm, such as `1 warning; all 3 tasks can run`. With `--down` or `--drain`, it has the answer
+/// to that question, whatever else is wrong.
+pub(in crate::output::plan) fn swarm_result(planned: &SwarmPlan) -> String {
+    // The stacks that Docker rejects are mentioned separately.
+    let planned = &SwarmPlan { rejected: &[], ..*planned };
+    let text = outcome(planned);
+    match answer(planned).filter(|it| !text.contains(it)) {
+        Some(answer) => format!("{text}; apart from that, {answer}"),
+        None => text,
     }
 }
 
-/// Returns the result of one swarm, such as `1 warning; all 3 tasks can run`.
+/// Returns the worst problem of a swarm and a count of the others, or else what works.
 ///
 /// Problems come from the findings of the rules, and from the simulation. The text starts with whichever is worse: a
 /// fatal problem beats a risk, and the simulation wins a tie.
-pub(in crate::output::plan) fn swarm_result(planned: &SwarmPlan) -> VerdictText {
-    // The stacks that Docker rejects are mentioned separately.
-    let planned = &SwarmPlan { rejected: &[], ..*planned };
+fn outcome(planned: &SwarmPlan) -> String {
     let findings = planned.other_findings();
     let simulated = simulated_causes(planned);
     // Findings that fail the deploy come first, so the first is the worst. A fatal one leads unless the simulation has
@@ -118,38 +116,15 @@ pub(in crate::output::plan) fn swarm_result(planned: &SwarmPlan) -> VerdictText 
     });
     // The usual headline quotes the simulation's worst problem, or says what works.
     if !is_finding_worst {
-        return verdict(planned).text.into();
+        return verdict(planned).text;
     }
 
     // Start with the findings. Then add the simulation's first problem, or else what still works.
-    let has_question = planned.plan.what_if.is_some();
-    let failure = failure_clause(planned, &findings);
-    let text = if let Some((_, problem)) = simulated.first() {
-        let start = failure.unwrap_or_else(|| count_findings(&findings).into());
-        let text = start.then(format!("; {problem}"));
-        // A report for `--down` or `--drain` has no table, so the verdict cannot refer to one.
-        if has_question {
-            text
-        } else {
-            text.or(Omission::OtherCause, "; the table has more problems")
-        }
-    } else {
-        match (failure, result_despite_findings(planned, &findings)) {
-            (failure, None) => failure.unwrap_or_else(|| count_findings(&findings).into()),
-            (Some(failure), Some(rest)) => {
-                failure.then(after_failure(rest, &findings, has_question))
-            }
-            (None, Some(rest)) => {
-                let count = VerdictText::from(format!("{}; ", count_findings(&findings)));
-                // The count can go if the rest names a risk, which explains the symbol as well.
-                let names_risk = !has_question && findings.iter().any(|it| might_stop_tasks(it));
-                let has_error = findings.iter().any(|it| it.severity == Severity::Error);
-                if names_risk && !has_error { count.or(Omission::Routine, "") } else { count }
-                    .then(rest)
-            }
-        }
-    };
-    text.then(down_nodes_clause(planned.plan))
+    let start = failure_clause(planned, &findings).unwrap_or_else(|| count_findings(&findings));
+    let problem = simulated.into_iter().next().map(|(_, text)| text);
+    let rest = problem.or_else(|| result_despite_findings(planned, &findings));
+    let rest = rest.map(|it| format!("; {it}")).unwrap_or_default();
+    format!("{start}{rest}{}", down_nodes_clause(planned.plan))
 }
 
 /// Returns a count such as "1 error and 2 warnings".
@@ -161,10 +136,7 @@ fn count_findings(findings: &[&ReportedFinding]) -> String {
 }
 
 /// Names the worst of the findings that fail the deploy, and counts those of other rules. Returns `None` if none does.
-fn failure_clause<'a>(
-    planned: &SwarmPlan<'a>,
-    findings: &[&'a ReportedFinding],
-) -> Option<VerdictText> {
+fn failure_clause<'a>(planned: &SwarmPlan<'a>, findings: &[&'a ReportedFinding]) -> Option<String> {
     let failing = || findings.iter().copied().filter(|it| it.fails_deploy);
     let worst = failing().min_by_key(|it| it.stops != FailureScope::Deploy)?;
     let (alike, others): (Vec<_>, Vec<_>) = failing().partition(|it| it.rule == worst.rule);
@@ -179,24 +151,8 @@ fn failure_clause<'a>(
     });
     Some(match others.len() {
         0 => text,
-        more => text.then(format!("; {}", format_count(more, "more error"))),
+        more => format!("{text}; {}", format_count(more, "more error")),
     })
-}
-
-/// Makes the `rest` of a verdict follow the clause about a failure, and give way to it.
-fn after_failure(
-    rest: VerdictText,
-    findings: &[&ReportedFinding],
-    has_question: bool,
-) -> VerdictText {
-    let rest = VerdictText::from("; ").then(rest).into_secondary();
-    match findings.iter().filter(|it| !it.fails_deploy).count() {
-        _ if has_question => rest,
-        0 => rest.or(Omission::OtherCause, ""),
-        risks => {
-            rest.or(Omission::OtherProblem, format!("; {}", format_count(risks, "more problem")))
-        }
-    }
 }
 
 /// Returns what the last line of `plan` can still promise after it has counted the `findings`, such as
@@ -207,7 +163,7 @@ fn after_failure(
 fn result_despite_findings<'a>(
     planned: &SwarmPlan<'a>,
     findings: &[&'a ReportedFinding],
-) -> Option<VerdictText> {
+) -> Option<String> {
     let (about_missing_objects, other_findings): (Vec<&ReportedFinding>, Vec<_>) =
         findings.iter().partition(|it| rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule));
     if other_findings.iter().any(|it| it.fails_deploy) || tasks(planned.plan) == 0 {
@@ -223,40 +179,36 @@ fn result_despite_findings<'a>(
     Some(if !risks.is_empty() {
         // With `--down` or `--drain`, keep the answer to that question. Otherwise, name what might not start.
         let start = match planned.plan.what_if {
-            Some(_) => format!("assuming that the tasks start, {result}").into(),
+            Some(_) => format!("assuming that the tasks start, {result}"),
             None => uncertain_start(planned, &risks),
         };
         // Lost data is worse than a task that doesn't start, so it comes first.
-        data_risk.map(|it| it.then("; ")).unwrap_or_default().then(start)
+        data_risk.map(|it| it + "; ").unwrap_or_default() + &start
     } else if let Some(error) = other_findings.iter().find(|it| it.severity == Severity::Error) {
         // This error keeps no task from running, as with a closed port, so the promise stands and the error follows.
-        let cause = error.message_with_service();
-        VerdictText::from(result).then(format!(", but {cause}")).or(Omission::Cause, "")
+        format!("{result}, but {}", error.message_with_service())
     } else if about_missing_objects.is_empty() {
         match data_risk {
-            Some(risk) => VerdictText::from(format!("{result}, but ")).then(risk),
-            None => result.into(),
+            Some(risk) => format!("{result}, but {risk}"),
+            None => result,
         }
     } else if let [only] = planned.missing_objects {
-        format!("once the {} exists, {result}", only.word()).into()
+        format!("once the {} exists, {result}", only.word())
     } else {
-        format!("once these external objects exist, {result}").into()
+        format!("once these external objects exist, {result}")
     })
 }
 
 /// Says which tasks might not start because of some `risks`. There must be at least one.
-fn uncertain_start<'a>(planned: &SwarmPlan<'a>, risks: &[&'a ReportedFinding]) -> VerdictText {
+fn uncertain_start<'a>(planned: &SwarmPlan<'a>, risks: &[&'a ReportedFinding]) -> String {
     // If the findings name no service, and each says that Docker will not get a variable, name their stacks instead.
     if risks.iter().all(|it| it.service.is_none() && rules::definition(it.rule).loses_variable) {
         let deploys = risks.iter().flat_map(|it| planned.deploys_with(it));
         let stacks = Vec::from_iter(deploys.map(|it| planned.labels[it]).collect::<IndexSet<_>>());
-        let because = |stacks: String| {
-            format!(
-                "some tasks might not start, because {stacks} will be deployed without some variables"
-            )
-        };
-        return VerdictText::from(because(join_abbreviated(&stacks)))
-            .or(Omission::Context, because(format_count(stacks.len(), "stack")));
+        return format!(
+            "some tasks might not start, because {} will be deployed without some variables",
+            join_abbreviated(&stacks)
+        );
     }
     named_problem(planned, risks[0], risks, |services| match services {
         Some(services) => format!("the tasks of {services} might not start"),
@@ -265,16 +217,13 @@ fn uncertain_start<'a>(planned: &SwarmPlan<'a>, risks: &[&'a ReportedFinding]) -
 }
 
 /// Returns a clause such as `the data of db is at risk`, if a finding says so.
-fn data_at_risk(findings: &[&ReportedFinding]) -> Option<VerdictText> {
+fn data_at_risk(findings: &[&ReportedFinding]) -> Option<String> {
     let about_data = findings.iter().filter(|it| it.severity >= Severity::Warning).filter(|it| {
         rules::definition(it.rule).group == Group::Storage
             || it.rule == rules::id::LOCAL_VOLUME_ON_SEVERAL_NODES
     });
     let services: IndexSet<_> = about_data.filter_map(|it| it.service.as_deref()).collect();
     let services = Vec::from_iter(services);
-    let clause = |services: String| format!("the data of {services} is at risk");
-    (!services.is_empty()).then(|| {
-        VerdictText::from(clause(join_abbreviated(&services)))
-            .or(Omission::Names, clause(count_if_several(&services)))
-    })
+    (!services.is_empty())
+        .then(|| format!("the data of {} is at risk", join_abbreviated(&services)))
 }

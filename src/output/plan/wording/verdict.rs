@@ -12,13 +12,12 @@ use crate::output::plan::wording::address::dead_address_clause;
 use crate::output::plan::wording::nowhere::nowhere;
 use crate::output::plan::wording::{FailureText, lost, lost_nodes};
 use crate::output::status_symbols::StatusSymbol;
-use crate::output::swarm_report::LONGEST_VERDICT;
 use crate::output::text::join_abbreviated;
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::FailureScope;
 
-/// The most characters in a part of a verdict that can be left out or shortened.
+/// The most characters in a list of names in a verdict.
 const LONGEST_CLAUSE: usize = 52;
 
 /// The headline of the plan of a swarm, and its problems with the worst first.
@@ -112,9 +111,7 @@ pub(in crate::output::plan) fn simulated_causes(planned: &SwarmPlan) -> Vec<(Cau
         && let Some(failure) = &plan.what_if
         && failure.is_survived()
     {
-        let event = lost(plan, &failure.lost);
-        let text = format!("whether all tasks will recover if {event} depends on chance");
-        clauses.push((Cause::OrderMatters, text));
+        clauses.push((Cause::OrderMatters, recovery_by_chance(plan, failure)));
     }
 
     if !planned.rejected.is_empty() {
@@ -135,8 +132,8 @@ pub(in crate::output::plan) fn simulated_causes(planned: &SwarmPlan) -> Vec<(Cau
 
 /// Returns the start of the headline: the first of the `causes`, or what works despite it.
 ///
-/// `causes` must have the fatal ones first. Two fatal causes are both named if they fit, and otherwise the rest are
-/// counted. A mere risk usually follows what works, after "but".
+/// `causes` must have the fatal ones first. Two fatal causes are both named, and of more, only the first and the answer
+/// to `--down` or `--drain`. A mere risk usually follows what works, after "but".
 fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
     let SwarmPlan { plan, selection, .. } = *planned;
     let status = planned.status_with_rejected();
@@ -162,13 +159,16 @@ fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
         };
     };
 
-    if fatal_count == 2 && text.len() + causes[1].1.len() <= LONGEST_VERDICT {
+    if fatal_count == 2 {
         format!("{text}; {}", causes[1].1)
     } else if fatal_count > 1 {
         // The answer to `--down` or `--drain` is never among the problems that are only counted.
-        let answer = causes.iter().find(|(cause, _)| *cause == Cause::NotSurvived);
-        let text = answer.map_or(text, |(_, answer)| answer);
-        format!("{text}, and {}", format_count(fatal_count - 1, "more problem"))
+        let answer = causes[1..].iter().find(|(cause, _)| *cause == Cause::NotSurvived);
+        let rest = format_count(fatal_count - 1 - usize::from(answer.is_some()), "more problem");
+        match answer {
+            Some((_, answer)) => format!("{text}; {answer}, and {rest}"),
+            None => format!("{text}, and {rest}"),
+        }
     } else if cause.is_fatal() {
         text.clone()
     } else if *cause == Cause::OrderMatters {
@@ -229,6 +229,22 @@ fn updatable(swarms: &[&SwarmPlan]) -> String {
         2 => "both services can be updated".to_owned(),
         more => format!("all {more} services can be updated"),
     }
+}
+
+/// Returns the answer to `--down` or `--drain`, or `None` if the user has asked neither.
+pub(in crate::output::plan) fn answer(planned: &SwarmPlan) -> Option<String> {
+    let failure = planned.plan.what_if.as_ref()?;
+    Some(if !failure.is_survived() {
+        FailureText::new(planned, failure).lasting_damage()
+    } else if planned.recovery_varies {
+        recovery_by_chance(planned.plan, failure)
+    } else {
+        recovery(planned, failure)
+    })
+}
+
+fn recovery_by_chance(plan: &Plan, failure: &Failure) -> String {
+    format!("whether all tasks will recover if {} depends on chance", lost(plan, &failure.lost))
 }
 
 /// Describes a failure that the services survive, at least where the plan has put them.
@@ -323,7 +339,7 @@ fn pending_clause(plan: &Plan, problems: &[Problem]) -> String {
     );
     let mut causes = problems.iter().filter_map(|it| Some(nowhere(plan, plan.pending_of(it.at)?)));
     match causes.next() {
-        Some(cause) if cause.len() <= LONGEST_CLAUSE && causes.all(|it| it == cause) => {
+        Some(cause) if causes.all(|it| it == cause) => {
             format!("{shortage}: {cause}")
         }
         _ => shortage,
