@@ -165,6 +165,14 @@ pub(crate) struct Gap {
 impl Gap {
     /// The cause for a file that a program loads, but that the repository lacks.
     pub(crate) const FILE_NOT_FOUND: &str = "this file was not found in the repository";
+    /// The cause for a deploy command whose stack file the repository lacks.
+    pub(crate) const DEPLOYED_FILE_NOT_FOUND: &str =
+        "this line deploys a stack file that was not found";
+    /// The cause for a stack file that is a template.
+    pub(crate) const UNKNOWN_PLACEHOLDERS: &str = "its placeholders are unknown";
+    /// The cause for a script that takes too many steps to run.
+    pub(crate) const SCRIPT_TOO_LONG: &str =
+        "it is too long to follow, so only plain deploy commands are read";
 
     /// Creates a gap that has its own cause.
     pub(crate) fn new(name: String, cause: &str, remedy: Option<&'static str>) -> Self {

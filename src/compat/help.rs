@@ -6,7 +6,7 @@ use crate::rules::framework::finding::{Help, step_as_note};
 /// Reads the text of a help, which has an alternative or a numbered step on each line, as JSON does.
 pub(super) fn parse(diagnostic: &Diagnostic) -> Help {
     let mut lines = diagnostic.help.iter().flat_map(|it| lines(it)).peekable();
-    let mut help = Help::default();
+    let mut options: Vec<Help> = Vec::new();
     while let Some(line) = lines.next() {
         let mut steps = Vec::new();
         while let Some(step) =
@@ -17,14 +17,15 @@ pub(super) fn parse(diagnostic: &Diagnostic) -> Help {
         }
 
         let alternative = line.strip_prefix("or ").or_else(|| line.strip_prefix("or, "));
-        if alternative.is_some() || !steps.is_empty() || help.is_empty() {
-            let is_first = help.is_empty();
-            help = help.or(option(alternative.unwrap_or(line), steps, is_first));
+        if alternative.is_some() || !steps.is_empty() || options.is_empty() {
+            options.push(option(alternative.unwrap_or(line), steps, options.is_empty()));
         } else if !diagnostic.notes.contains(&step_as_note(line)) {
-            help = help.and_maybe(Some(line));
+            // Any other line continues the alternative above it.
+            let continued = options.pop().map(|it| it.and_maybe(Some(line)));
+            options.extend(continued);
         }
     }
-    help
+    options.into_iter().fold(Help::default(), Help::or)
 }
 
 /// Returns the option with this `line`, which has lost its "or".

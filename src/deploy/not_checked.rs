@@ -127,7 +127,7 @@ impl DeployInputs {
             let templates = files.filter(|file| {
                 placeholders.iter().any(|placeholder| file.text.contains(placeholder))
             });
-            let cause = "its placeholders are unknown";
+            let cause = Gap::UNKNOWN_PLACEHOLDERS;
             let remedy = Some("check the rendered file with -c");
             gaps.add(
                 GapKind::UnreadParts,

@@ -32,6 +32,7 @@ pub mod miette;
 mod needs;
 mod not_checked;
 mod outline;
+mod paragraph;
 mod plan;
 mod ports;
 mod sarif;

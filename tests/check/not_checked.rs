@@ -48,9 +48,11 @@ fn unread_files_are_kept_apart_from_the_limits() {
     ]);
     let report = folder.run("check").out;
     let expected = [
-        "Could not read: the skipped file live.yml (an override file, but no deploy command shows its base file).",
-        "Not checked: your swarm's external secrets (use --live) and 50 variables (--env-file).",
-        "If you deploy live.yml, run `swarm-plan add -c stack.yml -c live.yml NAME`. If not, run `swarm-plan remove live.yml`.",
+        "Not checked:",
+        "  - the skipped file live.yml (an override file, but no deploy command shows its base file)",
+        "  - your swarm's external secrets (use --live)",
+        "  - 50 variables (--env-file)",
+        "If you deploy live.yml, run `swarm-plan add -c stack.yml -c live.yml NAME`.",
         "✓ no problems found in stack.yml",
     ];
     assert_eq!(report.lines().collect::<Vec<_>>(), expected);
@@ -90,7 +92,7 @@ fn ports_names_what_can_hide_a_port() {
     let overlay = ("live.yml", "services:\n  web:\n    environment: [MODE=live]\n");
     let folder = repository(&[SCRIPT, ("stack.yml", &stack), ("nodes.yml", NODES), overlay]);
     let report = folder.run("ports").out;
-    assert!(report.contains("Could not read: the skipped file live.yml"), "{report}");
+    assert!(report.contains("the skipped file live.yml"), "{report}");
     let not_checked: Vec<_> = report.lines().filter(|it| it.starts_with("Not checked:")).collect();
     assert_eq!(not_checked.len(), 1, "{report}");
     assert!(not_checked[0].contains("; ports that depend on PORT ("), "{report}");

@@ -105,7 +105,7 @@ const SHOP: &[&str] = &["-s", "shop", "-c", "stack.yml", "-n", "nodes.yml"];
 
 /// The commands that a new user runs first, each with its maximum number of lines at 80 columns.
 const LINES: &[(&str, &str, &[&str], usize)] = &[
-    ("output/logs", "check", &["stack.yml"], 45),
+    ("output/logs", "check", &["-c", "stack.yml", "shop"], 47),
     ("output/many", "check", &[], 47),
     ("plan/healthy", "plan", SHOP, 16),
     ("plan/blocked", "plan", SHOP, 27),
@@ -127,7 +127,7 @@ fn default_output_fits_on_a_screen() {
 #[test]
 fn report_lists_info_only_on_request() {
     let directory = copied("output/logs");
-    let output = run(directory.path(), &["check", "stack.yml"]);
+    let output = run(directory.path(), &["check", "-c", "stack.yml", "shop"]);
     expect_file("fixtures/output/logs.txt", out(&output));
     assert!(out(&output).ends_with("\n✗ 3 errors and 2 warnings in stack.yml\n"));
     let info = run(directory.path(), &["check", "stack.yml", "--show", "info"]);

@@ -3,13 +3,13 @@
 use swarm_plan_core::hidden::Redactions;
 
 use crate::cli::check::arguments::Arguments;
-use crate::deploy::StackDeploy;
 use crate::deploy::report::StackReport;
+use crate::deploy::{StackDeploy, full_path};
 use crate::deploy_tools::Tool;
 use crate::output::{
     FindingMetadata, ReportedDeploy, ReportedStack, Secrets, StackDescription, StackDiagnostics,
 };
-use crate::repository::discovery::{DeployEvidence, is_repository};
+use crate::repository::discovery::{DeployEvidence, is_repository, is_spare};
 use crate::repository::disk::Disk;
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::TrackedFinding;
@@ -28,6 +28,9 @@ pub(super) struct CheckedStack {
     /// The program that deploys the stack.
     pub(super) tool: Tool,
     pub(super) evidence: DeployEvidence,
+    /// The path of its last file from the root of the repository, with `/` as the separator.
+    pub(super) path_in_repository: Option<String>,
+    is_for_development: bool,
     pub(super) open_questions: OpenQuestions,
     /// How it is deployed, unless no entry in the settings could correct that.
     pub(super) correctable: Option<StackDeploy>,
@@ -75,6 +78,8 @@ impl CheckedStack {
             about: deploy.about(),
             tool: deploy.source.method.tool(),
             evidence: deploy.source.evidence,
+            path_in_repository: path_in_repository(deploy),
+            is_for_development: deploy.source.node_signs.is_for_development,
             open_questions: OpenQuestions::about(deploy, chosen.len()),
             correctable: is_correctable(deploy, chosen.len()).then(|| deploy.clone()),
             diagnostics,
@@ -113,6 +118,8 @@ impl CheckedStack {
             label: &self.report.label,
             tool: self.tool,
             evidence: self.evidence,
+            is_for_trial: self.is_for_development
+                || self.path_in_repository.as_deref().is_some_and(is_spare),
             dead_workers: &self.report.dead_workers,
         };
         ReportedStack::of_deploy(
@@ -176,6 +183,12 @@ impl OpenQuestions {
             may_have_ignored_files: deploy.source.unknown.files.repository.is_some(),
         }
     }
+}
+
+fn path_in_repository(deploy: &StackDeploy) -> Option<String> {
+    let file = full_path(deploy.source.files.last()?);
+    let relative = file.strip_prefix(&deploy.source.root).ok()?;
+    Some(relative.to_str()?.replace(std::path::MAIN_SEPARATOR, "/"))
 }
 
 /// Whether settings would change the result for one of `count` stacks.

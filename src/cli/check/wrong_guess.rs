@@ -10,8 +10,9 @@ use swarm_plan_core::stack::unknown::Doubt;
 
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
-use crate::deploy::full_path;
-use crate::repository::discovery::{Tree, is_spare, mentions_swarm};
+use crate::repository::discovery::{
+    DeployEvidence, EnvironmentSet, Tree, is_spare, mentions_swarm,
+};
 use crate::repository::disk::Disk;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
@@ -33,7 +34,7 @@ struct Suspect<'s> {
 
 /// Returns the file that is most likely to be a wrong guess, among the stacks with errors or warnings.
 pub(super) fn likeliest(checked: &[CheckedStack], args: &Arguments) -> Option<PathBuf> {
-    let mut suspects: Vec<_> = checked.iter().filter_map(|it| suspect(it, args)).collect();
+    let mut suspects: Vec<_> = checked.iter().filter_map(|it| suspect(it, checked, args)).collect();
     suspects.sort_by_key(|it| (Reverse(it.severity), mentions_swarm(&it.relative)));
 
     let is_unused = |suspect: &Suspect| {
@@ -46,8 +47,13 @@ pub(super) fn likeliest(checked: &[CheckedStack], args: &Arguments) -> Option<Pa
     suspects.into_iter().take(MAX_SEARCHES).find(is_unused).map(|it| it.file.clone())
 }
 
-/// Returns the last file of a guessed stack, if its path or a rejection speaks against the guess.
-fn suspect<'s>(stack: &'s CheckedStack, args: &Arguments) -> Option<Suspect<'s>> {
+/// Returns the last file of a guessed stack, if its path, a rejection or another of the `checked` stacks speaks against
+/// the guess.
+fn suspect<'s>(
+    stack: &'s CheckedStack,
+    checked: &[CheckedStack],
+    args: &Arguments,
+) -> Option<Suspect<'s>> {
     let source = &stack.correctable.as_ref().filter(|it| it.is_guessed())?.source;
     // A file that a script turns into the deployed one is certainly used.
     let is_processed = !source.unknown.steps.is_empty()
@@ -61,10 +67,13 @@ fn suspect<'s>(stack: &'s CheckedStack, args: &Arguments) -> Option<Suspect<'s>>
     let problems = || stack.older_findings(args).filter(|it| it.severity >= Severity::Warning);
     let severity = problems().map(|it| it.severity).max()?;
     let file = source.files.last()?;
-    let relative = relative_path(file, &source.root)?;
+    let relative = stack.path_in_repository.clone()?;
 
     let may_be_for_compose = problems().any(is_rejection) && !mentions_swarm(&relative);
-    (is_spare(&relative) || may_be_for_compose).then_some(Suspect {
+    // `stack.staging.yml` has the services of production too, but is deployed by hand.
+    let names_environment = EnvironmentSet::named_in([&relative]) != EnvironmentSet::default();
+    let is_leftover = !names_environment && checked.iter().any(|it| is_copy_of(stack, it));
+    (is_spare(&relative) || may_be_for_compose || is_leftover).then_some(Suspect {
         file,
         relative,
         stack,
@@ -72,12 +81,28 @@ fn suspect<'s>(stack: &'s CheckedStack, args: &Arguments) -> Option<Suspect<'s>>
     })
 }
 
+/// Whether the `original` has all services of a guessed `stack`, and is more likely to be in use: a command deploys it, or
+/// it is a larger stack of the same name in the same folder.
+fn is_copy_of(stack: &CheckedStack, original: &CheckedStack) -> bool {
+    let (Some(own), Some(others)) = (&stack.report.services, &original.report.services) else {
+        return false;
+    };
+    let is_larger_namesake = others.len() > own.len()
+        && original.about.name == stack.about.name
+        && folder(original) == folder(stack);
+    let is_preferred = original.evidence == DeployEvidence::Deployed || is_larger_namesake;
+    // Unrelated applications often have the same keys, such as `web` and `db`.
+    let has_same_images = stack.report.image_names.iter().all(|(service, image)| {
+        original.report.image_names.get(service).is_none_or(|it| it == image)
+    });
+    is_preferred && !own.is_empty() && own.is_subset(others) && has_same_images
+}
+
+fn folder(stack: &CheckedStack) -> Option<&Path> {
+    Path::new(stack.about.files.last()?).parent()
+}
+
 /// Whether Docker rejects a stack for a finding, or might.
 fn is_rejection(finding: &TrackedFinding) -> bool {
     finding.stops == FailureScope::Deploy || rules::is_refusal(finding.rule, Severity::Error)
-}
-
-fn relative_path(file: &Path, root: &Path) -> Option<String> {
-    let file = full_path(file);
-    Some(file.strip_prefix(root).ok()?.to_str()?.replace(std::path::MAIN_SEPARATOR, "/"))
 }

@@ -6,8 +6,9 @@ use std::sync::{Arc, OnceLock};
 
 use swarm_plan_core::cluster::{Cluster, NodeStatus};
 use swarm_plan_core::hidden::{MaskingClues, Redactions};
+use swarm_plan_core::image::image_repository_name;
 use swarm_plan_core::source::{Sources, Span};
-use swarm_plan_core::stack::StackProblemDetails;
+use swarm_plan_core::stack::{Stack, StackProblemDetails};
 use swarm_plan_core::value::constraint::Role;
 
 use crate::analysis::AnalyzedDeploy;
@@ -47,6 +48,8 @@ pub(crate) struct StackReport {
     pub unread_routing: usize,
     /// The keys of its services; `None` if a mistake may hide some.
     pub services: Option<BTreeSet<String>>,
+    /// The last part of the name of each service's image, such as `api` for `ghcr.io/shop/api:1.4`.
+    pub image_names: BTreeMap<String, String>,
     /// Whether a file has invalid YAML, or a misspelled or misplaced key, which can hide other findings.
     pub is_malformed: bool,
     /// The absolute paths of the files without which it cannot be deployed.
@@ -120,6 +123,7 @@ impl StackReport {
             unread_routing: traefik::unread_parts(stack),
             // Invalid YAML can hide services, so the list is then unknown.
             services: (!has_syntax_error).then(|| services.collect()),
+            image_names: image_names(stack),
             is_malformed: has_syntax_error || violates_schema,
             files: inputs.needed_files(stack),
             variables: variables.collect(),
@@ -151,6 +155,14 @@ impl StackReport {
     pub(crate) fn hidden(&self) -> &Redactions {
         self.hidden.get_or_init(|| self.clues.hidden(&self.sources))
     }
+}
+
+fn image_names(stack: &Stack) -> BTreeMap<String, String> {
+    let names = stack.services.iter().filter_map(|service| {
+        let name = image_repository_name(service.image.as_ref()?).rsplit('/').next()?;
+        Some((service.name.value.clone(), name.to_owned()))
+    });
+    names.collect()
 }
 
 /// Returns the gap for a finding whose level rests on an assumption about the number of nodes.

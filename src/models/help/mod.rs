@@ -218,6 +218,16 @@ impl Help {
         alternatives
     }
 
+    /// Returns the help without the alternatives to its first option.
+    pub(crate) fn into_first_option(self) -> Self {
+        let Some(mut first) = self.ordered_options().first().map(|it| (*it).clone()) else {
+            return self;
+        };
+        // A step that all options need is a note of the finding, and would otherwise appear twice.
+        first.costs.retain(|(_, text)| !self.is_shared(text));
+        Self { options: vec![first], ..self }
+    }
+
     /// Returns its first option with the steps, for a sentence.
     pub(crate) fn first_in_one_line(&self) -> Option<String> {
         Self::alternatives([self]).first().map(HelpAlternative::in_one_line)

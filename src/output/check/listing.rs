@@ -5,29 +5,53 @@ use std::io;
 use std::iter::once;
 
 use indexmap::IndexSet;
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::Span;
 use termcolor::WriteColor;
 
+use crate::output::check::passwords::{ListedPassword, shared_block};
 use crate::output::check::{CheckReport, CheckScope, ListedFinding};
-use crate::output::finding::{FindingBlock, Remedy, Snippet, drop_repeated_notes, group};
+use crate::output::finding::{
+    FindingBlock, OtherLabels, Remedy, Snippet, drop_repeated_notes, group,
+};
 use crate::output::summary::finding_counts;
 use crate::output::text::join_abbreviated;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity};
+use crate::rules::framework::finding::PasswordKind;
 use crate::rules::framework::rule::FailureScope;
 use crate::rules::id::ORPHANED_SERVICE;
 use crate::rules::inventory::invalid_inventory;
 
-/// A longer report takes too long to read, so it counts the other findings. Each rule with errors still has a block.
+/// A longer report takes too long to read, so it counts the other findings. Each topic with errors still has a block.
 const MAX_BLOCKS: usize = 6;
 
-/// The most blocks for one rule if the reader has asked for the findings, as with `--show info`.
-const MAX_BLOCKS_OF_RULE: usize = 5;
+/// The most blocks for one topic if the reader has asked for the findings, as with `--show info`.
+const MAX_BLOCKS_OF_TOPIC: usize = 5;
 
 /// Findings with the same remedy: the most serious one, and the others.
 type FindingGroup<'a> = (ListedFinding<'a>, Vec<ListedFinding<'a>>);
+
+/// What takes turns for the blocks of a report.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+enum Topic {
+    Rule(&'static str),
+    Passwords(PasswordKind),
+}
+
+/// What the findings of one block have in common.
+#[derive(PartialEq, Eq, Hash)]
+enum GroupKey<R> {
+    /// Passwords share a block whatever their helps and notes are.
+    Passwords {
+        kind: PasswordKind,
+        severity: Severity,
+        is_new: bool,
+        is_error_in_diff: bool,
+    },
+    Remedy(R),
+}
 
 /// The findings of a report, ready to be printed.
 pub(super) struct Listing<'a> {
@@ -35,6 +59,8 @@ pub(super) struct Listing<'a> {
     pub blocks: Vec<(FindingBlock, ListedFinding<'a>)>,
     /// The findings that the report only counts, because it would otherwise be too long.
     omitted: Vec<ListedFinding<'a>>,
+    /// The variables whose passwords the blocks report. The names are not masked.
+    pub reported_variables: FxHashSet<&'a str>,
 }
 
 impl<'a> Listing<'a> {
@@ -50,14 +76,21 @@ impl<'a> Listing<'a> {
     ) -> Self {
         let options = report.options;
         let wanted = report.ranked().into_iter().filter(|it| is_wanted(it.severity)).enumerate();
-        let groups = group(wanted.map(|(index, it)| {
-            ((options.shows_all.then_some(index), key(it, options.shows_each_remedy)), it)
-        }));
+        let groups =
+            group(wanted.map(|(index, it)| {
+                ((options.shows_all.then_some(index), group_key(it, report)), it)
+            }));
 
         let (shown, omitted) = split_shown_from_counted(groups, report);
+        let reported_variables = variables_with_passwords(&shown);
 
         let mut blocks = in_parallel(shown, |(first, rest): FindingGroup<'a>| {
-            (block_of_group(first, &rest, report), first)
+            let (mut block, quoted) = block_of_passwords(first, &rest, report)
+                .unwrap_or_else(|| (block_of_group(first, &rest, report), first));
+            if options.again.is_some() {
+                block.option_for_all = "--show problems";
+            }
+            (block, quoted)
         });
         if !options.shows_all {
             drop_notes_of_earlier_blocks(&mut blocks);
@@ -65,7 +98,7 @@ impl<'a> Listing<'a> {
         state_base_assumption_once(blocks.iter_mut().map(|(block, _)| block));
 
         let omitted = omitted.into_iter().flat_map(|(first, rest)| once(first).chain(rest));
-        Self { blocks, omitted: omitted.collect() }
+        Self { blocks, omitted: omitted.collect(), reported_variables }
     }
 
     /// Returns the sentence that counts the findings without a block.
@@ -111,7 +144,8 @@ impl<'a> Listing<'a> {
 /// repository doesn't flood the terminal. Both lists keep their order.
 ///
 /// A report on all findings of the selected stacks, down to warnings, is an overview. It prints `MAX_BLOCKS` groups,
-/// and beyond that the first error of each rule. Any other report only limits the groups of each rule and severity.
+/// and beyond that the first error of each topic. Any other report only limits the groups of each topic and severity.
+/// Neither leaves out an error while it prints a warning.
 fn split_shown_from_counted<'a>(
     groups: Vec<FindingGroup<'a>>,
     report: &CheckReport,
@@ -122,32 +156,73 @@ fn split_shown_from_counted<'a>(
         return (groups, Vec::new());
     }
 
-    // Among the groups of one severity, each rule gets a block before any gets its second.
+    // Among the groups of one severity, each topic gets a block before any gets its second.
     let mut counts: FxHashMap<_, usize> = FxHashMap::default();
     let mut priorities = Vec::new();
     for (index, (first, _)) in groups.iter().enumerate() {
-        let count = counts.entry((first.rule, first.severity)).or_default();
+        let count = counts.entry((topic(*first), first.severity)).or_default();
         priorities.push((Reverse(first.severity), *count, index));
         *count += 1;
     }
     priorities.sort_unstable();
 
     let is_overview = matches!(report.scope, CheckScope::All) && options.least >= Severity::Warning;
+    let most_blocks = most_blocks(&groups);
+    let has_warning = groups.iter().any(|(first, _)| first.severity == Severity::Warning);
     let mut is_shown = vec![false; groups.len()];
-    for (rank, (Reverse(severity), earlier_of_rule, index)) in priorities.into_iter().enumerate() {
+    for (rank, (Reverse(severity), earlier_of_topic, index)) in priorities.into_iter().enumerate() {
+        let is_error = severity == Severity::Error;
         is_shown[index] = if is_overview {
-            rank < MAX_BLOCKS || severity == Severity::Error && earlier_of_rule == 0
+            rank < most_blocks || (is_error && earlier_of_topic == 0)
         } else {
-            earlier_of_rule < MAX_BLOCKS_OF_RULE
+            earlier_of_topic < MAX_BLOCKS_OF_TOPIC || (is_error && has_warning)
         };
     }
     let mut is_shown = is_shown.into_iter();
     groups.into_iter().partition(|_| is_shown.next() == Some(true))
 }
 
-/// Returns what the findings in one block have in common. Only the first shows its notes and its ignore comment, so
+/// Returns the number of blocks in an overview of these `groups`.
+///
+/// A password in a URL has its own block, but is the same mistake as one in any other variable. If that second block is
+/// all that leaves no room for a warning, the report takes one more.
+fn most_blocks(groups: &[FindingGroup]) -> usize {
+    let errors = groups.iter().filter(|(first, _)| first.severity == Severity::Error);
+    let topics: Vec<_> = errors.map(|(first, _)| topic(*first)).collect();
+    let has_both_kinds = [PasswordKind::WholeValue, PasswordKind::InValue]
+        .into_iter()
+        .all(|it| topics.contains(&Topic::Passwords(it)));
+    MAX_BLOCKS + usize::from(has_both_kinds && topics.len() == MAX_BLOCKS)
+}
+
+fn topic(finding: ListedFinding<'_>) -> Topic {
+    let password = finding.mark.facts.cause.password.as_ref();
+    password.map_or(Topic::Rule(finding.rule), |it| Topic::Passwords(it.kind))
+}
+
+/// Whether the passwords of one kind share a block. `--show problems` and `-v` ask for the help of each.
+fn merges_passwords(report: &CheckReport) -> bool {
+    !report.options.shows_each_remedy && !report.options.shows_all
+}
+
+fn group_key(
+    finding: ListedFinding<'_>,
+    report: &CheckReport,
+) -> GroupKey<impl std::hash::Hash + Eq> {
+    match topic(finding) {
+        Topic::Passwords(kind) if merges_passwords(report) => GroupKey::Passwords {
+            kind,
+            severity: finding.severity,
+            is_new: finding.mark.listing.is_new,
+            is_error_in_diff: finding.mark.facts.is_error_in_diff,
+        },
+        _ => GroupKey::Remedy(remedy_key(finding, report.options.shows_each_remedy)),
+    }
+}
+
+/// Returns what findings with one remedy have in common. Only the first shows its notes and its ignore comment, so
 /// these must fit the others too.
-fn key(finding: ListedFinding<'_>, needs_same_help: bool) -> impl std::hash::Hash + Eq {
+fn remedy_key(finding: ListedFinding<'_>, needs_same_help: bool) -> impl std::hash::Hash + Eq {
     let (mark, facts) = (finding.mark, &finding.mark.facts);
     let help = facts.typed_help();
     let remedy = Remedy::new(Some(finding.rule), finding.severity, std::slice::from_ref(help));
@@ -161,6 +236,26 @@ fn key(finding: ListedFinding<'_>, needs_same_help: bool) -> impl std::hash::Has
     };
     let own_help = needs_same_help.then(|| help.clone());
     (remedy, own_help, context, facts.essential_notes().count(), removal, comment)
+}
+
+/// Returns the variables that have the passwords in some `groups`, or that have them as their defaults.
+fn variables_with_passwords<'a>(groups: &[FindingGroup<'a>]) -> FxHashSet<&'a str> {
+    let findings = groups.iter().flat_map(|(first, rest)| once(first).chain(rest));
+    let passwords = findings.filter_map(|it| it.mark.facts.cause.password.as_deref());
+    passwords.flat_map(|it| it.name.iter().chain(&it.default_of)).map(String::as_str).collect()
+}
+
+/// Returns the block of a group of passwords, and the finding that it quotes. Returns `None` for any other group.
+fn block_of_passwords<'a>(
+    first: ListedFinding<'a>,
+    rest: &[ListedFinding<'a>],
+    report: &CheckReport,
+) -> Option<(FindingBlock, ListedFinding<'a>)> {
+    if !merges_passwords(report) {
+        return None;
+    }
+    let findings = once(first).chain(rest.iter().copied());
+    shared_block(findings.map(ListedPassword::of).collect::<Option<_>>()?, report)
 }
 
 /// Returns the block that shows the `first` finding, and names the other places of all.
@@ -190,10 +285,9 @@ fn block_of_group<'a>(
             with_keys(it.mention_at(span), it, span)
         }
     });
-    block.name_others(mentions, report.options.shows_each_remedy);
-    if report.options.again.is_some() {
-        block.option_for_all = "--show problems";
-    }
+    let lists_all = report.options.shows_each_remedy;
+    let labels = if lists_all { OtherLabels::Messages } else { OtherLabels::Names };
+    block.name_others(mentions, lists_all, labels);
     block
 }
 

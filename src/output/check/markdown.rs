@@ -11,19 +11,20 @@ use crate::output::check::{CheckReport, ListedFinding};
 use crate::output::finding::FindingBlock;
 use crate::output::links::WebLinks;
 use crate::output::markdown::{MarkdownComment, fenced_code_block, folded, message_to_markdown};
+use crate::output::paragraph::Paragraph;
 use crate::output::summary::{CheckSummary, finding_counts};
 
 /// Writes the comment. The excerpts and the milder findings are collapsed.
 pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
-    let CheckSummary { status, verdict, sentences } = CheckSummary::of(report);
     let listing = Listing::of(report);
+    let CheckSummary { status, verdict, paragraphs, advice } =
+        CheckSummary::of(report, &listing.reported_variables);
     let mut comment = MarkdownComment::default();
     comment.close(&format!("### {} {}\n", status.emoji(), message_to_markdown(&verdict)));
 
-    let closing = listing.omissions().into_iter().chain(sentences);
-    comment.end_with(
-        closing.map(|it| format!("\n{}\n", message_to_markdown(&it))).collect::<Vec<_>>().concat(),
-    );
+    let omissions = listing.omissions().map(Paragraph::from);
+    let closing = omissions.into_iter().chain(paragraphs).chain(advice.map(Paragraph::from));
+    comment.end_with(closing.map(|it| it.markdown()).collect::<Vec<_>>().concat());
 
     if !listing.blocks.is_empty() {
         add_list(&items(&listing, report, None), &mut comment);

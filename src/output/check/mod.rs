@@ -1,13 +1,15 @@
 //! The formats of `swarm-plan check`. Each takes one [`CheckReport`].
 //!
 //! Start with `report`. For people, `listing` selects and groups the findings, `block` converts each to the shared
-//! layout, and `terminal` or `markdown` prints the result. Formats for programs, such as `sarif`, are in the parent
-//! folder.
+//! layout, and `terminal` or `markdown` prints the result. `passwords` and `suggestion` build two special blocks.
+//! Formats for programs, such as `sarif`, are in the parent folder.
 
 mod block;
 mod listing;
 pub(super) mod markdown;
+mod passwords;
 mod report;
+mod suggestion;
 mod terminal;
 
 pub(super) use report::ListedFinding;

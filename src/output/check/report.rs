@@ -96,6 +96,8 @@ pub(crate) struct ReportedDeploy<'a> {
     pub label: &'a str,
     pub tool: Tool,
     pub evidence: DeployEvidence,
+    /// Whether the stack is for development, or is a sample.
+    pub is_for_trial: bool,
     /// The names of the workers that are down in its running swarm.
     pub dead_workers: &'a [String],
 }

@@ -4,10 +4,11 @@ use std::io;
 
 use termcolor::WriteColor;
 
-use crate::output::check::CheckReport;
 use crate::output::check::listing::Listing;
+use crate::output::check::{CheckReport, suggestion};
+use crate::output::paragraph::Paragraph;
 use crate::output::style::Style;
-use crate::output::summary::{CheckSummary, finding_counts, suggested_commands};
+use crate::output::summary::{CheckSummary, finding_counts, next_steps};
 use crate::output::text::{prose_width, wrap_to};
 use crate::output::{escape_control_chars, not_checked};
 
@@ -17,6 +18,10 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
     let options = report.options;
     let listing = Listing::of(report);
     listing.write(report, options.width, out)?;
+    if let Some(block) = suggestion::most_useful(report) {
+        block.write_labeled("suggestion", options.width, out)?;
+        writeln!(out)?;
+    }
 
     // `-v` includes `--show stacks`, but one line would only repeat the verdict.
     if options.shows_stacks && (report.stacks.len() > 1 || !options.shows_all) {
@@ -28,21 +33,20 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
         not_checked::table_with_all_names(gaps, options.width, out)?;
     }
 
-    let CheckSummary { status, verdict, sentences } = CheckSummary::of(report);
-    // `column` is where the text starts. Later lines are indented by two spaces, the width of the status symbol and its
-    // space.
-    let wrap = |text: &str, column| {
-        wrap_to(&escape_control_chars(text), column, 2, prose_width(options.width))
-    };
-    let closing = listing.omissions().into_iter().chain(sentences);
-    for sentence in closing.chain(report.corrections.sentences()).chain(suggested_commands(report))
+    let CheckSummary { status, verdict, paragraphs, advice } =
+        CheckSummary::of(report, &listing.reported_variables);
+    let steps = next_steps(report, advice).into_iter().map(Paragraph::from);
+    for paragraph in
+        listing.omissions().map(Paragraph::from).into_iter().chain(paragraphs).chain(steps)
     {
-        Style::Prose.write_line(&wrap(&sentence, 0), out)?;
+        paragraph.write(options.width, out)?;
     }
 
     status.write(out)?;
     write!(out, " ")?;
-    Style::Strong.write_line(&wrap(&verdict, 2), out)
+    // The text is indented by the width of the status symbol and its space.
+    let verdict = wrap_to(&escape_control_chars(&verdict), 2, 2, prose_width(options.width));
+    Style::Strong.write_line(&verdict, out)
 }
 
 /// Writes a line for each stack, such as `shop: 2 errors and 1 warning`.

@@ -5,6 +5,7 @@ use std::hash::Hash;
 use indexmap::{IndexMap, IndexSet};
 use rustc_hash::{FxHashMap, FxHashSet};
 
+use crate::output::finding::names::distinguishing_name;
 use crate::output::finding::{FindingBlock, OtherPlace, orphans};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
@@ -13,6 +14,15 @@ use crate::rules::framework::rule::Grouping;
 
 /// The most other findings that a block names.
 const MAX_OTHERS: usize = 4;
+
+/// How `also:` tells a finding whose message says something else than the quoted one.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::output) enum OtherLabels {
+    /// By a name or a port, for the default report of `check`.
+    Names,
+    /// By its message, for a report that has few findings, or is asked for all.
+    Messages,
+}
 
 /// What the findings in one block have in common.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -101,7 +111,7 @@ pub(crate) fn group_by_remedy(
         let mut seen = FxHashSet::from_iter([identity(&first)]);
         rest.retain(|it| seen.insert(identity(it)));
         first.omitted_others += rest.iter().map(|it| it.omitted_others).sum::<usize>();
-        first.name_others(rest.into_iter(), shows_all);
+        first.name_others(rest.into_iter(), shows_all, OtherLabels::Messages);
         first
     });
     groups.collect()
@@ -121,32 +131,38 @@ impl FindingBlock {
         &mut self,
         others: impl ExactSizeIterator<Item = Self>,
         shows_all: bool,
+        labels: OtherLabels,
     ) {
         match orphans::name(self.rule, &self.names).map(str::to_owned) {
             Some(own) => {
                 let rest = self.join_orphans(&own, others.collect());
-                self.list_others(rest.into_iter(), shows_all);
+                self.list_others(rest.into_iter(), shows_all, labels);
             }
-            None => self.list_others(others, shows_all),
+            None => self.list_others(others, shows_all, labels),
         }
     }
 
     /// Names the first few of the `others` under `also:`, and counts the rest, which it does not evaluate.
-    fn list_others(&mut self, others: impl ExactSizeIterator<Item = Self>, shows_all: bool) {
+    fn list_others(
+        &mut self,
+        others: impl ExactSizeIterator<Item = Self>,
+        shows_all: bool,
+        labels: OtherLabels,
+    ) {
         // A line that counts one finding could as well name it.
         let all = others.len();
         let named = if shows_all || all <= MAX_OTHERS + 1 { all } else { MAX_OTHERS };
 
         let places = others.take(named).filter_map(|other| {
-            let subject = self.subject_of(&other);
+            let subject = self.subject_of(&other, labels);
             Some(OtherPlace { location: other.locations.into_iter().next()?, subject })
         });
         self.others = places.collect::<IndexSet<_>>().into_iter().collect();
         self.omitted_others += all - named;
     }
 
-    /// Returns what tells an `other` finding from this one. That is its whole message if a name is not enough.
-    fn subject_of(&self, other: &Self) -> Option<String> {
+    /// Returns what tells an `other` finding from this one. `labels` decides if its name is not enough.
+    fn subject_of(&self, other: &Self, labels: OtherLabels) -> Option<String> {
         let statement = |block: &Self| block.names.removed_from(&block.message);
         let is_other_side = other.conflict.is_some() && other.conflict == self.conflict;
         let name = other.names.difference_from(&self.names, &other.message);
@@ -161,6 +177,13 @@ impl FindingBlock {
             || is_other_side
             || self.message == other.message
             || statement(self) == statement(other);
-        if says_same && !is_lookalike { name } else { Some(other.message.clone()) }
+        match labels {
+            _ if says_same && !is_lookalike => name,
+            OtherLabels::Messages => Some(other.message.clone()),
+            OtherLabels::Names => {
+                let service = || other.names.subject.clone();
+                distinguishing_name(&other.message, &self.message).or_else(service).or(name)
+            }
+        }
     }
 }

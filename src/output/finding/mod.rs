@@ -12,7 +12,7 @@ mod orphans;
 mod snippet;
 mod terminal;
 
-pub(super) use grouping::{Remedy, group};
+pub(super) use grouping::{OtherLabels, Remedy, group};
 pub(crate) use grouping::{drop_repeated_notes, group_by_remedy};
 pub(crate) use names::OwnNames;
 pub(super) use snippet::Snippet;
@@ -82,9 +82,9 @@ pub(crate) struct FindingBlock {
 /// A finding that the block of another one names.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct OtherPlace {
-    location: FindingLocation,
+    pub location: FindingLocation,
     /// What tells it from the finding that is shown in full.
-    subject: Option<String>,
+    pub subject: Option<String>,
 }
 
 /// A position in a file. Lines and columns start at 1.

@@ -61,9 +61,35 @@ impl OwnNames {
         let is_quoted = |name: &&String| message.contains(&format!("`{name}`"));
         let text = self.text.as_ref().filter(|it| first.text.as_ref() != Some(*it));
         let key = self.keys.last().filter(|it| first.keys.last() != Some(*it));
+        let quoted = text.into_iter().chain(key).filter(|it| is_label(it)).find(is_quoted);
 
         let mut keys = self.keys.iter().rev().zip(first.keys.iter().rev());
-        let enclosing = keys.find(|(own, other)| own != other).map(|(own, _)| own);
-        text.into_iter().chain(key).find(is_quoted).or(self.subject.as_ref()).or(enclosing).cloned()
+        let enclosing = keys.find(|(own, other)| own != other && is_label(own)).map(|(own, _)| own);
+        quoted.or(self.subject.as_ref()).or(enclosing).cloned()
     }
+}
+
+/// Returns the first port, or else the first name, that a `message` has and the `quoted` one lacks.
+pub(super) fn distinguishing_name(message: &str, quoted: &str) -> Option<String> {
+    let port = ports(message).find(|own| ports(quoted).all(|it| it != *own));
+    let name = || code_spans(message).find(|own| code_spans(quoted).all(|it| it != *own));
+    port.map(|it| format!("port {it}")).or_else(|| name().map(str::to_owned))
+}
+
+/// Returns the `80` of "port 80", and the `53/udp` of "port 53/udp".
+fn ports(message: &str) -> impl Iterator<Item = &str> {
+    let words = message.split(' ');
+    let after_port = words.clone().zip(words.skip(1)).filter(|(word, _)| *word == "port");
+    let numbers = after_port.map(|(_, next)| next.trim_end_matches([',', ';', ':']));
+    numbers.filter(|word| word.starts_with(|it: char| it.is_ascii_digit()))
+}
+
+/// Returns the single words that a message has in backticks.
+fn code_spans(message: &str) -> impl Iterator<Item = &str> {
+    message.split('`').skip(1).step_by(2).filter(|it| is_label(it) && !it.contains(' '))
+}
+
+/// Whether a text can tell a place from others. YAML's merge key and the deploy command are the same everywhere.
+fn is_label(text: &str) -> bool {
+    !matches!(text, "" | "<<" | "docker stack deploy")
 }

@@ -1,6 +1,7 @@
 //! Prints a finding in a terminal.
 
 use std::io;
+use std::iter::once;
 use std::path::Path;
 
 use termcolor::{Color, ColorSpec, WriteColor};
@@ -19,7 +20,17 @@ pub(super) const MIN_MARGIN: usize = 2;
 impl FindingBlock {
     /// Writes the compact form. A `width` of `usize::MAX` turns wrapping off.
     pub(crate) fn write(&self, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
-        self.write_title(width, out)?;
+        self.write_labeled(self.severity.word(), width, out)
+    }
+
+    /// Like [`Self::write`], with a `label` in place of the severity.
+    pub(in crate::output) fn write_labeled(
+        &self,
+        label: &str,
+        width: usize,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
+        self.write_title(label, width, out)?;
         self.write_details(width, out)
     }
 
@@ -48,18 +59,18 @@ impl FindingBlock {
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         let frame = snippet.frame;
-        self.write_title(frame.width, out)?;
+        self.write_title(self.severity.word(), frame.width, out)?;
         snippet.write(out)?;
         self.remarks().iter().try_for_each(|it| frame.remark(it, out))
     }
 
-    fn write_title(&self, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
-        let indent = self.severity.word().len() + ": ".len();
+    fn write_title(&self, label: &str, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
+        let indent = label.len() + ": ".len();
         let message =
             wrap_to(&escape_control_chars(&self.message), indent, indent, prose_width(width));
 
         out.set_color(&severity_color(self.severity))?;
-        write!(out, "{}", self.severity)?;
+        write!(out, "{label}")?;
         Style::Strong.write_line(&format!(": {message}"), out)
     }
 }
@@ -148,6 +159,9 @@ impl FindingFrame {
 
     fn remark(self, remark: &RemarkLine, out: &mut dyn WriteColor) -> io::Result<()> {
         let prefix = format!("{}: ", remark.label);
+        if remark.label == ALSO {
+            return self.places(&prefix, once(&remark.text).chain(&remark.commands), out);
+        }
         self.bullet(&prefix, &remark.text, out)?;
 
         let indent = self.bullet_indent(&prefix);
@@ -158,15 +172,23 @@ impl FindingFrame {
         }
 
         // A command must stay on one line, so that it can be copied.
-        let width = if remark.label == ALSO { prose_width(self.width) } else { usize::MAX };
-        remark.commands.iter().try_for_each(|it| {
-            writeln!(
-                out,
-                "{:indent$}{}",
-                "",
-                wrap_to(&escape_control_chars(it), indent, indent, width)
-            )
-        })
+        let mut commands = remark.commands.iter();
+        commands.try_for_each(|it| writeln!(out, "{:indent$}{}", "", escape_control_chars(it)))
+    }
+
+    /// Writes one place on each line. The rest of a long one is indented, so that it doesn't look like another place.
+    fn places<'a>(
+        self,
+        prefix: &str,
+        places: impl Iterator<Item = &'a String>,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
+        let indent = self.bullet_indent(prefix);
+        let wrap =
+            |it| wrap_to(&escape_control_chars(it), indent, indent + 2, prose_width(self.width));
+        let lines: Vec<_> = places.map(String::as_str).map(wrap).collect();
+        self.border(" =", out)?;
+        writeln!(out, "{prefix}{}", lines.join(&format!("\n{:indent$}", "")))
     }
 
     /// Writes a line that starts with `=`. The `prefix` is `note: `, `help: ` or empty.

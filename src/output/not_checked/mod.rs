@@ -1,13 +1,11 @@
-//! What a report did not check: two sentences by default, and a table of all topics with `-v`.
+//! What a report did not check: a short form by default, and a table of all topics with `-v`.
 //!
 //! Start with `topic`, which groups the unchecked inputs and describes each group. `sentences` has the short form.
 
 mod sentences;
 mod topic;
 
-pub(super) use sentences::{
-    Phrasing, advice_for_commands, advice_for_files, offline_limits, unread_inputs,
-};
+pub(super) use sentences::{advice_for_commands, advice_for_files, paragraph};
 
 use std::io;
 
@@ -16,6 +14,7 @@ use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::output::markdown::{escape_markdown, message_to_markdown};
+use crate::output::not_checked::sentences::{offline_limits, unread_inputs};
 use crate::output::not_checked::topic::{Coverage, UncheckedTopic, topics};
 use crate::output::plan::escaped_html;
 use crate::output::style::Style;
@@ -43,11 +42,7 @@ fn closing_sentences(
     not_checked: &NotChecked,
     main_limit: Option<&str>,
 ) -> impl Iterator<Item = String> {
-    unread_inputs(not_checked, Phrasing::Brief).into_iter().chain(offline_limits(
-        not_checked,
-        main_limit,
-        Phrasing::Brief,
-    ))
+    unread_inputs(not_checked).into_iter().chain(offline_limits(not_checked, main_limit))
 }
 
 /// Writes a table in which no name is left out, followed by an empty line.

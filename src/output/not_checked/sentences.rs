@@ -1,19 +1,19 @@
-//! The two sentences of a closing paragraph: what could not be read, and the limits of running offline.
+//! The short form of what was not checked: what could not be read, and the limits of running offline.
 
 use swarm_plan_core::plural::{NAMED, format_count};
 
 use crate::analysis::not_checked::{GapKind, GapWeight, NotChecked};
-use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::escape_control_chars;
 use crate::output::not_checked::topic::{Coverage, UncheckedTopic, topics};
+use crate::output::paragraph::Paragraph;
 use crate::output::text::{join_at_most, join_with_and};
 
-/// The most reasons that "Could not read" gives.
+/// The most reasons that a report gives for inputs that it could not read.
 const MAX_REASONS: usize = 2;
 
 /// How much the closing paragraph explains.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(in crate::output) enum Phrasing {
+pub(super) enum Phrasing {
     /// For `check`, as in `your swarm's external secrets (use --live)`.
     Full,
     /// For the reports with tables, as in `external secrets (--live)`.
@@ -69,8 +69,28 @@ fn place(kind: GapKind) -> Place {
     }
 }
 
-/// Returns the sentence about the inputs in the repository that could hide a problem.
-pub(in crate::output) fn unread_inputs(gaps: &NotChecked, phrasing: Phrasing) -> Option<String> {
+/// Returns "Not checked" for `check`: the inputs among the `gaps` that could not be read, and then the `limits` of running
+/// offline. It is a list if it has such an input and anything else, and otherwise one sentence.
+pub(in crate::output) fn paragraph(gaps: &NotChecked, limits: &NotChecked) -> Option<Paragraph> {
+    let mut items = unread_phrases(gaps, Phrasing::Full);
+    let has_unread_input = !items.is_empty();
+    items.extend(limit_phrases(limits, Phrasing::Full));
+
+    match items.len() {
+        0 => None,
+        2.. if has_unread_input => Some(Paragraph { text: "Not checked:".to_owned(), items }),
+        _ => Some(format!("Not checked: {}.", join_with_and(&items)).into()),
+    }
+}
+
+/// Returns the sentence about the inputs that could not be read, for the reports with tables.
+pub(super) fn unread_inputs(gaps: &NotChecked) -> Option<String> {
+    let phrases = unread_phrases(gaps, Phrasing::Brief);
+    (!phrases.is_empty()).then(|| format!("Could not read: {}.", phrases.join("; ")))
+}
+
+/// Names the inputs in the repository that could hide a problem.
+fn unread_phrases(gaps: &NotChecked, phrasing: Phrasing) -> Vec<String> {
     let mut serious = NotChecked::default();
     for (kind, gap) in
         gaps.each().filter(|(kind, it)| place(*kind) == Place::Unread && !it.is_minor())
@@ -88,10 +108,13 @@ pub(in crate::output) fn unread_inputs(gaps: &NotChecked, phrasing: Phrasing) ->
     let mut phrases: Vec<_> = phrases.collect();
     let omitted: usize = topics.iter().skip(MAX_REASONS).map(UncheckedTopic::len).sum();
     if omitted > 0 {
-        let option = if phrasing == Phrasing::Full { "use -v" } else { "-v" };
-        phrases.push(format!("and {} ({option})", format_count(omitted, "more input")));
+        let inputs = format_count(omitted, "more input");
+        phrases.push(match phrasing {
+            Phrasing::Full => format!("{inputs} (use -v)"),
+            Phrasing::Brief => format!("and {inputs} (-v)"),
+        });
     }
-    (!phrases.is_empty()).then(|| format!("Could not read: {}.", phrases.join("; ")))
+    phrases
 }
 
 /// Says how to settle the skipped file that is most likely to be a stack, unless it is less likely than `least`.
@@ -99,12 +122,7 @@ pub(in crate::output) fn advice_for_files(gaps: &NotChecked, least: GapWeight) -
     let files =
         gaps.each().map(|(_, it)| it).filter(|it| it.weight <= least && it.command.is_some());
     let file = files.min_by_key(|it| it.weight)?;
-    let advice = format!(
-        "If you deploy {}, run `{}`. If not, run `{}`.",
-        file.name,
-        file.command.as_ref()?,
-        SuggestedCommand::remove_file(file.name.as_ref())
-    );
+    let advice = format!("If you deploy {}, run `{}`.", file.name, file.command.as_ref()?);
     Some(escape_control_chars(&advice).to_string())
 }
 
@@ -118,16 +136,17 @@ pub(in crate::output) fn advice_for_commands(gaps: &NotChecked) -> Option<String
     })
 }
 
-/// Returns a sentence such as "Not checked: placement (use --live) and images (--images).", or `None` if it would be
-/// empty.
-///
-/// It covers the `gaps` that an option or a setting would close, but not the files that could not be read. `main_limit`
-/// is a phrase that comes first, such as the one about unknown nodes in `plan`.
-pub(in crate::output) fn offline_limits(
-    gaps: &NotChecked,
-    main_limit: Option<&str>,
-    phrasing: Phrasing,
-) -> Option<String> {
+/// Returns a sentence such as "Not checked: placement (--live) and images (--images)." for the reports with tables.
+/// `main_limit` is a phrase that comes first, such as the one about unknown nodes in `plan`.
+pub(super) fn offline_limits(gaps: &NotChecked, main_limit: Option<&str>) -> Option<String> {
+    let phrases = limit_phrases(gaps, Phrasing::Brief);
+    let rest = (!phrases.is_empty()).then(|| join_with_and(&phrases));
+    let parts: Vec<_> = main_limit.into_iter().chain(rest.as_deref()).collect();
+    (!parts.is_empty()).then(|| format!("Not checked: {}.", parts.join("; ")))
+}
+
+/// Names the `gaps` that an option or a setting would close, but not the files that could not be read.
+fn limit_phrases(gaps: &NotChecked, phrasing: Phrasing) -> Vec<String> {
     let mut topics = topics(gaps, Coverage::Usual);
     topics.sort_by_key(|it| it.kind);
     let mut with_options =
@@ -154,10 +173,7 @@ pub(in crate::output) fn offline_limits(
         let verb = if index == 0 && phrasing == Phrasing::Full { "use " } else { "" };
         format!("{subject} ({verb}{option})")
     });
-    let phrases: Vec<_> = phrases.chain(without_options).collect();
-    let rest = (!phrases.is_empty()).then(|| join_with_and(&phrases));
-    let parts: Vec<_> = main_limit.into_iter().chain(rest.as_deref()).collect();
-    (!parts.is_empty()).then(|| format!("Not checked: {}.", parts.join("; ")))
+    phrases.chain(without_options).collect()
 }
 
 /// Names what only the running swarm knows, as in "external secrets and placement".

@@ -6,7 +6,7 @@ use swarm_plan_core::plural::{NAMED, format_count, plural};
 
 use crate::analysis::not_checked::{Gap, GapKind, GapWeight, NotChecked};
 use crate::output::escape_control_chars;
-use crate::output::not_checked::Phrasing;
+use crate::output::not_checked::sentences::Phrasing;
 use crate::output::text::join_at_most;
 use crate::rules::shared::engines;
 
@@ -136,7 +136,7 @@ impl UncheckedTopic<'_> {
         format!("{} ({})", self.subject(NAMED), self.explanation())
     }
 
-    /// Returns a phrase such as `stack.yml.j2 (written as a template)`, which follows "Could not read".
+    /// Returns a phrase such as `stack.yml.j2 (written as a template)`, for inputs that could not be read.
     pub(super) fn with_cause(&self, phrasing: Phrasing) -> String {
         let names: Vec<_> = self.gaps.iter().map(|it| escape_control_chars(&it.name)).collect();
         let names = join_at_most(&names, 1, "and");
@@ -145,6 +145,12 @@ impl UncheckedTopic<'_> {
             .reason
             .as_deref()
             .map_or(self.kind == GapKind::Files, |it| it == Gap::FILE_NOT_FOUND);
+        if phrasing == Phrasing::Full
+            && let Some(phrase) = self.as_unread_part(&names)
+        {
+            return phrase;
+        }
+
         match self.kind {
             _ if is_missing_file && phrasing == Phrasing::Brief => format!("{names} (not found)"),
             GapKind::SkippedFiles => format!("the {} ({reason})", self.subject(1)),
@@ -159,6 +165,23 @@ impl UncheckedTopic<'_> {
             }
             _ => format!("{names} ({reason})"),
         }
+    }
+
+    /// Names what is unknown in the files with these `names`, if they were read otherwise. After "Not checked", the name
+    /// of a file alone would stand for all of it.
+    fn as_unread_part(&self, names: &str) -> Option<String> {
+        let gap = self.gaps[0];
+        Some(match gap.cause.as_deref()? {
+            Gap::DEPLOYED_FILE_NOT_FOUND if self.gaps.len() == 1 => {
+                format!("a stack file that was not found (deployed by {names})")
+            }
+            Gap::DEPLOYED_FILE_NOT_FOUND => {
+                format!("stack files that were not found (deployed by {names})")
+            }
+            Gap::UNKNOWN_PLACEHOLDERS => format!("the placeholders in {names} ({})", gap.remedy?),
+            cause @ Gap::SCRIPT_TOO_LONG => format!("parts of {names} ({cause})"),
+            _ => return None,
+        })
     }
 
     /// Returns the weight of its most important input.

@@ -6,6 +6,7 @@ use swarm_plan_core::plural::format_count;
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::output::doubts::UnknownEffects;
 use crate::output::needs::{self, required_variables};
+use crate::output::paragraph::Paragraph;
 use crate::output::summary::{existing_findings, finding_counts, printed, threshold};
 use crate::output::text::join_abbreviated;
 use crate::output::{CheckReport, ReportedStack, not_checked};
@@ -46,7 +47,7 @@ impl ChangeOmissions {
         report: &CheckReport,
         gaps: &NotChecked,
         doubts: &mut UnknownEffects,
-    ) -> (String, Vec<String>) {
+    ) -> (String, Vec<Paragraph>) {
         // A deploy that fails without any new finding. It goes into the verdict or, below, into a sentence.
         let mut failure = self.failure();
 
@@ -72,17 +73,18 @@ impl ChangeOmissions {
         sentences
             .extend(self.unnamed_impacts.iter().map(|it| format!("Ignored by a comment: {it}.")));
         sentences.extend(needs::sentence(&new_needs(report, gaps)));
+        let mut paragraphs: Vec<_> = sentences.into_iter().map(Paragraph::from).collect();
         // Without `-v`, sum up the inputs that could not be read. With it, count the existing findings instead.
         if !report.options.shows_all {
             // The skipped files go into `doubts` instead, so that they are named only once.
             let mut unread = gaps.clone();
             unread.remove(GapKind::SkippedFiles);
-            sentences.extend(not_checked::unread_inputs(&unread, not_checked::Phrasing::Full));
+            paragraphs.extend(not_checked::paragraph(&unread, &NotChecked::default()));
             doubts.add_skipped_files(gaps);
         } else if !self.kept.is_empty() {
-            sentences.push(existing_findings(self.kept.iter().copied()));
+            paragraphs.push(existing_findings(self.kept.iter().copied()).into());
         }
-        (parts.join("; "), sentences)
+        (parts.join("; "), paragraphs)
     }
 
     /// Describes the worst of the failures.

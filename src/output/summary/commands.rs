@@ -1,76 +1,91 @@
-//! The commands that `check` suggests above its verdict. They can be pasted into a shell.
+//! The next steps that `check` suggests above its verdict. Their commands can be pasted into a shell.
 
 use std::collections::BTreeSet;
 
 use swarm_plan_core::plural;
 
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::output::check::ListedFinding;
 use crate::output::summary::printed;
 use crate::output::{CheckReport, CheckScope, ReportedStack, RerunArgs};
 use crate::repository::discovery::DeployEvidence;
-use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
+use crate::rules::framework::diagnostic::{Safety, Severity};
 use crate::rules::{self, id};
 
 /// From this number of errors on, a report offers a way to leave the old ones for later.
 const MANY_ERRORS: usize = 3;
 
-/// Returns the closing advice of `check`, such as "Run `swarm-plan check --fix` to fix 2 problems." It always has
-/// the commands that apply fixes.
-///
-/// The commands repeat the user's own arguments, which `options.again` has. Without those, there is no advice.
-pub(in crate::output) fn suggested_commands(report: &CheckReport) -> Vec<String> {
-    let Some(user_args) = report.options.again else { return Vec::new() };
-    let mut commands = Vec::new();
-    let mut suggest = |command: String, purpose: &str| {
-        commands.push(format!("Run `{command}` {purpose}."));
+/// The most next steps without `-v`. A reader follows none from a longer list.
+const MAX_STEPS: usize = 2;
+
+/// Returns the closing advice of `check`: a way to correct what was inferred, and the command that applies fixes.
+/// `advice` is about the stacks that were skipped.
+pub(in crate::output) fn next_steps(report: &CheckReport, advice: Option<String>) -> Vec<String> {
+    let mut steps = report.corrections.sentences(advice);
+    // The commands repeat the user's own arguments. A second command could not read standard input again.
+    let user_args = report.options.again.filter(|it| !it.reads_standard_input());
+    let conversion = user_args.and_then(|_| conversion(report));
+    let fixes = user_args.and_then(|it| fixes(it, report));
+    let only_new = user_args.and_then(|it| only_new_problems(it, report));
+
+    if report.options.shows_all {
+        steps.extend([conversion, fixes, only_new, explanation(report)].into_iter().flatten());
+        return steps;
+    }
+
+    steps.truncate(1);
+    // Old errors can wait, but not if a command resolves them at once.
+    let has_remedy = conversion.is_some() || fixable(report).0 > 0;
+    steps.extend(conversion);
+    steps.truncate(MAX_STEPS - usize::from(fixes.is_some()));
+    steps.extend(fixes);
+    steps.extend(only_new.filter(|_| !has_remedy));
+    steps.truncate(MAX_STEPS);
+    steps
+}
+
+fn conversion(report: &CheckReport) -> Option<String> {
+    let command = SuggestedCommand::local("swarm-plan convert").arguments(compose_project(report)?);
+    Some(format!("Run `{command}` to write a stack file for Swarm."))
+}
+
+/// Returns a step such as "Run `swarm-plan check --fix` to fix 2 problems."
+fn fixes(user_args: &RerunArgs, report: &CheckReport) -> Option<String> {
+    let (safe_fixes, fixes_to_review) = fixable(report);
+    // In a hook, this names the files, because `--changed` would no longer select them after the commit.
+    let args = for_fixes(user_args, report);
+
+    if safe_fixes > 0 {
+        let problems = plural::format_count(safe_fixes, "problem");
+        let more = if fixes_to_review > 0 {
+            " Add `--unsafe-fixes` to fix more, then review the changes."
+        } else {
+            ""
+        };
+        return Some(format!("Run `{}` to fix {problems}.{more}", args.with(&["--fix"])));
+    }
+
+    let problems = match fixes_to_review {
+        0 => return None,
+        count if report.options.counts_unsafe_fixes => plural::format_count(count, "problem"),
+        _ => "some of these problems".to_owned(),
     };
+    let command = args.with(&["--fix", "--unsafe-fixes"]);
+    Some(format!("Run `{command}` to fix {problems}, then review the changes."))
+}
 
-    // A second command could not read standard input again.
-    let reads_stdin = user_args.paths.iter().chain(&user_args.options).any(|it| it == "-");
-    if !reads_stdin {
-        let compose_files = compose_project(report);
-        let needs_conversion = compose_files.is_some();
-        if let Some(files) = compose_files {
-            let command =
-                SuggestedCommand::local("swarm-plan convert").arguments(files).to_string();
-            suggest(command, "to write a stack file for Swarm");
-        }
+/// With many errors in a whole repository, offers a way to leave the old ones for later.
+fn only_new_problems(user_args: &RerunArgs, report: &CheckReport) -> Option<String> {
+    let errors = report.findings().filter(|it| it.severity == Severity::Error).count();
+    (errors >= MANY_ERRORS && user_args.is_of_whole_repository()).then(|| {
+        let command = user_args.with(&["--new"]);
+        format!("Run `{command}` to see only problems added since the last commit.")
+    })
+}
 
-        let (safe_fixes, fixes_to_review) = fixable(printed(report).map(ListedFinding::unmasked));
-        // In a hook, this names the files, because `--changed` would no longer select them after the commit.
-        let args_for_fixes = for_fixes(user_args, report);
-        if safe_fixes > 0 {
-            suggest(
-                args_for_fixes.with(&["--fix"]),
-                &format!("to fix {}", plural::format_count(safe_fixes, "problem")),
-            );
-        }
-
-        let errors = report.findings().filter(|it| it.severity == Severity::Error).count();
-        // With many errors in a whole repository, offer a way to leave the old ones for later.
-        let has_room = report.options.shows_all || !needs_conversion && safe_fixes == 0;
-        if errors >= MANY_ERRORS && user_args.is_of_whole_repository() && has_room {
-            suggest(user_args.with(&["--new"]), "to see only problems added since the last commit");
-        }
-
-        if fixes_to_review > 0 {
-            let problems = if report.options.counts_unsafe_fixes {
-                plural::format_count(safe_fixes + fixes_to_review, "problem")
-            } else {
-                format!("{} of these problems", if safe_fixes > 0 { "more" } else { "some" })
-            };
-            let purpose = format!("to fix {problems}, then review the changes");
-            suggest(args_for_fixes.with(&["--fix", "--unsafe-fixes"]), &purpose);
-        }
-    }
-
-    if report.options.shows_all
-        && let Some(worst) = report.ranked().iter().find(|it| rules::lookup(it.rule).is_some())
-    {
-        suggest(format!("swarm-plan rules {}", worst.rule), "for an explanation");
-    }
-    commands
+fn explanation(report: &CheckReport) -> Option<String> {
+    report.options.again?;
+    let worst = report.ranked().into_iter().find(|it| rules::lookup(it.rule).is_some())?;
+    Some(format!("Run `swarm-plan rules {}` for an explanation.", worst.rule))
 }
 
 /// Returns the command of a hook with the files of the stacks that have a fix, and without the options that then make
@@ -116,15 +131,20 @@ fn compose_project(report: &CheckReport) -> Option<Vec<String>> {
     report.stacks.iter().find(is_refused).map(ReportedStack::files)
 }
 
-/// Counts the findings with a safe fix, and those with an unsafe one.
-fn fixable<'a>(all: impl Iterator<Item = &'a Diagnostic>) -> (usize, usize) {
-    all.filter_map(|it| it.fix.as_ref()).fold((0, 0), |(safe, others), it| match it.safety {
+/// Counts the printed findings with a safe fix, and those with an unsafe one.
+fn fixable(report: &CheckReport) -> (usize, usize) {
+    let fixes = printed(report).filter_map(|it| it.unmasked().fix.as_ref());
+    fixes.fold((0, 0), |(safe, others), it| match it.safety {
         Safety::Safe => (safe + 1, others),
         Safety::Unsafe => (safe, others + 1),
     })
 }
 
 impl RerunArgs {
+    fn reads_standard_input(&self) -> bool {
+        self.paths.iter().chain(&self.options).any(|it| it == "-")
+    }
+
     /// Whether the command checks the stacks that it finds, and does not leave out earlier findings.
     fn is_of_whole_repository(&self) -> bool {
         let narrows = |option: &String| {

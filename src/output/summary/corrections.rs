@@ -25,8 +25,10 @@ pub(crate) struct Corrections {
 }
 
 impl Corrections {
-    /// Says what was inferred, and how to correct it.
-    pub(in crate::output) fn sentences(&self) -> Vec<String> {
+    /// Says what was inferred, and how to correct it. `about_skipped` is the advice for a stack that was not checked.
+    ///
+    /// The advice with the most evidence comes first, because the default report only prints that.
+    pub(in crate::output) fn sentences(&self, about_skipped: Option<String>) -> Vec<String> {
         const RENDERING: &str = "If your deploy edits the files first, set `placeholders` or `rewritten-by` in swarm-plan.toml.";
         const IGNORING: &str =
             "If a missing file exists only where you deploy, add it to .gitignore.";
@@ -34,11 +36,19 @@ impl Corrections {
         let doubts = [(self.suggests_rendering, RENDERING), (self.suggests_ignoring, IGNORING)];
         let doubts = doubts.iter().filter(|(applies, _)| *applies).map(|(_, it)| (*it).to_owned());
         let doubts = doubts.reduce(|all, it| format!("{all} {it}"));
+        // A placeholder or a missing file points to a step of the deploy, but any rejected file might lack another one.
+        let (likely_listing, possible_listing) = match self.listing {
+            Some((SuppliedInput::StackFile, _)) => (None, self.advice_to_list()),
+            Some(_) => (self.advice_to_list(), None),
+            None => (None, doubts),
+        };
         let sentences = [
-            self.inferred_names(),
-            self.advice_to_list().or(doubts),
-            self.advice_to_raise(),
+            likely_listing,
             self.advice_to_remove(),
+            about_skipped,
+            possible_listing,
+            self.advice_to_raise(),
+            self.inferred_names(),
         ];
         sentences.into_iter().flatten().collect()
     }
@@ -53,7 +63,10 @@ impl Corrections {
     fn advice_to_remove(&self) -> Option<String> {
         let file = self.guessed_file.as_ref()?;
         let command = SuggestedCommand::remove_file(file);
-        let advice = format!("If you don't deploy {} to a swarm, run `{command}`.", file.display());
+        let advice = format!(
+            "If you don't deploy {} to a swarm, run `{command}` to stop checking it. This does not delete the file.",
+            file.display()
+        );
         Some(escape_control_chars(&advice).into_owned())
     }
 

@@ -1,15 +1,20 @@
 //! The line about the info-level findings without which "no errors or warnings" would mislead.
 
 use indexmap::IndexSet;
+use rustc_hash::FxHashSet;
 use swarm_plan_core::plural::format_count;
 
-use crate::output::CheckReport;
 use crate::output::check::ListedFinding;
+use crate::output::{CheckReport, masked};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::id;
 
-/// Returns one sentence about all such findings that the report does not print.
-pub(super) fn sentence(report: &CheckReport) -> Option<String> {
+/// Returns one sentence about all such findings that the report does not print. Its blocks report the passwords of the
+/// `reported_variables`.
+pub(super) fn sentence(
+    report: &CheckReport,
+    reported_variables: &FxHashSet<&str>,
+) -> Option<String> {
     let of_rule = |rule: &str| -> Vec<_> {
         let is_hidden = |severity| severity == Severity::Info && severity < report.options.least;
         report.findings().filter(|it| it.rule == rule && is_hidden(it.severity)).collect()
@@ -17,30 +22,35 @@ pub(super) fn sentence(report: &CheckReport) -> Option<String> {
 
     let others = [id::REQUIRED_PORT_CLOSED, id::COMPOSE_OUTPUT_REFUSED];
     let others = others.into_iter().filter_map(|rule| first_message(&of_rule(rule)));
-    let clauses: Vec<_> =
-        secrets(&of_rule(id::SECRET_FROM_VARIABLE)).into_iter().chain(others).collect();
+    let clauses: Vec<_> = secrets(&of_rule(id::SECRET_FROM_VARIABLE), reported_variables)
+        .into_iter()
+        .chain(others)
+        .collect();
     (!clauses.is_empty()).then(|| {
         let text = clauses.join("; ");
         crate::output::doubts::sentence(&format!("{text} (--show info)"))
     })
 }
 
-/// Names the first secret that is passed through a variable, and counts the others.
-fn secrets(findings: &[ListedFinding]) -> Option<String> {
-    let first = findings.first()?;
-    // The finding is at the name, which an item of a list has in one string with its value.
-    let span = first.unmasked().span;
-    let written = first.stack.unmasked().sources.get(span.source).text.get(span.range())?;
-    let name = written.trim_matches(['"', '\'']).split('=').next()?;
+/// Names the first secret that is passed through a variable, and counts the others. Leaves out those that have the name
+/// or the value of one of the `reported_variables`.
+fn secrets(findings: &[ListedFinding], reported_variables: &FxHashSet<&str>) -> Option<String> {
+    let passed =
+        findings.iter().filter_map(|it| Some((it, it.mark.facts.cause.passed_secret.as_ref()?)));
+    let unreported = passed.filter(|(_, secret)| {
+        let mut variables = secret.sources.iter().chain([&secret.name]);
+        !variables.any(|it| reported_variables.contains(it.as_str()))
+    });
+    let (first, secret) = unreported.clone().next()?;
+    let name = masked(&first.stack.masked(), &secret.name);
 
     // Several services can get the same secret.
-    let messages: IndexSet<_> = findings.iter().map(|it| &it.unmasked().message).collect();
-    Some(match messages.len() - 1 {
-        0 => format!("the secret {name} is passed through a variable"),
-        more => {
-            format!("{name} and {} are passed through variables", format_count(more, "more secret"))
-        }
-    })
+    let names: IndexSet<_> = unreported.map(|(_, secret)| &secret.name).collect();
+    let others = match names.len() - 1 {
+        0 => String::new(),
+        more => format!(" and {}", format_count(more, "more secret")),
+    };
+    Some(format!("`docker service inspect` will show {name}{others}"))
 }
 
 fn first_message(findings: &[ListedFinding]) -> Option<String> {

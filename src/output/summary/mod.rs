@@ -10,17 +10,19 @@ mod counts;
 mod highlights;
 
 pub(crate) use change::{ChangeOmissions, OldFailure};
-pub(super) use commands::suggested_commands;
+pub(super) use commands::next_steps;
 pub(crate) use corrections::Corrections;
 pub(super) use counts::{existing_findings, finding_counts};
 
 use indexmap::IndexSet;
+use rustc_hash::FxHashSet;
 use swarm_plan_core::plural::format_count;
 
 use crate::analysis::not_checked::{GapKind, GapWeight, NotChecked};
 use crate::analysis::verdict::{Effect, FailureReason, Objection, ProblemAssessment};
 use crate::output::check::ListedFinding;
 use crate::output::doubts::UnknownEffects;
+use crate::output::paragraph::Paragraph;
 use crate::output::text::{join_abbreviated, join_at_most};
 use crate::output::{CheckReport, CheckScope, ReportedStack, StatusSymbol, masked, not_checked};
 use crate::rules::framework::diagnostic::Severity;
@@ -33,29 +35,37 @@ const MAX_REJECTED: usize = 30;
 pub(super) struct CheckSummary {
     pub status: StatusSymbol,
     pub verdict: String,
-    pub sentences: Vec<String>,
+    pub paragraphs: Vec<Paragraph>,
+    /// The sentence that says how to get a skipped stack checked.
+    pub advice: Option<String>,
 }
 
 impl CheckSummary {
-    /// Summarizes a report, without tips about the command line.
-    pub(super) fn of(report: &CheckReport) -> Self {
+    /// Summarizes a report, without tips about the command line. Its blocks report the passwords of the
+    /// `reported_variables`.
+    pub(super) fn of(report: &CheckReport, reported_variables: &FxHashSet<&str>) -> Self {
         let nothing = NotChecked::default();
         let gaps = report.not_checked.as_ref().unwrap_or(&nothing);
         let mut doubts = doubts(report);
 
-        let (mut verdict, mut sentences) = match report.scope {
+        let mut advice = None;
+        let (mut verdict, mut paragraphs) = match report.scope {
             CheckScope::Change(omissions) => omissions.summary(report, gaps, &mut doubts),
             _ if report.stacks.is_empty() && report.not_checked.is_some() => {
                 ChangeOmissions::default().summary(report, gaps, &mut doubts)
             }
-            _ => (verdict_on_all(report, &doubts), sentences_on_all(report, gaps)),
+            _ => {
+                advice = advice_for_gaps(report, gaps);
+                (verdict_on_all(report, &doubts), closing_on_all(report, gaps, reported_variables))
+            }
         };
-        sentences.extend(doubts.sentences(report.options.shows_all));
+        paragraphs
+            .extend(doubts.sentences(report.options.shows_all).into_iter().map(Paragraph::from));
 
         if report.verdict.reason() == Some(&FailureReason::Objection(Objection::UnreadableInput)) {
             verdict = format!("some inputs could not be read or fixed; {verdict}");
         }
-        Self { status: report.verdict.status().into(), verdict, sentences }
+        Self { status: report.verdict.status().into(), verdict, paragraphs, advice }
     }
 }
 
@@ -138,35 +148,43 @@ fn stacks_with(report: &CheckReport, is_wanted: impl Fn(&ListedFinding) -> bool)
 }
 
 /// Returns the closing paragraph of a report that has all findings of its stacks.
-fn sentences_on_all(report: &CheckReport, gaps: &NotChecked) -> Vec<String> {
+fn closing_on_all(
+    report: &CheckReport,
+    gaps: &NotChecked,
+    reported_variables: &FxHashSet<&str>,
+) -> Vec<Paragraph> {
     let mut sentences = Vec::from_iter(suppressed(report));
-    sentences.extend(highlights::sentence(report));
+    sentences.extend(highlights::sentence(report, reported_variables));
     sentences.extend(dead_workers(report));
     if !report.saved_passwords.is_empty() {
         let folders = join_abbreviated(&report.saved_passwords);
         sentences.push(format!("Delete the saved passwords in {folders} once you have used them, or `COPY . .` puts them into an image."));
     }
+
+    let mut paragraphs: Vec<_> = sentences.into_iter().map(Paragraph::from).collect();
     // With `-v`, a table has every gap.
     if !report.options.shows_all {
-        sentences.extend(not_checked::unread_inputs(gaps, not_checked::Phrasing::Full));
         // A hook would repeat the limits at every commit.
-        if matches!(report.scope, CheckScope::All) {
-            // Every report would name the images, which teaches people to skip this sentence.
-            let mut limits = gaps.clone();
-            limits.remove(GapKind::Images);
-            sentences.extend(not_checked::offline_limits(
-                &limits,
-                None,
-                not_checked::Phrasing::Full,
-            ));
-        }
+        let mut limits = if matches!(report.scope, CheckScope::All) {
+            gaps.clone()
+        } else {
+            NotChecked::default()
+        };
+        // Every report would name the images, which teaches people to skip this paragraph.
+        limits.remove(GapKind::Images);
+        paragraphs.extend(not_checked::paragraph(gaps, &limits));
     }
+    paragraphs
+}
+
+/// Says how to get a skipped stack checked.
+fn advice_for_gaps(report: &CheckReport, gaps: &NotChecked) -> Option<String> {
     // A report suggests `swarm-plan add` once, and an error matters more than a file that was not checked.
-    if report.corrections.listing.is_none() {
-        let for_files = not_checked::advice_for_files(gaps, GapWeight::Usual);
-        sentences.extend(for_files.or_else(|| not_checked::advice_for_commands(gaps)));
+    if report.corrections.listing.is_some() {
+        return None;
     }
-    sentences
+    not_checked::advice_for_files(gaps, GapWeight::Usual)
+        .or_else(|| not_checked::advice_for_commands(gaps))
 }
 
 /// Names the workers that are down. If Swarm has replaced their tasks, no finding does.

@@ -122,7 +122,7 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashSet;
 
-use crate::analysis::not_checked::{GapWeight, UnreadFilePart};
+use crate::analysis::not_checked::{Gap, GapWeight, UnreadFilePart};
 use crate::deploy_tools::{SourceCode, Tool};
 use crate::repository::discovery::command_names::CommandNames;
 use crate::repository::discovery::doubt::UnfollowedCommands;
@@ -412,7 +412,7 @@ fn resolve_deploys<'f>(
         weight: GapWeight::Usual,
         path: path.clone(),
         line: Some(line),
-        reason: "this line deploys a stack file that was not found",
+        reason: Gap::DEPLOYED_FILE_NOT_FOUND,
     });
     let mut given_up: Vec<_> = lost.chain(facts.given_up.iter().cloned()).collect();
 

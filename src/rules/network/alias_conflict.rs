@@ -353,6 +353,7 @@ fn report_shared_name(
             .report(written, message)
             .note("No known service calls this name. A call would reach any of them.")
     };
+    finding.cause.is_uncalled_name = call.is_none();
     finding.service = Some(service.name.value.clone());
 
     let advice = if call.is_none() && is_alias {

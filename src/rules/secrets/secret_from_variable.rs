@@ -17,18 +17,18 @@
 //!
 //! ## Fix
 //!
-//! Store the value in a Docker secret with `docker secret create postgres_password FILE`. Many images can read the
-//! secret from a path that you pass in a `_FILE` variable:
+//! Store the value in a Docker secret with `docker secret create shop_db_postgres_password FILE`. Many images can
+//! read the secret from a path that you pass in a `_FILE` variable:
 //!
 //! ```yaml good
 //! services:
 //!   db:
 //!     image: postgres:17
 //!     environment:
-//!       POSTGRES_PASSWORD_FILE: /run/secrets/postgres_password
-//!     secrets: [postgres_password]
+//!       POSTGRES_PASSWORD_FILE: /run/secrets/shop_db_postgres_password
+//!     secrets: [shop_db_postgres_password]
 //! secrets:
-//!   postgres_password:
+//!   shop_db_postgres_password:
 //!     external: true
 //! ```
 //!

@@ -6,6 +6,6 @@ echo 'include: [compose.yaml]' > b.yml
 commit
 run check; exits 1; says 'has a cycle'
 rm b.yml
-run check; exits 0; says 'Could not read: .*compose.yaml'
+run check; exits 0; says 'Not checked: .*compose.yaml'
 echo 'services: {web: {image: "example/web:1.0", extends: absent}}' > compose.yaml
 run check; exits 1; says 'no service `absent`'

@@ -5,6 +5,6 @@ echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 commit
 printf 'nodes:\n  m1: {role: manager}\n' > nodes.yml
 truncate -s 65M nodes.yml
-run check; exits 0; says 'Could not read: nodes.yml \(it is too large'
+run check; exits 0; says 'Not checked: nodes.yml \(it is too large'
 run plan; says 'nodes.yml \(it is too large'
 attempt nodes check; exits 2; says 'larger than the 64 MiB'

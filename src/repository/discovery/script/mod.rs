@@ -37,7 +37,7 @@ pub(super) use text::read_script;
 
 use swarm_plan_core::yaml::{Entry, Node, Value};
 
-use crate::analysis::not_checked::{GapWeight, UnreadFilePart};
+use crate::analysis::not_checked::{Gap, GapWeight, UnreadFilePart};
 use crate::repository::discovery::file_matching::DiscoveryFiles;
 use crate::repository::discovery::path;
 use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts, ScriptSource};
@@ -190,12 +190,11 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
         facts.deploys.iter_mut().for_each(|it| it.others = true);
         find_plain_deploys(world, script, facts);
         if script.kind != ScriptFormat::Document && mentions_deploy(&script.text) {
-            let reason = "it is too long to follow, so only plain deploy commands are read";
             facts.given_up.push(UnreadFilePart {
                 weight: GapWeight::Usual,
                 path: script.path.clone(),
                 line: None,
-                reason,
+                reason: Gap::SCRIPT_TOO_LONG,
             });
         }
     }

@@ -92,6 +92,8 @@ pub(crate) struct FindingCause {
     pub is_typo: bool,
     /// Whether it is wrong indentation, so that the structure of the file is not what its author meant.
     pub is_indentation: bool,
+    /// Whether it is about a name that no known service calls.
+    pub is_uncalled_name: bool,
     /// Why the effect of a change is unknown, if that is what it reports.
     pub doubt: ChangeDoubt,
     /// The password in plain text that it reports.

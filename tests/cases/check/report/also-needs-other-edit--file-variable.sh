@@ -1,4 +1,4 @@
-# Grafana reads `__FILE`, so it does not share the block of two databases that read `_FILE`.
+# Grafana reads `__FILE`, unlike the two databases. Its line under `also:` says so, and `--show problems` has its help.
 . "$LIB/lib.sh"
 echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 put stack.yml <<'END'
@@ -13,5 +13,5 @@ services:
     image: grafana/grafana:12.1.0
     environment: {GF_SECURITY_ADMIN_PASSWORD: Vb7-nTe41MqZ}
 END
-run check --select secret-in-environment; says 'POSTGRES_PASSWORD_FILE'; says 'GF_SECURITY_ADMIN_PASSWORD__FILE'
-[ "$(grep -c 'rule: secret-in-environment' <<< "$out")" = 2 ] || fail "two edits do not have two blocks"
+run check --select secret-in-environment; says 'POSTGRES_PASSWORD_FILE'; says 'image supports GF_SECURITY_ADMIN_PASSWORD__FILE'
+run check --select secret-in-environment --show problems; says 'with .GF_SECURITY_ADMIN_PASSWORD__FILE: '

@@ -11,4 +11,4 @@ END
 done
 run check; exits 1
 says 'help: did you mean `replicas`'; lacks 'did you mean.*did you mean'
-says 'rule: secret-in-environment .* = help: .* and 6 more'; lacks Kx9
+says 'rule: secret-in-environment .* = help: .* k/stack.yml:4 \(DB_PASSWORD\)'; lacks Kx9

@@ -11,5 +11,5 @@ volumes: {data: {}}
 END
 commit
 run check -v; says 'assumed one node'
-run check; says 'POSTGRES_PASSWORD is passed through a variable'; says 'Not checked: your nodes'
+run check; says 'inspect. will show POSTGRES_PASSWORD'; says 'Not checked: your nodes'
 out=$(grep 'no errors or warnings' <<< "$out"); lacks 'POSTGRES_PASSWORD|assumed|images'

@@ -2,5 +2,5 @@
 . "$LIB/lib.sh"
 echo 'services: {web: {image: "example/web:1.4", environment: {DB_PASSWORD: "${DB_PASSWORD}"}}}' | put stack.yml
 export DB_PASSWORD=Kx9-vTq27LmW
-run check; exits 0; says 'DB_PASSWORD is passed through a variable'; lacks Kx9
+run check; exits 0; says 'inspect. will show DB_PASSWORD'; lacks Kx9
 run check --ignore secret-from-variable; lacks DB_PASSWORD

@@ -11,13 +11,13 @@ echo 'source ./more.env' >> prod.env
 echo 'docker stack deploy -c /etc/stacks/backup.yml backup' >> deploy.sh
 run check
 exits 0
-says 'Could not read:.*prod.env:3'
-says 'Could not read:.*deploy.sh:4'
+says 'Not checked:.*prod.env:3'
+says 'Not checked:.*deploy.sh:4'
 
 # An entry in the settings hides no other deploy.
 printf '[[stacks]]\nname = "shop"\nfiles = ["stack.yml"]\n' | put swarm-plan.toml
 run check
-says 'Could not read:.*deploy.sh:4'
+says 'Not checked:.*deploy.sh:4'
 rm swarm-plan.toml
 
 printf 'MODE=test\ndeclare -x MODE="live"\n' | put prod.env

@@ -5,4 +5,4 @@ put stack.yml <<< 'services: {web: {image: "nginx:1.27"}}'
 commit
 run check
 exits 0
-says 'Could not read:.*deploy.sh.*too long'
+says 'Not checked:.*deploy.sh.*too long'

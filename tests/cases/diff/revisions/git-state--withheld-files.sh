@@ -8,7 +8,7 @@ echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 echo 'color = green' | put conf/site.ini
 printf '\0GITCRYPT\0\377\376abc' > web.env
 commit
-run check; exits 0; says 'Could not read.*web\.env'
+run check; exits 0; says 'Not checked.*web\.env'
 git sparse-checkout set other
 [ ! -e conf/site.ini ]
-run check; exits 0; says 'Could not read.*site\.ini'
+run check; exits 0; says 'Not checked.*site\.ini'

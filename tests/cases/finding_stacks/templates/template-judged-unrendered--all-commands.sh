@@ -22,7 +22,7 @@ END
     [ -z "${2:-}" ] || printf -- '- %b\n- docker_stack: {name: shop, compose: [/srv/stack.yml]}\n' "$2" | put roles/shop/tasks/main.yml
     commit
     run check --format json; holds 'not errors and not any("{{" in it["message"] or "${" in it["message"] for it in warnings)'
-    run check; says 'Could not read:.*placeholders'
+    run check; says 'Not checked:.*placeholders'
     run plan; exits 0
     run config; exits 0
     sed -i 's/web:1.4/web:1.5/' "$1"

@@ -29,7 +29,7 @@ services:
 END
 for setting in '' 'placeholders = ["{{ ... }}", "{% ... %}"]' 'discover = false'; do
     printf '%s\nstacks = [{ name = "shop", files = ["stack.yml"] }]\n' "$setting" > swarm-plan.toml
-    run check --fail-on warning; exits 0; says 'Could not read.*stack.yml .its placeholders'
+    run check --fail-on warning; exits 0; says 'Not checked.*the placeholders in stack.yml'
 done
 commit
 edit() { git reset -q --hard; sed -i "$1" stack.yml; git add -A; }

@@ -6,6 +6,6 @@ commit
 git rm -q site.conf
 run check --new; exits 1; says missing-file
 commit
-run check; exits 0; says 'could not read.*site\.conf'
+run check; exits 0; says 'Not checked.*site\.conf'
 echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 run check; exits 1; says missing-file

@@ -16,13 +16,13 @@ run diff HEAD; verdict ✗
 
 # A file that Git ignores stays unknown.
 echo site.conf > .gitignore
-hook stack.yml; exits 0; says 'could not read.*site\.conf'
+hook stack.yml; exits 0; says 'Not checked.*site\.conf'
 
 # If the server already has one file of its own, it may have a second. That excuses no other mistake.
 rm .gitignore
 commit
 echo '  mail: {file: ./mail.conf}' >> stack.yml
 sed -i 's/\[site]/[site, mail]/' stack.yml
-hook stack.yml; exits 0; says 'could not read.*mail\.conf'
+hook stack.yml; exits 0; says 'Not checked.*mail\.conf'
 sed -i 's/mail]/mail, proxy]/' stack.yml
 hook stack.yml; exits 1; says undefined-config; lacks missing-file

@@ -3,6 +3,6 @@
 site
 sed -i 's/swarm:/docker:/' traefik.yml
 sed -i '/deploy:/d; s/  labels:/labels:/' shop.yml
-run check; exits 0; says 'could not read.*containers of till'
+run check; exits 0; says 'Not checked.*containers of till'
 sed -i 's/entrypoints/entrypoint/' shop.yml
 only_error traefik-label-unknown

@@ -46,7 +46,7 @@ run check --format json
 holds '[it["rule"] for it in errors] == ["traefik-entrypoint-unknown"]'
 hook proxy/traefik.toml; exits 1
 sed -i 's#./proxy:#/srv/proxy:#' edge.yml
-run check; exits 0; says "Could not read.*Traefik's /etc/traefik/traefik.yml"
+run check; exits 0; says "Not checked.*Traefik's /etc/traefik/traefik.yml"
 sed -i 's/v3.7.1/v2.11/' edge.yml
 sed -i 's/Host(`blog.example.org`)/PathRegexp(`a`)/' shop.yml
 run check; says 'Traefik 2 has no matcher'

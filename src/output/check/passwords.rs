@@ -1,0 +1,156 @@
+//! The block that the passwords of one kind share, although their helps and notes differ.
+
+use indexmap::{IndexMap, IndexSet};
+use rustc_hash::FxHashSet;
+use swarm_plan_core::plural::{NAMED, format_count};
+
+use crate::output::check::{CheckReport, ListedFinding};
+use crate::output::finding::{FindingBlock, FindingLocation, OtherPlace};
+use crate::output::masked;
+use crate::output::text::{join_abbreviated, join_at_most};
+use crate::rules::advice::untrack_env_files;
+use crate::rules::framework::finding::{ExposedPassword, PasswordKind};
+
+/// The most lines under `also:`. They stand for the blocks that each variable would otherwise have.
+const MAX_OTHER_LINES: usize = 10;
+
+/// A finding about a password in plain text.
+#[derive(Clone, Copy)]
+pub(super) struct ListedPassword<'a> {
+    finding: ListedFinding<'a>,
+    facts: &'a ExposedPassword,
+}
+
+/// A note, and the passwords that have it.
+struct SharedNote<'a> {
+    /// Its index among the notes of the first owner.
+    index: usize,
+    owners: Vec<ListedPassword<'a>>,
+}
+
+impl<'a> ListedPassword<'a> {
+    /// Returns `None` for a finding about something else.
+    pub(super) fn of(finding: ListedFinding<'a>) -> Option<Self> {
+        Some(Self { finding, facts: finding.mark.facts.cause.password.as_deref()? })
+    }
+
+    fn location(self) -> FindingLocation {
+        FindingLocation::of(self.finding.stack.unmasked().sources, self.finding.unmasked().span)
+    }
+
+    fn masked(self, text: &str) -> String {
+        masked(&self.finding.stack.masked(), text)
+    }
+
+    /// Returns its line under `also:`.
+    fn as_other_place(self) -> OtherPlace {
+        let name = self.facts.name.as_ref().or(self.finding.unmasked().service.as_ref());
+        let subject = name.map(|name| match &self.facts.file_variable {
+            Some(file_variable) => format!("{name}, image supports {file_variable}"),
+            None => name.clone(),
+        });
+        OtherPlace { location: self.location(), subject: subject.map(|it| self.masked(&it)) }
+    }
+}
+
+/// Returns the block for `all` passwords of one kind, and the finding that it quotes. Returns `None` if there are none.
+pub(super) fn shared_block<'a>(
+    mut all: Vec<ListedPassword<'a>>,
+    report: &CheckReport,
+) -> Option<(FindingBlock, ListedFinding<'a>)> {
+    // The reader applies the help of the quoted place to the others, and only the general one suits every image.
+    let rank =
+        |index: &usize| (all[*index].facts.is_substitute, !all[*index].facts.has_general_help);
+    let best = (0..all.len()).min_by_key(rank)?;
+    all[..=best].rotate_right(1);
+    let quoted = all[0];
+
+    let mut block = quoted.finding.block(report);
+    let others = other_places(&all);
+    if others.is_empty() {
+        return Some((block, quoted.finding));
+    }
+
+    if quoted.facts.kind == PasswordKind::WholeValue {
+        let verb = if others.len() == 1 { "does" } else { "do" };
+        let more = format_count(others.len(), "more variable");
+        block.message = format!("{}, and so {verb} {more}", block.message);
+    }
+    merge_notes(&mut block, &all);
+    if !quoted.facts.can_leave_git {
+        offer_to_untrack(&mut block, &others);
+    }
+
+    let named = if others.len() > MAX_OTHER_LINES { MAX_OTHER_LINES - 1 } else { others.len() };
+    block.others = others[..named].iter().map(|it| it.as_other_place()).collect();
+    block.omitted_others = others.len() - named;
+    Some((block, quoted.finding))
+}
+
+/// Returns the passwords after the first, without those that several stacks report for one place in a file.
+fn other_places<'a>(all: &[ListedPassword<'a>]) -> Vec<ListedPassword<'a>> {
+    let mut seen = FxHashSet::default();
+    let places = all
+        .iter()
+        .filter(|it| seen.insert((it.finding.file(), it.finding.unmasked().span.range())));
+    places.skip(1).copied().collect()
+}
+
+/// Gives the `block` the notes of `all` passwords. One that only some have says which, and follows the common ones.
+fn merge_notes(block: &mut FindingBlock, all: &[ListedPassword]) {
+    let mut notes: IndexMap<&str, SharedNote> = IndexMap::new();
+    for password in all {
+        for (index, text) in password.finding.unmasked().notes.iter().enumerate() {
+            let note = notes.entry(text).or_insert(SharedNote { index, owners: Vec::new() });
+            note.owners.push(*password);
+        }
+    }
+
+    for SharedNote { index, owners } in notes.into_values().filter(|it| it.owners.len() < all.len())
+    {
+        let text = &owners[0].finding.masked().notes[index];
+        block.notes.retain(|it| it != text);
+        block.pinned_notes.retain(|it| it != text);
+        block.pinned_notes.push(format!("For {}: {text}", name_some(&owners, all)));
+    }
+}
+
+/// Names `some` of `all` passwords by their variables. Those with the name of another one get their line too.
+fn name_some(some: &[ListedPassword], all: &[ListedPassword]) -> String {
+    let count = |passwords: &[ListedPassword], name: &String| {
+        passwords.iter().filter(|it| it.facts.name.as_ref() == Some(name)).count()
+    };
+    let label = |password: &ListedPassword| {
+        let FindingLocation { path, line, .. } = password.location();
+        match &password.facts.name {
+            Some(name) if count(some, name) == count(all, name) => {
+                format!("`{}`", password.masked(name))
+            }
+            Some(name) => format!("`{}` at {path}:{line}", password.masked(name)),
+            None => format!("{path}:{line}"),
+        }
+    };
+
+    let mut labels = IndexSet::new();
+    let mut rest = some.iter();
+    while labels.len() < NAMED
+        && let Some(password) = rest.next()
+    {
+        labels.insert(label(password));
+    }
+    let labels = Vec::from_iter(labels);
+    match rest.len() {
+        0 => join_at_most(&labels, NAMED, "and"),
+        more => format!("{} and {more} more", labels.join(", ")),
+    }
+}
+
+/// Adds the help for the `others` that are in env files.
+fn offer_to_untrack(block: &mut FindingBlock, others: &[ListedPassword]) {
+    let in_env_files = others.iter().filter(|it| it.facts.can_leave_git);
+    let files: IndexSet<_> = in_env_files.map(|it| it.finding.file()).collect();
+    if !files.is_empty() {
+        let count = files.len();
+        block.help.push(untrack_env_files(&join_abbreviated(&Vec::from_iter(files)), count));
+    }
+}

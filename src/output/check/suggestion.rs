@@ -1,0 +1,52 @@
+//! The one suggestion that a report without errors and warnings shows.
+
+use std::cmp::Reverse;
+
+use crate::output::check::{CheckReport, CheckScope, ListedFinding};
+use crate::output::finding::FindingBlock;
+use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{FailureScope, Group, Impact};
+use crate::rules::{self, is_doubt};
+
+/// Returns the most serious info-level finding, with its location, its caveats and its first help. Returns `None` if the
+/// report has other findings to show, or is that of a hook, which would repeat it at every commit.
+pub(super) fn most_useful(report: &CheckReport) -> Option<FindingBlock> {
+    let options = report.options;
+    let is_default_report = matches!(report.scope, CheckScope::All)
+        && options.least == Severity::Warning
+        && options.again.is_some();
+    if !is_default_report || report.findings().any(|it| it.severity >= Severity::Warning) {
+        return None;
+    }
+
+    let best = report.findings().filter(is_worth_showing).min_by_key(|it| {
+        let facts = &it.mark.facts;
+        (facts.stops != FailureScope::Tasks, Reverse(facts.impact))
+    })?;
+
+    let mut block = best.block(report);
+    block.help = vec![best.masked_help().into_first_option()];
+    block.rule = None;
+    block.notes.clear();
+    Some(block)
+}
+
+/// Whether a finding can break something in the swarm that the owner has today.
+fn is_worth_showing(finding: &ListedFinding) -> bool {
+    let facts = &finding.mark.facts;
+    let is_remote = facts.assumptions.iter().any(|it| {
+        matches!(
+            it,
+            Assumption::MoreNodes(_) | Assumption::Reachable | Assumption::NotInOtherFiles(_)
+        )
+    });
+    let is_for_trial = finding.stack.deploy.is_some_and(|it| it.is_for_trial);
+
+    finding.severity == Severity::Info
+        && facts.impact >= Impact::Failure
+        && !facts.typed_help().is_empty()
+        && rules::definition(finding.rule).group != Group::Secrets
+        && !is_doubt(finding.rule, finding.severity)
+        && !(is_remote || is_for_trial || facts.cause.is_uncalled_name)
+}
