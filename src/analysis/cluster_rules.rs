@@ -79,9 +79,11 @@ pub(super) fn run(
     // happens to the others. Without an earlier state, this is `None` too.
     let partial_diff = if diff.is_none() { runner.diff_of_rest() } else { None };
     if let Some(diff) = diff.or(partial_diff.as_ref()) {
-        // The Git history shows which running values were changed by hand.
-        let histories = manual_changes::search(prepared, diff, scope);
+        // The Git history shows which running values are newer than the files, and which were changed by hand.
+        let reverts = super::history::reverts(prepared, diff);
+        let histories = manual_changes::search(prepared, diff, &reverts, scope);
         let facts = ChangeFacts {
+            reverts,
             histories,
             mounted_files: super::mounted_files::read(diff, stack, context.request.disk),
             emptied_secrets: super::emptied_secrets::find(prepared, diff, sources),

@@ -1,25 +1,17 @@
 //! Asks the Git history about running services, if a deploy might overwrite manual changes to them.
 
-use std::fmt::Debug;
-
-use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::diff::{Diff, FieldNote, Outcome};
 
 use crate::analysis::{JudgmentScope, PreparedDeploy, RulesToRun};
 use crate::models::manual_change::{REPLICAS_PATH, ServiceHistories, candidates};
-use crate::models::revert::Revert;
+use crate::models::revert::Reverts;
 use crate::rules;
-
-/// The earlier revisions of a stack.
-pub(crate) trait RevisionHistory: Debug + Sync {
-    /// Compares the `services` of a swarm, given by their full names, with the revisions.
-    fn of_services(&self, swarm: &Cluster, services: &[&str]) -> ServiceHistories;
-}
 
 /// Returns the histories of the services that might have manual changes. Searches only if the result is reported.
 pub(super) fn search(
     prepared: &PreparedDeploy,
     diff: &Diff,
+    reverts: &Reverts,
     scope: JudgmentScope,
 ) -> ServiceHistories {
     let context = &prepared.context;
@@ -38,10 +30,9 @@ pub(super) fn search(
     }
 
     let mut histories = history.of_services(swarm, &services);
-    // A value that `docker stack deploy` set is not a manual change, even if Git no longer has that commit.
-    for (key, revert) in Revert::all(diff, &prepared.stack).iter().filter(|it| it.1.follows_release)
-    {
-        let history = histories.get_mut(&diff.specs.services[*key].name);
+    // A value that `docker stack deploy` set is not a manual change, even if this clone lacks that commit.
+    for (key, revert) in reverts.recent_releases() {
+        let history = histories.get_mut(&diff.specs.services[key].name);
         if let Some(fields) = history.and_then(|it| it.uncommitted_fields.as_mut()) {
             fields.retain(|field| !revert.restores(|path| path == field));
         }

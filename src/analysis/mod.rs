@@ -10,6 +10,7 @@
 //! - Recording what a finding assumes: `certainty`, `defaults` and `unparsed`.
 //! - Joining, dropping and silencing findings: `indentation`, `merge_by_cause`, `filters` and `suppressions`.
 //! - Matching the findings of two versions: `identify` and `match_findings`.
+//! - Asking Git about a running swarm: `history` and `manual_changes`.
 //! - Masking what a running swarm has: `running_values` and `vocabulary`.
 //!
 //! `settings` and `policy` read the user's configuration, `fix` applies fixes, and `verdict` decides whether a
@@ -27,12 +28,13 @@ mod emptied_secrets;
 mod engine;
 mod filters;
 pub mod fix;
+pub(crate) mod history;
 mod identify;
 mod indentation;
 pub(crate) mod inventory;
 pub(crate) mod judge;
 mod lasting_problems;
-pub(crate) mod manual_changes;
+mod manual_changes;
 pub(crate) mod match_findings;
 pub(crate) mod merge_by_cause;
 mod mounted_files;

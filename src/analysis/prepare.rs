@@ -24,8 +24,8 @@ use swarm_plan_core::value::inventory_facts::InventoryFacts;
 
 use crate::analysis::certainty::Uncertainty;
 use crate::analysis::contents::ContentLoading;
+use crate::analysis::history::RevisionHistory;
 use crate::analysis::inventory::Inventory;
-use crate::analysis::manual_changes::RevisionHistory;
 use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
 use crate::analysis::swarm::{StackInSwarm, SwarmMember};
 use crate::analysis::value_origin::VariableOrigins;

@@ -157,7 +157,8 @@ impl DeployInputs {
             node_signs: deploy.source.node_signs,
             // No parsed stack is at hand, so `prepare` parses the files.
             loaded: None,
-            history: Some(self),
+            // The editor cannot wait for Git.
+            history: (!self.in_editor).then_some(self),
             is_export: deploy.source.exported.is_some(),
             // The greatest depth also finds the secrets that a report has to mask.
             depth: PreparationDepth::Secrets,

@@ -1,6 +1,9 @@
 //! Decides whether a deploy undoes the last one, so that the deploy job does not hold up a repair.
+//!
+//! The job of an older commit brings back the same settings as a revert. It is *stale*, and is judged like any other
+//! deploy.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use swarm_plan_core::cluster::UpdateState;
@@ -12,11 +15,12 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::models::manual_change::IMAGE_PATH;
 
-/// How long an update can be undone. Later, files with the earlier values are more likely stale than a repair.
+/// How long an update can be undone. Later, the team has probably come to rely on it.
 const RECENT: Duration = Duration::from_secs(24 * 60 * 60);
 
 /// The settings of a service that a deploy returns to their values before its last update. They are named by their
 /// paths in the API, such as `Labels[team]`.
+#[derive(Clone, Debug)]
 pub(crate) struct Revert {
     /// How long ago the last update was.
     pub age: Duration,
@@ -27,7 +31,7 @@ pub(crate) struct Revert {
     /// Whether the deploy keeps none of the settings that the last update changed, except perhaps its image.
     pub is_whole: bool,
     /// Whether the last update changed the label with the image, which only `docker stack deploy` writes.
-    pub follows_release: bool,
+    follows_release: bool,
 }
 
 impl Revert {
@@ -35,7 +39,7 @@ impl Revert {
     pub(crate) fn of(key: &str, diff: &Diff, stack: &Stack) -> Option<Self> {
         let new = diff.specs.services.get(key)?;
         let service = diff.running.services.get(&new.name)?;
-        let (previous, age) = before_recent_update(service, stack)?;
+        let (previous, age) = before_last_update(service, stack)?;
 
         let updated = changed_paths(previous, &service.spec);
         let edited = changed_paths(&service.spec, new);
@@ -52,10 +56,9 @@ impl Revert {
         })
     }
 
-    /// Returns the keys of the services in which the deploy undoes a setting, each with what it undoes.
-    pub(crate) fn all<'a>(diff: &'a Diff, stack: &Stack) -> Vec<(&'a str, Self)> {
-        let keys = diff.specs.services.keys();
-        keys.filter_map(|key| Some((key.as_str(), Self::of(key, diff, stack)?))).collect()
+    /// Returns the settings that get their previous values back.
+    pub(crate) fn restored(&self) -> BTreeSet<String> {
+        &self.updated - &self.differing
     }
 
     /// Whether the last update changed some of the `chosen` settings, and all of them get their previous values back.
@@ -64,17 +67,94 @@ impl Revert {
     }
 }
 
-/// Returns the swarm as it was before the last deploy of the stack, if the deploy in `diff` undoes any of that.
-pub(crate) fn swarm_before_last_deploy(diff: &Diff, stack: &Stack) -> Option<DeployedState> {
-    Revert::all(diff, stack).first()?;
+/// What shows that a running service is newer than the files of a deploy.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum NewerInSwarm {
+    /// It matches the descendant of `HEAD` with this short hash.
+    LaterCommit(String),
+    /// It was updated after `HEAD` was committed, and matches no commit of the clone.
+    LaterDate,
+}
 
-    let mut swarm = diff.running.clone();
-    for (name, service) in diff.running.services_of(diff.name) {
-        if let Some((previous, _)) = before_recent_update(service, stack) {
-            swarm.services.get_mut(name)?.spec = previous.clone();
-        }
+/// What a deploy does to the last update of the services of a running stack.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Reverts {
+    /// The services that get earlier settings back, by their keys. The deploy can be stale for some of them.
+    undone: BTreeMap<String, Revert>,
+    /// The services for which the deploy is stale, by their keys.
+    stale: BTreeMap<String, NewerInSwarm>,
+}
+
+impl Reverts {
+    /// Combines the `undone` settings of services, by their keys, with the services that are `newer` than the files, by
+    /// their names.
+    pub(crate) fn new(
+        undone: BTreeMap<String, Revert>,
+        mut newer: BTreeMap<String, NewerInSwarm>,
+        diff: &Diff,
+    ) -> Self {
+        // Running the last good job again is how some teams roll back.
+        let is_broken = |service: &RunningService| service.is_down() || has_failed_update(service);
+        newer.retain(|name, _| !diff.running.services.get(name).is_some_and(is_broken));
+
+        let services = diff.specs.services.iter();
+        let stale = services.filter_map(|(key, it)| Some((key.clone(), newer.remove(&it.name)?)));
+        Self { undone, stale: stale.collect() }
     }
-    Some(swarm)
+
+    /// Returns what the deploy undoes in the service with this `key`, if that counts as a revert.
+    pub(crate) fn of(&self, key: &str) -> Option<&Revert> {
+        self.undone.get(key).filter(|it| it.age <= RECENT && !self.is_stale(key))
+    }
+
+    /// Returns the keys of the services that the deploy reverts, each with what it undoes.
+    pub(crate) fn all(&self) -> impl Iterator<Item = (&str, &Revert)> {
+        self.undone.keys().filter_map(|key| Some((key.as_str(), self.of(key)?)))
+    }
+
+    /// Like [`Self::all`], for the updates that certainly came from `docker stack deploy`, even if this deploy is stale.
+    pub(crate) fn recent_releases(&self) -> impl Iterator<Item = (&str, &Revert)> {
+        let undone = self.undone.iter().map(|(key, revert)| (key.as_str(), revert));
+        undone.filter(|(_, it)| it.follows_release && it.age <= RECENT)
+    }
+
+    /// Whether the service with this `key` is newer than the files.
+    pub(crate) fn is_stale(&self, key: &str) -> bool {
+        self.stale.contains_key(key)
+    }
+
+    /// Returns the keys of the services that are newer than the files, each with what shows that.
+    pub(crate) fn stale(&self) -> impl Iterator<Item = (&str, &NewerInSwarm)> {
+        self.stale.iter().map(|(key, evidence)| (key.as_str(), evidence))
+    }
+
+    /// Returns the swarm as it was before the last deploy of the stack, if the deploy in `diff` reverts any of that.
+    pub(crate) fn swarm_before_last_deploy(
+        &self,
+        diff: &Diff,
+        stack: &Stack,
+    ) -> Option<DeployedState> {
+        self.all().next()?;
+
+        let stale: BTreeSet<&str> =
+            self.stale.keys().map(|key| diff.specs.services[key].name.as_str()).collect();
+        let mut swarm = diff.running.clone();
+        for (name, service) in diff.running.services_of(diff.name) {
+            if let Some((previous, age)) = before_last_update(service, stack)
+                && age <= RECENT
+                && !stale.contains(name)
+            {
+                swarm.services.get_mut(name)?.spec = previous.clone();
+            }
+        }
+        Some(swarm)
+    }
+}
+
+/// Whether Swarm has paused the last update of a service, or the tasks of that update have failed.
+pub(crate) fn has_failed_update(service: &RunningService) -> bool {
+    service.update_state().is_some_and(UpdateState::is_paused)
+        || service.versions().current() == VersionState::Failed
 }
 
 /// Returns the spec that a service had before its last update, if it was in use. After a rollback, the previous spec is
@@ -87,12 +167,13 @@ pub(crate) fn previous_in_use(service: &RunningService) -> Option<&ServiceSpec> 
 }
 
 /// Returns the spec to which a deploy can take a service back, and how long ago it was replaced.
-fn before_recent_update<'a>(
+fn before_last_update<'a>(
     service: &'a RunningService,
     stack: &Stack,
 ) -> Option<(&'a ServiceSpec, Duration)> {
     let age = stack.context.inventory.reported.time_since_update(&service.spec.name)?;
     // If the last update was itself a return to an earlier version, the previous spec is the bad one.
-    let is_repair = service.versions().is_undo();
-    Some((previous_in_use(service).filter(|_| age <= RECENT && !is_repair)?, age))
+    let previous = previous_in_use(service)
+        .filter(|it| **it != service.spec && !service.versions().is_undo())?;
+    Some((previous, age))
 }

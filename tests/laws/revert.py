@@ -105,4 +105,5 @@ def main() -> None:
     sys.exit(not total or passed < total)
 
 
-main()
+if __name__ == "__main__":
+    main()

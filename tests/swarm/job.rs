@@ -42,6 +42,47 @@ fn the_job_stops_for_a_moved_data_directory_and_passes_its_revert() {
 
 #[test]
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
+fn the_job_stops_for_an_older_commit_and_passes_a_revert() {
+    let user = User::of(Swarm::of_the_lab());
+    let git = |words: &str| {
+        user.shell(&format!("git -c user.name=test -c user.email=test@example.org {words}"))
+            .exits(0);
+    };
+    let release = |rule: &str| {
+        let labels = format!(
+            "deploy: {{labels: {{traefik.enable: 'true', traefik.http.routers.site.rule: '{rule}', \
+             traefik.http.services.site.loadbalancer.server.port: '80'}}}}"
+        );
+        user.write(&[("site", &labels)], "");
+        git("add stack.yml");
+        git("commit --quiet --message release");
+        user.deploy();
+        user.sees("shop_site", 1, "lab/busybox:1");
+    };
+    let job = || {
+        let options = "--live --new --fail-on warning --images=false --resolve-image never";
+        user.shell(&format!("swarm-plan diff -H {} {options} -c stack.yml shop", user.swarm.host()))
+    };
+
+    git("init --quiet");
+    release("Host(`shop.example.org`)");
+    release("Host(`shop.example.org`) || Host(`www.example.org`)");
+
+    git("checkout --quiet HEAD~1");
+    let stale = job();
+    let parts = ["route-removed", "The swarm is newer than this commit"];
+    assert!(stale.code == 1 && parts.iter().all(|it| stale.out.contains(it)), "{}", stale.text());
+    assert!(!stale.out.contains("manual"), "{}", stale.text());
+
+    git("checkout --quiet -");
+    git("revert --no-edit HEAD");
+    let revert = job();
+    assert!(revert.code == 0 && revert.out.contains("undoes the last one"), "{}", revert.text());
+    user.swarm.reset();
+}
+
+#[test]
+#[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
 fn the_job_passes_the_revert_of_a_wrong_database_name_and_a_wrong_host_name() {
     let user = User::of(Swarm::of_the_lab());
     user.swarm.on("n1", &["tag", "lab/busybox:1", DATABASE]).unwrap();

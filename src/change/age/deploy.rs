@@ -13,7 +13,6 @@ use crate::change::age::{age_in_base, compare_with};
 use crate::change::history::FixedRejection;
 use crate::change::old_state::{OldStack, OldState};
 use crate::deploy::DeployInputs;
-use crate::models::revert::swarm_before_last_deploy;
 use crate::rules;
 use crate::rules::framework::age::{Age, WhyExisting};
 use crate::rules::framework::diagnostic::Severity;
@@ -44,7 +43,9 @@ pub(in crate::change) fn set_ages(
 
     if let OldState::Swarm(swarm) = old {
         let edits_in = |diff| SwarmEdits::new(diff, sources, inputs, &swarm.real.configs);
-        let earlier_swarm = swarm_before_last_deploy(diff, &prepared.stack);
+        let reverts = report.change.as_ref().map(|it| &it.reverts);
+        let earlier_swarm =
+            reverts.and_then(|it| it.swarm_before_last_deploy(diff, &prepared.stack));
         let earlier_diff = earlier_swarm.as_ref().map(|it| prepared.compare_with(it, old.facts()));
         set_ages_from_edits(
             findings,

@@ -4,18 +4,26 @@
 //! from the base of a change to the last version that could have been deployed. Both open only the commits that touch
 //! the stack's inputs, and share them with the other stacks through `commits`.
 //!
-//! Start with `provenance` or `timeline`. `stack_commits` and `recent` list the commits to try. Three files act on a
+//! For a swarm, start with `running`, which lists the questions. `versions` keeps the commits that `recent` reads,
+//! `comparison` compares one with the swarm, and `stale` recognizes the job of an older commit.
+//!
+//! Otherwise, start with `timeline`, for which `stack_commits` lists the commits to try. Three files act on a
 //! timeline: `rejected` replaces a base that Docker rejects, `uncertain` lowers findings that depend on whether the
 //! base ran, and `failed_gate` repeats the findings of commits that failed CI.
 
 mod commits;
+mod comparison;
 mod failed_gate;
+mod head;
 pub(crate) mod provenance;
 mod recent;
 mod rejected;
+mod running;
 pub(crate) mod stack_commits;
+mod stale;
 mod timeline;
 pub(super) mod uncertain;
+mod versions;
 
 pub use provenance::Origin;
 pub(super) use rejected::Acceptance;

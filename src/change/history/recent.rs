@@ -18,7 +18,7 @@ use crate::repository::disk::history::is_shallow;
 use crate::repository::disk::revision::{Revision, recent};
 
 /// The maximum number of commits to open for one stack.
-const MAX_REVISIONS: usize = 30;
+pub(super) const MAX_REVISIONS: usize = 30;
 
 /// The number of commits to list at first. The swarm usually runs one of them, and listing more can make Git read the
 /// whole history.
@@ -32,7 +32,7 @@ pub(super) struct CommitLabel {
 }
 
 /// A repository whose commits all share the Git processes of `head`.
-struct SearchedRepository {
+pub(super) struct SearchedRepository {
     head: Revision,
     commits: OpenCommits,
 }
@@ -55,6 +55,29 @@ impl SearchedRepository {
             Some(Arc::new(Self { head, commits: OpenCommits::new(root, settings.clone()) }))
         });
         repository.clone()
+    }
+
+    /// The absolute path of the repository.
+    pub(super) fn root(&self) -> &Path {
+        &self.commits.root
+    }
+
+    /// Opens the commit `id`, if it exists.
+    pub(super) fn open(&self, id: &str) -> Option<Arc<OpenCommit>> {
+        self.commits.get(id, || self.head.other_commit(id))
+    }
+
+    /// Reads a stack as a `commit` deploys it, with its own scripts, variables and settings. `similar` is another
+    /// version of the stack, which is probably deployed in the same way.
+    pub(super) fn read(&self, commit: &OpenCommit, similar: &DeployInputs) -> Option<LoadedStack> {
+        // Discovery is slow, so it only runs if the commit can have deployed the stack in another way.
+        let differs = |it: &PathBuf| read::differs(&*commit.tree, similar.tree(), it);
+        let deploy = if deploy_files(&similar.deploy).iter().any(differs) {
+            self.commits.discover(commit, similar)
+        } else {
+            similar.deploy.clone()
+        };
+        read_committed_values(&deploy, commit.tree.clone())
     }
 }
 
@@ -125,6 +148,21 @@ impl RecentVersions {
         })
     }
 
+    /// The repository of the stack.
+    pub(super) fn repository(&self) -> &Arc<SearchedRepository> {
+        &self.repository
+    }
+
+    /// The version that was read last. Before the walk starts, it is today's.
+    pub(super) fn last_read(&self) -> &DeployInputs {
+        &self.last_read
+    }
+
+    /// Returns the absolute paths of the inputs so far that are in the repository.
+    pub(super) fn tracked_inputs(&self) -> Vec<PathBuf> {
+        self.files.iter().filter(|it| it.starts_with(self.repository.root())).cloned().collect()
+    }
+
     /// Returns the origin of a service that matches none of the versions, once all have been read.
     pub(super) fn origin_of_unmatched(&self) -> Origin {
         if !self.has_version {
@@ -152,10 +190,8 @@ impl RecentVersions {
     }
 
     fn list_commits(&mut self) {
-        let root = &self.repository.commits.root;
-        let files: Vec<_> = self.files.iter().filter(|it| it.starts_with(root)).cloned().collect();
         let limit = if self.seen.is_empty() { FIRST_REVISIONS } else { MAX_REVISIONS };
-        let commits = recent(root, &files, limit)
+        let commits = recent(self.repository.root(), &self.tracked_inputs(), limit)
             .or_log("Git cannot list the commits of a stack")
             .unwrap_or_default();
 
@@ -186,23 +222,14 @@ impl RecentVersions {
         self.last_read.deploy = self.last_read.deploy.clone().with_files(files);
     }
 
-    /// Reads the stack as the commit `id` deploys it, with its own scripts, variables and settings. Its inputs join
-    /// those whose commits are listed, since an older version can read a file that is no longer used.
+    /// Reads the stack as the commit `id` deploys it. Its inputs join those whose commits are listed, since an older
+    /// version can read a file that is no longer used.
     fn read(&mut self, id: &str) -> Option<LoadedStack> {
-        let repository = Arc::clone(&self.repository);
-        let commit = repository.commits.get(id, || repository.head.other_commit(id))?;
+        let commit = self.repository.open(id)?;
         if commit.missing_stack_files(&self.last_read.deploy) > 0 {
             self.follow_renames();
         }
-
-        // Discovery is slow, so it only runs if the commit can have deployed the stack in another way.
-        let differs = |it: &PathBuf| read::differs(&*commit.tree, self.last_read.tree(), it);
-        let deploy = if deploy_files(&self.last_read.deploy).iter().any(differs) {
-            repository.commits.discover(&commit, &self.last_read)
-        } else {
-            self.last_read.deploy.clone()
-        };
-        let version = read_committed_values(&deploy, commit.tree.clone())?;
+        let version = self.repository.read(&commit, &self.last_read)?;
 
         for file in input_files(&version) {
             self.add_input(file);

@@ -178,8 +178,10 @@ fn add_origins(
 
     let mut on_swarm = deploy.without_nodes();
     on_swarm.swarm.live.clone_from(&deploy.swarm.live);
-    let swarm = on_swarm.read()?.cluster.unwrap_or_default();
-    let origins = provenance::search(deploy, &swarm, &differing);
+    let inputs = on_swarm.read()?;
+    let mut deploy = deploy.clone();
+    deploy.swarm.adopt_facts(&inputs.deploy.swarm.inventory);
+    let origins = provenance::search(&deploy, &inputs.cluster.unwrap_or_default(), &differing);
     let stack_name = deploy.stack_name();
     for name in differing {
         if let Some(sentence) = origins.get(name).and_then(|it| it.origin.sentence()) {

@@ -180,9 +180,9 @@ impl Snapshot {
         }
     }
 
-    /// Returns the name of each service whose last update changed it, with the time of that update since 1970.
+    /// Returns the name of each service, with the time of its last update since 1970.
     pub(crate) fn update_times(&self) -> impl Iterator<Item = (String, Duration)> {
-        self.services.iter().flatten().filter(|it| was_changed(it)).filter_map(|service| {
+        self.services.iter().flatten().filter_map(|service| {
             let millis = unix_millis(deployed_at(service)?)?;
             Some((text(service, "/Spec/Name"), Duration::from_millis(millis)))
         })

@@ -23,9 +23,9 @@ pub struct ReportedFacts {
     pub leader: Option<u32>,
     /// Whether the nodes come from the table of `docker node ls`, which has no labels or platforms.
     pub is_node_table: bool,
-    /// When each service with a previous spec was last updated, as the time since 1970, by its name.
+    /// When each service was last updated, as the time since 1970, by its name.
     pub updated_at: BTreeMap<String, Duration>,
-    /// When the swarm was read, as the time since 1970. The caller sets it if there are such services.
+    /// When the swarm was read, as the time since 1970. The caller sets it if there are services.
     pub read_at: Option<Duration>,
 }
 

@@ -50,8 +50,8 @@ pub(crate) struct DiffReview {
     pub fixed_error: Option<String>,
     /// The sentence that names the compared commit, if that is not the base of the change.
     pub base_note: Option<String>,
-    /// The sentence that says that the deploy undoes the last one.
-    pub revert_note: Option<String>,
+    /// The sentences that say that the deploy undoes the last one, or is older than it.
+    pub revert_notes: Vec<String>,
     /// Whether the old side has the same files, so that the change is not the cause of any problem.
     pub is_untouched: bool,
     /// Whether other stacks may use one of the stack files.

@@ -176,7 +176,7 @@ fn review(
         image_reasons: digests::reasons(prepared, old.shown_services()),
         old_specs,
         base_note: change.base_note.clone(),
-        revert_note: revert::sentence(diff, &prepared.stack, &change.histories),
+        revert_notes: revert::sentences(diff, &change),
 
         old_side: match old.impact() {
             Some(impact) => OldSideKind::Revision { gaps: impact.old_gaps.clone() },

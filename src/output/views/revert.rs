@@ -1,31 +1,54 @@
-//! Says that a deploy undoes the last one.
+//! Says that a deploy undoes the last one, or that its commit is older than what runs.
 
 use std::time::Duration;
 
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plural::{format_count, join_abbreviated};
-use swarm_plan_core::stack::Stack;
 
-use crate::models::manual_change::{ServiceHistories, overwritten};
-use crate::models::revert::Revert;
+use crate::models::manual_change::overwritten;
+use crate::models::revert::{NewerInSwarm, Revert};
+use crate::rules::framework::change::ChangeFacts;
 
-/// Returns the sentence that names the services in which a deploy undoes the last one, and says when that was. A change
-/// that someone made by hand was no deploy, and has a finding of its own.
-pub(super) fn sentence(diff: &Diff, stack: &Stack, histories: &ServiceHistories) -> Option<String> {
-    let was_changed_by_hand = |key: &str| {
+/// Returns the sentences that say how a deploy relates to the last one. A change that someone made by hand was no
+/// deploy, and has a finding of its own.
+pub(super) fn sentences(diff: &Diff, facts: &ChangeFacts) -> Vec<String> {
+    let was_deployed = |key: &str| {
         let mut changes = diff.changes().filter(|it| it.key.as_deref() == Some(key));
-        changes.any(|it| !overwritten(it, diff, histories).is_empty())
+        changes.all(|it| overwritten(it, diff, &facts.histories).is_empty())
     };
-    let mut reverts = Revert::all(diff, stack);
-    reverts.retain(|(key, _)| !was_changed_by_hand(key));
+    let reverts: Vec<_> = facts.reverts.all().filter(|(key, _)| was_deployed(key)).collect();
+    let stale: Vec<_> = facts.reverts.stale().filter(|(key, _)| was_deployed(key)).collect();
 
-    let age = reverts.iter().map(|(_, it)| it.age).min().filter(|_| diff.succeeds())?;
+    let undoes = of_revert(&reverts).filter(|_| diff.succeeds());
+    undoes.into_iter().chain(of_stale_job(&stale)).collect()
+}
+
+/// Names the services in which a deploy undoes the last one, and says when that was.
+fn of_revert(reverts: &[(&str, &Revert)]) -> Option<String> {
+    let age = reverts.iter().map(|(_, it)| it.age).min()?;
     let part = if reverts.iter().all(|(_, it)| it.is_whole) { "" } else { "part of " };
     let services: Vec<_> = reverts.iter().map(|(key, _)| *key).collect();
     Some(format!(
         "This deploy undoes {part}the last one, which changed {} {} ago.",
         join_abbreviated(&services),
         rounded(age)
+    ))
+}
+
+/// Names the services that are newer than the commit of a deploy, and says how to go back on purpose.
+fn of_stale_job(stale: &[(&str, &NewerInSwarm)]) -> Option<String> {
+    let (_, first) = stale.first()?;
+    let services: Vec<_> = stale.iter().map(|(key, _)| *key).collect();
+    let services = join_abbreviated(&services);
+
+    let is_one_commit = stale.iter().all(|(_, it)| it == first);
+    let (change, commit) = match first {
+        NewerInSwarm::LaterCommit(id) if is_one_commit => (format!("commit {id}"), "that commit"),
+        _ => ("a later deploy".to_owned(), "the newer commit"),
+    };
+    Some(format!(
+        "The swarm is newer than this commit: {change} has changed {services}. To go back on purpose, revert {commit} \
+         and deploy the result."
     ))
 }
 

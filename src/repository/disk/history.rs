@@ -86,6 +86,42 @@ pub(crate) fn steps_changing(
     Some(steps.collect())
 }
 
+/// A commit that contains `HEAD`.
+pub(crate) struct LaterCommit {
+    /// The short hash.
+    pub id: String,
+    pub day: String,
+    /// When it was committed, as the time since 1970.
+    pub time: Duration,
+}
+
+/// Returns up to `most` descendants of `HEAD` that change one of the `files`, or any file if there are none, newest
+/// first. It looks on all local and remote branches.
+pub(crate) fn descendants_of_head(root: &Path, files: &[PathBuf], most: usize) -> Vec<LaterCommit> {
+    const LOG: &str = "-c log.follow=false log --no-show-signature --ancestry-path --branches --remotes ^HEAD \
+        --format=%h%x20%cs%x20%ct";
+
+    let most = format!("--max-count={most}");
+    let files: Vec<_> = files.iter().map(|it| it.to_string_lossy()).collect();
+    let args: Vec<_> =
+        LOG.split(' ').chain([&most, "--"]).chain(files.iter().map(AsRef::as_ref)).collect();
+
+    let log = answer(root, &args).unwrap_or_default();
+    let commits = log.lines().filter_map(|line| {
+        let mut words = line.split(' ').map(str::to_owned);
+        let (id, day) = words.next().zip(words.next())?;
+        Some(LaterCommit { id, day, time: Duration::from_secs(words.next()?.parse().ok()?) })
+    });
+    commits.collect()
+}
+
+/// Returns when `HEAD` was committed, as the time since 1970.
+pub(crate) fn time_of_head(root: &Path) -> Option<Duration> {
+    let seconds =
+        answer(root, &["log", "--no-show-signature", "-1", "--format=%ct", "HEAD", "--"])?;
+    seconds.parse().ok().map(Duration::from_secs)
+}
+
 /// Returns the first line of a commit's message.
 pub(crate) fn subject_of(root: &Path, commit: &str) -> String {
     answer(root, &["log", "-1", "--no-show-signature", "--format=%s", commit, "--"])

@@ -10,6 +10,7 @@ use swarm_plan_core::swarm::spec::Specs;
 use crate::models::calls::route::RouteChange;
 use crate::models::calls::stale::StaleCall;
 use crate::models::manual_change::ServiceHistories;
+use crate::models::revert::Reverts;
 use crate::rules::framework::unchecked_reason::UncheckedReason;
 
 /// The facts about the change of one stack that its [`Diff`](swarm_plan_core::plan::diff::Diff) cannot show.
@@ -55,6 +56,8 @@ pub(crate) struct ChangeFacts {
     pub is_inventory_half_read: bool,
     /// What Git says about the running services that might have been changed manually.
     pub histories: ServiceHistories,
+    /// What the deploy does to the last update of the running services.
+    pub reverts: Reverts,
     /// A sentence that names the compared commit, if that is not the base of the change.
     pub base_note: Option<String>,
 }

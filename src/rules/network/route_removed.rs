@@ -56,12 +56,11 @@
 //! swarm-plan compares the swarm's routes before and after the change.
 
 use swarm_plan_core::plan::diff::Diff;
-use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::calls::route::Presence;
 use crate::models::message_format::backticked_short_list;
-use crate::models::revert::Revert;
+use crate::models::revert::Reverts;
 use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::rules::framework::diagnostic::Severity;
@@ -88,7 +87,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let stack = deployment.stack;
     // Each group has the lost addresses with one cause, and gets one finding.
     for mut routes in unexplained(&change.routes, |it| it == RouteEvent::Goes) {
-        routes.retain(|it| !came_with_last_deploy(it, diff, stack));
+        routes.retain(|it| !came_with_last_deploy(it, diff, &change.reverts));
         let Some(&first) = routes.first() else { continue };
         let Some(span) = first.span(diff, stack) else { continue };
 
@@ -124,9 +123,9 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 }
 
 /// Whether a route only goes away because the deploy undoes the last one, as when that had mistyped its host name.
-fn came_with_last_deploy(change: &RouteChange, diff: &Diff, stack: &Stack) -> bool {
+fn came_with_last_deploy(change: &RouteChange, diff: &Diff, reverts: &Reverts) -> bool {
     let Some(key) = change.key_in(diff.name) else { return false };
-    let Some(revert) = Revert::of(key, diff, stack) else { return false };
+    let Some(revert) = reverts.of(key) else { return false };
     let route = &change.route;
     let of_router = format!(".routers.{}.", route.router).to_ascii_lowercase();
     let is_option = |path: &str, option: &str| {

@@ -74,7 +74,6 @@ use swarm_plan_core::swarm::spec::ContainerSpec;
 
 use crate::models::message_format::backticked;
 use crate::models::mounts::data_mount;
-use crate::models::revert::Revert;
 use crate::models::services::backticked_name;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{
@@ -96,6 +95,7 @@ pub(crate) const RULE: Rule = Rule {
 /// Reports a change to a variable such as `POSTGRES_PASSWORD`, which the image only reads to set up an empty data
 /// directory.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
+    let facts = context.change_facts();
     for change in diff.changes().filter(|it| !it.fields.is_empty()) {
         let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
             continue;
@@ -141,8 +141,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
                 .iter()
                 .any(|it| path.contains(it))
             };
-            let revert = Revert::of(&service.name.value, diff, deployment.stack);
-            if revert.is_some_and(|it| it.restores(is_source)) {
+            if facts.reverts.of(&service.name.value).is_some_and(|it| it.restores(is_source)) {
                 continue;
             }
 

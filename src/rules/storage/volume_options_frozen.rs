@@ -54,7 +54,6 @@ use swarm_plan_core::plan::diff::{Diff, FieldNote};
 
 use crate::models::message_format::backticked;
 use crate::models::mounts::{find_volume_declaration, volume_source};
-use crate::models::revert::Revert;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
@@ -72,6 +71,7 @@ pub(crate) const RULE: Rule = Rule {
 /// Reports each volume whose options change, once for all its services. Docker only applies the options when it
 /// creates the volume on a node.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
+    let facts = context.change_facts();
     let mut reported = FxHashSet::default();
     for change in diff.changes() {
         let kept = change.fields.iter().filter(|it| it.note == Some(FieldNote::VolumeKept));
@@ -85,8 +85,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             let is_changed = changed_fields.iter().any(|it| of_mount(it));
             // The nodes still have the options from before the last deploy.
             let is_reverted = || {
-                let revert =
-                    change.key.as_ref().and_then(|it| Revert::of(it, diff, deployment.stack));
+                let revert = change.key.as_ref().and_then(|it| facts.reverts.of(it));
                 revert.is_some_and(|it| it.restores(of_mount))
             };
             if !is_changed || is_reverted() {

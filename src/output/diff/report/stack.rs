@@ -355,7 +355,7 @@ impl ComparedStack {
             ));
         }
 
-        self.notes.extend(reviewed.review.revert_note.clone());
+        self.notes.extend(reviewed.review.revert_notes.clone());
 
         // Add the caveats: managers that are down, simulations that were skipped in a large swarm, findings that
         // comments ignore, and what is not known about images and placement.

@@ -85,9 +85,11 @@ pub(super) fn check(
             _ => (format!("{subject} will start without its data{}", loss.reason), loss.help),
         };
 
-        // Undoing the last deploy is only info. After further deploys, the current storage may have a lot of data.
-        let undoes_last_deploy =
-            reverted == Some(RevertedMove::Latest) && loss.destination.is_some();
+        // Undoing the last deploy is only info. After further deploys, the current storage may have a lot of data. The
+        // job of an older commit goes back too, but nobody has decided to.
+        let undoes_last_deploy = reverted == Some(RevertedMove::Latest)
+            && loss.destination.is_some()
+            && !context.change_facts().reverts.is_stale(&service.name.value);
         let finding = context
             .draft()
             .with_acceptance_keys([loss.storage])

@@ -1,0 +1,26 @@
+//! Answers the questions that the analysis of a deploy has about the past of a running swarm.
+
+use std::collections::BTreeMap;
+
+use swarm_plan_core::cluster::Cluster;
+
+use crate::analysis::history::{RevisionHistory, UpdatedService};
+use crate::change::history::{provenance, stale};
+use crate::deploy::DeployInputs;
+use crate::models::manual_change::ServiceHistories;
+use crate::models::revert::NewerInSwarm;
+
+impl RevisionHistory for DeployInputs {
+    fn of_services(&self, swarm: &Cluster, services: &[&str]) -> ServiceHistories {
+        let found = provenance::search(&self.deploy, swarm, services);
+        found.into_iter().map(|(name, it)| (name, it.history)).collect()
+    }
+
+    fn newer_in_swarm(
+        &self,
+        swarm: &Cluster,
+        services: &[UpdatedService],
+    ) -> BTreeMap<String, NewerInSwarm> {
+        stale::newer_in_swarm(&self.deploy, swarm, services)
+    }
+}

@@ -1,0 +1,133 @@
+//! Keeps the committed versions of a stack for all questions about a running swarm, so that a run reads each only once.
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
+
+use crate::change::history::Origin;
+use crate::change::history::comparison::{ComparedSwarm, Comparisons, compare};
+use crate::change::history::head::HeadCommit;
+use crate::change::history::recent::{
+    CommitLabel, MAX_REVISIONS, RecentVersions, SearchedRepository,
+};
+use crate::deploy::footprint::LoadedStack;
+use crate::deploy::{DeployInputs, StackDeploy, full_path};
+use crate::repository::disk::history::{LaterCommit, descendants_of_head};
+
+/// A stack as one commit deploys it.
+pub(super) struct CommittedVersion {
+    pub commit: CommitLabel,
+    pub loaded: LoadedStack,
+    /// How it compares with each swarm so far, by [`ComparedSwarm::key`].
+    comparisons: Mutex<BTreeMap<u64, Arc<Comparisons>>>,
+}
+
+impl CommittedVersion {
+    fn new(commit: CommitLabel, loaded: LoadedStack) -> Arc<Self> {
+        Arc::new(Self { commit, loaded, comparisons: Mutex::default() })
+    }
+
+    /// Compares the services and configs of a swarm with this version.
+    pub(super) fn compare(&self, swarm: &ComparedSwarm) -> Arc<Comparisons> {
+        let mut known = locked(&self.comparisons);
+        let result = known.entry(swarm.key);
+        Arc::clone(result.or_insert_with(|| compare(self.loaded.clone(), swarm.cluster).into()))
+    }
+}
+
+/// The versions of one stack. Git is asked for each on first use.
+pub(super) struct StackVersions {
+    repository: Arc<SearchedRepository>,
+    today: DeployInputs,
+    /// The absolute paths of today's inputs in the repository.
+    inputs: Vec<PathBuf>,
+    ancestors: Mutex<Ancestors>,
+    descendants: OnceLock<Vec<LaterCommit>>,
+    /// The versions that were asked for by the hash of their commit.
+    by_commit: Mutex<BTreeMap<String, Option<Arc<CommittedVersion>>>>,
+}
+
+/// The walk back from `HEAD`, and the versions that it has read.
+struct Ancestors {
+    walk: RecentVersions,
+    read: Vec<Arc<CommittedVersion>>,
+    /// The origin of a service that matches none of them, once that was asked.
+    unmatched: Option<Origin>,
+}
+
+impl StackVersions {
+    /// Returns the versions of the stack of a deploy, or `None` if its files have no history in Git.
+    pub(super) fn of(deploy: &StackDeploy) -> Option<Arc<Self>> {
+        type LabelAndFiles = (String, Vec<PathBuf>);
+        static KNOWN: Mutex<BTreeMap<LabelAndFiles, Option<Arc<StackVersions>>>> =
+            Mutex::new(BTreeMap::new());
+
+        let files = deploy.source.files.iter().chain(deploy.all_env_files());
+        let key = (deploy.label(), files.map(|it| full_path(it)).collect());
+        if let Some(known) = locked(&KNOWN).get(&key) {
+            return known.clone();
+        }
+
+        // This reads today's files, which other stacks need not wait for.
+        let versions = RecentVersions::of(deploy).map(|it| Arc::new(Self::new(it)));
+        locked(&KNOWN).entry(key).or_insert(versions).clone()
+    }
+
+    fn new(walk: RecentVersions) -> Self {
+        Self {
+            repository: Arc::clone(walk.repository()),
+            today: walk.last_read().clone(),
+            inputs: walk.tracked_inputs(),
+            ancestors: Mutex::new(Ancestors { walk, read: Vec::new(), unmatched: None }),
+            descendants: OnceLock::new(),
+            by_commit: Mutex::default(),
+        }
+    }
+
+    /// Returns the version of `HEAD`, and then the earlier ones.
+    pub(super) fn ancestors(&self) -> impl Iterator<Item = Arc<CommittedVersion>> {
+        (0..).map_while(|index| {
+            let mut ancestors = locked(&self.ancestors);
+            if index == ancestors.read.len() {
+                let (commit, loaded) = ancestors.walk.next()?;
+                ancestors.read.push(CommittedVersion::new(commit, loaded));
+            }
+            Some(Arc::clone(&ancestors.read[index]))
+        })
+    }
+
+    /// Returns the origin of a service that matches none of the [`Self::ancestors`], after all have been read.
+    pub(super) fn origin_of_unmatched(&self) -> Origin {
+        let Ancestors { walk, unmatched, .. } = &mut *locked(&self.ancestors);
+        unmatched.get_or_insert_with(|| walk.origin_of_unmatched()).clone()
+    }
+
+    /// Returns the commits after `HEAD` that change the stack, newest first.
+    pub(super) fn descendants(&self) -> &[LaterCommit] {
+        self.descendants.get_or_init(|| {
+            if HeadCommit::of(self.repository.root()).has_descendants() {
+                descendants_of_head(self.repository.root(), &self.inputs, MAX_REVISIONS)
+            } else {
+                Vec::new()
+            }
+        })
+    }
+
+    /// Reads the version of one of the [`Self::descendants`].
+    pub(super) fn later(&self, commit: &LaterCommit) -> Option<Arc<CommittedVersion>> {
+        self.at(CommitLabel { id: commit.id.clone(), day: commit.day.clone() })
+    }
+
+    fn at(&self, commit: CommitLabel) -> Option<Arc<CommittedVersion>> {
+        let mut known = locked(&self.by_commit);
+        let version = known.entry(commit.id.clone()).or_insert_with(|| {
+            let loaded = self.repository.read(&*self.repository.open(&commit.id)?, &self.today)?;
+            Some(CommittedVersion::new(commit, loaded))
+        });
+        version.clone()
+    }
+}
+
+fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
