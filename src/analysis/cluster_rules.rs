@@ -86,7 +86,7 @@ pub(super) fn run(
             reverts,
             histories,
             mounted_files: super::mounted_files::read(diff, stack, context.request.disk),
-            emptied_secrets: super::emptied_secrets::find(prepared, diff, sources),
+            emptied_secrets: super::emptied_secrets::find(prepared),
             earlier_stack: context.earlier.stack.clone(),
             ..change_facts(diff, stack, observer)
         };

@@ -5,6 +5,7 @@ use std::fmt::Debug;
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
+use swarm_plan_core::stack::running_text::RunningTexts;
 
 use crate::analysis::PreparedDeploy;
 use crate::models::manual_change::ServiceHistories;
@@ -21,6 +22,9 @@ pub(crate) trait RevisionHistory: Debug + Sync {
         swarm: &Cluster,
         services: &[UpdatedService],
     ) -> BTreeMap<String, NewerInSwarm>;
+
+    /// Adds the commits that the running `texts` can have come from.
+    fn add_commits(&self, texts: &mut RunningTexts);
 }
 
 /// A running service that a deploy changes.

@@ -74,7 +74,7 @@ pub(crate) struct DeployContext<'a> {
     pub loaded: Option<&'a Mutex<Option<Stack>>>,
     /// The facts about the running services, if they come from earlier stack files.
     pub earlier: &'a SpecFacts,
-    /// The earlier revisions of the files, which show what was changed by hand.
+    /// The other revisions of the files, which show where the running services come from.
     pub history: Option<&'a dyn RevisionHistory>,
     /// Whether the file only describes a running stack, so that nothing is deployed.
     pub is_export: bool,
@@ -158,9 +158,8 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> 
     if context.depth >= PreparationDepth::Secrets
         && let Some(running) = context.running().filter(|it| it.is_real_swarm())
     {
-        let mut texts = running_values::pair_with_files(&specs, &stack, running);
-        texts.append(super::emptied_secrets::running_texts(&stack, running, sources, &context));
-        stack.context.running_texts = texts;
+        stack.context.running_texts =
+            running_values::trace(&specs, &stack, running, sources, &context);
     }
     // An unknown value, as in `image: app:${TAG}`, must not look like a change to the running service.
     let assumed = with_running_values(&specs, &mut facts, &stack, &context);

@@ -7,69 +7,72 @@ use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use serde_json::Value;
-use swarm_plan_core::cluster::hide::secrets_in_spec;
 use swarm_plan_core::cluster::running::{DeployedState, RunningService};
 use swarm_plan_core::hidden::Redactions;
-use swarm_plan_core::secret::is_secret_name;
 use swarm_plan_core::source::Sources;
-use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::placeholder::Placeholders;
-use swarm_plan_core::stack::running_text::RunningTexts;
+use swarm_plan_core::stack::running_text::{RunningTexts, WrittenTexts};
+use swarm_plan_core::stack::{Stack, VariableUse};
 use swarm_plan_core::swarm::spec::{ServiceSpec, Specs, TaskSpec};
 
-use crate::analysis::PreparedDeploy;
+use crate::analysis::defaults::with_unknown_variables;
 use crate::analysis::outcome::DeployFindings;
 use crate::analysis::vocabulary::VOCABULARY;
+use crate::analysis::{DeployContext, PreparationDepth, PreparedDeploy, Request, emptied_secrets};
 use crate::masking::mask::{Mask, stream};
 use crate::rules;
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::rule::Subjects;
 
-/// Pairs the strings of the `specs` of a stack with those that are `running`, so that its mask covers both.
-pub(super) fn pair_with_files(
+/// Finds the texts in which the `running` swarm differs from the `specs` of a stack, and the variables that they came
+/// from. The mask of the stack then covers the secrets among them.
+pub(super) fn trace(
     specs: &Specs,
     stack: &Stack,
     running: &DeployedState,
+    sources: &Sources,
+    context: &DeployContext,
 ) -> RunningTexts {
     let unknown = &stack.unknown_values.names;
-    let secret_variables = specs.services.values().flat_map(|it| secret_variables(it, unknown));
-    let mut texts = RunningTexts::new(unknown.clone(), secret_variables.collect());
-
-    for spec in specs.services.values() {
-        let Some(service) = running.services.get(&spec.name) else { continue };
-        let written = to_json(spec);
-        for version in service.previous.iter().chain([&service.spec]) {
-            texts.add(&written, &to_json(version));
-        }
+    let mut texts = RunningTexts::new(context.request.stack_name, specs, unknown, running);
+    if texts.is_empty() {
+        return texts;
     }
-    for (name, spec) in &specs.networks {
-        if let Some(network) = running.networks.get(name) {
-            texts.add(&to_json(spec), &to_json(&network.spec));
-        }
+
+    // An empty value or a default leaves no trace of its variable in the specs. Finding its place takes another load.
+    let emptied = emptied_secrets::emptied_variables(stack, context);
+    let mut traceless = BTreeSet::new();
+    if texts.has_changed_text() {
+        let defaults = stack.variables.iter().filter(|it| it.has_default && !it.is_set);
+        traceless.extend(defaults.filter(|it| may_be_shown(it)).map(|it| it.name.clone()));
+    }
+    if texts.has_changed_text() || texts.has_changed_variable() {
+        traceless.extend(emptied.clone());
+    }
+    let today = texts_with_unknown(&traceless, sources, context);
+    texts.set_files(today.unwrap_or_else(|| WrittenTexts::new(specs, unknown)), emptied);
+
+    if let Some(history) = context.history {
+        history.add_commits(&mut texts);
     }
     texts
 }
 
-/// Returns the `unknown` variables of a service that hold secrets, going by their names or their use. A use such as
-/// `--password ${WORD}` is found by putting a password in that place.
-pub(super) fn secret_variables(spec: &ServiceSpec, unknown: &Placeholders) -> Vec<String> {
-    if unknown.is_empty() {
-        return Vec::new();
-    }
-    let json = to_json(spec).to_string();
-    let names: BTreeSet<&str> = unknown.names_in(&json).collect();
-    let password = |index: usize| format!("Kx9v{index}Tq");
+/// Whether a variable is in a text whose running value a report prints, and which can have a secret.
+fn may_be_shown(used: &VariableUse) -> bool {
+    used.path.get(2).is_none_or(|key| key != "environment" && key != "image")
+}
 
-    let mut filled = json.clone();
-    for (index, name) in names.iter().enumerate() {
-        filled = filled.replace(&format!("${{{name}}}"), &password(index));
-    }
-    let found = serde_json::from_str(&filled).map(|it| secrets_in_spec(&it)).unwrap_or_default();
-
-    let secrets = names.into_iter().enumerate().filter(|(index, name)| {
-        is_secret_name(name) || found.iter().any(|it| it.contains(&password(*index)))
-    });
-    secrets.map(|(_, name)| name.to_owned()).collect()
+/// Returns the texts of a deploy in which further `variables` are unknown, or `None` if they are unknown already.
+pub(crate) fn texts_with_unknown(
+    variables: &BTreeSet<String>,
+    sources: &Sources,
+    context: &DeployContext,
+) -> Option<WrittenTexts> {
+    let request = Request { cluster: None, ..context.request };
+    let context = DeployContext { request, depth: PreparationDepth::Specs, ..*context };
+    with_unknown_variables(variables, sources, &context, |marked, _| {
+        Some(WrittenTexts::new(&marked.specs, &marked.stack.unknown_values.names))
+    })
 }
 
 /// Masks the running values of unknown variables in the findings of the rules that can read them.

@@ -301,7 +301,7 @@ impl MaskingClues {
 
         let running = self.running_secrets(sources, searched, &values);
         spans.extend(self.outside_stack_files(sources, &running));
-        values.extend(running.into_iter().map(str::to_owned));
+        values.extend(running);
         Redactions { spans: merge_spans(spans), values }
     }
 
@@ -312,7 +312,7 @@ impl MaskingClues {
         sources: &Sources,
         mut searched: BTreeSet<&'a str>,
         values: &'a [String],
-    ) -> BTreeSet<&str> {
+    ) -> BTreeSet<String> {
         if self.running.is_empty() {
             return BTreeSet::new();
         }
@@ -321,12 +321,12 @@ impl MaskingClues {
                 && !self.files.iter().any(|it| sources.get(it.source).text.contains(text))
         };
         searched.extend(values.iter().map(String::as_str).filter(is_masked));
-        self.running.secrets(&searched).into_iter().filter(is_masked).collect()
+        self.running.secrets(&searched).into_iter().filter(|it| is_masked(&it.as_str())).collect()
     }
 
     /// Returns every place where another source than the stack files has one of the `secrets`. The answers of the
     /// Engine are a source too, and a text that is readable there would count as public.
-    fn outside_stack_files(&self, sources: &Sources, secrets: &BTreeSet<&str>) -> Vec<Span> {
+    fn outside_stack_files(&self, sources: &Sources, secrets: &BTreeSet<String>) -> Vec<Span> {
         if secrets.is_empty() {
             return Vec::new();
         }

@@ -186,9 +186,12 @@ impl DeployInputs {
         analysis::findings_of(vec![(sources, self.context())]).pop().unwrap_or_default()
     }
 
-    /// Like [`DeployInputs::findings`], but returns the released type, on which fixes work.
+    /// Like [`DeployInputs::findings`], for the trial of a fix. It returns the released type, on which fixes work.
+    ///
+    /// Fixed files differ from a running swarm, but the history of that has no bearing on the fix, and is not read.
     pub(crate) fn analyze(&self, sources: &mut Sources) -> Analysis {
-        Analysis::of(self.findings(sources))
+        let context = DeployContext { history: None, ..self.context() };
+        Analysis::of(analysis::findings_of(vec![(sources, context)]).pop().unwrap_or_default())
     }
 
     /// Merges the stack files as the deploy does, without running any rule.

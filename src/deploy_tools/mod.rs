@@ -160,6 +160,8 @@ pub(crate) struct DeployMethod {
     pub(crate) fresh_values: BTreeMap<String, fresh_value::FreshValue>,
     /// The variables whose values the deploy computes itself, so that the user need not provide them.
     pub(crate) computed_variables: BTreeSet<String>,
+    /// The variables that a workflow takes from its secrets, as in `${{ secrets.PAYMENT_KEY }}`.
+    pub(crate) ci_secrets: BTreeSet<String>,
     /// The swarm that the deploy command selects. `None` if no script runs the Docker client on the user's machine
     /// or in CI.
     pub(crate) swarm: Option<Arc<SwarmSelection>>,
@@ -249,6 +251,7 @@ impl DeployMethod {
             std::mem::swap(self, &mut other);
         }
         self.swarm = swarm;
+        self.ci_secrets.append(&mut other.ci_secrets);
         self.removed_stacks = removed_stacks;
         self.removal = removals.map(|(own, other)| if own.waits { other } else { own });
         if rank(other.tool) == rank(self.tool) {

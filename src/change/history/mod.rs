@@ -5,7 +5,8 @@
 //! the stack's inputs, and share them with the other stacks through `commits`.
 //!
 //! For a swarm, start with `running`, which lists the questions. `versions` keeps the commits that `recent` reads,
-//! `comparison` compares one with the swarm, and `stale` recognizes the job of an older commit.
+//! and `comparison` compares one with the swarm. `stale` recognizes the job of an older commit, and `running_text` finds
+//! the commits that say which running text is secret.
 //!
 //! Otherwise, start with `timeline`, for which `stack_commits` lists the commits to try. Three files act on a
 //! timeline: `rejected` replaces a base that Docker rejects, `uncertain` lowers findings that depend on whether the
@@ -19,6 +20,7 @@ pub(crate) mod provenance;
 mod recent;
 mod rejected;
 mod running;
+mod running_text;
 pub(crate) mod stack_commits;
 mod stale;
 mod timeline;

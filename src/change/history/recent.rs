@@ -62,6 +62,11 @@ impl SearchedRepository {
         &self.commits.root
     }
 
+    /// Whether the file at an absolute path differs from its version in `HEAD`.
+    pub(super) fn is_edited(&self, path: &Path) -> bool {
+        self.head.differs(path)
+    }
+
     /// Opens the commit `id`, if it exists.
     pub(super) fn open(&self, id: &str) -> Option<Arc<OpenCommit>> {
         self.commits.get(id, || self.head.other_commit(id))

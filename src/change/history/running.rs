@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 
 use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::stack::running_text::RunningTexts;
 
 use crate::analysis::history::{RevisionHistory, UpdatedService};
-use crate::change::history::{provenance, stale};
+use crate::change::history::{provenance, running_text, stale};
 use crate::deploy::DeployInputs;
 use crate::models::manual_change::ServiceHistories;
 use crate::models::revert::NewerInSwarm;
@@ -22,5 +23,9 @@ impl RevisionHistory for DeployInputs {
         services: &[UpdatedService],
     ) -> BTreeMap<String, NewerInSwarm> {
         stale::newer_in_swarm(&self.deploy, swarm, services)
+    }
+
+    fn add_commits(&self, texts: &mut RunningTexts) {
+        running_text::add_commits(&self.deploy, texts);
     }
 }

@@ -138,8 +138,12 @@ impl<'a> ServiceTimeline<'a> {
         self.versions.into_iter().flat_map(StackVersions::ancestors).any(|it| self.matches(&it))
     }
 
+    /// Whether the last update can have deployed this `version`, with other values for its variables.
     fn matches(&self, version: &CommittedVersion) -> bool {
+        let service = self.swarm.cluster.running.as_ref().and_then(|it| it.services.get(self.name));
+        let update = service.and_then(|it| Some((it.previous.as_ref()?, &it.spec)));
         version.compare(self.swarm).get(self.name).is_some_and(CommitComparison::is_exact)
+            && update.is_none_or(|(previous, spec)| version.texts().explains_update(previous, spec))
     }
 
     /// Whether uncommitted edits, and not `HEAD`, give the `restored` settings the values that they have in the

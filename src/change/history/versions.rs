@@ -4,6 +4,12 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
+use swarm_plan_core::secret::is_distinctive;
+use swarm_plan_core::stack::running_text::WrittenTexts;
+use swarm_plan_core::stack::{VariableUse, exposure};
+
+use crate::analysis::running_values::texts_with_unknown;
+use crate::analysis::{DeployContext, PreparationDepth, prepare};
 use crate::change::history::Origin;
 use crate::change::history::comparison::{ComparedSwarm, Comparisons, compare};
 use crate::change::history::head::HeadCommit;
@@ -11,8 +17,11 @@ use crate::change::history::recent::{
     CommitLabel, MAX_REVISIONS, RecentVersions, SearchedRepository,
 };
 use crate::deploy::footprint::LoadedStack;
+use crate::deploy::outside_values::text_at;
 use crate::deploy::{DeployInputs, StackDeploy, full_path};
-use crate::repository::disk::history::{LaterCommit, descendants_of_head};
+use crate::repository::disk::history::{
+    EditedLines, LaterCommit, descendants_of_head, recent_edits,
+};
 
 /// A stack as one commit deploys it.
 pub(super) struct CommittedVersion {
@@ -20,11 +29,19 @@ pub(super) struct CommittedVersion {
     pub loaded: LoadedStack,
     /// How it compares with each swarm so far, by [`ComparedSwarm::key`].
     comparisons: Mutex<BTreeMap<u64, Arc<Comparisons>>>,
+    texts: OnceLock<WrittenTexts>,
+    written_secrets: OnceLock<Vec<String>>,
 }
 
 impl CommittedVersion {
     fn new(commit: CommitLabel, loaded: LoadedStack) -> Arc<Self> {
-        Arc::new(Self { commit, loaded, comparisons: Mutex::default() })
+        Arc::new(Self {
+            commit,
+            loaded,
+            comparisons: Mutex::default(),
+            texts: OnceLock::new(),
+            written_secrets: OnceLock::new(),
+        })
     }
 
     /// Compares the services and configs of a swarm with this version.
@@ -32,6 +49,38 @@ impl CommittedVersion {
         let mut known = locked(&self.comparisons);
         let result = known.entry(swarm.key);
         Arc::clone(result.or_insert_with(|| compare(self.loaded.clone(), swarm.cluster).into()))
+    }
+
+    /// Returns its texts with all variables unknown, because a deploy can override a default or a committed value.
+    pub(super) fn texts(&self) -> &WrittenTexts {
+        self.texts.get_or_init(|| {
+            let LoadedStack { inputs, sources, stack } = &self.loaded;
+            let has_value =
+                |it: &&VariableUse| it.has_default || inputs.environment.contains_key(&it.name);
+            let known = stack.variables.iter().filter(has_value).map(|it| it.name.clone());
+
+            texts_with_unknown(&known.collect(), &inputs.sources, &inputs.context()).unwrap_or_else(
+                || {
+                    let loaded = Mutex::new(Some(stack.clone()));
+                    let depth = PreparationDepth::Specs;
+                    let context =
+                        DeployContext { loaded: Some(&loaded), depth, ..inputs.context() };
+                    let prepared = prepare(&mut sources.clone(), context);
+                    WrittenTexts::new(&prepared.specs, &prepared.stack.unknown_values.names)
+                },
+            )
+        })
+    }
+
+    /// Returns the secrets that its files have in plain text, except those that are also ordinary words.
+    pub(super) fn written_secrets(&self) -> &[String] {
+        self.written_secrets.get_or_init(|| {
+            let LoadedStack { inputs, sources, stack } = &self.loaded;
+            let mut sources = sources.clone();
+            let exposures = exposure::find(stack, &mut sources, inputs.tree());
+            let texts = exposures.iter().filter_map(|it| text_at(&sources, it.span));
+            texts.filter(|it| is_distinctive(it)).map(str::to_owned).collect()
+        })
     }
 }
 
@@ -43,6 +92,8 @@ pub(super) struct StackVersions {
     inputs: Vec<PathBuf>,
     ancestors: Mutex<Ancestors>,
     descendants: OnceLock<Vec<LaterCommit>>,
+    /// The recent edits of the stack files, newest first.
+    edits: OnceLock<Vec<EditedLines>>,
     /// The versions that were asked for by the hash of their commit.
     by_commit: Mutex<BTreeMap<String, Option<Arc<CommittedVersion>>>>,
 }
@@ -80,6 +131,7 @@ impl StackVersions {
             inputs: walk.tracked_inputs(),
             ancestors: Mutex::new(Ancestors { walk, read: Vec::new(), unmatched: None }),
             descendants: OnceLock::new(),
+            edits: OnceLock::new(),
             by_commit: Mutex::default(),
         }
     }
@@ -116,6 +168,23 @@ impl StackVersions {
     /// Reads the version of one of the [`Self::descendants`].
     pub(super) fn later(&self, commit: &LaterCommit) -> Option<Arc<CommittedVersion>> {
         self.at(CommitLabel { id: commit.id.clone(), day: commit.day.clone() })
+    }
+
+    /// Returns the version before each recent edit of the stack files that `is_wanted`, and that of `HEAD` if the files
+    /// have uncommitted edits. This is much faster than reading all [`Self::ancestors`].
+    pub(super) fn before_edits(
+        &self,
+        is_wanted: fn(&EditedLines) -> bool,
+    ) -> impl Iterator<Item = Arc<CommittedVersion>> {
+        let files: Vec<_> = self.today.deploy.source.files.iter().map(|it| full_path(it)).collect();
+        let edits = self.edits.get_or_init(|| recent_edits(self.repository.root(), &files));
+        let has_uncommitted_edits = files.iter().any(|it| self.repository.is_edited(it));
+
+        let wanted = edits.iter().filter(move |it| is_wanted(it)).take(MAX_REVISIONS);
+        let earlier = wanted.filter_map(|edit| {
+            self.at(CommitLabel { id: edit.parent.clone(), day: edit.day.clone() })
+        });
+        self.ancestors().take(has_uncommitted_edits.into()).chain(earlier)
     }
 
     fn at(&self, commit: CommitLabel) -> Option<Arc<CommittedVersion>> {

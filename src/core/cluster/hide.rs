@@ -18,7 +18,7 @@ use std::ops::Range;
 const MAX_DEPTH: usize = 64;
 
 /// The fields that hold a command line.
-const COMMANDS: [&str; 3] = ["Args", "Command", "Test"];
+pub(crate) const COMMANDS: [&str; 3] = ["Args", "Command", "Test"];
 
 /// The minimum length of a secret to search for in error messages, in bytes. Shorter strings would
 /// match by chance.

@@ -50,7 +50,7 @@ impl Placeholders {
     }
 
     /// Returns the known pieces of a text, which its unknown parts separate.
-    fn pieces<'t>(&self, text: &'t str) -> Vec<&'t str> {
+    pub(crate) fn pieces<'t>(&self, text: &'t str) -> Vec<&'t str> {
         let mut pieces = Vec::new();
         let mut start = 0;
         for range in self.ranges(text) {

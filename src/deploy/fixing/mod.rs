@@ -264,7 +264,7 @@ fn apply_given(
     // The first analysis is that of `texts`, and gets the findings. Later ones only verify the result.
     let mut pending = given.to_vec();
     let mut analyze = |sources: &mut Sources| {
-        let mut analysis = inputs.analyze(sources);
+        let mut analysis = Analysis::of(inputs.findings(sources));
         analysis
             .diagnostics
             .retain(|it| !pending.iter().any(|own| (own.rule, own.span) == (it.rule, it.span)));

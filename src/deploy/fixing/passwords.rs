@@ -10,7 +10,7 @@ use swarm_plan_core::stack::file_support::file_support;
 use swarm_plan_core::stack::model::{Variable, is_true, text};
 
 use crate::analysis::fix::Fixed;
-use crate::analysis::prepare;
+use crate::analysis::{DeployContext, prepare};
 use crate::deploy::DeployInputs;
 use crate::deploy::fixing::{RepositoryFixer, SecretSwarm};
 use crate::repository::disk::{path_for_display, saved_passwords};
@@ -46,7 +46,7 @@ pub(super) fn removed_by(
     repository: &RepositoryFixer,
 ) -> (Vec<RemovedPassword>, Vec<String>) {
     let mut sources = before.clone();
-    let stack = prepare(&mut sources, inputs.context()).stack;
+    let stack = prepare(&mut sources, DeployContext { history: None, ..inputs.context() }).stack;
     let new = Version { stack: &fixed.analysis.stack, sources: &fixed.sources };
     let mut passwords = RemovedPassword::between(Version { stack: &stack, sources: &sources }, new);
 

@@ -606,6 +606,7 @@ impl ScriptFacts {
         // A fresh value, such as `$(date +%s)`, is new in each deploy. The values in a document are only examples.
         if !place.is_document {
             method.fresh_values = state.fresh_values();
+            method.ci_secrets = state.ci_secrets();
             let computed = self.computed_variables.iter().filter(|(run, _)| *run == self.run);
             let exported = computed.map(|(_, name)| name).filter(|it| state.given.contains(it));
             method.computed_variables =

@@ -115,6 +115,40 @@ pub(crate) fn descendants_of_head(root: &Path, files: &[PathBuf], most: usize) -
     commits.collect()
 }
 
+/// The lines that one commit removes from some files, and adds to them.
+pub(crate) struct EditedLines {
+    /// The short hash of the commit before the edit.
+    pub parent: String,
+    /// The day of the edit.
+    pub day: String,
+    pub removed: Vec<String>,
+    pub added: Vec<String>,
+}
+
+/// Returns the edits of some `files` in the last [`MAX_LOOK_BACK`] commits, newest first. A merge counts as one edit.
+pub(crate) fn recent_edits(root: &Path, files: &[PathBuf]) -> Vec<EditedLines> {
+    // With `--sparse`, the limit counts all commits, so that Git does not search a long history for further edits.
+    const LOG: &str = "-c log.diffMerges=separate -c log.follow=false log --first-parent -m --sparse --patch --unified=0 \
+        --no-renames --no-color --no-ext-diff --no-textconv --no-show-signature --format=%x00%cs%x20%p";
+
+    let most = format!("--max-count={MAX_LOOK_BACK}");
+    let files: Vec<_> = files.iter().map(|it| it.to_string_lossy()).collect();
+    let args: Vec<_> =
+        LOG.split(' ').chain([&most, "--"]).chain(files.iter().map(AsRef::as_ref)).collect();
+
+    let log = answer(root, &args).unwrap_or_default();
+    let edits = log.split('\0').filter_map(|entry| {
+        let (header, patch) = entry.split_once('\n')?;
+        let mut words = header.split_whitespace().map(str::to_owned);
+        let (day, parent) = words.next().zip(words.next())?;
+        let lines = |sign: char| -> Vec<String> {
+            patch.lines().filter_map(|it| it.strip_prefix(sign)).map(str::to_owned).collect()
+        };
+        Some(EditedLines { parent, day, removed: lines('-'), added: lines('+') })
+    });
+    edits.collect()
+}
+
 /// Returns when `HEAD` was committed, as the time since 1970.
 pub(crate) fn time_of_head(root: &Path) -> Option<Duration> {
     let seconds =

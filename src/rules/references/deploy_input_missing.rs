@@ -47,7 +47,8 @@
 //! `diff`.
 //!
 //! With `--live`, the rule also reports a secret variable that has a value in the swarm, if your shell sets it to an
-//! empty string, as CI does for a secret that it lacks.
+//! empty string, as CI does for a secret that it lacks. A variable that a workflow takes from `secrets.` counts as a secret.
+//! If the same deploy edits other words of a command, finding the value in it needs the Git history.
 //!
 //! ## Source
 //!

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::Deserialize;
+use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 use swarm_plan_core::plan::diff::Outcome;
 
@@ -34,6 +34,7 @@ struct SavedChange {
     #[serde(flatten)]
     effect: SavedEffect,
     name: Value,
+    #[serde(deserialize_with = "whole_edits")]
     fields: Vec<SavedField>,
 }
 
@@ -53,6 +54,26 @@ struct SavedField {
     old: Value,
     #[serde(default)]
     new: Value,
+}
+
+/// Reads the fields of an object, with one entry for each edit.
+///
+/// An edited command with an unknown word has two entries: from the running command to the new one with the running word
+/// filled in, and from that to the command as it is written. Releases differ in which word they fill in and how they mask
+/// it, so only the two ends are kept.
+fn whole_edits<'de, D: Deserializer<'de>>(input: D) -> Result<Vec<SavedField>, D::Error> {
+    let fields = Vec::<SavedField>::deserialize(input)?;
+    let (open, mut edits): (Vec<_>, Vec<_>) =
+        fields.into_iter().partition(|it| it.outcome == UNKNOWN);
+
+    for second in open {
+        let is_first_half = |it: &&mut SavedField| it.path == second.path && it.outcome != UNKNOWN;
+        match edits.iter_mut().find(is_first_half) {
+            Some(first) => *first = SavedField { old: first.old.take(), ..second },
+            None => edits.push(second),
+        }
+    }
+    Ok(edits)
 }
 
 /// A part of the saved diff, such as a step, together with the matching part of the current diff.

@@ -2,7 +2,9 @@
 
 use serde_json::Value;
 
+use crate::cluster::hide::COMMANDS;
 use crate::stack::placeholder::Placeholders;
+use crate::stack::running_text::is_option;
 use crate::value::sha256::digits;
 
 /// Whether `stored` is `sent` with what the manager adds to it.
@@ -46,8 +48,14 @@ pub(crate) fn fill(pattern: &mut Value, known: &Value, names: &Placeholders) {
     match (pattern, known) {
         (Value::Object(fields), Value::Object(others)) => {
             for (key, value) in fields {
-                if let Some(other) = others.get(key) {
-                    fill(value, other, names);
+                match (value, others.get(key)) {
+                    (Value::Array(own), Some(Value::Array(other)))
+                        if COMMANDS.contains(&key.as_str()) =>
+                    {
+                        fill_command(own, other, names);
+                    }
+                    (value, Some(other)) => fill(value, other, names),
+                    (_, None) => {}
                 }
             }
         }
@@ -59,7 +67,46 @@ pub(crate) fn fill(pattern: &mut Value, known: &Value, names: &Placeholders) {
     }
 }
 
-/// Like [`fill`], for a list. Each item with an unknown value takes the first unmatched known item that it can equal.
+/// Like [`fill`], for the words of a command. A word that is only a variable could equal any other, so it takes just the
+/// one in its place: in `--requirepass ${PASSWORD}`, the one that follows `--requirepass`.
+fn fill_command(pattern: &mut Vec<Value>, known: &[Value], names: &Placeholders) {
+    if !pattern.iter().any(|it| has_unknown(it, names)) {
+        return;
+    }
+    if may_be_same_command(pattern, known, names) {
+        known.clone_into(pattern);
+        return;
+    }
+
+    let is_free = |word: &Value| !has_unknown(word, names) && !pattern.contains(word);
+    let mut free: Vec<usize> = (0..known.len()).filter(|at| is_free(&known[*at])).collect();
+    for index in 0..pattern.len() {
+        let word = &pattern[index];
+        if !has_unknown(word, names) || known.contains(word) {
+            continue;
+        }
+
+        let is_in_place = |at: usize| {
+            let follows_same_word = pattern[..index].last() == known[..at].last();
+            follows_same_word || (at == index && pattern.len() == known.len())
+        };
+        let candidates: Vec<usize> =
+            free.iter().copied().filter(|at| may_equal(word, &known[*at], names)).collect();
+        let found = if word.as_str().is_some_and(|it| names.is_single_placeholder(it)) {
+            let mut values =
+                candidates.iter().filter(|at| !known[**at].as_str().is_some_and(is_option));
+            values.find(|at| is_in_place(**at))
+        } else {
+            candidates.iter().find(|at| is_in_place(**at)).or(candidates.first())
+        };
+        if let Some(&at) = found {
+            free.retain(|it| *it != at);
+            pattern[index].clone_from(&known[at]);
+        }
+    }
+}
+
+/// Like [`fill`], for any other list. Each item with an unknown value takes the first unmatched known item that it can equal.
 fn fill_list(pattern: &mut Vec<Value>, known: &[Value], names: &Placeholders) {
     if may_be_same_command(pattern, known, names) {
         known.clone_into(pattern);

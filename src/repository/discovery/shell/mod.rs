@@ -9,6 +9,7 @@
 
 mod builtin;
 mod call;
+mod ci_secrets;
 mod client;
 mod condition;
 mod docker;

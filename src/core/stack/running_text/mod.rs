@@ -1,0 +1,339 @@
+//! Finds the parts of a running service's text that came from variables.
+//!
+//! Nothing about the argument `Rt5kQp93` says that it is a token. Only the commit that was deployed does, which has
+//! `${TUNNEL_TOKEN}` in that place.
+//!
+//! [`RunningTexts`] collects the `fields` in which a swarm differs from today's files. The caller then adds `written`
+//! versions until one matches each field as a `pattern`. From that, `secrets` decides what to hide, and `values` whether
+//! a variable has a value in the swarm.
+
+mod fields;
+mod pattern;
+mod secrets;
+#[cfg(test)]
+mod tests;
+mod values;
+mod written;
+
+pub(crate) use pattern::is_option;
+pub use written::WrittenTexts;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+use crate::cluster::running::{DeployedState, RunningService};
+use crate::plan::diff::revealed;
+use crate::stack::placeholder::Placeholders;
+use crate::stack::running_text::fields::{FieldKind, TextField};
+use crate::stack::running_text::pattern::Pattern;
+use crate::stack::running_text::values::RunningValue;
+use crate::stack::running_text::written::{ObjectName, is_same_place};
+use crate::swarm::convert::IMAGE_LABEL;
+use crate::swarm::spec::{ServiceSpec, Specs};
+
+/// The start of what a snapshot has in the place of a secret.
+const HASH: &str = "sha256:";
+
+/// The texts in which a running stack differs from its files.
+#[doc(hidden)]
+#[derive(Clone, Default)]
+pub struct RunningTexts {
+    objects: Vec<DifferingObject>,
+    /// Today's files, in which secret variables are unknown even if they are empty or have a default.
+    today: WrittenTexts,
+    /// The variables that are set to an empty string.
+    emptied: BTreeSet<String>,
+    /// The running text of the secrets of the commits that match.
+    committed_secrets: BTreeSet<String>,
+}
+
+/// A service or network with texts that the deploy does not send.
+#[derive(Clone)]
+struct DifferingObject {
+    name: ObjectName,
+    /// All that the deploy sends.
+    sent: Vec<TextField>,
+    /// The places in which that is what runs.
+    unchanged: BTreeSet<String>,
+    running: Vec<RunningField>,
+}
+
+/// A text of a running spec, or of a previous one.
+#[derive(Clone)]
+struct RunningField {
+    field: TextField,
+    is_previous: bool,
+    difference: Difference,
+    explanation: Explanation,
+    /// What the variables that are empty today have in it.
+    values: BTreeMap<String, RunningValue>,
+}
+
+/// How a running text relates to what the deploy sends. This decides how far the history is searched.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Difference {
+    /// The deploy replaces or removes it, so its commit has to be found.
+    Certain,
+    /// It fits an unknown variable, as `Host(${DOMAIN})`. That can be a secret under a new name.
+    Open,
+    /// The files no longer have its service. Reports show little of that, such as its routes.
+    Orphaned,
+    /// No report can show it, or its unknown parts are secrets anyway.
+    Unseen,
+}
+
+/// How well the commits so far match a running text.
+#[derive(Clone)]
+enum Explanation {
+    None,
+    /// One does if a variable supplies several words. Holds the running text of its secret variables.
+    Loose(BTreeSet<String>),
+    /// One does word by word.
+    Exact,
+}
+
+impl fmt::Debug for RunningTexts {
+    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        formatter.debug_struct("RunningTexts").finish_non_exhaustive()
+    }
+}
+
+impl RunningTexts {
+    /// Compares the `specs` of a `stack`, in which some variables are `unknown`, with the `running` swarm. Unless the
+    /// result is empty, [`Self::set_files`] must follow.
+    pub fn new(
+        stack: &str,
+        specs: &Specs,
+        unknown: &Placeholders,
+        running: &DeployedState,
+    ) -> Self {
+        let sent: BTreeMap<&str, _> = specs.services.values().map(|it| (&*it.name, it)).collect();
+        let mut objects = Vec::new();
+        for (name, spec) in &sent {
+            let service = running.services.get(*name);
+            objects.extend(service.map(|it| DifferingObject::of_service(it, spec, unknown)));
+        }
+        for (_, service) in running.services_of(stack).filter(|(name, _)| !sent.contains_key(name))
+        {
+            objects.push(DifferingObject::of_orphan(&service.spec));
+        }
+        for (name, spec) in &specs.networks {
+            let Some(network) = running.networks.get(name) else { continue };
+            let [sent, running] = [spec, &network.spec].map(fields::of_network);
+            objects.push(DifferingObject::new(
+                ObjectName::Network(name.clone()),
+                sent,
+                running,
+                unknown,
+            ));
+        }
+
+        objects.retain(|it| !it.running.is_empty());
+        Self { objects, ..Self::default() }
+    }
+
+    /// Whether no running text differs from the files.
+    pub fn is_empty(&self) -> bool {
+        self.objects.is_empty()
+    }
+
+    /// Whether the deploy certainly changes a text outside `environment`.
+    pub fn has_changed_text(&self) -> bool {
+        self.fields().any(|it| it.difference == Difference::Certain && !it.is_variable())
+    }
+
+    /// Whether the deploy certainly changes a running entry of `environment`.
+    pub fn has_changed_variable(&self) -> bool {
+        self.fields().any(|it| it.difference == Difference::Certain && it.is_variable())
+    }
+
+    fn fields(&self) -> impl Iterator<Item = &RunningField> {
+        self.objects.iter().flat_map(|it| &it.running)
+    }
+
+    /// Takes the texts of `today`'s files, and the names of the variables that are `emptied` in the shell.
+    pub fn set_files(&mut self, today: WrittenTexts, emptied: BTreeSet<String>) {
+        for object in &mut self.objects {
+            let written = today.objects.get(&object.name).into_iter().flatten();
+            let mut changed = written.filter(|it| !object.unchanged.contains(&it.place));
+            let may_lose_value = changed
+                .any(|field| today.unknown.names_in(&field.text).any(|it| emptied.contains(it)));
+
+            for running in &mut object.running {
+                let patterns: Vec<_> = today.patterns(&object.name, &running.field).collect();
+                let has_only_secrets = |pattern: &Pattern| {
+                    pattern.variables().all(|it| today.secret_variables.contains(it))
+                };
+                let is_covered =
+                    running.difference == Difference::Open && patterns.iter().all(has_only_secrets);
+                if may_lose_value && !running.is_previous {
+                    for pattern in patterns {
+                        values::record(&mut running.values, pattern, &running.field, &emptied);
+                    }
+                }
+
+                // Only the search for a lost value needs the commit of an entry of `environment`.
+                let may_have_lost_value =
+                    may_lose_value && running.difference == Difference::Certain;
+                if is_covered || (running.is_variable() && !may_have_lost_value) {
+                    running.difference = Difference::Unseen;
+                }
+            }
+        }
+        self.today = today;
+        self.emptied = emptied;
+    }
+
+    /// Whether the deploy replaces a text that no commit so far matches word by word.
+    pub fn lacks_commit(&self) -> bool {
+        self.fields().any(|it| it.difference == Difference::Certain && !it.is_explained())
+    }
+
+    /// Whether a report can show running text, which any commit that matches it can mark as secret.
+    pub fn has_visible_text(&self) -> bool {
+        self.fields().any(|it| it.difference != Difference::Unseen && !it.is_variable())
+    }
+
+    /// Matches the running texts with a committed `version`. `written_secrets` returns the secrets that it has in plain
+    /// text, and is only called if it matches.
+    pub fn add_commit<'s>(
+        &mut self,
+        version: &WrittenTexts,
+        written_secrets: impl Fn() -> &'s [String],
+    ) {
+        for object in &mut self.objects {
+            for running in
+                object.running.iter_mut().filter(|it| it.difference != Difference::Unseen)
+            {
+                let RunningField { field, explanation, values, .. } = running;
+                for pattern in version.patterns(&object.name, field) {
+                    if let Some(captures) = pattern.match_words(&field.text) {
+                        *explanation = Explanation::Exact;
+                        let repeated =
+                            written_secrets().iter().filter(|it| field.text.contains(*it));
+                        self.committed_secrets.extend(repeated.cloned());
+                        self.committed_secrets
+                            .extend(version.secrets_among(captures).map(str::to_owned));
+                    } else if let Some(captures) = pattern.match_loosely(&field.text) {
+                        explanation.add_loose_match(version.secrets_among(captures));
+                    } else {
+                        continue;
+                    }
+                    values::record(values, pattern, field, &self.emptied);
+                }
+            }
+        }
+    }
+
+    /// Whether a text only matches if a variable supplies several words, as `run ${OPTIONS}` does.
+    pub fn has_loose_match(&self) -> bool {
+        self.fields().any(|it| matches!(it.explanation, Explanation::Loose(_)))
+    }
+
+    /// Counts such matches as certain, because the whole history has no better one.
+    pub fn accept_loose_matches(&mut self) {
+        for running in self.objects.iter_mut().flat_map(|it| &mut it.running) {
+            if let Explanation::Loose(secrets) = &mut running.explanation {
+                self.committed_secrets.append(secrets);
+                running.explanation = Explanation::Exact;
+            }
+        }
+    }
+}
+
+impl DifferingObject {
+    fn new(
+        name: ObjectName,
+        sent: Vec<TextField>,
+        running: Vec<TextField>,
+        unknown: &Placeholders,
+    ) -> Self {
+        let (unchanged, differing): (Vec<_>, Vec<_>) =
+            running.into_iter().partition(|it| sent.contains(it));
+        let running =
+            differing.into_iter().map(|it| RunningField::new(it, &sent, unknown)).collect();
+        Self { name, unchanged: unchanged.into_iter().map(|it| it.place).collect(), sent, running }
+    }
+
+    fn of_service(service: &RunningService, spec: &ServiceSpec, unknown: &Placeholders) -> Self {
+        let name = ObjectName::Service(spec.name.clone());
+        let current = revealed_fields(&service.spec, spec);
+        let mut previous = service.previous.as_ref().map(|it| revealed_fields(it, spec));
+        previous.iter_mut().for_each(|fields| fields.retain(|it| !current.contains(it)));
+        let mut object = Self::new(name, fields::of_service(spec), current, unknown);
+
+        // Only findings about an update, and the errors of old tasks, quote the previous spec.
+        let has_errors = service.tasks.iter().flat_map(|it| &it.all).any(|it| !it.error.is_empty());
+        let may_be_quoted = has_errors
+            || service.spec.labels.get(IMAGE_LABEL).is_some_and(|running| {
+                spec.labels.get(IMAGE_LABEL).is_some_and(|it| !unknown.may_equal(it, running))
+            })
+            || object.running.iter().any(|it| it.difference == Difference::Certain);
+        for field in previous.into_iter().flatten().filter(|it| !object.sent.contains(it)) {
+            let mut previous = RunningField::new(field, &object.sent, unknown);
+            previous.is_previous = true;
+            if !may_be_quoted || previous.is_variable() {
+                previous.difference = Difference::Unseen;
+            }
+            object.running.push(previous);
+        }
+        object
+    }
+
+    fn of_orphan(spec: &ServiceSpec) -> Self {
+        let name = ObjectName::Service(spec.name.clone());
+        let mut object = Self::new(name, Vec::new(), fields::of_service(spec), &Placeholders::NONE);
+        object.running.retain(|it| !it.is_variable());
+        for running in &mut object.running {
+            running.difference = Difference::Orphaned;
+        }
+        object
+    }
+}
+
+/// Returns the texts of a `running` spec. If it has the hash of a value of the `sent` one, the result has that value.
+fn revealed_fields(running: &ServiceSpec, sent: &ServiceSpec) -> Vec<TextField> {
+    let fields = fields::of_service(running);
+    if fields.iter().any(|it| it.text.contains(HASH)) {
+        return fields::of_service(&revealed(running, sent));
+    }
+    fields
+}
+
+impl RunningField {
+    fn new(field: TextField, sent: &[TextField], unknown: &Placeholders) -> Self {
+        let mut in_place = sent.iter().filter(|it| is_same_place(it, &field, unknown));
+        let fits = in_place.any(|it| {
+            let pattern = Pattern { text: &it.text, unknown };
+            // The hash of a whole variable can be that of any value.
+            let is_hashed = field.kind == FieldKind::Variable && field.text.starts_with(HASH);
+            (is_hashed && unknown.occur_in(&it.text)) || pattern.match_words(&field.text).is_some()
+        });
+
+        let (difference, explanation) = if fits {
+            (Difference::Open, Explanation::Exact)
+        } else {
+            (Difference::Certain, Explanation::None)
+        };
+        Self { field, is_previous: false, difference, explanation, values: BTreeMap::new() }
+    }
+
+    fn is_variable(&self) -> bool {
+        self.field.kind == FieldKind::Variable
+    }
+
+    fn is_explained(&self) -> bool {
+        matches!(self.explanation, Explanation::Exact)
+    }
+}
+
+impl Explanation {
+    fn add_loose_match<'a>(&mut self, secrets: impl Iterator<Item = &'a str>) {
+        let secrets = secrets.map(str::to_owned);
+        match self {
+            Self::None => *self = Self::Loose(secrets.collect()),
+            Self::Loose(known) => known.extend(secrets),
+            Self::Exact => {}
+        }
+    }
+}
