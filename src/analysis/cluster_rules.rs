@@ -83,6 +83,7 @@ pub(super) fn run(
         let reverts = super::history::reverts(prepared, diff);
         let histories = manual_changes::search(prepared, diff, &reverts, scope);
         let facts = ChangeFacts {
+            lost_image_variables: super::lost_defaults::find(prepared, diff, &reverts, sources),
             reverts,
             histories,
             mounted_files: super::mounted_files::read(diff, stack, context.request.disk),

@@ -23,6 +23,10 @@ pub(crate) trait RevisionHistory: Debug + Sync {
         services: &[UpdatedService],
     ) -> BTreeMap<String, NewerInSwarm>;
 
+    /// Whether it is certain that no revision gives the service with this `key` an `image`, unless the deploy supplies one
+    /// of these `variables`.
+    fn lacks_image(&self, key: &str, image: &str, variables: &BTreeSet<String>) -> bool;
+
     /// Adds the commits that the running `texts` can have come from.
     fn add_commits(&self, texts: &mut RunningTexts);
 }

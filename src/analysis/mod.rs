@@ -10,7 +10,7 @@
 //! - Recording what a finding assumes: `certainty`, `defaults` and `unparsed`.
 //! - Joining, dropping and silencing findings: `indentation`, `merge_by_cause`, `filters` and `suppressions`.
 //! - Matching the findings of two versions: `identify` and `match_findings`.
-//! - Asking Git about a running swarm: `history` and `manual_changes`.
+//! - Asking Git about a running swarm: `history`, `manual_changes` and `lost_defaults`.
 //! - Masking what a running swarm has: `running_values` and `vocabulary`.
 //!
 //! `settings` and `policy` read the user's configuration, `fix` applies fixes, and `verdict` decides whether a
@@ -34,6 +34,7 @@ mod indentation;
 pub(crate) mod inventory;
 pub(crate) mod judge;
 mod lasting_problems;
+mod lost_defaults;
 mod manual_changes;
 pub(crate) mod match_findings;
 pub(crate) mod merge_by_cause;

@@ -23,6 +23,7 @@ mod running;
 mod running_text;
 pub(crate) mod stack_commits;
 mod stale;
+mod supplied_image;
 mod timeline;
 pub(super) mod uncertain;
 mod versions;

@@ -1,12 +1,12 @@
 //! Answers the questions that the analysis of a deploy has about the past of a running swarm.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::stack::running_text::RunningTexts;
 
 use crate::analysis::history::{RevisionHistory, UpdatedService};
-use crate::change::history::{provenance, running_text, stale};
+use crate::change::history::{provenance, running_text, stale, supplied_image};
 use crate::deploy::DeployInputs;
 use crate::models::manual_change::ServiceHistories;
 use crate::models::revert::NewerInSwarm;
@@ -23,6 +23,10 @@ impl RevisionHistory for DeployInputs {
         services: &[UpdatedService],
     ) -> BTreeMap<String, NewerInSwarm> {
         stale::newer_in_swarm(&self.deploy, swarm, services)
+    }
+
+    fn lacks_image(&self, key: &str, image: &str, variables: &BTreeSet<String>) -> bool {
+        supplied_image::is_in_no_commit(&self.deploy, key, image, variables)
     }
 
     fn add_commits(&self, texts: &mut RunningTexts) {

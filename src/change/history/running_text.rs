@@ -22,8 +22,7 @@ pub(super) fn add_commits(deploy: &StackDeploy, texts: &mut RunningTexts) {
     };
 
     // In the job of an older commit, the swarm runs a later one.
-    let later = std::iter::once_with(|| versions.descendants()).flatten();
-    let mut candidates = versions.ancestors().chain(later.filter_map(|it| versions.later(it)));
+    let mut candidates = versions.ancestors().chain(versions.all_later());
     while texts.lacks_commit()
         && let Some(version) = candidates.next()
     {

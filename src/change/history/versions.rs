@@ -20,7 +20,7 @@ use crate::deploy::footprint::LoadedStack;
 use crate::deploy::outside_values::text_at;
 use crate::deploy::{DeployInputs, StackDeploy, full_path};
 use crate::repository::disk::history::{
-    EditedLines, LaterCommit, descendants_of_head, recent_edits,
+    EditedLines, LaterCommit, descendants_of_head, ever_had, is_shallow, recent_edits,
 };
 
 /// A stack as one commit deploys it.
@@ -168,6 +168,17 @@ impl StackVersions {
     /// Reads the version of one of the [`Self::descendants`].
     pub(super) fn later(&self, commit: &LaterCommit) -> Option<Arc<CommittedVersion>> {
         self.at(CommitLabel { id: commit.id.clone(), day: commit.day.clone() })
+    }
+
+    /// Returns the versions of all [`Self::descendants`]. Git is only asked once the first is needed.
+    pub(super) fn all_later(&self) -> impl Iterator<Item = Arc<CommittedVersion>> {
+        std::iter::once_with(|| self.descendants()).flatten().filter_map(|it| self.later(it))
+    }
+
+    /// Whether the clone has the whole history, and no version of today's inputs in it contains a `text`.
+    pub(super) fn never_had(&self, text: &str) -> bool {
+        let root = self.repository.root();
+        !is_shallow(root) && ever_had(root, &self.inputs, text) == Some(false)
     }
 
     /// Returns the version before each recent edit of the stack files that `is_wanted`, and that of `HEAD` if the files

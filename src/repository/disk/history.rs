@@ -101,12 +101,7 @@ pub(crate) fn descendants_of_head(root: &Path, files: &[PathBuf], most: usize) -
     const LOG: &str = "-c log.follow=false log --no-show-signature --ancestry-path --branches --remotes ^HEAD \
         --format=%h%x20%cs%x20%ct";
 
-    let most = format!("--max-count={most}");
-    let files: Vec<_> = files.iter().map(|it| it.to_string_lossy()).collect();
-    let args: Vec<_> =
-        LOG.split(' ').chain([&most, "--"]).chain(files.iter().map(AsRef::as_ref)).collect();
-
-    let log = answer(root, &args).unwrap_or_default();
+    let log = log_of_files(root, LOG, &format!("--max-count={most}"), files).unwrap_or_default();
     let commits = log.lines().filter_map(|line| {
         let mut words = line.split(' ').map(str::to_owned);
         let (id, day) = words.next().zip(words.next())?;
@@ -131,12 +126,8 @@ pub(crate) fn recent_edits(root: &Path, files: &[PathBuf]) -> Vec<EditedLines> {
     const LOG: &str = "-c log.diffMerges=separate -c log.follow=false log --first-parent -m --sparse --patch --unified=0 \
         --no-renames --no-color --no-ext-diff --no-textconv --no-show-signature --format=%x00%cs%x20%p";
 
-    let most = format!("--max-count={MAX_LOOK_BACK}");
-    let files: Vec<_> = files.iter().map(|it| it.to_string_lossy()).collect();
-    let args: Vec<_> =
-        LOG.split(' ').chain([&most, "--"]).chain(files.iter().map(AsRef::as_ref)).collect();
-
-    let log = answer(root, &args).unwrap_or_default();
+    let log =
+        log_of_files(root, LOG, &format!("--max-count={MAX_LOOK_BACK}"), files).unwrap_or_default();
     let edits = log.split('\0').filter_map(|entry| {
         let (header, patch) = entry.split_once('\n')?;
         let mut words = header.split_whitespace().map(str::to_owned);
@@ -147,6 +138,20 @@ pub(crate) fn recent_edits(root: &Path, files: &[PathBuf]) -> Vec<EditedLines> {
         Some(EditedLines { parent, day, removed: lines('-'), added: lines('+') })
     });
     edits.collect()
+}
+
+/// Whether any commit up to `HEAD` has a `text` in one of the `files`. Returns `None` if Git fails.
+pub(crate) fn ever_had(root: &Path, files: &[PathBuf], text: &str) -> Option<bool> {
+    const LOG: &str =
+        "-c log.follow=false log --no-show-signature --no-textconv --full-history -1 --format=%h";
+    Some(!log_of_files(root, LOG, &format!("-S{text}"), files)?.is_empty())
+}
+
+/// Runs a Git `command`, whose words are separated by spaces, with one more `option` and for some `files`.
+fn log_of_files(root: &Path, command: &str, option: &str, files: &[PathBuf]) -> Option<String> {
+    let files: Vec<_> = files.iter().map(|it| it.to_string_lossy()).collect();
+    let words = command.split(' ').chain([option, "--"]).chain(files.iter().map(AsRef::as_ref));
+    answer(root, &words.collect::<Vec<_>>())
 }
 
 /// Returns when `HEAD` was committed, as the time since 1970.

@@ -25,6 +25,8 @@ pub(crate) struct ChangeFacts {
     pub lost: Vec<LostInput>,
     /// The secret variables that the shell sets to an empty string, although they have a value in the swarm.
     pub emptied_secrets: BTreeSet<String>,
+    /// The variables that gave the running services their images, and that this deploy lacks.
+    pub lost_image_variables: Vec<LostImageVariable>,
     /// The changed files that may reach the stack in a way that is not known.
     pub unfollowed: Vec<UncheckedFile>,
     /// The paths of the changed configs that a service mounts and does not read again, by the key of that service.
@@ -60,6 +62,15 @@ pub(crate) struct ChangeFacts {
     pub reverts: Reverts,
     /// A sentence that names the compared commit, if that is not the base of the change.
     pub base_note: Option<String>,
+}
+
+/// A variable without a value, whose default replaces the image of a running service.
+#[derive(Clone, Debug)]
+pub(crate) struct LostImageVariable {
+    pub used: VariableUse,
+    /// The key of the service.
+    pub service: String,
+    pub running_image: String,
 }
 
 /// A stack under its old name. Docker cannot rename a stack, so its services keep their ports and their data.

@@ -50,18 +50,24 @@
 //! empty string, as CI does for a secret that it lacks. A variable that a workflow takes from `secrets.` counts as a secret.
 //! If the same deploy edits other words of a command, finding the value in it needs the Git history.
 //!
+//! It also reports a default such as `${TAG:-latest}` that would replace a running image, if no commit has that image.
+//! This needs a clone with the whole history.
+//!
 //! ## Source
 //!
 //! docker/cli, `cli/command/stack`: the client stops if it cannot open a file.
 
+use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Span;
 
 use crate::models::files::mention;
-use crate::models::message_format::{backticked, backticked_path, backticked_short_list};
+use crate::models::message_format::{
+    backticked, backticked_path, backticked_short_list, backticked_snippet,
+};
 use crate::models::services::services_key_span;
 use crate::models::subject::FindingSubject;
-use crate::rules::framework::change::LostInput;
+use crate::rules::framework::change::{LostImageVariable, LostInput};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::finding::{Finding, Help};
 use crate::rules::framework::rule::{
@@ -74,7 +80,11 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::References,
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
-    check: Check::Several(&[Check::Change(check), Check::Change(check_emptied_secrets)]),
+    check: Check::Several(&[
+        Check::Change(check),
+        Check::Change(check_emptied_secrets),
+        Check::Change(check_lost_releases),
+    ]),
     can_rise_to: Some(Severity::Error),
     in_change: ChangeRole::Repository,
     ..Rule::DEFAULT
@@ -160,6 +170,42 @@ fn check_emptied_secrets(_: &Diff, deployment: &StackOnCluster, context: &mut Ru
                     "remove the variable from the stack file if the service no longer needs it",
                 ),
             );
+    }
+}
+
+/// Reports each variable that the job lacks, so that its default would replace a release. Its services share a finding.
+fn check_lost_releases(_: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
+    let facts = context.change_facts();
+    let mut by_name: IndexMap<&str, Vec<&LostImageVariable>> = IndexMap::new();
+    for lost in &facts.lost_image_variables {
+        by_name.entry(&lost.used.name).or_default().push(lost);
+    }
+
+    for (name, all) in by_name {
+        let first = all[0];
+        let state = if first.used.is_set { "empty" } else { "not set" };
+        let variable = backticked(name);
+        let services: IndexSet<&str> = all.iter().map(|it| it.service.as_str()).collect();
+        let message = format!(
+            "{variable} is {state}, so its default will replace the running image of {}",
+            backticked_short_list(services)
+        );
+
+        let mut help = Help::from(format!(
+            "set {variable} to the version that you want to deploy, even if that is the default"
+        ));
+        if !first.used.is_set {
+            help = help.or("list it under `given` in the settings if only the deploy sets it");
+        }
+        context
+            .draft()
+            .with_subject(FindingSubject::named(name))
+            .report_known_part(first.used.span, message)
+            .note(format!(
+                "No commit has the image {}, so the last deploy had a value.",
+                backticked_snippet(&first.running_image)
+            ))
+            .help(help);
     }
 }
 

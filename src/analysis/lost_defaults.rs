@@ -1,0 +1,86 @@
+//! Finds the running images that a default replaces only because the job lacks a variable, as `latest` does in
+//! `app:${TAG:-latest}`.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::plan::diff::{Change, Diff, Outcome};
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::VariableUse;
+use swarm_plan_core::swarm::convert::IMAGE_LABEL;
+use swarm_plan_core::value::interpolation;
+
+use crate::analysis::PreparedDeploy;
+use crate::analysis::emptied_secrets::emptied_variables;
+use crate::models::manual_change::{IMAGE_PATH, is_same_image};
+use crate::models::revert::Reverts;
+use crate::rules::framework::change::LostImageVariable;
+
+/// Returns the variables that gave a running service its image, and that this deploy lacks.
+pub(super) fn find(
+    prepared: &PreparedDeploy,
+    diff: &Diff,
+    reverts: &Reverts,
+    sources: &Sources,
+) -> Vec<LostImageVariable> {
+    let Some(history) = prepared.context.history.filter(|_| diff.running.is_real_swarm()) else {
+        return Vec::new();
+    };
+    let with_defaults = image_variables_without_value(prepared);
+
+    let mut lost = Vec::new();
+    for change in diff.changes().filter(|_| !with_defaults.is_empty()) {
+        // The clone of an older commit can lack the one that has raised the default.
+        let Some(key) = change.key.as_ref().filter(|it| !reverts.is_stale(it)) else { continue };
+        let Some(running) = replaced_release(change, diff) else { continue };
+
+        let mut uses: Vec<_> = with_defaults.iter().filter(|it| it.path[1] == *key).collect();
+        // In `${REGISTRY:-docker.io}/app:${TAG:-latest}`, the running image may well have one of the defaults.
+        let is_running =
+            |used: &VariableUse| default_of(used, sources).is_some_and(|it| running.contains(&it));
+        if !uses.iter().all(|it| is_running(it)) {
+            uses.retain(|it| !is_running(it));
+        }
+
+        let names: BTreeSet<String> = uses.iter().map(|it| it.name.clone()).collect();
+        if !names.is_empty() && history.lacks_image(key, running, &names) {
+            lost.extend(uses.into_iter().map(|it| LostImageVariable {
+                used: VariableUse::clone(it),
+                service: key.clone(),
+                running_image: running.to_owned(),
+            }));
+        }
+    }
+    lost
+}
+
+/// Returns the uses of variables in images that take their defaults, unless the deploy may still set them.
+fn image_variables_without_value<'a>(prepared: &'a PreparedDeploy) -> Vec<&'a VariableUse> {
+    let PreparedDeploy { stack, context, .. } = prepared;
+    let emptied = emptied_variables(stack, context);
+    let is_in_image = |used: &VariableUse| matches!(&used.path[..], [section, _, key] if section == "services" && key == "image");
+    let has_no_value = |used: &VariableUse| {
+        let is_unset = !used.is_set && !context.request.environment.given().holds(&used.name);
+        is_unset || emptied.contains(&used.name)
+    };
+    stack
+        .variables
+        .iter()
+        .filter(|it| it.has_default && is_in_image(it) && has_no_value(it))
+        .collect()
+}
+
+/// Returns the image that the last deploy gave a service, if it still runs, and this `change` replaces it with another.
+fn replaced_release<'a>(change: &Change, diff: &'a Diff) -> Option<&'a str> {
+    change.fields.iter().find(|it| it.path == IMAGE_PATH && it.outcome != Outcome::Unknown)?;
+    let running = &diff.running.services.get(&change.name)?.spec;
+    let deployed = running.labels.get(IMAGE_LABEL)?;
+    let new = diff.specs.services.get(change.key.as_ref()?)?.labels.get(IMAGE_LABEL)?;
+
+    let was_set_by_hand = !is_same_image(deployed, &running.task_template.container_spec.image);
+    (deployed != new && !was_set_by_hand).then_some(deployed)
+}
+
+fn default_of(used: &VariableUse, sources: &Sources) -> Option<String> {
+    let expression = sources.get(used.span.source).text.get(used.span.range())?;
+    interpolation::substitute(expression, &|_| None).result.ok()
+}
