@@ -157,6 +157,13 @@ pub(crate) fn has_failed_update(service: &RunningService) -> bool {
         || service.versions().current() == VersionState::Failed
 }
 
+/// Whether a `new` spec keeps none of the settings that the last update of a service has changed.
+pub(crate) fn replaces_last_update(service: &RunningService, new: &ServiceSpec) -> bool {
+    previous_in_use(service).is_some_and(|previous| {
+        changed_paths(previous, &service.spec).is_subset(&changed_paths(&service.spec, new))
+    })
+}
+
 /// Returns the spec that a service had before its last update, if it was in use. After a rollback, the previous spec is
 /// the version that was given up.
 pub(crate) fn previous_in_use(service: &RunningService) -> Option<&ServiceSpec> {

@@ -71,6 +71,7 @@
 //! ## Details
 //!
 //! A service with only one task isn't reported if Swarm would simply restart that task until the database is back.
+//! Neither is one whose last update has failed, if the deploy undoes that update.
 //!
 //! With `--live`, the rule also reports a release while the database is stopped or still starting, even if it belongs
 //! to another stack. Run the same deployment again once the database is running.
@@ -88,6 +89,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::message_format::{backticked, backticked_sorted_list};
+use crate::models::revert::{Reverts, has_failed_update, replaces_last_update};
 use crate::models::services::{
     backticked_name, command_line, has_known_healthcheck, may_be_job, rolls_back,
     start_first_setting, update_config_of,
@@ -146,14 +148,15 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         return;
     }
 
+    let facts = context.change_facts();
     let dependencies = Dependencies::of(stack, context.calls());
     // While one member of a cluster is down, the others answer. `cluster-restarts-together` checks that.
     for (database, outage) in databases.into_iter().filter(|(it, _)| !dependencies.is_member(it)) {
         let is_down_now = diff.running.services.get(database).is_some_and(RunningService::is_down);
         // A caller is harmed if it passes three tests. First, it needs this database. The stack's files show that, and
         // for a database that is down now, so can a connection to another stack. Second, it has something to lose: if
-        // the database is down now, a caller that is down too, or that retries a failed version, has not. Third, its
-        // failed start has a lasting impact.
+        // the database is down now, a caller that is down too, or that retries a failed version, has not. Nor has
+        // one that the deploy repairs. Third, its failed start has a lasting impact.
         let mut harmed = other_restarts
             .iter()
             .filter(|caller| {
@@ -162,6 +165,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
                     || is_down_now && callees_in_other_stacks(name, diff).any(|it| it == database)
             })
             .filter(|caller| !is_down_now || replaces_working_version(caller, diff))
+            .filter(|caller| !is_repaired(caller, database, diff, &facts.reverts))
             .filter_map(|it| Some((it.service, lasting_impact(it, outage, stack)?)));
         let Some((caller, impact)) = harmed.next() else { continue };
 
@@ -224,6 +228,22 @@ fn replaces_working_version(client: &RestartedService, diff: &Diff) -> bool {
     let is_down =
         diff.running.services.get(&client.change.name).is_some_and(RunningService::is_down);
     !is_down && client.change.retry().is_none()
+}
+
+/// Whether the last update of a caller has failed, and the deploy undoes it. The caller has already lost what a safe
+/// order would protect.
+fn is_repaired(caller: &RestartedService, database: &str, diff: &Diff, reverts: &Reverts) -> bool {
+    let key = &caller.service.name.value;
+    let running = diff.running.services.get(&caller.change.name).filter(|it| has_failed_update(it));
+    let Some((running, new)) = running.zip(diff.specs.services.get(key)) else { return false };
+    if reverts.of(key).is_some_and(|it| it.is_whole) {
+        return true;
+    }
+
+    // If each commit gives the caller a new tag, so does the revert. Only the database then shows that it is one.
+    let reverts_database =
+        Namespace(diff.name).key_of(database).is_some_and(|it| reverts.of(it).is_some());
+    reverts_database && replaces_last_update(running, new)
 }
 
 /// Returns the harm that remains if a restarted service exits because its database is down. The text completes the
