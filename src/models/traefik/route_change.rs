@@ -3,11 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::hidden::Redactions;
+use swarm_plan_core::image::has_role;
+use swarm_plan_core::image::program::Role;
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
 use swarm_plan_core::secret;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::derived::DerivedCache;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::calls::ServiceId;
 use crate::models::calls::route::RouteFault;
@@ -124,6 +127,9 @@ pub(crate) fn of_deploy(
         if name == diff.name { prunes } else { others.is_some_and(|it| it.pruned.contains(name)) }
     };
     let mut changes = between(&old, new, &is_pruned);
+    if starts_first_proxy(diff, stack) {
+        changes.retain(|change| !change.is_loss());
+    }
     if others.is_some() {
         changes.retain(|change| change.cause.as_ref().is_none_or(|cause| cause.stack == diff.name));
     }
@@ -133,6 +139,19 @@ pub(crate) fn of_deploy(
     let is_service_accepted = |key: &str| is_accepted(key, diff, stack);
     changes.retain(|it| diff.succeeds() || it.key_in(diff.name).is_some_and(is_service_accepted));
     changes
+}
+
+/// Whether a deploy creates the first Traefik of a real swarm. No route has been served so far, so none can lose anything.
+fn starts_first_proxy(diff: &Diff, stack: &Stack) -> bool {
+    let runs = |key: &str| diff.running.services.contains_key(&Namespace(diff.name).qualify(key));
+    let mut own = stack.services.iter().filter(|it| is_traefik(it)).peekable();
+    let mut images =
+        diff.running.services.values().map(|it| &it.spec.task_template.container_spec.image);
+
+    diff.running.is_real_swarm()
+        && own.peek().is_some()
+        && own.all(|it| !runs(&it.name.value))
+        && images.all(|it| !has_role(it, Role::Traefik))
 }
 
 /// Whether a deploy adds or removes a service, edits its labels or its mode, or includes Traefik itself.
