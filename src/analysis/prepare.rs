@@ -35,6 +35,7 @@ use crate::deploy_tools::command::SwarmSelection;
 use crate::deploy_tools::compose::mounted_file;
 use crate::deploy_tools::{DeployFlags, DeployMethod};
 use crate::models::calls::{self, ServiceCalls};
+use crate::models::traefik::polling::RunningProxies;
 use crate::rules;
 
 /// The argument of [`prepare`]: the borrowed inputs of a deploy, and the options for one analysis of it.
@@ -66,6 +67,8 @@ pub(crate) struct DeployContext<'a> {
     pub command_location: Option<(&'a str, usize)>,
     /// The swarm that suggested commands reach. `None` is the default swarm.
     pub swarm: Option<&'a Arc<SwarmSelection>>,
+    /// The Traefik services of the swarm, if that was read from a manager.
+    pub running_proxies: Option<&'a RunningProxies>,
     /// Where the variables are set, if the deploy can have env files.
     pub variable_origins: Option<&'a dyn VariableOrigins>,
     pub flags: DeployFlags,
@@ -435,6 +438,7 @@ impl<'a> DeployContext<'a> {
             command_location: None,
             inventory_path: None,
             swarm: None,
+            running_proxies: None,
             variable_origins: None,
             flags: DeployFlags::DOCKER,
             contents: ContentLoading::IfCompared,

@@ -11,6 +11,7 @@ use crate::cli::error::Error;
 use crate::cli::swarm_args::{EngineArgs, LiveArgs};
 use crate::cli::terminal;
 use crate::deploy::{LiveSwarm, ParsedNodes};
+use crate::models::traefik::polling::RunningProxies;
 use crate::remote::engine;
 
 /// The running swarm, if `--live` asks for it.
@@ -31,7 +32,7 @@ pub(super) fn asked_for(
         let snapshot = snapshot(engine, global)?;
         let swarm =
             LiveSwarm::as_inventory(parse(&snapshot)?, &snapshot.source, engine.selection());
-        return Ok(Some(Arc::new(swarm)));
+        return Ok(Some(Arc::new(swarm.with_proxies(RunningProxies::of_snapshot(&snapshot)))));
     }
 
     if engine.host.is_some() || engine.context.is_some() {

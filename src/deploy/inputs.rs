@@ -142,6 +142,7 @@ impl DeployInputs {
                 _ => None,
             },
             swarm: deploy.swarm_selection(),
+            running_proxies: deploy.swarm.live.as_ref().map(|it| &it.proxies),
             variable_origins: Some(self),
             flags: deploy.flags(),
             // Read the content of configs and secrets only if it is compared with something.

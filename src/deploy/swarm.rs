@@ -11,6 +11,7 @@ use swarm_plan_core::value::inventory_facts::InventoryFacts;
 
 use crate::deploy::parse_cache::ParseCache;
 use crate::deploy_tools::command::SwarmSelection;
+use crate::models::traefik::polling::RunningProxies;
 
 /// A parsed inventory, snapshot or live swarm.
 #[derive(Debug)]
@@ -77,6 +78,8 @@ pub(crate) struct LiveSwarm {
     /// All that the Engine has reported, unless the text has it.
     reported: Option<ParsedNodes>,
     parsed: ParseCache,
+    /// How often its Traefik services read the tasks.
+    pub proxies: RunningProxies,
 }
 
 impl LiveSwarm {
@@ -92,6 +95,7 @@ impl LiveSwarm {
             text: export::inventory(&reported.cluster, source),
             reported: Some(reported),
             parsed: ParseCache::default(),
+            proxies: RunningProxies::default(),
         }
     }
 
@@ -105,7 +109,13 @@ impl LiveSwarm {
             text,
             reported: None,
             parsed: ParseCache::default(),
+            proxies: RunningProxies::default(),
         }
+    }
+
+    /// Adds what was read of its Traefik services.
+    pub(crate) fn with_proxies(self, proxies: RunningProxies) -> Self {
+        Self { proxies, ..self }
     }
 
     /// The swarm as a cluster. Adds its text to the sources.

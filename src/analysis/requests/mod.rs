@@ -8,6 +8,7 @@ mod remedy;
 pub(crate) use outage::Outage;
 pub(crate) use remedy::{OutageEdit, OutageRemedy, can_overlap, stops_all_tasks};
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::image::{image_repository_name, is_official};
@@ -21,7 +22,8 @@ use swarm_plan_core::swarm::spec::{PortConfig, ServiceSpec};
 use crate::analysis::PreparedDeploy;
 use crate::models::calls::{DnsAnswer, ServiceId};
 use crate::models::traefik::fault::FaultEffect;
-use crate::models::traefik::{self, ProxyView, TraefikLabels, TraefikProxy};
+use crate::models::traefik::polling::{Polling, RunningProxies};
+use crate::models::traefik::{self, ProxyView, TraefikLabels};
 use crate::rules;
 
 /// Traefik's default time between two readings of the tasks, in milliseconds.
@@ -39,6 +41,8 @@ pub(crate) enum RequestPath {
     /// that lag.
     Traefik {
         refresh: u64,
+        /// Whether the proxy is not known, so that `refresh` is only its default.
+        is_default: bool,
         edit: OutageEdit,
     },
     /// The proxy with this name holds the addresses that the tasks had when it started.
@@ -68,13 +72,15 @@ impl InboundRoutes {
         let mut holders = address_holders(prepared, sources);
         let unreachable = unreachable_for_traefik(stack);
 
+        let running_proxies = running_proxies(prepared);
+
         let mut entrances = BTreeMap::new();
         for service in &stack.services {
             let Some(spec) = prepared.specs.services.get(&service.name.value) else { continue };
             let way = match holders.remove(&spec.name) {
                 Some(proxy) => RequestPath::ResolvedOnce(proxy),
                 None if unreachable.contains(service.name.value.as_str()) => through_ports(spec),
-                None => through_routing_table(service, spec, stack)
+                None => through_routing_table(service, spec, stack, running_proxies.serving(spec))
                     .unwrap_or_else(|| through_ports(spec)),
             };
             let has_health_check = is_checked(service, stack);
@@ -91,8 +97,12 @@ impl InboundRoutes {
     /// Returns the entrance of a service. If its stack is not known, Traefik is assumed to have its defaults.
     pub(crate) fn of(&self, spec: &ServiceSpec) -> Entrance {
         self.0.get(&spec.name).cloned().unwrap_or_else(|| Entrance {
-            way: through_traefik(&TraefikLabels::of_spec(&spec.labels), spec, None)
-                .unwrap_or_else(|| through_ports(spec)),
+            way: through_traefik(
+                &TraefikLabels::of_spec(&spec.labels),
+                spec,
+                Polling::of(None, None),
+            )
+            .unwrap_or_else(|| through_ports(spec)),
             has_health_check: has_health_check(spec).then_some(true),
         })
     }
@@ -104,6 +114,16 @@ impl Entrance {
         let RequestPath::Traefik { refresh, .. } = self.way else { return None };
         refresh.checked_sub(WITHDRAWAL).filter(|it| *it > 0)
     }
+}
+
+/// Returns the Traefik services of a real swarm. A snapshot has only what their commands say.
+fn running_proxies<'a>(prepared: &'a PreparedDeploy) -> Cow<'a, RunningProxies> {
+    let context = &prepared.context;
+    if let Some(proxies) = context.running_proxies {
+        return Cow::Borrowed(proxies);
+    }
+    let snapshot = context.running().filter(|it| it.is_real_swarm());
+    Cow::Owned(snapshot.map(|it| RunningProxies::of_swarm(it, &|_| None)).unwrap_or_default())
 }
 
 /// Returns, by the full name of a service, the proxy that resolves the addresses of its tasks only when it starts.
@@ -127,11 +147,13 @@ fn unreachable_for_traefik(stack: &Stack) -> BTreeSet<&str> {
     dropped.map(|it| it.service.as_str()).chain(rules::cut_off_from_traefik(stack)).collect()
 }
 
-/// Returns the way through Traefik, if the stack's routing table has the service.
+/// Returns the way through Traefik, if the stack's routing table has the service. `running` is the proxy that
+/// serves it in a real swarm.
 fn through_routing_table(
     service: &Named<Service>,
     spec: &ServiceSpec,
     stack: &Stack,
+    running: Option<&Polling>,
 ) -> Option<RequestPath> {
     let view = traefik::traefik_routing_table(stack).view_of(&service.name)?;
     if traefik::is_traefik(service) {
@@ -139,7 +161,13 @@ fn through_routing_table(
     }
 
     let labels = &view.entry(&service.name)?.labels;
-    through_traefik(labels, spec, Some((view, stack.context.stack_name.as_str())))
+    // The deploy updates a proxy of its own stack, so the files say how that will poll.
+    let is_own_proxy = view.visible_proxy.as_ref().is_some_and(|it| it.stack.is_none());
+    let polling = running
+        .filter(|_| !is_own_proxy)
+        .cloned()
+        .unwrap_or_else(|| Polling::of(view.proxy(), proxy_name(view, &stack.context.stack_name)));
+    through_traefik(labels, spec, polling)
 }
 
 fn is_checked(service: &Named<Service>, stack: &Stack) -> Option<bool> {
@@ -174,14 +202,14 @@ fn through_ports(spec: &ServiceSpec) -> RequestPath {
 }
 
 /// Returns how requests reach a service through Traefik, if its labels route any, with the edit that makes Traefik
-/// follow an update sooner. `reader` is the routing table that has the service, and the name of its stack.
+/// follow an update sooner.
 ///
 /// Traefik polls Swarm for the addresses of tasks, and sends requests to a stopped task until the next poll. The edit
 /// either shortens that interval, or routes through the service's virtual IP, which Swarm keeps up to date.
 fn through_traefik(
     labels: &TraefikLabels,
     spec: &ServiceSpec,
-    reader: Option<(&ProxyView, &str)>,
+    polling: Polling,
 ) -> Option<RequestPath> {
     let has_backend = || labels.leads_to_tasks() || labels.balancers().next().is_some();
     if labels.is_off() || !has_backend() {
@@ -192,15 +220,12 @@ fn through_traefik(
         return Some(RequestPath::VirtualAddress);
     }
 
-    let proxy = reader.and_then(|(view, _)| view.proxy());
-    let name = reader.and_then(|(view, stack_name)| proxy_name(view, stack_name));
-
     // With `endpoint_mode: dnsrr` there is no virtual IP, and sticky sessions must reach one particular task.
     let needs_task_addresses = spec.endpoint_spec.iter().any(|it| it.mode == "dnsrr")
         || labels.balancers().any(|it| it.node.has("loadbalancer.sticky"));
     // Suggest a shorter interval if we know which Traefik to edit, or if the virtual IP is not an option.
-    let edit = if name.is_some() || needs_task_addresses {
-        OutageEdit::Refresh { proxy: name, option: fast_refresh_option(proxy) }
+    let edit = if polling.proxy.is_some() || needs_task_addresses {
+        OutageEdit::Refresh { proxy: polling.proxy, option: polling.fast_option }
     } else {
         // Traefik drops a service with labels of both providers, and its older releases know only `docker`.
         let provider = if labels.tree.has("swarm") { "swarm" } else { "docker" };
@@ -208,8 +233,8 @@ fn through_traefik(
     };
 
     Some(RequestPath::Traefik {
-        // The interval is in milliseconds. If it is unknown, Traefik's default applies.
-        refresh: proxy.and_then(TraefikProxy::refresh).unwrap_or(REFRESH),
+        refresh: polling.refresh.unwrap_or(REFRESH),
+        is_default: polling.refresh.is_none(),
         edit,
     })
 }
@@ -219,14 +244,4 @@ fn proxy_name(view: &ProxyView, stack_name: &str) -> Option<String> {
     let seen = view.visible_proxy.as_ref()?;
     let stack = seen.stack.as_deref().unwrap_or(stack_name).to_owned();
     Some(ServiceId { stack, service: seen.proxy.service.name.value.clone() }.full_name())
-}
-
-/// Returns the option that makes Traefik poll the swarm every second, in the form that `proxy` uses.
-fn fast_refresh_option(proxy: Option<&TraefikProxy>) -> String {
-    let path = match proxy.and_then(|it| it.version.major()) {
-        Some(2) => "providers.docker.swarmModeRefreshSeconds",
-        _ => "providers.swarm.refreshSeconds",
-    };
-    let form = proxy.map(|it| it.form).unwrap_or_default();
-    form.option(path, "1")
 }

@@ -18,6 +18,7 @@ use crate::cli::{check, choose, live};
 use crate::deploy::lookups;
 use crate::deploy::report::{Baseline, StacksToCheck};
 use crate::deploy::{self, LiveSwarm, StackDeploy, Workspace, neighbors};
+use crate::models::traefik::polling::RunningProxies;
 use crate::output::PlanFormat;
 use crate::repository::discovery::root_of;
 use crate::repository::disk::Disk;
@@ -262,13 +263,15 @@ fn read_swarm_as_old_side(
 
     // Sort the lists, so that the report does not depend on the order in which the Engine has sent them.
     snapshot.sort();
+    let proxies = RunningProxies::of_snapshot(&snapshot);
     let state = if args.stack.show_secrets {
         RealSwarm::as_it_is(&snapshot, snapshot.source.clone())
     } else {
         RealSwarm::hiding(&mut snapshot)
     };
 
-    let swarm = Arc::new(LiveSwarm::as_snapshot(&snapshot, args.live.engine.selection()));
+    let swarm = LiveSwarm::as_snapshot(&snapshot, args.live.engine.selection());
+    let swarm = Arc::new(swarm.with_proxies(proxies));
     for deploy in deploys {
         deploy.swarm.live = Some(Arc::clone(&swarm));
     }

@@ -32,6 +32,7 @@ pub(crate) mod links;
 pub(crate) mod matchers;
 mod merge;
 mod placeholder;
+pub(crate) mod polling;
 mod proxy;
 mod resolve;
 pub(crate) mod route;

@@ -4,10 +4,11 @@ use std::collections::BTreeMap;
 use std::io;
 use std::path::{Path, PathBuf};
 
+use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::image::has_role;
 use swarm_plan_core::image::program::Role;
 use swarm_plan_core::plan::diff::{Diff, revealed};
-use swarm_plan_core::source::{Files, Named, ValueLocation};
+use swarm_plan_core::source::{Files, Named, NoFiles, ValueLocation};
 use swarm_plan_core::stack::model::{FileObject, FileReference, Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::ServiceSpec;
@@ -53,10 +54,33 @@ pub(super) fn proxies(
         }
 
         let mut files = RunningFiles { stack: stack.clone(), configs: BTreeMap::new(), disk };
-        files.mount_configs(&mut service.value, &running.spec, diff, configs);
+        files.mount_configs(&mut service.value, &running.spec, diff.running, configs);
         proxies.push(TraefikProxy::read(&service, &files.stack, &stack.context.builds, &files));
     }
     proxies
+}
+
+/// Reads a Traefik from its running `spec` alone, as for one that another repository deploys. Returns `None` if it has
+/// its options in a file on the nodes.
+pub(super) fn proxy_of_spec(
+    spec: &ServiceSpec,
+    swarm: &DeployedState,
+    configs: ConfigReader,
+) -> Option<TraefikProxy> {
+    let is_options_file = |target: &str| {
+        let name = target.rsplit('/').next().unwrap_or_default();
+        ["traefik.yml", "traefik.yaml", "traefik.toml"].contains(&name)
+    };
+    let container = &spec.task_template.container_spec;
+    if container.mounts.iter().any(|it| is_options_file(&it.target)) {
+        return None;
+    }
+
+    let mut service = Named { name: unplaced(&spec.name), value: service_of(spec) };
+    let mut files =
+        RunningFiles { stack: Stack::default(), configs: BTreeMap::new(), disk: &NoFiles };
+    files.mount_configs(&mut service.value, spec, swarm, configs);
+    Some(TraefikProxy::read(&service, &files.stack, &files.stack.context.builds, &files))
 }
 
 /// Returns the `current` version of a proxy, with the settings of the `old` one that decide its options.
@@ -85,7 +109,7 @@ impl RunningFiles<'_> {
         &mut self,
         service: &mut Service,
         running: &ServiceSpec,
-        diff: &Diff,
+        swarm: &DeployedState,
         read: ConfigReader,
     ) {
         let container = &running.task_template.container_spec;
@@ -107,7 +131,7 @@ impl RunningFiles<'_> {
             service.volumes.retain(|it| text(it.target.as_ref()) != target);
 
             let file = format!("{DIRECTORY}{target}");
-            let templating = diff.running.configs.get(name).and_then(|it| it.templating.as_ref());
+            let templating = swarm.configs.get(name).and_then(|it| it.templating.as_ref());
             let declaration = FileObject {
                 file: Some(unplaced(&file)),
                 template_driver: templating.map(|it| unplaced(&it.name)),

@@ -18,8 +18,8 @@ use crate::output::text::join_abbreviated;
 pub(crate) enum Downtime {
     /// Without a health check, a new task gets requests before it listens.
     Unready,
-    /// Traefik sends requests to stopped tasks until its next `refresh`.
-    StaleRoutes { refresh: u64, length: Option<u64> },
+    /// Traefik sends requests to stopped tasks until its next `refresh`. With `is_default`, the real interval is not known.
+    StaleRoutes { refresh: u64, is_default: bool, length: Option<u64> },
     /// Traefik uses the new port of the service for its old tasks too.
     RoutedPortChanges,
     /// Old tasks call a port or a name that goes away.
@@ -56,8 +56,8 @@ impl Downtime {
             RequestPath::None => return None,
             RequestPath::HostPort if spec.starts_first() => Self::PortMoves,
             RequestPath::HostPort => Self::OnEachNode(None),
-            RequestPath::Traefik { refresh, .. } if entrance.lag().is_some() => {
-                Self::StaleRoutes { refresh: *refresh, length: None }
+            RequestPath::Traefik { refresh, is_default, .. } if entrance.lag().is_some() => {
+                Self::StaleRoutes { refresh: *refresh, is_default: *is_default, length: None }
             }
             _ if entrance.has_health_check == Some(false) => Self::Unready,
             _ => return None,
@@ -156,8 +156,8 @@ impl InboundRoutes {
                 Downtime::Unready
             }
             RequestPath::Traefik { .. } if is_down => Downtime::UntilRefresh(all),
-            RequestPath::Traefik { refresh, .. } => {
-                Downtime::StaleRoutes { refresh, length: Some(some) }
+            RequestPath::Traefik { refresh, is_default, .. } => {
+                Downtime::StaleRoutes { refresh, is_default, length: Some(some) }
             }
             _ if is_down => Downtime::Whole(Some(all)),
             _ => Downtime::Partial(some),

@@ -436,8 +436,12 @@ fn effect_of_downtime(downtime: &Downtime) -> Effect {
             length.map_or("a while".to_owned(), format_duration)
         )),
         Downtime::PortMoves => some_fail.because("a port in host mode moves to another node"),
-        Downtime::StaleRoutes { refresh, .. } => {
-            some_fail.because(&format!("Traefik refreshes only every {}", format_duration(refresh)))
+        Downtime::StaleRoutes { refresh, is_default, .. } => {
+            let condition = if is_default { " by default" } else { "" };
+            some_fail.because(&format!(
+                "Traefik refreshes only every {}{condition}",
+                format_duration(refresh)
+            ))
         }
         Downtime::RoutedPortChanges => {
             some_fail.because("Traefik uses the new port for the old tasks too")
