@@ -6,6 +6,7 @@ use std::io;
 use serde::Serialize;
 use swarm_plan_core::cluster::running::VersionState;
 use swarm_plan_core::plural::format_count;
+use swarm_plan_core::plural::join_abbreviated;
 
 use swarm_plan_core::watch::{PreviousSpecState, Progress, ProgressDetails, State};
 
@@ -135,6 +136,7 @@ impl WatchEvidence {
             page.line(0, "To undo it:")?;
         }
         commands.iter().try_for_each(|it| page.command(2, it))?;
+        self.write_changed_callers(page)?;
         if !commands.is_empty() {
             page.line(
                 0,
@@ -142,6 +144,36 @@ impl WatchEvidence {
             )?;
         }
         reasons.iter().try_for_each(|it| page.line(0, it))
+    }
+
+    /// Names the callers that keep their new version after the undo, with the commands that take them back too.
+    fn write_changed_callers(&self, page: &mut TerminalPage) -> io::Result<()> {
+        let (tied, others): (Vec<_>, Vec<_>) =
+            self.changed_callers().into_iter().partition(|it| it.undo.is_some());
+
+        for caller in tied {
+            let start =
+                format!("This deploy also changed {}, which calls {}.", caller.name, caller.callee);
+            match caller.undo {
+                Some(Undo::Run { command, effect }) => {
+                    page.line(0, &format!("{start} If the two changes belong together, as with a password, undo both:"))?;
+                    page.command(2, &format!("{command}  # {effect}"))?;
+                }
+                Some(Undo::Withheld(reason)) => page.line(0, &format!("{start} {reason}"))?,
+                None => {}
+            }
+        }
+
+        if others.is_empty() {
+            return Ok(());
+        }
+        let names: Vec<_> = others.iter().map(|it| it.name).collect();
+        let (callers, keep) =
+            if names.len() == 1 { ("caller", "keeps") } else { ("callers", "keep") };
+        page.line(0, &format!(
+            "This deploy also changed the {callers} {}, which {keep} the new version after the undo.",
+            join_abbreviated(&names)
+        ))
     }
 }
 

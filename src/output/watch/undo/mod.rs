@@ -1,9 +1,10 @@
 //! The way back after a failed deploy. An undo repairs its service, or is not printed.
 //!
-//! This file chooses the commands. `data` finds the data that an undo would put at risk, and `callees` the outages of
-//! other services that can make a good release crash.
+//! This file chooses the commands. `data` finds the data that an undo would put at risk, `callees` the outages of
+//! other services that can make a good release crash, and `callers` the services that may have to go back too.
 
 mod callees;
+mod callers;
 mod data;
 
 use swarm_plan_core::cluster::Cluster;
