@@ -20,6 +20,12 @@ pub(crate) fn differences(diff: &Diff) -> DriftedKeys {
     diff.changes().filter_map(different).collect()
 }
 
+/// Whether a deploy certainly creates or edits a network, secret or config.
+pub(crate) fn changes_objects(diff: &Diff) -> bool {
+    let mut objects = diff.changes().filter(|it| it.object != Object::Service);
+    objects.any(|it| it.outcome > Outcome::Ignored && it.outcome != Outcome::Unknown)
+}
+
 /// Returns the fields in which a service or the content of a config certainly differs.
 pub(crate) fn certain_fields(change: &Change) -> impl Iterator<Item = &Field> {
     change.fields.iter().filter(|field| match change.object {

@@ -29,6 +29,8 @@ pub(crate) struct RunOptions {
     pub requested_flags: DeployFlags,
     /// Whether unknown inputs count as absent.
     pub strict: bool,
+    /// Whether an unset variable is unknown even in strict mode, because the question is about a deploy that ran elsewhere.
+    pub is_deployed_elsewhere: bool,
     /// The day of the deploy, if it is in the past.
     pub day: Option<Day>,
     /// Whether it is for a running swarm, even if the deploy does not carry a copy of that.

@@ -209,5 +209,6 @@ impl StackDeploy {
             && self.swarm.nodes == other.swarm.nodes
             && self.source.origin == other.source.origin
             && self.options.strict == other.options.strict
+            && self.options.is_deployed_elsewhere == other.options.is_deployed_elsewhere
     }
 }

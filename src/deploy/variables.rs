@@ -88,6 +88,7 @@ fn unknown_inputs(deploy: &StackDeploy) -> UnknownDeployInputs {
     } else {
         deploy.source.unknown.clone()
     };
+    unknown.variables |= deploy.options.is_deployed_elsewhere;
     // In both modes, rules need to know whether the stack's name was stated or derived from a path.
     let is_name_guessed = deploy.source.unknown.name;
     unknown.is_named = deploy.source.name.is_some() && !is_name_guessed;

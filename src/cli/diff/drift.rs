@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::cluster::snapshot::Snapshot;
-use swarm_plan_core::plan::diff::Outcome;
+use swarm_plan_core::plan::diff::{Diff, Outcome};
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::value::shared_paths::SharedPaths;
@@ -26,6 +26,17 @@ use crate::output::{
     UndeclaredObjects, join_abbreviated,
 };
 use crate::rules;
+
+/// How much the report on a whole swarm says.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Detail {
+    /// The default in a terminal: only what certainly differs, with the commit that it comes from.
+    Overview,
+    /// All that a deploy of each stack would do.
+    Full,
+    /// Like `Full`, but the list of stacks has no place for the troubles.
+    Json,
+}
 
 /// What a swarm shows besides the differences of its services.
 pub(super) struct SwarmOverview {
@@ -53,40 +64,46 @@ impl SwarmOverview {
         Some(Self { running, swarm, shared_paths, troubles, lost_workers })
     }
 
-    /// Builds the overview that `diff --live` prints for a whole swarm, and adds it to `change`.
+    /// Compares a whole swarm with the stacks of the `pairs`, and adds the result to `change`.
     ///
-    /// Each of the `pairs` whose stack runs is compared with its files. A final section lists the *troubles*: stacks
-    /// that are not deployed or have no file, and whatever else needs attention. Troubles also count as differences for
-    /// `--exit-code`.
+    /// A final section lists the *troubles*: stacks that are not deployed or have no file, and whatever else needs
+    /// attention. Troubles also count as differences for `--exit-code`. The `detail` only changes what is printed.
     pub(super) fn compare(
         mut self,
         pairs: Vec<StackPair>,
+        detail: Detail,
         comparer: &mut Comparer,
         change: &mut ComparedChange,
     ) -> Result<(), Error> {
         let undeclared = undeclared(&pairs).stacks;
         let mut has_differences = false;
         for StackPair { old, new, .. } in pairs {
-            let Some(deploy) = new else { continue };
+            let Some(mut deploy) = new else { continue };
             let StackDescription { name, files, .. } = deploy.about();
             if !stacks(&self.running).contains_key(name.as_str()) {
                 self.troubles
                     .push((name, format!("is not deployed ({})", join_abbreviated(&files))));
-                continue;
+                if detail == Detail::Overview {
+                    continue;
+                }
             }
 
             // The deploy may have had variables that are not set here.
-            let deploy = deploy.with_unknown_variables();
+            deploy.options.is_deployed_elsewhere = true;
             let mut differences = DriftedKeys::default();
             let pair = StackPair::new(old, Some(deploy.clone()));
             // A swarm has the values of its last deploy, so the report needs no caveat about assumed ones.
             let mut stack = comparer.compare(pair, false, &mut |reviewed, stack| {
-                differences = self.inspect(reviewed, stack);
+                differences = self.inspect(reviewed);
+                has_differences |= !differences.is_empty() || drift::changes_objects(reviewed.diff);
+                if detail == Detail::Overview {
+                    self.shorten(stack, reviewed.diff, &differences);
+                }
             })?;
 
-            has_differences |= !differences.is_empty();
-            // Search Git for the commit from which each differing service was deployed.
-            add_origins(&mut stack, &deploy, &differences)?;
+            if detail == Detail::Overview {
+                add_origins(&mut stack, &deploy, &differences)?;
+            }
             change.stacks.push(stack);
         }
 
@@ -98,15 +115,15 @@ impl SwarmOverview {
         }
         // The comparer counts whatever a deploy might change. Here, only the drift that `inspect` has confirmed counts.
         comparer.has_differences = has_differences || !self.troubles.is_empty();
-        self.add_section(change);
+        self.add_section(change, detail);
         Ok(())
     }
 
     /// Returns the differences of a stack from its files, and records its troubles.
     ///
     /// The differences are the changed keys of each service. A trouble is what comparing specs cannot show, here a
-    /// server that has exited. `stack` is adjusted so that the report does not state a trouble twice.
-    fn inspect(&mut self, reviewed: &ReviewedComparison, stack: &mut ComparedStack) -> DriftedKeys {
+    /// server that has exited.
+    fn inspect(&mut self, reviewed: &ReviewedComparison) -> DriftedKeys {
         let diff = reviewed.diff;
         let mut differences = drift::differences(diff);
         // These services get another image digest although the file has the same tag, as when the tag has moved in the
@@ -128,7 +145,11 @@ impl SwarmOverview {
                 self.troubles.push((name.to_owned(), text));
             }
         }
+        differences
+    }
 
+    /// Removes the rows of a `stack` that show none of its `differences`, or that repeat a trouble.
+    fn shorten(&self, stack: &mut ComparedStack, diff: &Diff, differences: &DriftedKeys) {
         // With `image: app:${TAG}` and no `TAG` here, the outcome for a service is `Unknown`. That is no evidence of
         // drift, because the last deploy had a value. So unless the service certainly differs in another key, drop its
         // row, and list the variables as assumed to be the same.
@@ -143,10 +164,9 @@ impl SwarmOverview {
         let troubled =
             self.troubles.iter().filter_map(|(name, _)| Namespace(diff.name).key_of(name));
         troubled.for_each(|key| stack.forget_state(key));
-        differences
     }
 
-    fn add_section(self, change: &mut ComparedChange) {
+    fn add_section(self, change: &mut ComparedChange, detail: Detail) {
         let mut section = ComparedStack::new(
             StackDescription::default(),
             "The swarm".to_owned(),
@@ -159,8 +179,14 @@ impl SwarmOverview {
             section.add_state(name, &text);
         }
 
-        change.stacks.push(section);
-        change.notes.extend(self.running.unseen.networks.then(|| NO_NETWORKS.to_owned()));
+        match detail {
+            Detail::Overview => {
+                change.stacks.push(section);
+                change.notes.extend(self.running.unseen.networks.then(|| NO_NETWORKS.to_owned()));
+            }
+            Detail::Full if !section.rows.is_empty() => change.stacks.push(section),
+            Detail::Full | Detail::Json => {}
+        }
     }
 }
 

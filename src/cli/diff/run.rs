@@ -5,7 +5,7 @@ use crate::analysis::verdict::{Objection, Policy, Verdict};
 use crate::cli::args::GlobalArgs;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::compare::{Comparer, IfSame};
-use crate::cli::diff::drift::{self, SwarmOverview};
+use crate::cli::diff::drift::{self, Detail, SwarmOverview};
 use crate::cli::diff::pair::StackPair;
 use crate::cli::diff::saved::{self, CurrentChanges};
 use crate::cli::diff::sides::Sides;
@@ -91,12 +91,10 @@ pub(super) fn compare_all(
     }
 
     let mut comparer = Comparer::new(args, global, options, if_same(&pairs, one, args));
-    let is_overview = args.compares_whole_swarm()
-        && args.is_for_people()
-        && !global.verbose
-        && args.show.is_empty();
-    if is_overview && let Some(overview) = SwarmOverview::of(&pairs, args) {
-        overview.compare(pairs, &mut comparer, &mut change)?;
+    if args.compares_whole_swarm()
+        && let Some(overview) = SwarmOverview::of(&pairs, args)
+    {
+        overview.compare(pairs, detail(args, global), &mut comparer, &mut change)?;
     } else {
         // A commit that edits no stack can still be released to any of them, with another `TAG`.
         let has_edit = pairs.iter().any(StackPair::is_touched);
@@ -122,6 +120,16 @@ pub(super) fn compare_all(
     let has_differences =
         comparer.has_differences || change.stacks.iter().any(|it| it.state == StackState::Gone);
     Ok(Compared { change, saved: comparer.saved, has_differences })
+}
+
+fn detail(args: &Arguments, global: &GlobalArgs) -> Detail {
+    if PlanFormat::from(args.format) == PlanFormat::Json {
+        Detail::Json
+    } else if args.is_for_people() && !global.verbose && args.show.is_empty() {
+        Detail::Overview
+    } else {
+        Detail::Full
+    }
 }
 
 fn if_same(pairs: &[StackPair], is_named: bool, args: &Arguments) -> IfSame {
