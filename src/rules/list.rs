@@ -180,6 +180,7 @@ pub(crate) static BUILT_IN: &[Rule] = &[
     folder!(compose::key_ignored),
     refusal!(KEY_NEEDS_NEWER_VERSION),
     entry!(style::key_order),
+    entry!(yaml::list_item_joined),
     entry!(network::listens_on_virtual_address),
     entry!(storage::local_volume_many_replicas),
     entry!(placement::local_volume_on_several_nodes),

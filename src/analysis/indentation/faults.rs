@@ -3,13 +3,9 @@
 use std::collections::BTreeSet;
 
 use swarm_plan_core::source::Span;
-use swarm_plan_core::stack::check::{self, Formats, Violation, ViolationKind};
-use swarm_plan_core::stack::keys::{NEWEST, Type};
+use swarm_plan_core::stack::check::structure_violations;
 use swarm_plan_core::stack::{Stack, StackProblemDetails};
 use swarm_plan_core::yaml::{Document, Node};
-
-/// Indentation has no effect on the format of a value.
-const ANY_FORMAT: Formats = Formats { duration: |_| true, port: |_| true };
 
 /// The use of a network, a volume, a secret or a config that the stack does not declare.
 pub(super) struct UndeclaredName<'a> {
@@ -47,11 +43,11 @@ pub(super) struct StructureFaults {
 impl StructureFaults {
     pub(super) fn of(document: &Document, text: &str, names: &[UndeclaredName]) -> Self {
         let root = &document.root;
-        let violations = check::check(root, NEWEST, &ANY_FORMAT);
         let services = root.get("services").and_then(Node::as_map);
         let services = services.into_iter().flat_map(|it| &it.entries);
 
-        let spans = (violations.iter().filter(|it| is_of_structure(it)).map(|it| it.span))
+        let spans = structure_violations(root)
+            .map(|it| it.span)
             .chain(document.duplicates.iter().map(|it| it.again))
             .chain(document.second_document)
             .chain(services.filter(|it| it.node.get("image").is_none()).map(|it| it.key.span));
@@ -76,16 +72,4 @@ impl StructureFaults {
 /// Returns the index of the line that contains a byte offset.
 pub(super) fn line_at(text: &str, offset: usize) -> usize {
     memchr::memchr_iter(b'\n', &text.as_bytes()[..offset.min(text.len())]).count()
-}
-
-/// Whether a key or a value is in the wrong place. A scalar of the wrong type doesn't count, because it might be a variable.
-fn is_of_structure(violation: &Violation) -> bool {
-    let is_collection = |it: &Type| matches!(it, Type::Mapping | Type::List | Type::Null);
-    match &violation.kind {
-        ViolationKind::UnknownKey { .. } | ViolationKind::MissingKey { .. } => true,
-        ViolationKind::WrongType { expected, found } => {
-            is_collection(found) || expected.iter().all(is_collection)
-        }
-        _ => false,
-    }
 }

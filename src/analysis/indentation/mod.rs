@@ -15,8 +15,9 @@ mod shift;
 use std::ops::RangeInclusive;
 
 use swarm_plan_core::source::{Sources, Span};
-use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::check::slip_behind;
 use swarm_plan_core::stack::keys::{NEWEST, places};
+use swarm_plan_core::stack::{Stack, StackProblemDetails};
 
 use crate::analysis::fix::changes_between;
 use crate::analysis::indentation::faults::{UndeclaredName, line_at};
@@ -74,6 +75,11 @@ pub(super) fn explain_indentation(
     }
 }
 
+/// Whether wrong indentation can cause the errors of a rule.
+pub(super) fn reports_symptoms(rule: &str) -> bool {
+    id::SYMPTOMS_OF_INDENTATION.iter().any(|it| it.contains(&rule))
+}
+
 /// Returns how well an error stands for a mistake of indentation, where 0 is best, or `None` if it cannot follow from one.
 fn symptom_rank(finding: &JudgedFinding) -> Option<usize> {
     let rank = id::SYMPTOMS_OF_INDENTATION.iter().position(|it| it.contains(&finding.rule));
@@ -88,7 +94,8 @@ fn suspect_rows(file: &SuspectFile, findings: &[JudgedFinding], stack: &Stack) -
     // If the rows do not line up or the file does not parse, its findings are unreliable. The only suspect is then the
     // first misaligned row, if there is one.
     if file.alignment.first_misfit.is_some() || !file.document.errors.is_empty() {
-        return file.alignment.first_misfit.into_iter().collect();
+        let misfit = file.alignment.first_misfit.filter(|it| !follows_slip(file, *it, stack));
+        return misfit.into_iter().collect();
     }
 
     let misspelled_keys = rules::misspelled_keys(stack);
@@ -124,6 +131,19 @@ fn suspect_rows(file: &SuspectFile, findings: &[JudgedFinding], stack: &Stack) -
     rows.sort_unstable();
     rows.dedup();
     rows
+}
+
+/// Whether a row is out of line only because of a slip above it, as the second item of a list is if the first has no
+/// dash. YAML then reads both as one string.
+fn follows_slip(file: &SuspectFile, at: usize, stack: &Stack) -> bool {
+    let line = file.rows[at].line;
+    stack.problems.iter().any(|problem| {
+        let StackProblemDetails::Shape(violation) = &problem.fact else { return false };
+        let span = violation.span;
+        span.source == file.source
+            && (line_at(file.text, span.start())..=line_at(file.text, span.end())).contains(&line)
+            && slip_behind(violation, file.text).is_some()
+    })
 }
 
 /// Whether the key of a row has a plain value that starts on the next line.

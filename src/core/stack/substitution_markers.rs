@@ -8,6 +8,7 @@ use memchr::memmem;
 use rustc_hash::FxHashSet;
 
 use crate::source::{SourceId, Span};
+use crate::stack::check::structure_faults;
 use crate::stack::environment::Environment;
 use crate::yaml::{self, Document, Map, RepeatedKeys, Value};
 
@@ -137,6 +138,9 @@ fn parse_masked(
     marks: &[String],
     repeated_keys: RepeatedKeys,
 ) -> Document {
+    let parse_yaml =
+        |text: &str| yaml::parse_with(source, text, repeated_keys, Some(&structure_faults));
+
     let mut ranges = find(text, marks);
     // Keep the marks that need masking. One with `: `, such as the `replicas: 1` that `sed` rewrites, is valid YAML,
     // and is left as it is. That exception doesn't apply to a template expression, such as `{{ f(a: 1) }}`.
@@ -145,7 +149,7 @@ fn parse_masked(
         mark.starts_with("{{") || is_statement(mark) || is_enclosed(mark) || !mark.contains(": ")
     });
     if ranges.is_empty() {
-        return yaml::parse_with(source, text, repeated_keys);
+        return parse_yaml(text);
     }
 
     let mut masked_text = text.to_owned();
@@ -173,7 +177,7 @@ fn parse_masked(
         }
     }
 
-    let mut document = yaml::parse_with(source, &masked_text, repeated_keys);
+    let mut document = parse_yaml(&masked_text);
     if document.errors.is_empty() {
         return Document { guessed, ..document };
     }
@@ -192,7 +196,7 @@ fn parse_masked(
     guessed.sort_unstable();
     guessed.dedup();
 
-    let without_lines = yaml::parse_with(source, &masked_text, repeated_keys);
+    let without_lines = parse_yaml(&masked_text);
     // If dropping those lines doesn't make the file valid, keep the first attempt, which has more of its content.
     if without_lines.errors.is_empty() { Document { guessed, ..without_lines } } else { document }
 }

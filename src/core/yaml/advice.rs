@@ -5,8 +5,8 @@ use std::ops::Range;
 use crate::plural::format_count;
 use crate::source::{SourceId, Span};
 use crate::yaml::problem::{GoYamlError, GoYamlProblem, GoYamlStage};
-use crate::yaml::recover::{RecoveredError, SyntaxErrorCause};
-use crate::yaml::{Correction, Error};
+use crate::yaml::recover::{RecoveredError, Slip, SlipKind, SyntaxErrorCause};
+use crate::yaml::{Correction, Error, TypingSlip};
 
 /// The longest line, in bytes, from which a help message quotes the key.
 const MAX_QUOTED_LINE: usize = 40;
@@ -47,7 +47,7 @@ pub(super) fn explain(source: SourceId, text: &str, fault: &RecoveredError) -> E
         let start = start.min(text.len());
         Span::new(source, start, end.clamp(start, text.len()))
     };
-    let repair = correction(text, fault, &advice, span);
+    let repair = correction(source, text, fault, &advice, span);
     Error {
         span: span(advice.start, advice.end),
         message: advice.message,
@@ -66,6 +66,7 @@ pub(super) fn explain(source: SourceId, text: &str, fault: &RecoveredError) -> E
 /// edits are offered. A repair of unknown cause may simply have dropped text, so it is not. A missing colon is handled
 /// first and separately, because it can be added even if recovery dropped the line.
 fn correction(
+    source: SourceId,
     text: &str,
     fault: &RecoveredError,
     advice: &Advice,
@@ -74,7 +75,7 @@ fn correction(
     let is_word =
         |text: &str| text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-".contains(&byte));
     let lacks_colon = match fault.cause {
-        SyntaxErrorCause::MissingColon { .. } => true,
+        SyntaxErrorCause::Slip(Slip { kind: SlipKind::NoColonAtEnd, .. }) => fault.edits.is_empty(),
         SyntaxErrorCause::Unknown => fault.failure.problem == GoYamlProblem::NoColon,
         _ => false,
     };
@@ -85,13 +86,15 @@ fn correction(
     }
 
     let title = match fault.cause {
-        SyntaxErrorCause::Unknown | SyntaxErrorCause::MissingColon { .. } => return None,
+        SyntaxErrorCause::Unknown => return None,
+        SyntaxErrorCause::Slip(slip) => {
+            return TypingSlip::new(source, text, slip, &fault.edits).repair;
+        }
         SyntaxErrorCause::Tab => "replace the tabs with spaces".to_owned(),
         SyntaxErrorCause::OpenQuote(_) => "close the quote".to_owned(),
         SyntaxErrorCause::OpenBracket { .. } => "close the bracket".to_owned(),
         SyntaxErrorCause::NeedsQuotes { .. } => "put the value in quotes".to_owned(),
         SyntaxErrorCause::Indentation { width, lines, .. } => move_lines(width, lines),
-        SyntaxErrorCause::MissingSpace { .. } => "add a space after the colon".to_owned(),
     };
 
     // Without recorded edits, there is nothing to offer, even if the cause is known.
@@ -129,15 +132,9 @@ fn by_cause(text: &str, failure: &GoYamlError, cause: SyntaxErrorCause) -> Optio
             let message = format!("wrong indentation: the line is {distance} too far {side}");
             Advice::new(word(text, start + indent), message).help(move_lines(width, lines))
         }
-        SyntaxErrorCause::MissingSpace { start, end } => {
-            let (key, _) = text.get(start..end)?.split_once(':')?;
-            Advice::new(start..end, "a space is missing after the colon")
-                .help(format!("write `{key}: VALUE`"))
-        }
-        SyntaxErrorCause::MissingColon { start, end } => {
-            let key = text.get(start..end)?;
-            Advice::new(start..end, format!("`{key}` has no colon"))
-                .help(format!("write `{key}:`, or remove the line"))
+        SyntaxErrorCause::Slip(slip) => {
+            let worded = TypingSlip::new(SourceId::default(), text, slip, &[]);
+            Advice::new(worded.span.range(), worded.message).help(worded.help)
         }
     })
 }

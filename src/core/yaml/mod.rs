@@ -6,7 +6,7 @@
 //! repairs the input and the stages run again.
 //!
 //! Start with [`parse`]. The results of the three stages are defined in `piece`, `graph` and `node`.
-//! `assemble` builds the [`Document`], and `advice` explains its syntax errors. `emit` and `format` write
+//! `assemble` builds the [`Document`], and `advice` and `slip_advice` explain its syntax errors. `emit` and `format` write
 //! YAML.
 
 mod advice;
@@ -25,12 +25,15 @@ mod piece;
 mod problem;
 mod recover;
 mod resolve;
+mod slip_advice;
 pub(crate) mod syntax;
 mod trace;
 
 pub use depth::{DEEP_STACK, deeply, usually};
 pub(crate) use node::is_same;
 pub use node::{Entry, Key, Map, Node, Timestamp, Value};
+#[doc(hidden)]
+pub use slip_advice::TypingSlip;
 pub use trace::{Step, trace};
 
 use crate::sentence::Sentence;
@@ -41,6 +44,10 @@ use crate::yaml::recover::SyntaxRecovery;
 
 /// The size in bytes above which only the first syntax error of a file is reported, without a tree.
 const MAX_RECOVERED: usize = 4 << 20;
+
+/// Returns the keys and values that do not belong in a tree. It decides between the repairs of a typing slip.
+#[doc(hidden)]
+pub type Schema<'s> = &'s dyn Fn(&Node) -> Vec<Span>;
 
 /// A parsed YAML file. As in Docker, only the first document is read.
 #[derive(Debug, Default)]
@@ -202,11 +209,17 @@ pub struct Anchor {
 /// a copy of the text and parses it again, until it is valid or recovery gives up. All spans refer to the
 /// original.
 pub fn parse(source: SourceId, text: &str) -> Document {
-    parse_with(source, text, RepeatedKeys::Rejected)
+    parse_with(source, text, RepeatedKeys::Rejected, None)
 }
 
-/// Like [`parse()`], with a choice of what happens to repeated keys.
-pub(crate) fn parse_with(source: SourceId, text: &str, repeated_keys: RepeatedKeys) -> Document {
+/// Like [`parse()`], with a choice of what happens to repeated keys. With a `schema`, it recognizes more causes of a
+/// syntax error.
+pub(crate) fn parse_with(
+    source: SourceId,
+    text: &str,
+    repeated_keys: RepeatedKeys,
+    schema: Option<Schema>,
+) -> Document {
     // The parser stores its offsets as `u32`.
     if u32::try_from(text.len()).is_err() {
         return too_large(source);
@@ -220,7 +233,7 @@ pub(crate) fn parse_with(source: SourceId, text: &str, repeated_keys: RepeatedKe
     // go-yaml found these unknown aliases before the failure. Keep them, because a repair may
     // remove them.
     let early_unknown_aliases = graph.unknown;
-    let mut repair = SyntaxRecovery::new(text);
+    let mut repair = SyntaxRecovery::new(text, schema);
     // Each repair parses the text again, which would be too slow for a huge file. Report the error with an empty tree
     // instead, and mark the whole file as `guessed`, because the tree doesn't show its content.
     if text.len() > MAX_RECOVERED {
@@ -270,6 +283,15 @@ pub fn parse_json(source: SourceId, text: &str) -> Document {
         }
     }
     parse(source, text)
+}
+
+/// Returns the slip without which the value at `span` would fit `schema`, if that value starts a line of `text`.
+///
+/// A slip can be valid YAML. For example, `replicas 2` is a string if no other key follows it.
+#[doc(hidden)]
+pub fn slip_in_value(text: &str, span: Span, schema: Schema) -> Option<TypingSlip> {
+    let (slip, edits) = recover::slip_in_value(text, span.range(), schema)?;
+    Some(TypingSlip::new(span.source, text, slip, &edits))
 }
 
 /// Builds the document for a repaired input, with locations in the original input.

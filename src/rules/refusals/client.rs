@@ -8,7 +8,6 @@ use swarm_plan_core::stack::fault::{Misread, MountFault};
 use swarm_plan_core::stack::problem::Object;
 use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::value::{cpus, env_file, mount, shlex};
-use swarm_plan_core::yaml::Correction;
 
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::message_format::{
@@ -16,7 +15,6 @@ use crate::models::message_format::{
 };
 use crate::models::subject::FindingSubject;
 use crate::rules::advice::SuggestedAction;
-use crate::rules::framework::diagnostic::{Edit, Fix};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
@@ -26,7 +24,7 @@ use crate::rules::refusals::{
     FindingWording, ProblemReporter, amounts, durations, files, images, interpolation, keys,
     manager, repeated_keys, schema, types, words,
 };
-use crate::rules::shared::fixes::drop_version;
+use crate::rules::shared::fixes::{correction_fix, drop_version};
 
 /// Reports a problem under the rule for its kind. Problems that Docker tolerates have their own
 /// rules.
@@ -42,7 +40,8 @@ pub(super) fn word(reporter: &mut ProblemReporter) {
         StackProblemDetails::Syntax { message, help, related, repair, .. } => {
             reporter.emit_with(&table::YAML_SYNTAX, |_| {
                 let help = help.as_deref().unwrap_or("correct this line, or the line above");
-                let words = words(message, help).fix(repair.as_ref().and_then(repaired));
+                let words = words(message, help)
+                    .fix(repair.as_ref().and_then(|it| correction_fix(it, None)));
                 match related {
                     Some((span, label)) => words.related(*span, label),
                     None => words,
@@ -488,13 +487,6 @@ fn invalid_restart(text: &str, span: Span, context: &RuleContext) -> FindingWord
         help.unwrap_or_else(|| "use `deploy.restart_policy` instead".into()),
     )
     .spelling_fix(Patch::risky(patch, spelling_fix_title(near)))
-}
-
-/// Converts the parser's suggested repair to a fix. It is unsafe because the repair is a guess.
-fn repaired(it: &Correction) -> Option<Fix> {
-    let edit = |(span, with): &(Span, String)| Edit { span: *span, replacement: with.clone() };
-    let edits = it.edits.iter().map(edit).collect();
-    Patch::risky(Some(Patch { edits, changes: Vec::new() }), &it.title)
 }
 
 /// Returns a patch that quotes a single-word key.

@@ -54,6 +54,7 @@ use crate::rules::framework::rule::{Group, Rule, RuleContext, RulePageSource};
 use crate::rules;
 use crate::rules::refusals::foreign_file::ForeignFile;
 use crate::rules::refusals::indentation::OverindentedEntries;
+use crate::rules::shared::joined_item::JoinedItem;
 
 /// Returns whether a finding means that Docker refuses the deploy. No comment, setting or baseline
 /// can silence such a finding. A warning from the same rule means only that Docker might refuse it.
@@ -125,6 +126,14 @@ impl ProblemReporter<'_, '_, '_> {
             cause.report(self.problem, self.context);
         } else if let Some(cause) = OverindentedEntries::causing(self.problem, self.context) {
             cause.report(self.problem, self.context);
+        } else if let Some(cause) = JoinedItem::causing(self.problem, self.context) {
+            let (message, help) = (cause.message.into(), cause.help.into());
+            self.report(FindingWording {
+                message,
+                help,
+                is_typo: false,
+                ..words.at(cause.span).fix(cause.fix)
+            });
         } else {
             self.report(words);
         }

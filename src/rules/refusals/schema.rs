@@ -1,7 +1,7 @@
 //! Messages for violations of the stack file schema.
 
 use swarm_plan_core::source::Span;
-use swarm_plan_core::stack::check::{Segment, Violation, ViolationKind};
+use swarm_plan_core::stack::check::{Segment, Violation, ViolationKind, slip_behind};
 use swarm_plan_core::stack::keys::{Names, Type};
 use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::yaml::Node;
@@ -18,7 +18,7 @@ use crate::rules::refusals::{
     FindingWording, ProblemReporter, durations, keys, ports, specification, type_fixes, types,
     unknown_key, words,
 };
-use crate::rules::shared::fixes::drop_version;
+use crate::rules::shared::fixes::{correction_fix, drop_version};
 
 /// Words the finding for a stack file that violates Docker's schema, such as one with an unknown key or a value of the
 /// wrong type.
@@ -253,14 +253,9 @@ fn describe_wrong_type(
     context: &RuleContext,
 ) -> FindingWording {
     let text = context.text(span);
-    let before = context.whole_text(span).get(..span.start()).unwrap_or_default();
-    // Without a space after its dash or colon, a line is a string instead of an item or an entry.
-    let starts_line = before.trim_end_matches(' ').ends_with('\n');
-    if actual_type == Type::Text
-        && starts_line
-        && let Some(words) = missing_space(span, text, expected)
-    {
-        return words;
+    if let Some(slip) = slip_behind(violation, context.whole_text(span)) {
+        let fix = slip.repair.and_then(|it| correction_fix(&it, Some(span)));
+        return words(slip.message, slip.help).at(slip.span).fix(fix);
     }
 
     let key = match specification::last_key(&violation.path) {
@@ -298,37 +293,6 @@ fn describe_wrong_type(
         help,
     )
     .fix(fix)
-}
-
-/// Describes lines such as `replicas:2` or `-80:80`, which YAML reads as one string.
-fn missing_space(span: Span, text: &str, expected: &[Type]) -> Option<FindingWording> {
-    let is_list = text.starts_with('-');
-    if !expected.contains(&if is_list { Type::List } else { Type::Mapping }) {
-        return None;
-    }
-    let lines = text.split_inclusive('\n').map(|line| with_space(line, is_list));
-    let lines: String = lines.collect::<Option<_>>()?;
-
-    // The value may be a secret, so it is not repeated.
-    let (sign, start) =
-        if is_list { ("dash", "-") } else { ("colon", text.split_inclusive(':').next()?) };
-    let fix = Patch::risky(Some(Patch::raw(span, lines)), format!("add a space after the {sign}"));
-    let help = format!("write {}", backticked(&format!("{start} VALUE")));
-    Some(words(format!("a space is missing after the {sign}"), help).fix(fix))
-}
-
-/// Adds the space after the dash or the colon of a line. Returns `None` if it looks like no item or key.
-fn with_space(line: &str, is_list: bool) -> Option<String> {
-    let sign = if is_list { '-' } else { ':' };
-    let (start, value) = line.split_once(sign)?;
-
-    let key = start.trim_start();
-    let is_key = key.starts_with(char::is_alphabetic)
-        && key.chars().all(|it| it.is_alphanumeric() || "_-.".contains(it));
-    let fits = if is_list { key.is_empty() } else { is_key };
-    let is_url = value.starts_with("//");
-
-    (fits && !is_url).then(|| format!("{start}{sign} {}", value.trim_start_matches(' ')))
 }
 
 /// Says how to rewrite `text`, which has the type `found`, as one of the `expected` types.

@@ -1,13 +1,23 @@
 //! Fixes that rules share.
 
-use swarm_plan_core::source::{Named, SourceId};
+use swarm_plan_core::source::{Named, SourceId, Span};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::neighborhood::NeighborKey;
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
-use swarm_plan_core::yaml::Value;
+use swarm_plan_core::yaml::{Correction, Value};
 
+use crate::rules::framework::diagnostic::{Change, Edit, Fix};
 use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment};
 use crate::rules::framework::rule::RuleContext;
+
+/// Converts the repair of a typing slip to a fix, which is unsafe because the repair is a guess. `value` is what it
+/// changes in the tree, or `None` if the file does not parse.
+pub(crate) fn correction_fix(correction: &Correction, value: Option<Span>) -> Option<Fix> {
+    let edit = |(span, with): &(Span, String)| Edit { span: *span, replacement: with.clone() };
+    let edits = correction.edits.iter().map(edit).collect();
+    let changes = value.into_iter().map(|span| Change { span, adds: None }).collect();
+    Patch::risky(Some(Patch { edits, changes }), &correction.title)
+}
 
 /// Removes `version` from all files together, because their versions must match. Without it, Docker
 /// uses the newest format.

@@ -16,6 +16,7 @@ pub(crate) mod first_start;
 pub(crate) mod fixes;
 pub(crate) mod health;
 pub(crate) mod inventory_facts;
+pub(crate) mod joined_item;
 pub(crate) mod lifetime;
 pub(crate) mod listening;
 pub(crate) mod minio;

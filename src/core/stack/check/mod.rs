@@ -1,21 +1,25 @@
 //! Validates a tree against Docker's schema, and reports every violation with Docker's own message.
 //!
 //! Start with `check`, which runs `walk` over the tree. Docker validates the file as JSON, so `json` and
-//! `number` model that conversion.
+//! `number` model that conversion. `structure` serves the search for typing slips.
 
 mod json;
 mod number;
+mod structure;
 #[cfg(test)]
 mod tests;
 mod walk;
 
 use crate::source::{Span, ValueLocation};
-use crate::stack::keys::{KeyDoc, Names, Record, Type, Usage};
+use crate::stack::keys::{KeyDoc, Names, Record, TOP, Type, Usage};
 use crate::yaml::{Key, Node};
 
 #[expect(deprecated, reason = "part of the released API")]
 pub use crate::compat::json_problems;
 pub use json::unprintable;
+pub(crate) use structure::structure_faults;
+#[doc(hidden)]
+pub use structure::{slip_behind, structure_violations};
 
 /// Validators for the string formats of the schema.
 #[derive(Clone, Copy, Debug)]
@@ -94,7 +98,7 @@ pub enum ViolationKind {
 /// Returns all violations of the schema of version `3.minor`. Non-string keys are left to
 /// [`unprintable`], and forbidden keys to [`forbidden`].
 pub fn check(root: &Node, minor: u8, formats: &Formats) -> Vec<Violation> {
-    walk::walk(root, minor, formats)
+    walk::walk(root, &TOP, minor, formats)
 }
 
 /// Returns the index of the violation that Docker prints: the deepest, preferring type errors.

@@ -11,15 +11,20 @@ use crate::source::ValueLocation;
 use crate::stack::check::json::{TOP_LEVEL, canonical};
 use crate::stack::check::number::{is_integer, numerator};
 use crate::stack::check::{Formats, Segment, Violation, ViolationKind};
-use crate::stack::keys::{KeyDoc, MapShape, Others, Record, Shape, TOP, Type};
+use crate::stack::keys::{KeyDoc, MapShape, Others, Record, Shape, Type};
 use crate::yaml::{Key, Map, Node, Value};
 
 /// The score of a type error or any other violation.
 const MISTAKE: i64 = -2;
 
-pub(super) fn walk(root: &Node, minor: u8, formats: &Formats) -> Vec<Violation> {
+pub(super) fn walk(
+    root: &Node,
+    shape: &'static Shape,
+    minor: u8,
+    formats: &Formats,
+) -> Vec<Violation> {
     let mut walk = Walk { minor, formats, path: Vec::new(), found: Vec::new() };
-    walk.shape(root, &TOP);
+    walk.shape(root, shape);
     walk.found
 }
 

@@ -5,9 +5,10 @@ use super::indentation;
 use super::lines::RecoveryLine;
 use super::patch::RepairEdit;
 use super::repairs::{
-    RepairCandidate, add_colon, add_space, blank_control_characters, blank_lines, blank_word,
-    close_bracket, close_quote, quote_item, quote_value, replace_tabs,
+    RepairCandidate, add_colon, blank_control_characters, blank_lines, blank_word, close_bracket,
+    close_quote, quote_items, quote_value, replace_tabs, unclosed_bracket,
 };
+use super::slips::{SlipKind, SlipRepair, has_key};
 use crate::yaml::compose::ParseEnd;
 use crate::yaml::problem::{GoYamlError, GoYamlProblem, GoYamlStage};
 
@@ -27,6 +28,8 @@ pub(super) struct Candidates {
     pub(super) beyond: usize,
     /// The offset that parsing must pass for a `gentle` repair with a known cause to be preferred.
     pub(super) next_line: usize,
+    /// Repairs of a dash, a colon or a space, which only a schema can decide between.
+    pub(super) slips: Vec<SlipRepair>,
     /// Repairs that change a few lines.
     pub(super) gentle: Vec<RepairCandidate>,
     /// Repairs that drop whole blocks.
@@ -78,7 +81,10 @@ pub(super) fn candidates(text: &str, failure: &GoYamlError, end: &ParseEnd) -> C
     gentle.retain(|it| it.changes(text));
 
     let next_line = line.below().next().unwrap_or(line).end;
-    Candidates { likely, beyond, next_line, gentle, drastic: suspects.blocks().collect() }
+    // A tab is a mistake in itself, whatever else its line has.
+    let has_tab = gentle.iter().any(|it| it.cause == SyntaxErrorCause::Tab);
+    let slips = if has_tab { Vec::new() } else { suspects.slips() };
+    Candidates { likely, beyond, next_line, slips, gentle, drastic: suspects.blocks().collect() }
 }
 
 /// Returns the repairs for an unclosed quote or bracket, and the offset that parsing must then
@@ -100,13 +106,15 @@ fn unclosed_delimiter_repairs(
         .filter(|&(_, after)| RecoveryLine::at(text, after) == *line || is_junk(text, after));
     let quote = match failure.problem {
         GoYamlProblem::EndInQuotes | GoYamlProblem::DocumentInQuotes => Some(context),
+        // A backslash in a later line is an escape if the quote has taken that line in.
+        GoYamlProblem::UnknownEscape if opens_one_line(text, context, line) => Some(context),
         _ => runaway_quote.map(|(start, _)| start),
     };
 
     if let Some(start) = quote {
         // Try to close the quote, or else drop its line. Parsing must then get past the line below it.
         let opening_line = RecoveryLine::at(text, start);
-        let mut repairs = close_quote(text, start);
+        let mut repairs = Vec::from_iter(close_quote(text, start));
         repairs
             .push(RepairCandidate::blank_line(&opening_line, SyntaxErrorCause::OpenQuote(start)));
         return (repairs, opening_line.below().next().unwrap_or(opening_line).end);
@@ -114,9 +122,21 @@ fn unclosed_delimiter_repairs(
 
     let repairs = match failure.problem {
         GoYamlProblem::OpenList | GoYamlProblem::OpenMapping => close_bracket(text, context, line),
+        // A character such as the `>` of `command: >` is only an error within brackets.
+        GoYamlProblem::CannotStart => {
+            let bracket = line.above().next().and_then(|it| unclosed_bracket(&it));
+            bracket.map(|it| close_bracket(text, it, line)).unwrap_or_default()
+        }
         _ => Vec::new(),
     };
     (repairs, line.end)
+}
+
+/// Whether the quote at `start` is above `failing_line`, although the indentation shows that its value has one line.
+fn opens_one_line(text: &str, start: usize, failing_line: &RecoveryLine) -> bool {
+    let line = RecoveryLine::at(text, start);
+    line.start < failing_line.start
+        && line.below().next().is_some_and(|it| it.indent() <= line.indent())
 }
 
 /// Whether the byte at `at` cannot follow a closing quote.
@@ -137,7 +157,7 @@ fn by_problem(text: &str, problem: GoYamlProblem, at: usize) -> Vec<RepairCandid
             RepairCandidate::plain(vec![RepairEdit::insert(at, "\\")]),
         ],
         GoYamlProblem::OpenList | GoYamlProblem::OpenMapping => {
-            quote_item(text, at).into_iter().collect()
+            quote_items(text, at).into_iter().collect()
         }
         _ => Vec::new(),
     }
@@ -196,9 +216,21 @@ impl<'t> Suspects<'t> {
         self.first().chain(&self.above)
     }
 
+    /// Returns the repairs of the slips that the lines may have.
+    fn slips(&self) -> Vec<SlipRepair> {
+        // A first key without its colon takes in all lines up to the next key, so it can be far above the failure.
+        let without_keys =
+            self.line.above().take(MAX_PARENT_DISTANCE).take_while(|it| !has_key(*it));
+        let mut lines: Vec<_> = self.all().copied().chain(without_keys.last()).collect();
+        lines.sort_by_key(|it| it.start);
+        lines.dedup_by_key(|it| it.start);
+        lines.into_iter().flat_map(SlipRepair::all).collect()
+    }
+
     /// Returns small repairs that identify the cause if they succeed.
     fn explained(&self) -> Vec<RepairCandidate> {
-        let mut found: Vec<RepairCandidate> = self.all().filter_map(add_space).collect();
+        let spaces = self.all().filter_map(|it| SlipRepair::new(SlipKind::NoSpaceAfterColon, *it));
+        let mut found: Vec<_> = spaces.map(SlipRepair::into_candidate).collect();
         found.extend(self.first().filter_map(quote_value));
         found.extend(self.all().filter_map(add_colon));
         found.extend(indentation::moves(&self.line));

@@ -44,6 +44,22 @@ impl<'t> RecoveryLine<'t> {
         !matches!(self.text().trim_start_matches([' ', '\t']).bytes().next(), None | Some(b'#'))
     }
 
+    /// Whether the line starts with the dash of a list item.
+    pub(super) fn is_item(&self) -> bool {
+        let rest = self.text().trim_start_matches([' ', '\t']).strip_prefix('-');
+        rest.is_some_and(|it| it.is_empty() || it.starts_with([' ', '\t']))
+    }
+
+    /// Returns the line under which this one is nested. A list can have the indentation of its key.
+    pub(super) fn parent(&self) -> Option<Self> {
+        let (indent, is_item) = (self.indent(), self.is_item());
+        if indent == 0 && !is_item {
+            return None;
+        }
+        self.above()
+            .find(|it| it.indent() < indent || (it.indent() == indent && is_item && !it.is_item()))
+    }
+
     pub(super) fn previous(&self) -> Option<Self> {
         (self.start > 0).then(|| Self::at(self.text, self.start - 1))
     }
@@ -53,12 +69,12 @@ impl<'t> RecoveryLine<'t> {
     }
 
     /// Returns the preceding lines that have content, nearest first.
-    pub(super) fn above(&self) -> impl Iterator<Item = Self> {
+    pub(super) fn above(&self) -> impl Iterator<Item = Self> + use<'t> {
         std::iter::successors(self.previous(), Self::previous).filter(Self::has_content)
     }
 
     /// Returns the following lines that have content.
-    pub(super) fn below(&self) -> impl Iterator<Item = Self> {
+    pub(super) fn below(&self) -> impl Iterator<Item = Self> + use<'t> {
         std::iter::successors(self.next(), Self::next).filter(Self::has_content)
     }
 

@@ -2,24 +2,29 @@
 //! finds further errors and keeps the rest of the tree.
 //!
 //! Start with `best_repair`. `candidates` proposes edits from `repairs` and `indentation`, and each is tried
-//! on a `window` of lines. `patch` applies edits, and maps offsets back to the user's file.
+//! on a `window` of lines. If the input has a schema, `choice` first tries the `slips` against it. `patch` applies edits, and maps offsets back to the user's file.
 
 mod candidates;
+mod choice;
 mod indentation;
 mod lines;
 mod patch;
 mod repairs;
+mod slips;
 mod window;
 
 use std::ops::Range;
 
+use crate::yaml::Schema;
 use crate::yaml::compose::{ParseEnd, first_failure};
 use crate::yaml::cursor::InputPosition;
 use crate::yaml::problem::{GoYamlError, GoYamlProblem, GoYamlStage};
 use candidates::candidates;
+use choice::SlipSearch;
 use lines::RecoveryLine;
 use patch::{PatchedText, RepairEdit};
 use repairs::RepairCandidate;
+pub(super) use slips::{Slip, SlipKind};
 use window::LineWindow;
 
 /// The maximum number of repairs.
@@ -34,17 +39,24 @@ const LARGE: usize = 1 << 20;
 /// The number of bytes that may be parsed to try repairs, in addition to the size of the input.
 const PARSE_BUDGET: usize = 8 << 20;
 
+/// The size in bytes above which a value of the wrong type is not searched for a slip.
+const MAX_SEARCHED_VALUE: usize = 16 << 10;
+
 /// The progress value for an input that parses completely.
 const END: usize = usize::MAX;
 
+/// Ranges of the original input, with their replacements.
+type InputEdits = Vec<(Range<usize>, String)>;
+
 /// An input that is being repaired one error at a time.
-#[derive(Debug)]
-pub(super) struct SyntaxRecovery {
+pub(super) struct SyntaxRecovery<'s> {
     pub(super) patch: PatchedText,
     /// The errors in the order in which they were found, with offsets in the original input.
     pub(super) faults: Vec<RecoveredError>,
     /// The number of bytes that may still be parsed to try repairs.
     effort: usize,
+    /// The search for slips, if the input has a schema.
+    slip_search: Option<SlipSearch<'s>>,
     /// The offset of the furthest fault so far.
     passed: Option<usize>,
     /// The number of repairs that may still be applied.
@@ -60,7 +72,7 @@ pub(super) struct RecoveredError {
     pub(super) cause: SyntaxErrorCause,
     /// The edits of the repair, with offsets in the original input. Empty if the repair drops
     /// content.
-    pub(super) edits: Vec<(Range<usize>, String)>,
+    pub(super) edits: InputEdits,
 }
 
 /// The most likely cause of a syntax error.
@@ -86,24 +98,16 @@ pub(super) enum SyntaxErrorCause {
         /// The number of lines that have to move, including that one.
         lines: usize,
     },
-    /// There is no space between a key's colon and its value.
-    MissingSpace {
-        start: usize,
-        end: usize,
-    },
-    /// A word is missing the colon that would make it a key.
-    MissingColon {
-        start: usize,
-        end: usize,
-    },
+    Slip(Slip),
 }
 
-impl SyntaxRecovery {
-    pub(super) fn new(text: &str) -> Self {
+impl<'s> SyntaxRecovery<'s> {
+    pub(super) fn new(text: &str, schema: Option<Schema<'s>>) -> Self {
         Self {
             patch: PatchedText::new(text),
             faults: Vec::new(),
             effort: PARSE_BUDGET + text.len(),
+            slip_search: schema.map(SlipSearch::new),
             passed: None,
             rounds: if text.len() > LARGE { MAX_REPAIRS_IF_LARGE } else { MAX_REPAIRS },
             changed: Vec::new(),
@@ -124,7 +128,8 @@ impl SyntaxRecovery {
     /// Records the failure in `end`, and applies the best repair if there is one.
     pub(super) fn fix_failure(&mut self, end: &ParseEnd) {
         let Some(failure) = &end.failure else { return };
-        let repair = best_repair(&self.patch.text, failure, end, &mut self.effort);
+        let slip_search = self.slip_search.as_mut();
+        let repair = best_repair(&self.patch.text, failure, end, &mut self.effort, slip_search);
         self.record_failure(failure, repair.as_ref());
 
         match repair {
@@ -150,12 +155,14 @@ impl SyntaxRecovery {
         // reported.
         if self.passed.is_none_or(|it| place > it) {
             self.passed = Some(place);
-            let edits = repair.map(|it| corrections(&it.edits, patch)).unwrap_or_default();
+            let edits = repair.map(|it| corrections(it, patch)).unwrap_or_default();
             self.faults.push(RecoveredError { edits, ..original_fault(failure, cause, patch) });
         }
 
         self.changed.push(place..place);
-        if let SyntaxErrorCause::Indentation { start, .. } = cause {
+        if let SyntaxErrorCause::Indentation { start, .. }
+        | SyntaxErrorCause::Slip(Slip { start, .. }) = cause
+        {
             self.changed.push(patch.original(start)..patch.original(start));
         }
     }
@@ -173,7 +180,7 @@ impl SyntaxRecovery {
     }
 }
 
-impl SyntaxRecovery {
+impl SyntaxRecovery<'_> {
     /// Returns the sorted lines of the original input that were changed or dropped. This includes
     /// everything after an unrepaired failure.
     pub(super) fn guessed(&self, text: &str, end: &ParseEnd) -> Vec<Range<usize>> {
@@ -200,9 +207,12 @@ fn replaces_blanks(edit: &RepairEdit, patch: &PatchedText) -> bool {
     patch.text.get(edit.start..edit.end).unwrap_or_default().trim().is_empty()
 }
 
-/// Maps edits to offsets in the original input. Returns nothing if any of them removes content.
-fn corrections(edits: &[RepairEdit], patch: &PatchedText) -> Vec<(Range<usize>, String)> {
-    if !edits.iter().all(|it| replaces_blanks(it, patch)) {
+/// Maps the edits of a repair to offsets in the original input. Returns nothing if any of them removes content.
+fn corrections(repair: &RepairCandidate, patch: &PatchedText) -> InputEdits {
+    let edits = &repair.edits;
+    let replaces_equals =
+        matches!(repair.cause, SyntaxErrorCause::Slip(Slip { kind: SlipKind::EqualsForColon, .. }));
+    if !replaces_equals && !edits.iter().all(|it| replaces_blanks(it, patch)) {
         return Vec::new();
     }
     let range = |it: &RepairEdit| patch.original(it.start)..patch.original(it.end);
@@ -225,12 +235,11 @@ fn original_fault(
         SyntaxErrorCause::NeedsQuotes { start, end } => {
             SyntaxErrorCause::NeedsQuotes { start: original(start), end: original(end) }
         }
-        SyntaxErrorCause::MissingSpace { start, end } => {
-            SyntaxErrorCause::MissingSpace { start: original(start), end: original(end) }
-        }
-        SyntaxErrorCause::MissingColon { start, end } => {
-            SyntaxErrorCause::MissingColon { start: original(start), end: original(end) }
-        }
+        SyntaxErrorCause::Slip(slip) => SyntaxErrorCause::Slip(Slip {
+            start: original(slip.start),
+            end: original(slip.end),
+            ..slip
+        }),
         SyntaxErrorCause::Indentation { start, width, lines } => {
             SyntaxErrorCause::Indentation { start: original(start), width, lines }
         }
@@ -247,6 +256,26 @@ fn original_fault(
     RecoveredError { failure, cause, edits: Vec::new() }
 }
 
+/// Returns the slip at the start of the value in these bytes of `text`, with the edits that correct it.
+pub(super) fn slip_in_value(
+    text: &str,
+    value: Range<usize>,
+    schema: Schema,
+) -> Option<(Slip, InputEdits)> {
+    let before = text.get(..value.start)?.trim_end_matches(' ');
+    let starts_line = before.is_empty() || before.ends_with(['\n', '\r']);
+    if !starts_line || value.len() > MAX_SEARCHED_VALUE {
+        return None;
+    }
+
+    let offset = before.len();
+    let repair = SlipSearch::new(schema).repair_of_value(text.get(offset..value.end)?)?;
+    let slip =
+        Slip { start: offset + repair.slip.start, end: offset + repair.slip.end, ..repair.slip };
+    let edits = repair.edits.into_iter().map(|it| (offset + it.start..offset + it.end, it.with));
+    Some((slip, edits.collect()))
+}
+
 /// A repair that has been tried.
 #[derive(Clone)]
 struct Attempt {
@@ -258,14 +287,15 @@ struct Attempt {
 /// Chooses the edit with which recovery gets past the syntax error `failure`. Returns `None` if none helps.
 ///
 /// Each candidate is tried by parsing again, and its `progress` is the offset that parsing then reaches. The order of
-/// preference is: closing a quote or bracket (`likely`), a small edit with a known cause, any small edit (`gentle`),
-/// and dropping whole blocks (`drastic`). A known cause is preferred because it gives the user a precise message.
-/// `effort` is the number of bytes that attempts may still parse.
+/// preference is: closing a quote or bracket (`likely`), a slip that the schema confirms, a small edit with a known
+/// cause, any small edit (`gentle`), and dropping whole blocks (`drastic`). A known cause is preferred because it gives
+/// the user a precise message. `effort` is the number of bytes that attempts may still parse.
 fn best_repair(
     text: &str,
     failure: &GoYamlError,
     end: &ParseEnd,
     effort: &mut usize,
+    slip_search: Option<&mut SlipSearch>,
 ) -> Option<RepairCandidate> {
     // Nesting beyond go-yaml's limit is no typo, so no repair is tried. `None` ends the recovery.
     if failure.problem == GoYamlProblem::TooDeep {
@@ -279,6 +309,12 @@ fn best_repair(
     let likely = try_all(candidates.likely);
     if let Some(attempt) = likely.into_iter().find(|it| it.progress > candidates.beyond) {
         return Some(attempt.repair);
+    }
+
+    let slip = slip_search
+        .and_then(|it| it.repair_at_failure(text, failure, candidates.slips, &candidates.gentle));
+    if let Some(slip) = slip {
+        return Some(slip.into_candidate());
     }
 
     let gentle = try_all(candidates.gentle);
@@ -316,8 +352,11 @@ fn try_candidates(
     candidates: Vec<RepairCandidate>,
     effort: &mut usize,
 ) -> Vec<Attempt> {
-    let window = LineWindow::around(text, failure, &candidates);
-    let window_text = window.text(text);
+    if candidates.is_empty() {
+        return Vec::new();
+    }
+    let window = LineWindow::around(text, failure, candidates.iter().flat_map(|it| &it.edits));
+    let window_text = window.text();
 
     let mut results = Vec::new();
     for candidate in candidates {
@@ -332,7 +371,7 @@ fn try_candidates(
             break;
         };
         // Undo the shifts of the repair and of the window, so that the attempts can be compared.
-        let progress = window.start + patch.original(failure.place());
+        let progress = window.original(patch.original(failure.place()));
         results.push(Attempt { repair: candidate, progress });
     }
     results

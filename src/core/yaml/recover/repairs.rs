@@ -1,8 +1,11 @@
 //! The individual repairs. Each has edits and the cause that it confirms if it succeeds.
 
+use std::ops::Range;
+
 use super::SyntaxErrorCause;
 use super::lines::RecoveryLine;
 use super::patch::RepairEdit;
+use super::slips::{Slip, SlipKind};
 use crate::yaml::cursor::is_blank;
 
 /// A possible repair, with its edits sorted by position and the cause that it confirms.
@@ -57,40 +60,86 @@ pub(super) fn replace_tabs(text: &str, from: usize, width: usize) -> RepairCandi
     RepairCandidate { edits, cause: SyntaxErrorCause::Tab }
 }
 
-/// Returns the quote and brackets needed to close those opened on `line`. Earlier lines are
-/// ignored.
-fn missing_at_end(line: &RecoveryLine) -> String {
-    let mut open = Vec::new();
-    let mut quote = None;
-    let mut before = b' ';
-    for byte in line.text().bytes() {
-        match (quote, byte) {
-            (Some(it), _) if it == byte && !(it == b'"' && before == b'\\') => quote = None,
-            (None, b'"' | b'\'') if !before.is_ascii_alphanumeric() => quote = Some(byte),
-            (None, b'[') => open.push(']'),
-            (None, b'{') => open.push('}'),
-            (None, b']' | b'}') => {
-                open.pop();
-            }
-            (None, b'#') if is_blank(before) => break,
-            _ => {}
-        }
-        before = byte;
-    }
-
-    let quote = quote.map(char::from).into_iter();
-    quote.chain(open.into_iter().rev()).collect()
+/// The quote and the brackets that a line opens and does not close. Earlier lines are ignored.
+struct Unclosed {
+    /// The quote, and its offset in the input.
+    quote: Option<(char, usize)>,
+    /// The closing brackets that are needed, innermost first.
+    brackets: String,
+    /// The offset of the innermost open bracket.
+    last_bracket: Option<usize>,
+    /// The offset after the last character of the line that is not in a comment.
+    end: usize,
 }
 
-/// Closes a quote at the end of the line it begins on.
-pub(super) fn close_quote(text: &str, start: usize) -> Vec<RepairCandidate> {
-    let line = RecoveryLine::at(text, start);
-    let missing = missing_at_end(&line);
-    if missing.is_empty() {
-        return Vec::new();
+impl Unclosed {
+    fn on(line: &RecoveryLine) -> Self {
+        let mut open = Vec::new();
+        let mut quote = None;
+        let mut before = b' ';
+        let mut text = line.text();
+        for (at, byte) in line.text().bytes().enumerate() {
+            match (quote, byte) {
+                (Some((sign, _)), _) if sign == byte && !(sign == b'"' && before == b'\\') => {
+                    quote = None;
+                }
+                (None, b'"' | b'\'') if !before.is_ascii_alphanumeric() => quote = Some((byte, at)),
+                (None, b'[') => open.push((']', at)),
+                (None, b'{') => open.push(('}', at)),
+                (None, b']' | b'}') => {
+                    open.pop();
+                }
+                (None, b'#') if is_blank(before) => {
+                    text = &text[..at];
+                    break;
+                }
+                _ => {}
+            }
+            before = byte;
+        }
+
+        Self {
+            quote: quote.map(|(sign, at)| (char::from(sign), line.start + at)),
+            brackets: open.iter().rev().map(|(closer, _)| closer).collect(),
+            last_bracket: open.last().map(|(_, at)| line.start + at),
+            end: line.start + text.trim_end().len(),
+        }
     }
-    let edits = vec![RepairEdit::insert(line.content_end(), &missing)];
-    vec![RepairCandidate { edits, cause: SyntaxErrorCause::OpenQuote(start) }]
+
+    /// Returns the edit that closes them all, or `None` if nothing is open.
+    fn closing_edit(&self, text: &str) -> Option<RepairEdit> {
+        let Some((quote, start)) = self.quote else {
+            return (!self.brackets.is_empty())
+                .then(|| RepairEdit::insert(self.end, &self.brackets));
+        };
+        let rest = text.get(start..self.end)?;
+        let comment =
+            rest.match_indices('#').map(|(at, _)| at).find(|at| rest[..*at].ends_with([' ', '\t']));
+        let value = rest[..comment.unwrap_or(rest.len())].trim_end();
+
+        // In `["a", "b]`, only the quote is missing.
+        let (end, closers) = match value.strip_suffix(&self.brackets) {
+            Some(inside) => (start + inside.trim_end().len(), quote.to_string()),
+            None => (start + value.len(), format!("{quote}{}", self.brackets)),
+        };
+        // The `#` of `"Issue #5` can be a comment or a part of the value. This repair drops it, and so is not offered as
+        // a fix.
+        if comment.is_some_and(|at| rest[at + 1..].starts_with(char::is_alphanumeric)) {
+            return Some(RepairEdit::replace(end, self.end, &format!("{quote}{}", self.brackets)));
+        }
+        Some(RepairEdit::insert(end, &closers))
+    }
+}
+
+/// Returns the offset of the last bracket that a line opens and does not close.
+pub(super) fn unclosed_bracket(line: &RecoveryLine) -> Option<usize> {
+    Unclosed::on(line).last_bracket
+}
+
+/// Closes a quote on the line that it begins on, before any comment.
+pub(super) fn close_quote(text: &str, start: usize) -> Option<RepairCandidate> {
+    let edit = Unclosed::on(&RecoveryLine::at(text, start)).closing_edit(text)?;
+    Some(RepairCandidate { edits: vec![edit], cause: SyntaxErrorCause::OpenQuote(start) })
 }
 
 /// Proposes repairs for the unclosed bracket at the byte `start`. One closes it at the end of its own line,
@@ -102,17 +151,11 @@ pub(super) fn close_bracket(
     failing_line: &RecoveryLine,
 ) -> Vec<RepairCandidate> {
     let line = RecoveryLine::at(text, start);
-    let missing_closers = missing_at_end(&line);
-    let mut repairs = Vec::new();
-    let mut close = |end: usize, with: &str| {
-        let edits = vec![RepairEdit::insert(end, with)];
-        repairs
-            .push(RepairCandidate { edits, cause: SyntaxErrorCause::OpenBracket { start, end } });
+    let repair = |edit: RepairEdit| RepairCandidate {
+        cause: SyntaxErrorCause::OpenBracket { start, end: edit.start },
+        edits: vec![edit],
     };
-
-    if !missing_closers.is_empty() {
-        close(line.content_end(), &missing_closers);
-    }
+    let mut repairs = Vec::from_iter(Unclosed::on(&line).closing_edit(text).map(repair));
 
     let closer = match text.as_bytes().get(start) {
         Some(b'[') => "]",
@@ -120,27 +163,72 @@ pub(super) fn close_bracket(
         _ => return repairs,
     };
     if let Some(above) = failing_line.above().next().filter(|it| it.start > line.start) {
-        close(above.content_end(), closer);
+        repairs.push(repair(RepairEdit::insert(Unclosed::on(&above).end, closer)));
     }
     repairs
 }
 
-/// Quotes an unparsable item inside brackets, such as `${A:-b}`.
-pub(super) fn quote_item(text: &str, at: usize) -> Option<RepairCandidate> {
+/// Quotes the whole item in brackets that has an unparsable character at `at`, such as `node.hostname == ${NODE}`. The
+/// later items of its line get quotes too if they have a variable.
+pub(super) fn quote_items(text: &str, at: usize) -> Option<RepairCandidate> {
     let line = RecoveryLine::at(text, at);
-    let before = text.get(line.start..at)?;
-    let begin = before.rfind([',', '[', ' ']).map_or(0, |it| it + 1).max(line.indent());
-    let start = line.start + begin;
-    let rest = text.get(at..line.end)?;
-    let end = at + rest.find([',', ']', ' ']).unwrap_or(rest.len());
-    let item = text.get(start..end)?;
+    let before = text.get(line.content()..at)?;
+    let after_sign = before.rfind([',', '[', '{']).map(|it| it + 1);
+    let after_key = before.rfind(": ").map(|it| it + 2);
+    let start = line.content() + after_sign.max(after_key).unwrap_or(0);
 
-    // A brace that closes the enclosing mapping is not part of the item.
-    let more = item.matches('}').count().saturating_sub(item.matches('{').count());
-    let end = end - if item.ends_with('}') { more.min(1) } else { 0 };
-    let item = text.get(start..end)?;
-    let simple = item.starts_with("${") || !item.is_empty() && !item.contains(['\'', '"', ':']);
-    simple.then(|| RepairCandidate::quoted(start, end))
+    let mut items = items_from(text, start..line.end);
+    let first = items.next().filter(|it| it.contains(&at))?;
+    let mut edits = Vec::from(quotes_around(text, &first)?);
+    let with_variables = items.filter(|it| text[it.clone()].contains("${"));
+    edits.extend(with_variables.filter_map(|it| quotes_around(text, &it)).flatten());
+
+    let cause = SyntaxErrorCause::NeedsQuotes { start: first.start, end: first.end };
+    Some(RepairCandidate { edits, cause })
+}
+
+/// Returns the items in some bytes of a line, up to a closing bracket or a comment.
+fn items_from(text: &str, bytes: Range<usize>) -> impl Iterator<Item = Range<usize>> {
+    let mut next = Some(bytes.start);
+    std::iter::from_fn(move || {
+        let rest = text.get(next?..bytes.end)?.trim_start();
+        let start = bytes.end - rest.len();
+        let (item, after) = rest.split_at(item_length(rest));
+        next = after.starts_with(',').then_some(start + item.len() + 1);
+        Some(start..start + item.trim_end().len())
+    })
+}
+
+/// Returns the length of the item at the start of `text`. A comma in quotes or in a variable does not end it.
+fn item_length(text: &str) -> usize {
+    let quote = text.chars().next().filter(|it| matches!(it, '"' | '\''));
+    let quoted_length = quote.and_then(|it| text[1..].find(it)).map_or(0, |it| it + 2);
+
+    let mut depth = 0_usize;
+    for (at, byte) in text.bytes().enumerate().skip(quoted_length) {
+        match byte {
+            b'{' => depth += 1,
+            b'}' if depth > 0 => depth -= 1,
+            b',' | b']' | b'}' if depth == 0 => return at,
+            b'#' if depth == 0 && text[..at].ends_with(' ') => return at,
+            _ => {}
+        }
+    }
+    text.len()
+}
+
+/// Returns the edits that quote an item in brackets, unless it has quotes or a key, or would need escapes.
+fn quotes_around(text: &str, range: &Range<usize>) -> Option<[RepairEdit; 2]> {
+    let item = text.get(range.clone())?;
+    // Without a variable, a quote or a colon at the end shows that a comma or the closing bracket is missing.
+    let is_other_slip = !item.contains("${") && (item.contains(['"', '\'']) || item.ends_with(':'));
+    if is_other_slip || item.starts_with(['"', '\'', '{', '[']) || item.contains(": ") {
+        return None;
+    }
+
+    let quote = if item.contains('\'') { "\"" } else { "'" };
+    let needs_escapes = item.contains('\'') && item.contains(['"', '\\']);
+    (!needs_escapes).then(|| [range.start, range.end].map(|it| RepairEdit::insert(it, quote)))
 }
 
 /// Quotes the value on a line.
@@ -155,20 +243,6 @@ pub(super) fn quote_value(line: &RecoveryLine) -> Option<RepairCandidate> {
     let quotable =
         !value.is_empty() && !value.contains('\'') && !value.starts_with(['"', '[', '{']);
     quotable.then(|| RepairCandidate::quoted(start, start + value.len()))
-}
-
-/// Adds the missing space after a key's colon.
-pub(super) fn add_space(line: &RecoveryLine) -> Option<RepairCandidate> {
-    let text = line.text().trim_start();
-    let text = text.strip_prefix("- ").unwrap_or(text);
-    let width = text.find(':')?;
-    let key = text.get(..width)?;
-    let value = text.get(width + 1..)?;
-    let fits = !key.is_empty() && is_word(key) && !value.starts_with([' ', '/', ':']);
-    let at = line.end - value.len();
-    let cause = SyntaxErrorCause::MissingSpace { start: at - width - 1, end: line.content_end() };
-    (fits && !value.is_empty())
-        .then(|| RepairCandidate { edits: vec![RepairEdit::insert(at, " ")], cause })
 }
 
 /// Adds a colon to a lone word that has nested lines. If a sibling key follows instead, drops the
@@ -187,7 +261,8 @@ pub(super) fn add_colon(line: &RecoveryLine) -> Option<RepairCandidate> {
         _ => return None,
     };
 
-    let cause = SyntaxErrorCause::MissingColon { start, end };
+    let kind = SlipKind::NoColonAtEnd;
+    let cause = SyntaxErrorCause::Slip(Slip { kind, alternative: None, start, end, lines: 1 });
     (!word.is_empty() && is_word(word)).then(|| RepairCandidate { edits: vec![edit], cause })
 }
 

@@ -36,6 +36,8 @@ fn common_mistakes_get_a_location_and_advice() {
         ("a: \"b\nc: d\n", 1, 4, "not closed", "add `\"`"),
         ("a: [b, c\nd: e\n", 1, 8, "`]` or a comma", "close `[`"),
         ("a: {b: c\nd: e\n", 1, 8, "`}` or a comma", "close `{`"),
+        ("a: \"b\nc: d\\.e\n", 1, 4, "not closed", "add `\"`"),
+        ("a: [b\nc: >\n  d\n", 1, 5, "`]` or a comma", "close `[`"),
         ("a: @b\n", 1, 4, "begin with `@`", "quotes"),
         ("a: `b`\n", 1, 4, "begin with ``", "quotes"),
         ("a: %b\n", 1, 4, "begin with `%`", "quotes"),

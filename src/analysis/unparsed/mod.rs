@@ -1,4 +1,7 @@
-//! Identifies findings that may be caused only by lines that the YAML parser could not read.
+//! Identifies findings that may be caused only by lines that the YAML parser could not read, or has read
+//! differently because of a typing slip.
+
+mod slipped_values;
 
 use std::collections::BTreeSet;
 
@@ -7,6 +10,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::name::is_in;
 use swarm_plan_core::yaml::{Document, Map};
 
+use crate::analysis::unparsed::slipped_values::SlippedValue;
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Diagnostic;
@@ -26,11 +30,16 @@ pub(super) struct UnparsedLines<'a> {
     services: BTreeSet<&'a str>,
     /// Whether a file has a syntax error. Otherwise, the lines belong to a template.
     is_broken: bool,
+    slipped_values: Vec<SlippedValue<'a>>,
 }
 
 impl<'a> UnparsedLines<'a> {
     pub(super) fn new(stack: &'a Stack, sources: &'a Sources) -> Self {
-        let mut unparsed = Self { is_broken: stack.is_broken(), ..Self::default() };
+        let mut unparsed = Self {
+            is_broken: stack.is_broken(),
+            slipped_values: SlippedValue::all(stack, sources),
+            ..Self::default()
+        };
         for file in &stack.files {
             let text = sources.get(file.source).text.as_str();
             unparsed.lines.extend(objects_with_tabs(&file.document, text));
@@ -94,7 +103,7 @@ impl<'a> UnparsedLines<'a> {
 
     /// Marks the findings that might disappear once the unparsed lines are fixed.
     pub(super) fn add_assumptions(&self, findings: &mut [Finding], sources: &Sources) {
-        if self.lines.is_empty() {
+        if self.lines.is_empty() && self.slipped_values.is_empty() {
             return;
         }
 
@@ -145,7 +154,8 @@ impl<'a> UnparsedLines<'a> {
         let marked = marked.trim_matches(['"', '\'']);
         // A mount such as `data:/var/lib/data` refers to the name before its target.
         let name = marked.split_once(":/").map_or(marked, |(source, _)| source);
-        is_about_name && self.texts.iter().any(|it| is_in(it, name))
+        (is_about_name && self.texts.iter().any(|it| is_in(it, name)))
+            || self.slipped_values.iter().any(|it| it.might_explain(rule, finding, name))
     }
 }
 
