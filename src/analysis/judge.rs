@@ -13,7 +13,7 @@ use crate::analysis::filters::{
     explain_invisible, explain_merges, fold_covered, limit_syntax_errors,
 };
 use crate::analysis::identify::identify;
-use crate::analysis::indentation::explain_indentation;
+use crate::analysis::indentation::{explain_indentation, reports_symptoms};
 use crate::analysis::outcome::{DeployAnalysis, DeployFindings};
 use crate::analysis::policy;
 use crate::analysis::settings::Levels;
@@ -221,9 +221,12 @@ impl<'a> Trial<'a, '_> {
     }
 
     /// Runs one rule on the stack and the inventory, unless the settings disable it.
+    ///
+    /// A rule that reports symptoms of wrong indentation runs anyway, and `explain_and_decide` drops its findings. They
+    /// decide the place and the words of other errors, which must be the same whichever rules are selected.
     fn run_rule(&mut self, rule: &'static Rule) {
         let Request { levels, inventory, .. } = self.prepared.context.request;
-        if levels.disables(rule) {
+        if levels.disables(rule) && !reports_symptoms(rule.id) {
             return;
         }
 
@@ -419,6 +422,8 @@ fn explain_and_decide(
 
     let mut findings = decide_all(findings, sources, levels);
     explain_indentation(&mut findings, stack, sources);
+    findings
+        .retain(|it| !reports_symptoms(it.rule) || !levels.disables(rules::definition(it.rule)));
     explain_invisible(&mut findings, sources);
     findings
 }
