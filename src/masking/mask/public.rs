@@ -98,7 +98,7 @@ impl PublicText {
         range: &Range<usize>,
         kind: TextKind,
     ) -> bool {
-        if is_in_name(text, range) {
+        if is_in_name(text, range, kind) {
             return true;
         }
         if matches!(found, MatchedSecretPart::Unique) {
@@ -148,8 +148,9 @@ impl PublicText {
     }
 }
 
-/// Whether a match is the name of an object or of its task, or a part of that name.
-fn is_in_name(text: &str, range: &Range<usize>) -> bool {
+/// Whether a match is the name of an object or of its task, or a part of that name. In our own sentences, that name can
+/// also start a longer one, as `shop_db` starts the secret `shop_db_password` that a help proposes.
+fn is_in_name(text: &str, range: &Range<usize>, kind: TextKind) -> bool {
     let around = extended(text, range, |it| it.is_ascii_alphanumeric() || b"_-.".contains(&it));
     // The end of a color code looks like the start of a name.
     let start = match text[..around.start].strip_suffix("\x1b[") {
@@ -161,7 +162,11 @@ fn is_in_name(text: &str, range: &Range<usize>) -> bool {
 
     let names = NAMES.lock().unwrap_or_else(PoisonError::into_inner);
     let dots = text[range.end..around.end].match_indices('.').map(|(at, _)| range.end + at);
-    let mut candidates = dots.chain([around.end]).map(|end| &text[start..end]);
+    // The match can include the underscore that ends the name.
+    let last_byte = range.end.saturating_sub(1).max(start);
+    let underscores = (last_byte..around.end)
+        .filter(|at| kind != TextKind::Value && text.as_bytes()[*at] == b'_');
+    let mut candidates = dots.chain(underscores).chain([around.end]).map(|end| &text[start..end]);
     candidates.any(|it| names.contains(it) && is_like_name(it))
 }
 
