@@ -49,6 +49,7 @@ use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::variables::variable_not_passed::decisive_use;
 
 pub(crate) const RULE: Rule = Rule {
     id: "dotenv-not-loaded",
@@ -75,7 +76,8 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     let Some(first) = lost.first() else { return check_written_file(stack, context) };
 
     let load = if stack.context.is_deployed_by_powershell { IN_POWERSHELL } else { IN_SHELL };
-    context.report(location(first), message(&lost)).help(format!("run `{load}` before the deploy; to check with these values, pass `--env-file .env` to swarm-plan"));
+    let decisive = decisive_use(lost.iter().copied()).unwrap_or(first);
+    context.draft().lacking_variable(decisive).report(location(first), message(&lost)).help(format!("run `{load}` before the deploy; to check with these values, pass `--env-file .env` to swarm-plan"));
 }
 
 /// Reports the variables of a `.env` that is not in the repository, because the job of the deploy writes it.
@@ -96,6 +98,8 @@ fn check_written_file(stack: &Stack, context: &mut RuleContext) {
 
     let deploy = backticked(&format!("{}:{}", deploy.path, deploy.line));
     context
+        .draft()
+        .lacking_variable(decisive_use(lost.iter().copied()).unwrap_or(first))
         .report_known_part(location(first), message(&lost))
         .note(format!("An earlier command writes `.env`, but nothing loads it for the deploy at {deploy}."))
         .help(Help::from("set the variables in the environment of the deploy command").or(format!("quote the values in `.env`, and run `{IN_SHELL}` in its directory, in the shell that deploys")));

@@ -4,7 +4,8 @@
 //!
 //! Docker only sees variables that are exported. Assigning a variable or loading it with `source`
 //! doesn't export it, and `sudo` drops even exported variables by default. Docker then silently
-//! uses the variable's default, or an empty string.
+//! uses the variable's default, or an empty string. If the variable is required, as in `${TAG:?}`, Docker rejects the
+//! file.
 //!
 //! ## Example
 //!
@@ -89,7 +90,10 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         if is_reported_elsewhere || !reported.insert(&lost.name) {
             continue;
         }
-        let Some(used) = stack.variables.iter().find(|it| it.name == lost.name) else { continue };
+        let Some(used) = decisive_use(stack.variables.iter().filter(|it| it.name == lost.name))
+        else {
+            continue;
+        };
 
         match lost.cause {
             VariableLoss::NotExported => not_exported(lost, used, context),
@@ -105,6 +109,13 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     report_skipped_env_files(stack, &reported, context);
 }
 
+/// Returns the use that decides what happens without a value: the first that requires one, or else the first of all.
+pub(super) fn decisive_use<'a>(
+    uses: impl Iterator<Item = &'a VariableUse>,
+) -> Option<&'a VariableUse> {
+    uses.min_by_key(|it| !it.is_required)
+}
+
 fn not_exported(lost: &LostVariable, used: &VariableUse, context: &mut RuleContext) {
     let cause = SharedCause {
         key: format!("export {}", location(lost)),
@@ -118,8 +129,9 @@ fn not_exported(lost: &LostVariable, used: &VariableUse, context: &mut RuleConte
     context
         .draft()
         .caused_by(cause)
+        .lacking_variable(used)
         .report(ValueLocation { span: used.span, ..used.place }, message)
-        .note(consequence(lost))
+        .note(consequence(lost, used))
         .help(Help::from("add `export`").or("run `set -a` before the assignment or `source`"));
 }
 
@@ -135,8 +147,9 @@ fn dropped_by_sudo(dropped: &[(&LostVariable, &VariableUse)], context: &mut Rule
         context
             .draft()
             .caused_by(cause)
+            .lacking_variable(used)
             .report(ValueLocation { span: used.span, ..used.place }, message)
-            .note(consequence(lost))
+            .note(consequence(lost, used))
             .note(NEEDS_SETENV)
             .help(format!("add `--preserve-env={}` after `sudo`", names.join(",")));
     }
@@ -170,8 +183,15 @@ fn location(lost: &LostVariable) -> String {
     backticked(&format!("{}:{}", lost.path, lost.line))
 }
 
-fn consequence(lost: &LostVariable) -> String {
-    format!("The deploy at {} will use the default or an empty string instead.", location(lost))
+fn consequence(lost: &LostVariable, used: &VariableUse) -> String {
+    let location = location(lost);
+    if used.is_required {
+        format!(
+            "This variable is required, so without it Docker will reject the deploy at {location}."
+        )
+    } else {
+        format!("The deploy at {location} will use the default or an empty string instead.")
+    }
 }
 
 /// The commands whose first lost variable is the same.
@@ -210,7 +230,7 @@ fn skipping_commands<'a>(
     // variables, which holds for all of them.
     let mut by_variable = BTreeMap::new();
     for ((path, line), uses) in by_command {
-        let earliest = uses.iter().copied().min_by_key(|(used, ..)| used.span);
+        let earliest = uses.iter().copied().min_by_key(|(used, ..)| (!used.is_required, used.span));
         let Some((first, other_command, env_file)) = earliest else { continue };
         let group = by_variable.entry(first.name.as_str()).or_insert(SkippingCommands {
             first,
@@ -250,6 +270,8 @@ fn report_skipped_env_files(stack: &Stack, reported: &BTreeSet<&str>, context: &
 
         let message = format!("{commands} {verb} this stack without variable {name}{more}");
         context
+            .draft()
+            .lacking_variable(first)
             .report(ValueLocation { span: first.span, ..first.place }, message)
             .note("Another command for this stack loads an env file first.")
             .help(format!(
@@ -262,15 +284,15 @@ fn report_skipped_env_files(stack: &Stack, reported: &BTreeSet<&str>, context: &
 
 /// Reports a variable that only the env file of another environment sets, at the place `other`.
 fn forgotten(name: &str, other: &str, stack: &Stack, context: &mut RuleContext) {
-    let Some(used) =
-        stack.variables.iter().find(|it| it.name == name && !it.is_set && !it.has_default)
-    else {
-        return;
-    };
+    let unset =
+        stack.variables.iter().filter(|it| it.name == name && !it.is_set && !it.has_default);
+    let Some(used) = decisive_use(unset) else { return };
 
     let or_default = if may_be_secret(used, context) { "" } else { ", or write a default" };
     let message = format!("the env file of this deploy does not set variable {}", backticked(name));
     context
+        .draft()
+        .lacking_variable(used)
         .report(ValueLocation { span: used.span, ..used.place }, message)
         .note(format!("Another deploy of these files gets it from {other}."))
         .help(format!("set it in each environment{or_default}"));

@@ -201,6 +201,16 @@ fn result_despite_findings<'a>(
 
 /// Says which tasks might not start because of some `risks`. There must be at least one.
 fn uncertain_start<'a>(planned: &SwarmPlan<'a>, risks: &[&'a ReportedFinding]) -> String {
+    let lacks_required_variable = |finding: &&&ReportedFinding| {
+        finding.stops == FailureScope::Deploy && rules::definition(finding.rule).loses_variable
+    };
+    if let Some(finding) = risks.iter().find(lacks_required_variable) {
+        return format!(
+            "Docker will reject the deploy without a required variable: {}",
+            finding.message_with_service()
+        );
+    }
+
     // If the findings name no service, and each says that Docker will not get a variable, name their stacks instead.
     if risks.iter().all(|it| it.service.is_none() && rules::definition(it.rule).loses_variable) {
         let deploys = risks.iter().flat_map(|it| planned.deploys_with(it));

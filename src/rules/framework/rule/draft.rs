@@ -1,6 +1,7 @@
 //! States the facts of a finding before it is reported.
 
 use swarm_plan_core::sentence::Sentence;
+use swarm_plan_core::stack::VariableUse;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 
 use crate::models::calls::ServiceCall;
@@ -101,6 +102,11 @@ impl<'f> Draft<'f, '_> {
     pub(crate) fn with_failure_scope(mut self, stops: FailureScope) -> Self {
         self.facts.stops = Some(stops);
         self
+    }
+
+    /// States that Docker gets no value for a variable. If that use requires one, as `${TAG:?}` does, the deploy stops.
+    pub(crate) fn lacking_variable(self, used: &VariableUse) -> Self {
+        if used.is_required { self.with_failure_scope(FailureScope::Deploy) } else { self }
     }
 
     /// If `condition` holds, says that every restart brings the finding, so that this change does not add it.
