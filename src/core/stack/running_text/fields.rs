@@ -70,6 +70,14 @@ pub(super) fn of_service(spec: &ServiceSpec) -> Vec<TextField> {
         fields.add(FieldKind::Other, place.to_owned(), text);
     }
 
+    let dns = container.dns_config.iter();
+    let dns = dns.flat_map(|it| it.nameservers.iter().chain(&it.search).chain(&it.options));
+    let aliases = task.networks.iter().flat_map(|it| &it.aliases).map(|it| ("alias", it));
+    let targets = container.mounts.iter().map(|it| ("target", &it.target));
+    for (place, text) in dns.map(|it| ("dns", it)).chain(aliases).chain(targets) {
+        fields.add(FieldKind::Other, place.to_owned(), text);
+    }
+
     fields.add_map("label", &spec.labels);
     fields.add_map("container label", &container.labels);
     fields.add_map("sysctl", &container.sysctls);

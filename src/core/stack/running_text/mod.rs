@@ -25,7 +25,7 @@ use crate::cluster::running::{DeployedState, RunningService};
 use crate::plan::diff::revealed;
 use crate::stack::placeholder::Placeholders;
 use crate::stack::running_text::fields::{FieldKind, TextField};
-use crate::stack::running_text::pattern::Pattern;
+use crate::stack::running_text::pattern::{Pattern, is_certain_option};
 use crate::stack::running_text::values::RunningValue;
 use crate::stack::running_text::written::{ObjectName, is_same_place};
 use crate::swarm::convert::IMAGE_LABEL;
@@ -65,8 +65,20 @@ struct RunningField {
     is_previous: bool,
     difference: Difference,
     explanation: Explanation,
+    origins: Origins,
     /// What the variables that are empty today have in it.
     values: BTreeMap<String, RunningValue>,
+}
+
+/// What the commits so far have in the place of a running text.
+#[derive(Clone, Default)]
+struct Origins {
+    /// The running text that variables supply, according to the commits that match.
+    supplied: BTreeSet<String>,
+    /// Whether a commit that matches has a secret variable there.
+    has_matched_secret: bool,
+    /// Whether one that doesn't match has.
+    has_unmatched_secret: bool,
 }
 
 /// How a running text relates to what the deploy sends. This decides how far the history is searched.
@@ -88,7 +100,7 @@ enum Explanation {
     None,
     /// One does if a variable supplies several words. Holds the running text of its secret variables.
     Loose(BTreeSet<String>),
-    /// One does word by word.
+    /// One does word by word, or the text needs no commit, because it fits today's files.
     Exact,
 }
 
@@ -205,19 +217,29 @@ impl RunningTexts {
             for running in
                 object.running.iter_mut().filter(|it| it.difference != Difference::Unseen)
             {
-                let RunningField { field, explanation, values, .. } = running;
+                let RunningField { field, explanation, origins, values, .. } = running;
                 for pattern in version.patterns(&object.name, field) {
-                    if let Some(captures) = pattern.match_words(&field.text) {
+                    let has_secret =
+                        pattern.variables().any(|it| version.secret_variables.contains(it));
+                    let by_words = pattern.match_words(&field.text);
+                    let is_exact = by_words.is_some();
+                    let Some(captures) = by_words.or_else(|| pattern.match_loosely(&field.text))
+                    else {
+                        origins.has_unmatched_secret |= has_secret;
+                        continue;
+                    };
+
+                    origins.has_matched_secret |= has_secret;
+                    origins.supplied.extend(captures.iter().map(|it| it.text.to_owned()));
+                    let secrets = version.secrets_among(captures);
+                    if is_exact {
                         *explanation = Explanation::Exact;
                         let repeated =
                             written_secrets().iter().filter(|it| field.text.contains(*it));
                         self.committed_secrets.extend(repeated.cloned());
-                        self.committed_secrets
-                            .extend(version.secrets_among(captures).map(str::to_owned));
-                    } else if let Some(captures) = pattern.match_loosely(&field.text) {
-                        explanation.add_loose_match(version.secrets_among(captures));
+                        self.committed_secrets.extend(secrets.map(str::to_owned));
                     } else {
-                        continue;
+                        explanation.add_loose_match(secrets);
                     }
                     values::record(values, pattern, field, &self.emptied);
                 }
@@ -234,6 +256,10 @@ impl RunningTexts {
     pub fn accept_loose_matches(&mut self) {
         for running in self.objects.iter_mut().flat_map(|it| &mut it.running) {
             if let Explanation::Loose(secrets) = &mut running.explanation {
+                // A report shows the words of a command one by one.
+                let words = secrets.iter().flat_map(|it| it.split_whitespace());
+                let words = words.filter(|it| !is_certain_option(it)).map(str::to_owned);
+                self.committed_secrets.extend(words);
                 self.committed_secrets.append(secrets);
                 running.explanation = Explanation::Exact;
             }
@@ -315,7 +341,8 @@ impl RunningField {
         } else {
             (Difference::Certain, Explanation::None)
         };
-        Self { field, is_previous: false, difference, explanation, values: BTreeMap::new() }
+        let (origins, values) = Default::default();
+        Self { field, is_previous: false, difference, explanation, origins, values }
     }
 
     fn is_variable(&self) -> bool {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::stack::placeholder::Placeholders;
 use crate::stack::running_text::fields::{FieldKind, TextField};
-use crate::stack::running_text::pattern::{Capture, Pattern, is_option};
+use crate::stack::running_text::pattern::{Capture, Pattern, is_certain_option, is_option};
 use crate::stack::running_text::written::is_same_place;
 use crate::stack::running_text::{
     Difference, DifferingObject, Explanation, HASH, RunningField, RunningTexts,
@@ -32,7 +32,7 @@ impl RunningTexts {
             for running in &object.running {
                 let secrets = today.in_same_place(running);
                 let suspects = if running.is_explained() {
-                    Vec::new()
+                    behind_other_variable(running, object, &today)
                 } else {
                     without_commit(running, object, &today)
                 };
@@ -110,6 +110,23 @@ impl SecretPlaces<'_> {
     }
 }
 
+/// Returns what to hide of a `running` text that only matches a commit without a secret, although another version has one.
+///
+/// An old `run ${OPTIONS}` matches almost anything, even `run --fast ${TOKEN}` after a change by hand.
+fn behind_other_variable<'a>(
+    running: &'a RunningField,
+    object: &DifferingObject,
+    today: &SecretPlaces,
+) -> Vec<&'a str> {
+    let RunningField { field, origins, .. } = running;
+    let has_had_secret = origins.has_unmatched_secret || today.patterns_for(field).next().is_some();
+    if !has_had_secret || origins.has_matched_secret || running.is_variable() {
+        return Vec::new();
+    }
+    let sent = || object.sent_in_place_of(field, today.unknown);
+    origins.supplied.iter().flat_map(|it| lost_text(it, sent(), is_certain_option)).collect()
+}
+
 /// Returns what to hide of a `running` text that no commit explains, as in a shallow clone or after a change by hand. Any
 /// word that it loses can have come from a variable.
 fn without_commit<'a>(
@@ -130,23 +147,41 @@ fn without_commit<'a>(
     let mut patterns = today.patterns_for(field).peekable();
     let has_unmatched_secret =
         patterns.peek().is_some() && patterns.all(|it| it.match_words(&field.text).is_none());
-    if has_unmatched_secret || field.kind == FieldKind::Command {
-        let sent = object.sent.iter().filter(|it| is_same_place(it, field, today.unknown));
-        suspects.extend(lost_text(&field.text, sent.map(|it| it.text.as_str())));
+    let sent = object.sent_in_place_of(field, today.unknown);
+    if has_unmatched_secret {
+        suspects.extend(lost_text(&field.text, sent, is_certain_option));
+    } else if field.kind == FieldKind::Command {
+        suspects.extend(lost_text(&field.text, sent, is_option));
     }
     suspects
 }
 
+impl DifferingObject {
+    /// Returns the texts that the deploy sends in the place of a `running` one.
+    fn sent_in_place_of<'a>(
+        &'a self,
+        running: &'a TextField,
+        unknown: &'a Placeholders,
+    ) -> impl Iterator<Item = &'a str> {
+        let sent = self.sent.iter().filter(|it| is_same_place(it, running, unknown));
+        sent.map(|it| it.text.as_str())
+    }
+}
+
 /// Returns the words of a `running` text that the `sent` ones lack, without the names of options. Their parts are
 /// included, because a report can quote one alone, such as the path of a route.
-fn lost_text<'a, 's>(running: &'a str, sent: impl Iterator<Item = &'s str>) -> Vec<&'a str> {
+fn lost_text<'a, 's>(
+    running: &'a str,
+    sent: impl Iterator<Item = &'s str>,
+    is_name: fn(&str) -> bool,
+) -> Vec<&'a str> {
     let words = sent.flat_map(str::split_whitespace);
     let kept: BTreeSet<&str> = words.flat_map(|it| parts(it).chain([it])).collect();
 
     let values = running.split_whitespace().filter(|it| !kept.contains(it)).filter_map(|word| {
         match word.split_once('=') {
             Some((name, value)) if is_option(name) => Some(value),
-            _ => (!is_option(word)).then_some(word),
+            _ => (!is_name(word)).then_some(word),
         }
     });
     // The text around a hash can have another secret.

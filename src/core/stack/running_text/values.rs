@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::secret::is_secret_name;
 use crate::stack::running_text::RunningTexts;
 use crate::stack::running_text::fields::{FieldKind, TextField};
 use crate::stack::running_text::pattern::{Pattern, is_option};
@@ -27,8 +28,13 @@ impl RunningTexts {
             current.filter_map(move |running| {
                 let RunningValue::Text(value) = running.values.get(variable)? else { return None };
                 // With `${TOKEN:-none}`, the deploy sends the default, which may be what runs.
+                let keeps_value = |sent: &TextField| {
+                    let mut patterns = self.today.patterns(&object.name, sent);
+                    let sent_value = patterns.find_map(|it| value_in(variable, it, sent));
+                    sent_value.map_or_else(|| sent.text.contains(value), |it| it == value)
+                };
                 let mut sent = object.sent.iter().filter(|it| it.place == running.field.place);
-                sent.all(|it| !it.text.contains(value)).then_some(value.as_str())
+                (!sent.any(keeps_value)).then_some(value.as_str())
             })
         })
     }
@@ -47,12 +53,7 @@ pub(super) fn record(
     emptied: &BTreeSet<String>,
 ) {
     for variable in pattern.variables().filter(|it| emptied.contains(*it)) {
-        let value = if running.kind == FieldKind::Command {
-            value_in_command(variable, pattern, &running.text)
-        } else {
-            pattern.leading_value(variable, &running.text)
-        };
-        match value {
+        match value_in(variable, pattern, running) {
             Some("") => {
                 values.insert(variable.to_owned(), RunningValue::Empty);
             }
@@ -62,6 +63,43 @@ pub(super) fn record(
             None => {}
         }
     }
+}
+
+/// Returns what a `field` has in the place that a `pattern` gives a `variable`, if that place is certain.
+fn value_in<'a>(variable: &str, pattern: Pattern<'a>, field: &'a TextField) -> Option<&'a str> {
+    pattern.variables().find(|it| *it == variable)?;
+    if field.kind == FieldKind::Command {
+        return value_in_command(variable, pattern, &field.text)
+            .or_else(|| value_of_option(variable, pattern, &field.text));
+    }
+
+    let is_password_of_url = || url_password(pattern.text) == Some(&format!("${{{variable}}}"));
+    pattern
+        .leading_value(variable, &field.text)
+        .or_else(|| url_password(&field.text).filter(|_| is_password_of_url()))
+}
+
+/// Returns `s3cret` for `postgres://app:s3cret@db/shop`.
+fn url_password(url: &str) -> Option<&str> {
+    let (credentials, _) = url.split_once("://")?.1.rsplit_once('@')?;
+    credentials.split_once(':').map(|(_, password)| password)
+}
+
+/// Returns what a `running` command gives an option such as `--token`, if the `pattern` gives it the `variable`.
+fn value_of_option<'a>(variable: &str, pattern: Pattern, running: &'a str) -> Option<&'a str> {
+    fn words(command: &str) -> Vec<&str> {
+        command.split([' ', '=']).collect()
+    }
+
+    let written = words(pattern.text);
+    let placeholder = format!("${{{variable}}}");
+    let option = written.windows(2).find(|it| it[1] == placeholder)?[0];
+    if !is_option(option) || !is_secret_name(option.trim_start_matches('-')) {
+        return None;
+    }
+    // If the value was empty, the next word is another argument.
+    let value = words(running).windows(2).find(|it| it[0] == option)?[1];
+    (!is_option(value) && !written.contains(&value)).then_some(value)
 }
 
 /// Returns the value of a `variable` in a `running` command, if all its other words are as in the `pattern`.

@@ -93,6 +93,7 @@ impl WrittenTexts {
                 .filter(|it| it.variables().next().is_some())
                 .peekable();
             with_variables.peek().is_none()
+                || self.patterns(&object, field).any(|it| it.text == field.text)
                 || with_variables
                     .filter_map(|it| it.match_words(&field.text))
                     .any(|captures| captures.iter().all(is_plain_value))
