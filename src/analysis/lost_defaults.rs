@@ -34,12 +34,7 @@ pub(super) fn find(
         let Some(running) = replaced_release(change, diff) else { continue };
 
         let mut uses: Vec<_> = with_defaults.iter().filter(|it| it.path[1] == *key).collect();
-        // In `${REGISTRY:-docker.io}/app:${TAG:-latest}`, the running image may well have one of the defaults.
-        let is_running =
-            |used: &VariableUse| default_of(used, sources).is_some_and(|it| running.contains(&it));
-        if !uses.iter().all(|it| is_running(it)) {
-            uses.retain(|it| !is_running(it));
-        }
+        uses.retain(|it| !has_default_of(it, running, sources));
 
         let names: BTreeSet<String> = uses.iter().map(|it| it.name.clone()).collect();
         if !names.is_empty() && history.lacks_image(key, running, &names) {
@@ -80,7 +75,20 @@ fn replaced_release<'a>(change: &Change, diff: &'a Diff) -> Option<&'a str> {
     (deployed != new && !was_set_by_hand).then_some(deployed)
 }
 
-fn default_of(used: &VariableUse, sources: &Sources) -> Option<String> {
-    let expression = sources.get(used.span.source).text.get(used.span.range())?;
-    interpolation::substitute(expression, &|_| None).result.ok()
+/// Whether the `running` image has the default of a variable in its place, as `docker.io/app:1.4` has for the first in
+/// `${REGISTRY:-docker.io}/app:${TAG:-latest}`. The characters before and after the variable mark that place.
+fn has_default_of(used: &VariableUse, running: &str, sources: &Sources) -> bool {
+    let text = &sources.get(used.span.source).text;
+    let expression = text.get(used.span.range()).unwrap_or_default();
+    let Ok(default) = interpolation::substitute(expression, &|_| None).result else { return false };
+
+    // A space stands for either end of the image. Beside another variable, any character fits.
+    let marker = |neighbor: Option<char>, of_variable: char| match neighbor {
+        Some(it) if it == of_variable => String::new(),
+        Some(it) if it.is_ascii_alphanumeric() || "/:@._-".contains(it) => it.to_string(),
+        _ => " ".to_owned(),
+    };
+    let before = marker(text.get(..used.span.start()).and_then(|it| it.chars().next_back()), '}');
+    let after = marker(text.get(used.span.end()..).and_then(|it| it.chars().next()), '$');
+    format!(" {running} ").contains(&format!("{before}{default}{after}"))
 }
