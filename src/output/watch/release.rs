@@ -42,7 +42,8 @@ pub(super) struct LastState<'a> {
     state: State,
     /// The number of running tasks with each image.
     images: BTreeMap<String, u64>,
-    /// The command that returns it to the state before the deploy, or null if none is needed or known.
+    /// The command that returns it to the state before the deploy, or null if none is needed or known. A caller that
+    /// works has one if its new settings may belong to those of a service that has one.
     undo: Option<String>,
 }
 
@@ -64,6 +65,10 @@ impl WatchEvidence {
     pub(super) fn last_states(&self) -> Vec<LastState<'_>> {
         let shown =
             self.progress.iter().filter(|it| it.state != State::Converged || self.is_changed(it));
+        let callers = self.changed_callers();
+        let undo_as_caller = |progress: &Progress| {
+            callers.iter().find(|it| it.name == progress.service)?.undo.clone()
+        };
         let states = shown.map(|progress| LastState {
             service: &progress.service,
             state: progress.state,
@@ -72,7 +77,7 @@ impl WatchEvidence {
                 .get(&progress.service)
                 .map(|it| it.images.clone())
                 .unwrap_or_default(),
-            undo: match self.undo(progress) {
+            undo: match self.undo(progress).or_else(|| undo_as_caller(progress)) {
                 Some(Undo::Run { command, .. }) => Some(command.into()),
                 _ => None,
             },

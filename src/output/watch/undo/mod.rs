@@ -31,6 +31,7 @@ pub(crate) struct SwarmState {
 }
 
 /// The way back for one service.
+#[derive(Clone)]
 pub(super) enum Undo {
     Run {
         command: SuggestedCommand,
