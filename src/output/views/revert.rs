@@ -42,12 +42,17 @@ fn of_stale_job(stale: &[(&str, &NewerInSwarm)]) -> Option<String> {
     let services = join_abbreviated(&services);
 
     let is_one_commit = stale.iter().all(|(_, it)| it == first);
-    let (change, commit) = match first {
-        NewerInSwarm::LaterCommit(id) if is_one_commit => (format!("commit {id}"), "that commit"),
-        _ => ("a later deploy".to_owned(), "the newer commit"),
+    let (change, commits) = match first {
+        NewerInSwarm::LaterCommit(id) if is_one_commit => {
+            (format!("commit {id}"), "that commit and any others since this one")
+        }
+        // A clone without history cannot tell a later deploy from a change by hand.
+        _ => {
+            ("a later update".to_owned(), "the newer commit, or make an empty one if there is none")
+        }
     };
     Some(format!(
-        "The swarm is newer than this commit: {change} has changed {services}. To go back on purpose, revert {commit} \
+        "The swarm is newer than this commit: {change} has changed {services}. To go back on purpose, revert {commits}, \
          and deploy the result."
     ))
 }
