@@ -153,6 +153,9 @@ pub(crate) mod id {
         [swarm::config_content_changed::RULE.id, swarm::secret_content_changed::RULE.id];
     pub(crate) const REPEATED_KEYS: [&str; 2] =
         [refusals::DUPLICATE_KEY.id, refusals::DUPLICATE_MERGE_KEY.id];
+    pub(crate) const HOST_PORT_UNPINNED: &str = rollout::host_port_unpinned::RULE.id;
+    pub(crate) const STACK_REMOVED_BEFORE_DEPLOY: &str =
+        rollout::stack_removed_before_deploy::RULE.id;
     pub(crate) const IMAGE_NOT_FOUND: &str = super::image::image_not_found::RULE.id;
     pub(crate) const FORBIDDEN_KEY: &str = refusals::FORBIDDEN_KEY.id;
     pub(crate) const INSECURE_ADMIN_INTERFACE: &str = security::insecure_admin_interface::RULE.id;

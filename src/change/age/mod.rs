@@ -3,7 +3,7 @@
 //! For a change in Git, [`RepositoryChange::compare`] runs these steps on the report of the whole repository:
 //!
 //! 1. [`RepositoryChange::mark_candidates`] assumes that a finding is new if the change could have caused it.
-//! 2. [`subtract`] takes that back for each finding that a base has too.
+//! 2. [`subtract`] takes that back for each finding that a base has too, also at a path that has [moved](moved_files).
 //! 3. [`uncovered`] takes it back if a mistake in the base only hid the finding.
 //! 4. [`RepositoryChange::finish_ages`] takes it back if the baseline accepts the finding.
 //!
@@ -12,6 +12,7 @@
 
 pub(super) mod deploy;
 mod exported_configs;
+mod moved_files;
 mod running;
 mod subtract;
 mod uncovered;

@@ -64,7 +64,8 @@ impl ChangeBase {
         let wanted = self.wanted_rules(&compared);
         self.copy_image_lookups(&compared, today);
 
-        let earlier = self.run_rules(&fully_checked, &wanted);
+        let mut earlier = self.run_rules(&fully_checked, &wanted);
+        self.follow_moved_files(&mut earlier, today, report);
         for (_, error) in &earlier.unreadable {
             error.log("a stack has no readable base, so its findings count as new");
         }

@@ -107,6 +107,7 @@ impl<'a> Comparer<'a> {
         stack.add_rebuilt_images(with_edited_source.unwrap_or_default());
         // This tells stacks of one name apart, as in `shop (prod)`.
         stack.qualifier.clone_from(&inputs.deploy.source.qualifier);
+        stack.namesake = stack.qualifier.is_some().then(|| Arc::new(inputs.deploy.clone()));
         stack.all_gaps.extend(&assumed);
         // Without rows, the report would say "no changes". If that rests on an assumed value, name the variables whose
         // new value would restart a service.

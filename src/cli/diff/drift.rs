@@ -210,8 +210,11 @@ fn add_origins(
     let origins = provenance::search(&deploy, &inputs.cluster.unwrap_or_default(), &differing);
     let stack_name = deploy.stack_name();
     for name in differing {
-        if let Some(sentence) = origins.get(name).and_then(|it| it.origin.sentence()) {
-            stack.annotate(Namespace(&stack_name).strip(name), sentence);
+        let key = Namespace(&stack_name).strip(name);
+        // A variable that the last deploy had explains why no commit has the running value.
+        let sentence = origins.get(name).and_then(|it| it.origin.sentence());
+        if let Some(sentence) = sentence.filter(|_| !stack.lacks_input_of(key)) {
+            stack.annotate(key, sentence);
         }
     }
     Ok(())

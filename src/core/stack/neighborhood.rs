@@ -56,13 +56,22 @@ pub struct NeighborDetails {
     pub files: Vec<(SourceId, String)>,
 }
 
+/// What speaks against a deploy of a stack.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct DeployStanding {
+    /// Whether the commands that deploy most stacks leave it out.
+    pub is_left_out: bool,
+    /// Whether its file only looks like a stack, and nothing is known to deploy it.
+    pub is_undeployed: bool,
+}
+
 /// The stacks of a run.
 pub struct StackDirectory {
     stacks: Vec<Arc<NeighborStack>>,
     /// Each of `stacks` with only the names of its services.
     copies: Vec<OnceLock<Arc<NeighborStack>>>,
-    /// For each of `stacks`, whether the commands that deploy most stacks leave it out.
-    left_out: Vec<bool>,
+    /// One for each of `stacks`.
+    standings: Vec<DeployStanding>,
     relate: Relate,
     /// The details of the stacks that were loaded, by their indexes.
     details: OnceLock<FxHashMap<usize, NeighborDetails>>,
@@ -74,13 +83,17 @@ pub struct StackDirectory {
 
 impl StackDirectory {
     /// `relate` takes two indexes into `stacks`, and says how the first stack sees the second. Stacks that are
-    /// `left_out` by the deploy commands are found last.
-    pub fn new(stacks: Vec<Arc<NeighborStack>>, left_out: Vec<bool>, relate: Relate) -> Arc<Self> {
+    /// left out by the deploy commands are found last.
+    pub fn new(
+        stacks: Vec<Arc<NeighborStack>>,
+        standings: Vec<DeployStanding>,
+        relate: Relate,
+    ) -> Arc<Self> {
         let copies = stacks.iter().map(|_| OnceLock::new()).collect();
         Arc::new(Self {
             stacks,
             copies,
-            left_out,
+            standings,
             relate,
             details: OnceLock::new(),
             labels: DerivedCache::default(),
@@ -111,7 +124,7 @@ impl StackDirectory {
         };
 
         let mut stacks: Vec<_> = self.stacks.iter().enumerate().collect();
-        stacks.sort_by_key(|(at, _)| self.left_out[*at]);
+        stacks.sort_by_key(|(at, _)| self.standings[*at].is_left_out);
         for (at, stack) in stacks {
             add(K::of_stack(stack), (at, None));
             for (position, service) in stack.services.iter().enumerate() {
@@ -160,7 +173,8 @@ impl Neighborhood {
             neighbors.0.iter().map(|it| (Arc::clone(&it.stack), it.tie)).unzip();
         let own = stacks.len();
         let relate = move |_, at: usize| Some(NeighborRelation { tie: ties[at], is_copy: false });
-        StackDirectory::new(stacks, vec![false; own], Box::new(relate)).around(own)
+        StackDirectory::new(stacks, vec![DeployStanding::default(); own], Box::new(relate))
+            .around(own)
     }
 
     /// Returns `true` if the stack certainly has no neighbors. `false` does not imply that it has any.
@@ -179,8 +193,14 @@ impl Neighborhood {
         let owners = names.flat_map(|it| self.owners(&StackName(it.clone())));
         let mut others = owners.map(|(at, _)| at).filter(|at| self.view(*at).is_some()).peekable();
         others.peek().is_some()
-            && (directory.left_out.get(self.own) == Some(&true)
-                || others.all(|at| directory.left_out[at]))
+            && (directory.standings.get(self.own).is_some_and(|it| it.is_left_out)
+                || others.all(|at| directory.standings[at].is_left_out))
+    }
+
+    /// Whether nothing is known to deploy this stack, or the neighbor with this index.
+    pub fn is_either_undeployed(&self, neighbor: usize) -> bool {
+        let standing = |at: usize| self.directory.as_ref()?.standings.get(at);
+        [self.own, neighbor].into_iter().filter_map(standing).any(|it| it.is_undeployed)
     }
 
     /// Lists all neighbors. This visits every stack of the run.

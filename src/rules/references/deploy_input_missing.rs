@@ -188,19 +188,21 @@ fn check_lost_releases(_: &Diff, _: &StackOnCluster, context: &mut RuleContext) 
         let services: IndexSet<&str> = all.iter().map(|it| it.service.as_str()).collect();
         let message = format!(
             "{variable} is {state}, so its default will replace the running image of {}",
-            backticked_short_list(services)
+            backticked_short_list(services.iter().copied())
         );
 
         let mut help = Help::from(format!(
-            "set {variable} to the version that you want to deploy, even if that is the default"
+            "set {variable} to the value that you want to deploy, even if that is the default"
         ));
         if !first.used.is_set {
             help = help.or("list it under `given` in the settings if only the deploy sets it");
         }
-        context
+        let finding = context
             .draft()
             .with_subject(FindingSubject::named(name))
-            .report_known_part(first.used.span, message)
+            .report_known_part(first.used.span, message);
+        finding.cause.with_lost_image = services.into_iter().map(str::to_owned).collect();
+        finding
             .note(format!(
                 "No commit has the image {}, so the last deploy had a value.",
                 backticked_snippet(&first.running_image)

@@ -51,7 +51,9 @@ use crate::models::services::{attached_network_keys, network};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "stack-removed-before-deploy",
@@ -60,6 +62,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Several(&[Check::Stack(check), Check::Change(check_downtime)]),
+    in_change: ChangeRole::EachRestart,
     ..Rule::DEFAULT
 };
 

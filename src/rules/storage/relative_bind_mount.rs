@@ -144,6 +144,7 @@ fn report(
         .mild_unless_added_if(may_stay && !is_remote)
         .downgrade_if(may_lack_path == HoldsOnNodes::No, Severity::Info)
         .report(source, message);
+    finding.cause.resolved_path = Some(source.value.clone());
     finding.note(if tool.is_some() {
         "The tool resolves the path in its own copy of the files, and Docker does not copy them to the node."
     } else if is_remote {

@@ -2,7 +2,8 @@
 
 use indexmap::IndexMap;
 
-use crate::output::diff::report::line::Mark;
+use crate::output::diff::View;
+use crate::output::diff::report::line::{EditLine, Mark};
 use crate::output::diff::report::rows::Row;
 use crate::output::diff::report::stack::ComparedStack;
 use crate::output::diff::report::subject::ObjectKind;
@@ -17,8 +18,18 @@ pub(super) struct AlikeStacks<'a> {
 }
 
 /// Groups the stacks whose rows differ only in what they affect, or in the stack's prefix of a name.
-pub(super) fn group<'a>(stacks: impl Iterator<Item = &'a ComparedStack>) -> Vec<AlikeStacks<'a>> {
-    let single = stacks.map(|it| AlikeStacks { stacks: vec![it], rows: merged(&it.rows) });
+/// Only what the `view` prints counts.
+pub(super) fn group<'a>(
+    stacks: impl Iterator<Item = &'a ComparedStack>,
+    view: View,
+) -> Vec<AlikeStacks<'a>> {
+    let single = stacks.map(|stack| {
+        let mut rows = stack.rows.clone();
+        if !view.shows_all() {
+            rows.iter_mut().flat_map(|it| &mut it.edits).for_each(EditLine::keep_short_form);
+        }
+        AlikeStacks { stacks: vec![stack], rows: merged(&rows) }
+    });
     // Equal rows are joined first: if both stacks call `north_db`, that is not the name of each one's own service.
     let equal = join_by(single, |it| it.rows.clone());
     join_by(equal, AlikeStacks::rows_for_any_name)

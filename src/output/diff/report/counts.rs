@@ -107,14 +107,20 @@ fn no_changes(stacks: &[&ComparedStack]) -> String {
     }
 }
 
-/// Returns the effect on each service. If two scripts deploy one stack in the same way, its services count once.
+/// Returns the effect on each service. If several deploys update one running stack, each of its services counts once, with
+/// its worst effect.
 fn distinct_effects(stacks: &[&ComparedStack]) -> Vec<EffectKind> {
-    // Such stacks have a `qualifier` in their labels, so the others need no search.
-    let distinct = stacks.iter().enumerate().filter(|(at, stack)| {
-        stack.qualifier.is_none()
-            || !stacks[..*at].iter().any(|it| it.is_same_stack_as(stack) && it.rows == stack.rows)
-    });
-    distinct.flat_map(|(_, it)| it.service_effects()).collect()
+    let mut effects = IndexMap::new();
+    for (at, stack) in stacks.iter().enumerate() {
+        // Such stacks have a `qualifier` in their labels, so the others need no search.
+        let earlier = if stack.qualifier.is_some() { &stacks[..at] } else { &[] };
+        let first = earlier.iter().position(|it| it.updates_same_stack_as(stack)).unwrap_or(at);
+        for row in stack.rows.iter().filter(|it| it.kind == ObjectKind::Service) {
+            let effect = effects.entry((first, &row.names)).or_insert(row.effect.kind);
+            *effect = row.effect.kind.min(*effect);
+        }
+    }
+    effects.into_values().collect()
 }
 
 /// Counts the services by their `effects`, the worst first, as in "3 services will restart (1 with downtime), 1 will be

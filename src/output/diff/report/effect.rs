@@ -17,6 +17,7 @@ use crate::output::status_symbols::StatusSymbol;
 use crate::output::text::join_abbreviated_with_or;
 use crate::rules;
 use crate::rules::framework::rule::FailureScope;
+use crate::rules::id;
 
 /// The keys of a service that need not replace its tasks.
 const KEYS_WITHOUT_RESTART: [&str; 5] = [
@@ -78,6 +79,8 @@ pub(crate) struct Effect {
     template: String,
     /// Whether the words give a reason, which [`Self::because`] adds.
     has_reason: bool,
+    /// The rule whose warning would only repeat that reason.
+    pub(super) repeated_by: Option<&'static str>,
 }
 
 impl EffectKind {
@@ -134,7 +137,7 @@ impl EffectKind {
 impl Effect {
     pub(super) fn new(kind: EffectKind, template: impl Into<String>) -> Self {
         let fails = matches!(kind, EffectKind::Fails | EffectKind::GoesDown | EffectKind::Stalls);
-        Self { kind, fails, template: template.into(), has_reason: false }
+        Self { kind, fails, template: template.into(), has_reason: false, repeated_by: None }
     }
 
     /// Returns the effect for an object whose deploy we cannot predict.
@@ -177,12 +180,24 @@ impl Effect {
     pub(super) fn both(first: &Self, main: &Self) -> Self {
         let template = format!("{}, and {}", first.template, main.template);
         let has_reason = first.has_reason || main.has_reason;
-        Self { kind: main.kind, fails: first.fails || main.fails, template, has_reason }
+        let repeated_by = first.repeated_by.or(main.repeated_by);
+        Self {
+            kind: main.kind,
+            fails: first.fails || main.fails,
+            template,
+            has_reason,
+            repeated_by,
+        }
     }
 
     /// Adds the reason for the effect, such as "it has 0 replicas".
     pub(super) fn because(self, reason: &str) -> Self {
         Self { has_reason: true, ..self.followed_by(&format!(" because {reason}")) }
+    }
+
+    /// Like [`Self::because`], for a reason that a warning of this `rule` has too.
+    fn because_of(self, rule: &'static str, reason: &str) -> Self {
+        Self { repeated_by: Some(rule), ..self.because(reason) }
     }
 
     /// Returns the words that lead from the effect to the names of the services that it affects.
@@ -358,7 +373,10 @@ impl ReviewedComparison<'_> {
             RestartImpact::GoesDown => return outage(),
             RestartImpact::RemovedFirst => {
                 return Effect::new(EffectKind::Downtime, "{will} restart with downtime,")
-                    .because("the deploy removes the stack first");
+                    .because_of(
+                        id::STACK_REMOVED_BEFORE_DEPLOY,
+                        "the deploy removes the stack first",
+                    );
             }
             RestartImpact::AlreadyDown => restart_with(", and {is} not running now"),
             // Without a forecast, `pace` still says how many tasks restart together, as in "one task at a time".
@@ -435,7 +453,8 @@ fn effect_of_downtime(downtime: &Downtime) -> Effect {
             "a port in host mode closes for {} on each node",
             length.map_or("a while".to_owned(), format_duration)
         )),
-        Downtime::PortMoves => some_fail.because("a port in host mode moves to another node"),
+        Downtime::PortMoves => some_fail
+            .because_of(id::HOST_PORT_UNPINNED, "a port in host mode moves to another node"),
         Downtime::StaleRoutes { refresh, is_default, .. } => {
             let condition = if is_default { " by default" } else { "" };
             some_fail.because(&format!(

@@ -130,6 +130,12 @@ impl EditLine {
         }
     }
 
+    /// Forgets all that the short form does not print, so that lines which look the same are equal.
+    pub(super) fn keep_short_form(&mut self) {
+        self.whole_value = None;
+        (self.removed, self.added) = Default::default();
+    }
+
     /// Applies `rewrite` to every form of the value.
     pub(super) fn rewrite_value(&mut self, rewrite: impl Fn(&str) -> String) {
         let sides = self.sides.iter_mut().flatten();

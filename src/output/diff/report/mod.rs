@@ -24,6 +24,7 @@ mod subject;
 mod twins;
 mod undeployed;
 mod unedited;
+mod untouched;
 mod verdict;
 mod written;
 
@@ -47,9 +48,6 @@ use crate::output::finding::{FindingBlock, drop_repeated_notes, group_by_remedy}
 use crate::output::not_checked;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-
-/// The most unchanged stacks whose errors are shown if nothing else is.
-const MAX_UNCHANGED_STACKS: usize = 3;
 
 /// The options that decide what a report contains.
 #[derive(Clone, Copy, Debug)]
@@ -205,6 +203,7 @@ impl<'a> DiffReport<'a> {
         // effect of this deploy.
         if !view.shows_all() {
             closing.extend(undeployed::sentences(&mentioned, &main_stacks));
+            closing.extend(untouched::rejections(change, policy));
             closing
                 .extend(not_checked::sentence(&stacks.iter().map(|it| &it.hiding_gaps).collect()));
         }
@@ -246,16 +245,18 @@ fn shown_problems<'a>(
     ReportOptions { view, policy, .. }: ReportOptions,
 ) -> Vec<(&'a str, &'a Problem)> {
     if !view.shows_all() {
-        // The verdict names an unchanged stack that fails. If nothing else is shown, there is room to say why.
+        // The verdict names an unchanged stack that fails. If Docker rejects it, a closing sentence says why. Any other
+        // reason needs a block, for which there is room if nothing else is shown.
         let has_room = !change.has_effect();
         let mut explained = IndexSet::new();
-        problems.retain(|(stack, Problem { weight, .. })| {
+        problems.retain(|(stack, problem @ Problem { weight, .. })| {
             if weight.is_of_change() {
                 weight.is_notable() || policy.rejects(*weight)
             } else {
                 has_room
+                    && !problem.rejects_untouched_stack()
                     && policy.rejects(*weight)
-                    && explained.len() < MAX_UNCHANGED_STACKS
+                    && explained.len() < untouched::MAX_UNCHANGED_STACKS
                     && explained.insert(*stack)
             }
         });

@@ -5,12 +5,13 @@ use swarm_plan_core::plan::diff::{Change, Object, Outcome};
 use crate::analysis::verdict::{Effect, Entry, ProblemAssessment};
 use crate::masking::mask::Mask;
 use crate::output::diff::document::{DiffJson, JsonChange};
+use crate::output::diff::report::rows::Row;
 use crate::output::diff::{ReviewedComparison, words};
 use crate::output::finding::FindingBlock;
 use crate::output::join_abbreviated;
 use crate::output::plan::causes;
 use crate::output::reported_finding::ReportedFinding;
-use crate::rules::framework::diagnostic::docker_note;
+use crate::rules::framework::diagnostic::{Severity, docker_note};
 use crate::rules::framework::finding::step_as_note;
 use crate::rules::framework::finding::{FindingOrigin, Help, NoteRole};
 use crate::rules::framework::rule::FailureScope;
@@ -60,6 +61,29 @@ impl Problem {
             && let Some(note) = finding.notes().find(|it| it.role == NoteRole::Background)
         {
             self.block.notes.insert(0, note.text.to_owned());
+        }
+    }
+
+    /// Keeps an old warning out of the report and the verdict if one of the `rows` names its cause.
+    pub(super) fn defer_to(&mut self, rows: &[Row]) {
+        let Some(finding) = &self.finding else { return };
+        let names_cause = |row: &Row| {
+            // The rule about `docker stack rm` has one finding for all restarts. Its other one says that the deploy
+            // might fail, which no row does.
+            let is_about_row = match &finding.service {
+                _ if finding.rule == id::STACK_REMOVED_BEFORE_DEPLOY => {
+                    finding.origin == FindingOrigin::Restart
+                }
+                Some(service) => row.is_of_service(service),
+                None => false,
+            };
+            row.effect.repeated_by == Some(finding.rule) && is_about_row
+        };
+        let is_old_warning = self.block.is_existing
+            && self.weight.effect() == Effect::Risk
+            && self.weight.severity() == Severity::Warning;
+        if is_old_warning && rows.iter().any(names_cause) {
+            self.weight = self.weight.with_effect(Effect::None);
         }
     }
 

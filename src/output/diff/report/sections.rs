@@ -57,7 +57,7 @@ pub(crate) struct ShownRow {
 /// Returns the sections of a report. Stacks with the same rows share one, as when a file is deployed for both staging
 /// and production. Without `-v`, long reports and long sections are shortened.
 pub(super) fn of(all: &[&ComparedStack], view: View) -> Vec<Section> {
-    let mut groups = alike::group(all.iter().copied().filter(|it| !it.rows.is_empty()));
+    let mut groups = alike::group(all.iter().copied().filter(|it| !it.rows.is_empty()), view);
 
     // A long report keeps its first sections, and any later one with a notable problem. The other stacks are summed up
     // at the end.
@@ -222,6 +222,25 @@ impl<'a> RowFolder<'a> {
         }
     }
 
+    /// Returns the line that refers to an earlier row with the edits of this `row`, which is in the stack with this label.
+    fn reference(&self, row: &Row, stack: &str) -> Option<String> {
+        let &(service, other) = self.printed.get(&row.edits[..])?;
+        let earlier = match (other == stack, service == row.names[0]) {
+            (true, true) => "above".to_owned(),
+            (true, false) => service.to_owned(),
+            (false, true) => format!("in {other}"),
+            (false, false) => format!("{service} in {other}"),
+        };
+        let reference = format!("(the same {} as {earlier})", plural(row.edits.len(), "edit"));
+
+        // A short edit such as `~ replicas: 2 → 3` is quicker to read than to look up.
+        match &row.edits[..] {
+            [] => None,
+            [only] if only.text().chars().count() < reference.chars().count() => None,
+            _ => Some(reference),
+        }
+    }
+
     /// Returns the edits to print for a `row` of the stack with this label, and a line that stands for any others.
     ///
     /// Without `-v`, edits that an earlier row has shown are replaced by a reference to it, and a long list is cut.
@@ -231,23 +250,11 @@ impl<'a> RowFolder<'a> {
             return (row.edits.iter().map(EditLine::in_full).collect(), None);
         }
 
-        if let Some((service, other)) = self.printed.get(&row.edits[..]) {
-            let earlier = if *other == stack && *service == row.names[0] {
-                "above".to_owned()
-            } else if *other == stack {
-                (*service).to_owned()
-            } else if *service == row.names[0] {
-                format!("in {other}")
-            } else {
-                format!("{service} in {other}")
-            };
-            return (Vec::new(), Some(format!("(the same edits as {earlier})")));
+        if let Some(reference) = self.reference(row, stack) {
+            return (Vec::new(), Some(reference));
         }
 
-        // A reference would be no shorter than a single edit.
-        if row.edits.len() > 1 {
-            self.printed.insert(&row.edits, (&row.names[0], stack));
-        }
+        self.printed.entry(&row.edits).or_insert((&row.names[0], stack));
         if row.edits.len() <= MAX_EDITS + 1 {
             return (row.edits.clone(), None);
         }

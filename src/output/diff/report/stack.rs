@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
+use std::sync::Arc;
 
 use serde::Serialize;
 use swarm_plan_core::plan::diff::{Object, Outcome, Reach, Stage};
@@ -10,6 +11,7 @@ use swarm_plan_core::plural::plural;
 use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
 use crate::analysis::outcome::DeployStatus;
 use crate::analysis::verdict::{Entry, Policy, Verdict};
+use crate::deploy::StackDeploy;
 use crate::deploy::outside_values::ReleaseVariable;
 use crate::masking::mask::Mask;
 use crate::output::diff::document::DiffJson;
@@ -30,7 +32,7 @@ use crate::output::plan::{UpdateChart, left_out, lost_managers, placement_table}
 use crate::output::table::ColumnTable;
 use crate::output::views::order::CaptionedLines;
 use crate::output::{PlanFormat, StackDescription};
-use crate::repository::discovery::Qualifier;
+use crate::repository::discovery::{EnvironmentSet, Qualifier};
 use crate::rules::framework::change::ChangeDoubt;
 
 /// The gaps that could hide an effect of this very deploy. They only arise with a swarm, a registry or a deploy tool.
@@ -57,6 +59,8 @@ pub(crate) struct ComparedStack {
     pub label: String,
     /// What the label adds to the name of the stack.
     pub qualifier: Option<Qualifier>,
+    /// Its deploy, if another one has the same name.
+    pub namesake: Option<Arc<StackDeploy>>,
     pub state: StackState,
     pub likelihood: DeployLikelihood,
     pub rows: Vec<Row>,
@@ -152,6 +156,9 @@ impl ComparedStack {
             details: optional_sections(reviewed, options),
             ..Self::new(about, label, StackState::Unchanged)
         };
+        for problem in &mut stack.problems {
+            problem.defer_to(&stack.rows);
+        }
         if !options.view.shows_all() {
             stack.remove_rows_of_needs(reviewed, &mask);
         }
@@ -257,6 +264,12 @@ impl ComparedStack {
         self.rebuilt = services;
     }
 
+    /// Whether a finding says that the deploy lacks a variable that gave the service with this key its image.
+    pub(crate) fn lacks_input_of(&self, service: &str) -> bool {
+        let mut findings = self.problems.iter().filter_map(|it| it.finding.as_ref());
+        findings.any(|it| it.cause.with_lost_image.iter().any(|key| key == service))
+    }
+
     /// Adds a sentence to the row of the service with this key.
     pub(crate) fn annotate(&mut self, service: &str, note: String) {
         if let Some(row) = self.rows.iter_mut().find(|it| it.is_of_service(service)) {
@@ -280,6 +293,20 @@ impl ComparedStack {
             && other.is_named_by_command()
             && self.about.from != other.about.from
             && (&self.about.name, &self.about.files) == (&other.about.name, &other.about.files)
+    }
+
+    /// Whether both deploys go to one stack of one swarm, as when Make targets choose among override files.
+    pub(super) fn updates_same_stack_as(&self, other: &Self) -> bool {
+        if self.about.name != other.about.name || self.about.files == other.about.files {
+            return self.is_same_stack_as(other) && self.rows == other.rows;
+        }
+        let environments = |stack: &Self| {
+            let qualifier = stack.qualifier.iter().map(|it| &it.text);
+            EnvironmentSet::named_in(stack.about.files.iter().chain(qualifier))
+        };
+        let deploys = self.namesake.as_ref().zip(other.namesake.as_ref());
+        deploys.is_some_and(|(own, other)| !own.site().is_apart_from(other.site()))
+            && environments(self) == environments(other)
     }
 
     /// Returns the effect on each of its services.

@@ -77,9 +77,13 @@ pub(super) fn ending(verdict: &Verdict, counts: &Counts) -> Ending {
         }
     }
 
+    // The failure of another stack does not say what the change does.
+    let is_about_others = deploy_failure(verdict)
+        .is_some_and(|it| matches!(it.blame, Blame::UnchangedStack | Blame::UnchangedGuess));
+    let lacks_answer = clauses.len() == usize::from(is_about_others) && clauses.len() < room;
     let says_no_changes =
-        clauses.is_empty() && !counts.stacks.iter().any(|it| counts::changes_other_object(it));
-    if clauses.is_empty() {
+        lacks_answer && !counts.stacks.iter().any(|it| counts::changes_other_object(it));
+    if lacks_answer {
         clauses.push(counts::without_effect(counts.stacks));
     }
     clauses.extend(objection.map(str::to_owned));

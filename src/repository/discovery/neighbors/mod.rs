@@ -21,7 +21,9 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use swarm_plan_core::stack::neighborhood::{NeighborRelation, Neighborhood, StackDirectory};
+use swarm_plan_core::stack::neighborhood::{
+    DeployStanding, NeighborRelation, Neighborhood, StackDirectory,
+};
 use swarm_plan_core::stack::neighbors::{NeighborStack, Neighbors, SameSwarmEvidence};
 
 use crate::repository::discovery::deployment::Origin;
@@ -179,12 +181,11 @@ pub(crate) fn related_stacks(
     let mut relations = Ties::new(members, traits, bonds, named_networks);
     let swarms = if is_grouped { relations.assign_swarms() } else { Vec::new() };
 
-    // `left_out` marks the members that have weaker evidence than most, such as a guessed file among deployed stacks.
     // The directory compares two stacks on demand, through the closure.
-    let left_out = left_out(&relations.members);
+    let standings = standings(&relations.members);
     let directory = StackDirectory::new(
         stacks,
-        left_out,
+        standings,
         Box::new(move |one, other| relations.relation(one, other)),
     );
     let neighborhood_of = |index| {
@@ -257,8 +258,9 @@ fn networks_of_named(
     networks
 }
 
-/// Returns for each member whether the commands that deploy most stacks leave it out.
-fn left_out(members: &[NeighborCandidate]) -> Vec<bool> {
+/// Returns the standing of each member. One is left out if it has weaker evidence than most, as a guessed file among
+/// deployed stacks does.
+fn standings(members: &[NeighborCandidate]) -> Vec<DeployStanding> {
     let is_usual = |least: &DeployEvidence| {
         2 * members.iter().filter(|it| it.evidence >= *least).count() > members.len()
     };
@@ -266,7 +268,11 @@ fn left_out(members: &[NeighborCandidate]) -> Vec<bool> {
         .into_iter()
         .find(is_usual)
         .unwrap_or_default();
-    members.iter().map(|it| it.evidence < usual).collect()
+    let standing = |member: &NeighborCandidate| DeployStanding {
+        is_left_out: member.evidence < usual,
+        is_undeployed: member.evidence == DeployEvidence::Resembles && !member.is_named_with_others,
+    };
+    members.iter().map(standing).collect()
 }
 
 /// The data for deciding whether two members share a swarm. Each list has an item for each member.

@@ -88,6 +88,12 @@ pub(crate) struct FindingCause {
     pub route_faults: Vec<RouteFault>,
     /// The stacks that do not fit together, if it is one side of such a shortage.
     pub shortage: Option<FindingSubject>,
+    /// Whether it is a conflict between two stacks, and nothing is known to deploy one of them.
+    pub needs_undeployed_stack: bool,
+    /// The absolute form of the relative path that it reports.
+    pub resolved_path: Option<String>,
+    /// The keys of the services that get a default image because the deploy lacks the variable that it reports.
+    pub with_lost_image: Vec<String>,
     /// Whether it is a misspelled word.
     pub is_typo: bool,
     /// Whether it is wrong indentation, so that the structure of the file is not what its author meant.
