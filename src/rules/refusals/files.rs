@@ -86,6 +86,10 @@ fn help_for_missing_file(
     if reason.is_locked() {
         return "run `git-crypt unlock` before the deploy".into();
     }
+    if matches!(reason, Unreadable::IsDirectory) {
+        return Help::from("name a file in that directory")
+            .or("replace the directory with a file");
+    }
 
     let written = context.text(span).trim_start_matches(['"', '\'']);
     let in_parent = context.stack().and_then(|it| it.context.files_in_parents.get(&span));

@@ -1,4 +1,4 @@
-# One file is missing, and another is a directory. The report names both, and `--show problems` has both reasons.
+# One file is missing, and another is a directory. The report says both.
 . "$LIB/lib.sh"
 mkdir two
 put stack.yml <<'END'
@@ -8,5 +8,4 @@ configs:
   one: {file: ./one}
   two: {file: ./two}
 END
-run check; says 'does not exist'; says 'also: stack\.yml:5 \(\./two\)'
-run check --show problems; says 'does not exist'; says 'is a directory'; lacks '\(two\)'
+run check; says 'does not exist'; says 'is a directory'; lacks '\(two\)'
