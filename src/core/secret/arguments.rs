@@ -4,10 +4,12 @@ use std::ops::Range;
 
 use crate::secret::command::{LeakInItem, hit};
 use crate::secret::name::{NameSensitivity, name_sensitivity};
+use crate::secret::public_id::is_public_id;
 use crate::secret::purpose;
 use crate::secret::reference::has_shell_variable;
 use crate::secret::shell::UnquotedWord;
 use crate::secret::strength::looks_random;
+use crate::secret::userinfo::split_login;
 use crate::secret::value::{classify_credential, describes_test, is_number};
 
 /// Options that take a credential although their names do not suggest one.
@@ -126,7 +128,7 @@ fn with_value(name: &str, word: &UnquotedWord, from: usize, hits: &mut Vec<LeakI
 /// Returns the password in an option such as `--basic-auth=user:password`. `--user=` can also be
 /// `user:group`, so its second part must look random.
 fn after_user<'a>(name: &str, value: &'a str) -> Option<&'a str> {
-    let (user, password) = value.split_once(':')?;
+    let (user, password) = split_login(value, ':')?;
     let is_sure = name.ends_with("auth") || name == "user" && looks_random(password);
     let is_password = !is_number(password) && !password.contains('/');
     (is_sure && is_password && !user.is_empty()).then_some(password)
@@ -180,6 +182,9 @@ fn place_of_password(text: &str) -> Option<Range<usize>> {
     if text.starts_with("pass:") {
         return Some(5..text.len());
     }
+    if is_socat_address(text) {
+        return None;
+    }
     let mut fields = text.split(':');
     let user = fields.next()?;
     let word = fields.next()?;
@@ -196,6 +201,19 @@ fn place_of_password(text: &str) -> Option<Range<usize>> {
     (is_user && is_word && is_number(id)).then(|| start..start + word.len())
 }
 
+/// Whether a word is an address of socat, such as `tcp:catalog:7000` or `udp4-sendto:logs:514`.
+fn is_socat_address(text: &str) -> bool {
+    const PROTOCOLS: [&str; 9] =
+        ["dccp", "dtls", "ip", "openssl", "sctp", "ssl", "tcp", "udp", "udplite"];
+    const MODES: [&str; 5] = ["client", "connect", "datagram", "dtls-client", "sendto"];
+
+    let Some((kind, target)) = text.split_once(':') else { return false };
+    let (protocol, mode) = kind.split_once('-').unwrap_or((kind, "connect"));
+    PROTOCOLS.contains(&protocol.trim_end_matches(['4', '6']))
+        && MODES.contains(&mode)
+        && target.matches(':').count() == 1
+}
+
 fn report(
     name: &str,
     word: &UnquotedWord,
@@ -203,7 +221,8 @@ fn report(
     level: NameSensitivity,
     hits: &mut Vec<LeakInItem>,
 ) {
-    let literal = word.text.get(part.clone()).filter(|it| !has_shell_variable(it));
+    let literal =
+        word.text.get(part.clone()).filter(|it| !has_shell_variable(it) && !is_public_id(name, it));
     let gravity = literal.and_then(|it| classify_credential(it, level));
     hits.extend(gravity.map(|gravity| hit(name, word, &part, level, gravity)));
 }

@@ -2,6 +2,7 @@
 
 use crate::secret::leak::{Confidence, Leak, LeakKind, LeakSeverity};
 use crate::secret::published::is_published_key;
+use crate::secret::stand_in::is_stand_in;
 use crate::secret::strength::is_sample;
 use crate::secret::value::is_sentence;
 use crate::secret::written::InterpolatedText;
@@ -51,7 +52,7 @@ impl LeakCollector {
         // `is_doubtful` recognizes values such as the message in a script's `echo "password: not found"`.
         let confidence =
             if is_doubtful(written, &found) { Confidence::Low } else { found.confidence };
-        let value = written.text.get(found.range).unwrap_or_default();
+        let value = written.text.get(found.range.clone()).unwrap_or_default();
         // A published key is harmless. Reserving its range keeps other detectors from reporting it.
         if is_published_key(value) {
             return self.take(range, None);
@@ -59,15 +60,19 @@ impl LeakCollector {
 
         // A default such as `${PASSWORD:-changeme}` is a minor leak, unless it has the format of a token or key.
         let has_secret_format = matches!(found.kind, LeakKind::Token { .. } | LeakKind::PrivateKey);
-        let is_example = in_default && !has_secret_format && is_sample(value);
+        let gravity = if has_secret_format {
+            found.gravity
+        } else if is_stand_in(&found, &written.text) {
+            LeakSeverity::Placeholder
+        } else if in_default && is_sample(value) {
+            found.gravity.min(LeakSeverity::Minor)
+        } else {
+            found.gravity
+        };
         let leak = Leak {
             kind: found.kind,
             name: found.name,
-            gravity: if is_example {
-                found.gravity.min(LeakSeverity::Minor)
-            } else {
-                found.gravity
-            },
+            gravity,
             confidence,
             in_default,
             length: value.chars().count(),

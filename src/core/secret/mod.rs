@@ -36,6 +36,7 @@ mod path;
 mod placeholder;
 mod prefilter;
 mod programs;
+mod public_id;
 mod published;
 mod purpose;
 mod reference;
@@ -43,6 +44,7 @@ pub(crate) mod repeated;
 mod segments;
 mod shell;
 mod sql;
+mod stand_in;
 mod strength;
 #[cfg(test)]
 mod tests;
@@ -78,6 +80,7 @@ pub(crate) use purpose::{is_plain_setting, looks_like_name};
 pub use repeated::is_distinctive;
 #[doc(hidden)]
 pub use shell::with_joined_lines;
+pub(crate) use strength::is_sample;
 pub use text::{Context, Text};
 
 use std::collections::BTreeMap;

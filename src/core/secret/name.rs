@@ -202,6 +202,15 @@ pub(super) fn name_sensitivity(name: &str) -> NameSensitivity {
     if is_location || is_switch(before) { level.min(NameSensitivity::Evidence) } else { level }
 }
 
+/// Whether a name suggests a credential only by `BASIC` or `PRIVATE`, which can also describe a plan or a network.
+pub(super) fn is_only_adjective(name: &str) -> bool {
+    let name = segments(name);
+    let words: Vec<&str> = name.iter().collect();
+    let mut keywords =
+        (1..=words.len()).filter(|&end| last_word_level(&words[..end]).is_some()).peekable();
+    keywords.peek().is_some() && keywords.all(|end| matches!(words[end - 1], "basic" | "private"))
+}
+
 /// Whether the preceding words make the name a flag, as in `ALLOW_EMPTY_PASSWORD`.
 fn is_switch(before: &[&str]) -> bool {
     let is_flag = |it: Option<&&str>| it.is_some_and(|it| lists().flags.contains(it));

@@ -9,6 +9,7 @@ use crate::secret::leak::{Confidence, LeakKind, LeakSeverity};
 use crate::secret::name::{NameSensitivity, is_amount, is_file, name_sensitivity};
 use crate::secret::pairs;
 use crate::secret::placeholder::is_placeholder;
+use crate::secret::public_id::is_public_id;
 use crate::secret::purpose::names_secret;
 use crate::secret::segments::segments;
 use crate::secret::strength::looks_random;
@@ -125,7 +126,7 @@ fn credential_at_level(
             (classify_credential(value, NameSensitivity::Password), Confidence::Low)
         }
         NameSensitivity::None => return,
-        _ if lists_numeric_ids(name, value) => return,
+        _ if lists_numeric_ids(name, value) || is_public_id(name, value) => return,
         // The value is the name of a Docker secret, or a quantity as in `TOKEN_BUDGET=4000`.
         NameSensitivity::Secret if names_secret(name, value) => return,
         NameSensitivity::Secret if is_number(value.trim()) && is_amount(name) => return,

@@ -9,6 +9,7 @@ use crate::secret::programs::Position::{
     After, AfterUser, AtLogin, Bundled, Last, Nth, Prefix, Prompts,
 };
 use crate::secret::shell::UnquotedWord;
+use crate::secret::userinfo::split_login;
 
 /// The position of a password on a command line.
 #[derive(Clone, Copy, Debug)]
@@ -223,7 +224,7 @@ fn after_user<'a>(
 ) -> Option<WordMeaning<'a>> {
     let (word, from) = here.map_or((at + 1, 0), |from| (at, from));
     let value = command.get(word)?.text.get(from..)?;
-    let Some((user, rest)) = value.split_once(sign) else {
+    let Some((user, rest)) = split_login(value, sign) else {
         return if sign == ';' { None } else { Some(WordMeaning::Harmless) };
     };
 

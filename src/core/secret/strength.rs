@@ -14,7 +14,7 @@ pub(super) fn is_weak(value: &str) -> bool {
 
 /// Whether a value is built around a word that samples use, also with digits and signs for letters,
 /// as in `myp@ssw0rd`, or around a run of adjacent keys.
-pub(super) fn is_sample(value: &str) -> bool {
+pub(crate) fn is_sample(value: &str) -> bool {
     const WORDS: &[&str] =
         &["admin", "change", "default", "demo", "example", "pass", "sample", "secret", "test"];
     const RUNS: &[&str] = &["12345678", "abcdefgh", "asdfgh", "qwerty"];

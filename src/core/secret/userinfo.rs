@@ -7,7 +7,7 @@ use std::net::Ipv4Addr;
 use std::ops::Range;
 
 use crate::secret::unmistakable::looks_like_password;
-use crate::secret::written::UNKNOWN;
+use crate::secret::written::{UNKNOWN, name_length};
 
 /// The maximum number of bytes that are examined in each direction.
 const MAX_LENGTH: usize = 512;
@@ -56,11 +56,31 @@ fn is_closing(delimiter: char, before: &str, after: &str) -> bool {
     }
 }
 
+/// Splits `user:password` at its `separator`. The colon in a shell's `${login:?}` is not that.
+pub(super) fn split_login(text: &str, separator: char) -> Option<(&str, &str)> {
+    let (at, _) = text.match_indices(separator).find(|(at, _)| !is_operator(text, *at))?;
+    Some((&text[..at], &text[at + separator.len_utf8()..]))
+}
+
+/// Whether the byte `at` starts the operator of a shell's variable, as in `${login:?}` or `${login:-guest}`. It does not
+/// count if a password follows, as in `${login:-Kx9vTq27}`.
+fn is_operator(text: &str, at: usize) -> bool {
+    let start = text[..at].trim_end_matches(|it: char| it.is_ascii_alphanumeric() || it == '_');
+    let follows_name = start.ends_with("${") && name_length(&text.as_bytes()[start.len()..]) > 0;
+    let argument =
+        text[at..].strip_prefix(':').and_then(|it| it.strip_prefix(['?', '-', '=', '+']));
+    follows_name
+        && argument
+            .is_some_and(|it| !looks_like_password(it.split(['}', ':']).next().unwrap_or(it)))
+}
+
 /// Returns the range of the password in a URL whose user name starts at byte `at` and ends with `separator`.
 pub(super) fn password_after(text: &str, at: usize, separator: char) -> Option<Range<usize>> {
-    let (user, rest) = without_next_url(rest_of_url(text, at)).split_once(separator)?;
+    let (user, rest) = split_login(without_next_url(rest_of_url(text, at)), separator)?;
     let password = &rest[..end_of_password(rest)?];
-    if password.is_empty() || user.contains(['/', '?', '#', '|']) {
+    // The `?` in `${user:?}` does not start a query.
+    let is_variable = user.starts_with("${") && user.find('}') == Some(user.len() - 1);
+    if password.is_empty() || (!is_variable && user.contains(['/', '?', '#', '|'])) {
         return None;
     }
 
@@ -83,8 +103,9 @@ pub(super) fn password_before(text: &str, at: usize, separator: char) -> Option<
     let word = line_before(text, at).rsplit(char::is_whitespace).next()?;
     let is_in_name = |it: char| it.is_alphanumeric() || ['_', '}', UNKNOWN].contains(&it);
 
-    let separators =
-        word.match_indices(separator).filter(|(it, _)| word[..*it].ends_with(is_in_name));
+    let separators = word
+        .match_indices(separator)
+        .filter(|(it, _)| word[..*it].ends_with(is_in_name) && !is_operator(word, *it));
     let mut candidates = separators.map(|(it, _)| at - word.len() + it + 1..at);
     candidates.find(|range| {
         let password = &text[range.clone()];

@@ -94,6 +94,14 @@ impl References<'_> {
             return self.is_secret_name(value) || may_be_file(exposure, value, self.stack);
         }
 
+        // An anchor such as `x-key: &key shop_key_2026-03-14` can hold the versioned name of a secret.
+        let is_in_anchor =
+            exposure.section == Section::Extension && exposure.leak.kind == LeakKind::Named;
+        if is_in_anchor && self.secrets.contains(value) && !is_given_as_secret(exposure, self.stack)
+        {
+            return true;
+        }
+
         // What remains is a value that equals the name of a secret. If only another possible stack file declares that
         // secret, the evidence is weaker, so the value must also be written like a name, such as `wiki_db_password`.
         let is_like_name = secret::looks_like_name(value);
@@ -137,6 +145,17 @@ fn is_address(exposure: &Exposure, value: &str, stack: &Stack) -> bool {
         _ => return false,
     };
     stack.service(host.strip_prefix("tasks.").unwrap_or(host)).is_some()
+}
+
+/// Whether an alias gives the value to a service as an argument, or in a variable such as `DB_PASSWORD`.
+fn is_given_as_secret(exposure: &Exposure, stack: &Stack) -> bool {
+    stack.services.iter().any(|service| {
+        let variables = service.environment.iter().filter(|it| secret::is_secret_name(&it.name));
+        let test = service.healthcheck.iter().flat_map(|it| &it.test);
+        let arguments = service.entrypoint.iter().chain(&service.command).flatten().chain(test);
+        let mut values = variables.filter_map(|it| it.value.as_ref()).chain(arguments);
+        values.any(|it| it.span().contains(exposure.span))
+    })
 }
 
 /// Whether the word in a `_FILE` variable can be a file that an image brings along.
