@@ -12,7 +12,7 @@ use std::sync::OnceLock;
 
 use swarm_plan_core::source::{Files, SourceId, Sources, Span};
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::environment::{DeployScript, Environment};
 use swarm_plan_core::stack::unknown::UnknownDeployInputs;
 use swarm_plan_core::yaml;
 
@@ -72,6 +72,9 @@ pub(super) fn of_deploy(
     // The deploy tool adds its own variables and its way of loading the stack, which records the misread lines.
     let environment =
         deploy.source.method.environment(misread, environment, &deploy.source.root, stack_name);
+    let root = &deploy.source.root;
+    let script = deploy.script().map(|it| DeployScript { path: root.join(it), root: root.clone() });
+    let environment = environment.with_script(script);
     Ok((with_env_placeholders(environment, deploy, workspace)?, unread_lines))
 }
 

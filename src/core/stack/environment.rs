@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Deref;
+use std::path::PathBuf;
 use std::sync::{Arc, OnceLock};
 
 use crate::image::facts::DeployImages;
@@ -27,10 +28,21 @@ pub struct Environment {
     assumed: Arc<BTreeSet<String>>,
     unknown: Arc<UnknownDeployInputs>,
     env_placeholders: Arc<EnvPlaceholders>,
+    script: Option<Arc<DeployScript>>,
     loader: Option<Arc<dyn StackLoader>>,
     images: Arc<DeployImages>,
     client: DockerClient,
     today: Option<Day>,
+}
+
+/// The script or pipeline that deploys a stack.
+#[doc(hidden)]
+#[derive(Debug)]
+pub struct DeployScript {
+    /// Its absolute path.
+    pub path: PathBuf,
+    /// The absolute path of its repository.
+    pub root: PathBuf,
 }
 
 /// Variables that are set only at deploy time, by a script, a pipeline or an uncommitted file.
@@ -86,6 +98,18 @@ impl Environment {
         };
         let assumed = Arc::new(&*self.assumed - names);
         Self { variables: Self::from(values).variables, assumed, ..self.with(given) }
+    }
+
+    /// Returns the same environment for the deploy in a script.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_script(self, script: Option<DeployScript>) -> Self {
+        Self { script: script.map(Arc::new), ..self }
+    }
+
+    /// Returns the script that deploys the stack, if it is known.
+    pub(crate) fn script(&self) -> Option<Arc<DeployScript>> {
+        self.script.clone()
     }
 
     /// Returns the variables that are set only at deploy time.

@@ -107,6 +107,7 @@ fn empty_stack(input: &Input) -> Stack {
         client: input.environment.client(),
         today: input.environment.today(),
         assumed: input.environment.assumed().clone(),
+        script: input.environment.script(),
         unknown: input.environment.unknown().clone(),
         env_placeholders: input.environment.env_placeholders().clone(),
         ..Stack::default()

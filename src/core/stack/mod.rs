@@ -156,6 +156,9 @@ pub struct Stack {
     /// The variables that are only assumed to be set: see [`environment::Environment::assumed`].
     #[doc(hidden)]
     pub assumed: Arc<BTreeSet<String>>,
+    /// The script that deploys the stack, if it is known.
+    #[doc(hidden)]
+    pub script: Option<Arc<environment::DeployScript>>,
     /// The inputs of the deploy that are unknown.
     #[doc(hidden)]
     pub unknown: Arc<unknown::UnknownDeployInputs>,

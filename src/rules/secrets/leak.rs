@@ -26,6 +26,9 @@ pub(super) fn use_secret(name: &str, steps: impl IntoIterator<Item = String>) ->
 /// The kind of the help that suits any image. See [`Help::of_kind`].
 pub(super) const READ_BY_APPLICATION: &str = "read by the application";
 
+/// The note for a secret that only its file shows.
+const READERS_OF_FILE: &str = "Anyone who can read the file can read it.";
+
 /// How SOPS starts an encrypted value.
 const SOPS_VALUE: &str = "ENC[AES256_GCM,";
 
@@ -55,6 +58,11 @@ pub(super) fn report<'f>(
 
     let names = PasswordNames::of(exposure, stack, context);
     let message = message(exposure, names.holder.as_ref());
+    let readers = if is_only_for_script(exposure, stack, context) {
+        READERS_OF_FILE
+    } else {
+        readers(exposure)
+    };
     let password = ExposedPassword {
         kind: kind(exposure, &names, context.rule()),
         name: names.holder.as_ref().map(|it| it.name.clone()).or_else(|| leak.name.clone()),
@@ -83,8 +91,23 @@ pub(super) fn report<'f>(
     let is_usual = exposure.section == Section::Label && matches!(leak.kind, LeakKind::Hash { .. });
     let finding = draft.mild_unless_added_if(is_usual).report(exposure.span, message);
     finding.cause.password = Some(Box::new(password));
-    finding.note(readers(exposure)).help(help);
+    finding.note(readers).help(help);
     Some(finding)
+}
+
+/// Whether a secret is in an env file of the deploy, and no service gets it.
+pub(super) fn is_only_for_script(
+    exposure: &Exposure,
+    stack: &Stack,
+    context: &RuleContext,
+) -> bool {
+    if exposure.section != Section::EnvFile || stack.env_files.contains(&exposure.span.source) {
+        return false;
+    }
+
+    let Some(holder) = PasswordNames::of(exposure, stack, context).holder else { return false };
+    let of_services = stack.services.iter().flat_map(|it| &it.environment).map(|it| &it.name.value);
+    !stack.variables.iter().map(|it| &it.name).chain(of_services).any(|it| *it == holder.name)
 }
 
 /// Returns how a password is written. `rule` is the one that reports it.
@@ -238,6 +261,6 @@ fn readers(exposure: &Exposure) -> &'static str {
         Section::BuildArg => "The history of the image shows it.",
         Section::DriverOption => "Anyone who can run `docker inspect` can read it.",
         Section::Config => "Anyone who can run `docker config inspect` can read it.",
-        Section::Comment | Section::Other => "Anyone who can read the file can read it.",
+        Section::Comment | Section::Other => READERS_OF_FILE,
     }
 }

@@ -44,8 +44,8 @@
 //!
 //! ## Details
 //!
-//! The rule also checks a committed env file that your deploy script loads, if a service's environment uses its
-//! variables.
+//! The rule also checks a committed `.env`, and any other committed env file that your deploy script loads, for the
+//! variables that the stack or the script uses.
 //!
 //! ## Source
 //!
@@ -55,9 +55,10 @@
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
-use crate::rules::secrets::leak::report;
+use crate::rules::secrets::leak::{is_only_for_script, report};
 use crate::rules::secrets::variable_help::variable_help;
 
 pub(crate) const RULE: Rule = Rule {
@@ -76,6 +77,10 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     if exposure.section != Section::EnvFile {
         return;
     }
-    let help = variable_help(exposure, stack, context);
+    let help = if is_only_for_script(exposure, stack, context) {
+        SuggestedAction::UntrackEnvFiles(1).help_with_caveats("keep this env file out of Git")
+    } else {
+        variable_help(exposure, stack, context)
+    };
     report(exposure, stack, help, context);
 }

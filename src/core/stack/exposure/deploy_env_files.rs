@@ -1,26 +1,68 @@
-//! Secrets that reach the environment of a service from an env file that the deploy loads.
+//! Secrets in the committed env files from which a stack or its deploy script takes variables.
 
-use std::path::Path;
+use std::cell::LazyCell;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
 
 use rustc_hash::FxHashSet;
 
-use super::{Exposure, Section, in_file};
-use crate::source::{Files, SourceId, Sources, decode};
+use super::{Exposure, Section, has_shape, in_file};
+use crate::secret::{LeakSeverity, is_sample};
+use crate::source::{Files, Sources, decode};
 use crate::stack::Stack;
 use crate::stack::environment::Environment;
 
 /// The words in the name of a file whose values are only samples.
 const SAMPLES: [&str; 7] = ["dist", "example", "md", "sample", "template", "tmpl", "tpl"];
 
-/// Returns the secrets in the env file at the absolute `path`, if Git tracks it, and a service gets them as variables.
-/// A file with such a secret is added to `sources`.
+/// The size of the largest `.env` that is searched although the deploy might not load it, in bytes.
+const LARGEST_DOTENV: u64 = 1 << 20;
+
+/// Returns the secrets in the env file at the absolute `path`, which the deploy loads, except those that the stack's
+/// exposures already have. A file with such a secret is added to `sources`.
 ///
 /// For example, the deploy script runs `. ./prod.env`, and a service has `DB_PASSWORD: ${DB_PASSWORD}`. The
-/// stack file has no secret, but the committed `prod.env` does.
+/// stack file has no secret, but the committed `prod.env` does. Even a weak password counts if a service gets it.
 pub fn in_loaded_file(
     path: &Path,
     stack: &Stack,
     environment: &Environment,
+    sources: &mut Sources,
+    disk: &dyn Files,
+) -> Vec<Exposure> {
+    let of_services = LazyCell::new(|| variables_of_services(stack));
+    // An `assumed` variable comes from a `.env` file that the deploy is not known to read. The final value must
+    // still contain the secret, because a later file can replace it, and a shell can compute it.
+    let is_passed_on = |variable: &str, secret: &str| {
+        of_services.contains(variable)
+            && !environment.assumed().contains(variable)
+            && environment.get(variable).is_some_and(|it| it.contains(secret))
+    };
+    search(path, stack, &is_passed_on, sources, disk)
+}
+
+/// Returns the real keys in the `.env` files next to the stack, next to its deploy script, and at the repository's root.
+/// Anyone who has the repository can read them, whether or not the deploy loads these files.
+pub(super) fn in_dotenv_files(
+    stack: &Stack,
+    sources: &mut Sources,
+    disk: &dyn Files,
+) -> Vec<Exposure> {
+    let of_script =
+        stack.script.iter().flat_map(|it| it.path.parent().into_iter().chain([it.root.as_path()]));
+    let paths: BTreeSet<PathBuf> =
+        of_script.chain([Path::new(&stack.working_dir)]).map(|it| it.join(".env")).collect();
+
+    let existing = paths.iter().filter(|path| disk.size(path).is_ok_and(|it| it <= LARGEST_DOTENV));
+    existing.flat_map(|path| search(path, stack, &|_, _| false, sources, disk)).collect()
+}
+
+/// Returns the secrets in an env file that Git tracks: the real keys that are in use, and whatever `is_passed_on`
+/// accepts, given its variable and its text.
+fn search(
+    path: &Path,
+    stack: &Stack,
+    is_passed_on: &dyn Fn(&str, &str) -> bool,
     sources: &mut Sources,
     disk: &dyn Files,
 ) -> Vec<Exposure> {
@@ -36,37 +78,65 @@ pub fn in_loaded_file(
         return Vec::new();
     }
 
-    let used = used_variables(stack);
-    if used.is_empty() {
-        return Vec::new();
-    }
-
     let Ok(Ok(text)) = disk.read(path).map(decode) else { return Vec::new() };
-    let mut found = in_file(SourceId::default(), &text, Section::EnvFile);
-    // Keep only the secrets that the deploy is known to pass on.
+    let known = stack.exposures.iter().map(|it| it.span);
+    let known: BTreeSet<_> = known.filter(|it| sources.get(it.source).name == name).collect();
+    let known_source = known.first().map(|it| it.source);
+
+    let of_stack = LazyCell::new(|| variables_of_stack(stack));
+    let script = LazyCell::new(|| script_text(stack, disk).unwrap_or_default());
+    let mut found = in_file(known_source.unwrap_or_default(), &text, Section::EnvFile);
     found.retain(|exposure| {
         let variable = variable_at(&text, exposure.span.start());
         let secret = &text[exposure.span.range()];
-
-        // An `assumed` variable comes from a `.env` file that the deploy is not known to read. The final value must
-        // still contain the secret, because a later file can replace it, and a shell can compute it.
-        used.contains(variable)
-            && !environment.assumed().contains(variable)
-            && environment.get(variable).is_some_and(|it| it.contains(secret))
+        let is_used = || of_stack.contains(variable) || expands(&script, variable);
+        !known.contains(&exposure.span)
+            && (is_passed_on(variable, secret) || (is_real_key(exposure, secret) && is_used()))
     });
 
     if found.is_empty() || !disk.is_tracked(path) {
         return Vec::new();
     }
 
-    // The search used a dummy source ID, because only a file with a secret gets one.
-    let source = sources.add(name, text);
+    // Only a file with a secret gets a source ID.
+    let source = known_source.unwrap_or_else(|| sources.add(name, text));
     for exposure in &mut found {
         exposure.span.source = source;
     }
     // Drop the values that only refer to something, such as the name of a Docker secret.
     super::references::remove(&mut found, stack, sources, disk);
     found
+}
+
+/// Whether a `secret` is neither a placeholder nor a sample, such as `postgres` or `dev-password-1`.
+fn is_real_key(exposure: &Exposure, secret: &str) -> bool {
+    // The user of a database is a common sample for its password, and so is a name such as `shop_local`.
+    let may_be_name = secret.chars().all(|it| it.is_ascii_lowercase() || "-_".contains(it));
+    let is_made_up = may_be_name || is_sample(secret);
+    exposure.leak.gravity == LeakSeverity::Major && (has_shape(&exposure.leak) || !is_made_up)
+}
+
+fn script_text(stack: &Stack, disk: &dyn Files) -> Option<String> {
+    decode(disk.read(&stack.script.as_ref()?.path).ok()?).ok()
+}
+
+/// Whether a script has `$NAME`, `${NAME…}` or Make's `$(NAME)` outside its comment lines.
+fn expands(script: &str, name: &str) -> bool {
+    let lines = script.lines().filter(|it| !it.trim_start().starts_with('#'));
+    lines.flat_map(|it| it.split('$').skip(1)).any(|rest| {
+        let mut words = rest
+            .trim_start_matches(['{', '('])
+            .split(|it: char| !it.is_alphanumeric() && it != '_');
+        !name.is_empty() && words.next() == Some(name)
+    })
+}
+
+/// Returns the variables of the deploy that any part of a stack takes.
+fn variables_of_stack(stack: &Stack) -> FxHashSet<&str> {
+    let of_services = stack.services.iter().flat_map(|it| &it.environment);
+    let passed =
+        of_services.filter(|it| it.from_shell || it.value.is_none()).map(|it| it.name.as_str());
+    stack.variables.iter().map(|it| it.name.as_str()).chain(passed).collect()
 }
 
 /// Returns the name that an env file sets in the line of a byte offset.
@@ -77,7 +147,7 @@ fn variable_at(text: &str, offset: usize) -> &str {
 }
 
 /// Returns the variables of the deploy that the `environment` of a service takes.
-fn used_variables(stack: &Stack) -> FxHashSet<&str> {
+fn variables_of_services(stack: &Stack) -> FxHashSet<&str> {
     let all = || stack.services.iter().flat_map(|it| &it.environment);
     let values: FxHashSet<_> = all().map(|it| it.place.span).collect();
     let uses = stack.variables.iter().filter(|it| values.contains(&it.place.span));

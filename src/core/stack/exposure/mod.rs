@@ -2,12 +2,13 @@
 //! key are reported once, at their anchor.
 //!
 //! Start with [`find`], which passes each text to the detectors in `crate::secret`. `replaced` and
-//! `references` then remove false alarms. `deploy_env_files` and `secret_file` are called separately, for the
-//! env files of the deploy script and for the files of Docker secrets.
+//! `references` then remove false alarms, and `samples` lowers some. `deploy_env_files` searches the env files of the
+//! deploy, and `secret_file` the files of Docker secrets.
 
 mod deploy_env_files;
 mod references;
 mod replaced;
+mod samples;
 pub(super) mod secret_file;
 
 use std::collections::BTreeSet;
@@ -112,6 +113,8 @@ pub fn find(stack: &Stack, sources: &mut Sources, disk: &dyn Files) -> Vec<Expos
 
     replaced::remove(&mut found, stack, sources, &scripts);
     references::remove(&mut found, stack, sources, disk);
+    samples::lower(&mut found, stack, sources);
+    found.extend(deploy_env_files::in_dotenv_files(stack, sources, disk));
     found
 }
 
