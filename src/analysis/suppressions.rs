@@ -118,7 +118,7 @@ pub(super) fn apply(
 
 /// Removes and returns the findings that Docker refuses, because comments cannot silence them.
 pub(super) fn take_refused(findings: &mut Vec<JudgedFinding>) -> Vec<JudgedFinding> {
-    findings.extract_if(.., |it| rules::is_refusal(it.rule, it.severity)).collect()
+    findings.extract_if(.., |it| it.is_refusal()).collect()
 }
 
 /// Records why each rule name in an ignore comment silenced nothing, so that only a comment that is really needless

@@ -168,8 +168,7 @@ impl RepositoryChange {
 /// Counts the errors and warnings that are `gone` from today's stacks. Copies count once.
 fn count_fixed_problems(gone: &[TallyEntry], report: &RepositoryReport) -> usize {
     // A new mistake that makes Docker refuse the files can hide the other findings.
-    let is_refusal =
-        |it: &RepositoryFinding| it.is_new() && rules::is_refusal(it.rule, it.severity);
+    let is_refusal = |it: &RepositoryFinding| it.is_new() && it.is_refusal();
     let is_repaired = |entry: &&TallyEntry| {
         let stack = report.stack(entry.home as usize);
         entry.severity >= Severity::Warning

@@ -10,7 +10,6 @@ use crate::analysis::not_checked::NotChecked;
 use crate::output::FindingMetadata;
 #[cfg(test)]
 use crate::output::schema;
-use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
 use crate::rules::framework::identity::SavedSubject;
 use crate::rules::framework::rule::FailureScope;
@@ -233,7 +232,7 @@ fn subjects(
     mark: &FindingMetadata,
 ) -> Option<Vec<SavedSubject>> {
     // No baseline accepts a refusal, and text that Docker cannot read may have secrets that were not found.
-    if rules::is_refusal(diagnostic.rule, diagnostic.severity) {
+    if mark.facts.is_refusal() {
         return None;
     }
 

@@ -161,7 +161,7 @@ impl Baseline {
                 matches.locate_new(index, finding);
                 continue;
             }
-            finding.is_accepted = !rules::is_refusal(finding.rule, finding.severity);
+            finding.is_accepted = !finding.is_refusal();
             refusal_count += usize::from(!finding.is_accepted);
         }
         refusal_count

@@ -227,6 +227,9 @@ pub(crate) fn decide(
     let usual_stops =
         if stated.severity < usual_level { FailureScope::Nothing } else { impact.stops() };
     let stops = stated.stated_stops.unwrap_or(usual_stops);
+    if rule.is_some_and(|it| it.has_certain_warnings) {
+        usual_level = stated.severity;
+    }
     let mut finding = JudgedFinding::new(stated, stops, impact.of_finding(stops));
 
     // Each assumption either limits the level or hides the finding.

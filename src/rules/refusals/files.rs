@@ -340,7 +340,7 @@ pub(super) fn size(object: Object, size: u64) -> Option<FindingWording> {
     );
     let note =
         "Swarm rejects a config of 1024 KB or more, and up to Docker 20.10.14 one of 512 KB.";
-    Some(words(message, help).note(note).mild(true))
+    Some(FindingWording { is_accepted: true, ..words(message, help).note(note) })
 }
 
 /// The smallest sizes that the manager refuses, in bytes.

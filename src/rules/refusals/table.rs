@@ -11,8 +11,10 @@ pub(crate) const COMPOSE_ONLY_KEY: Rule =
     refusal("compose-only-key", Compose, "`docker stack deploy` does not support a key")
         .marking_unnecessary();
 pub(crate) const CONFIG_EMPTY: Rule = refusal("config-empty", Swarm, "file of a config is empty");
-pub(crate) const CONFIG_TOO_LARGE: Rule =
-    refusal("config-too-large", Swarm, "file of a config is too large");
+pub(crate) const CONFIG_TOO_LARGE: Rule = Rule {
+    has_certain_warnings: true,
+    ..refusal("config-too-large", Swarm, "file of a config is too large")
+};
 pub(crate) const DEPENDS_ON_LONG_FORM: Rule =
     refusal("depends-on-long-form", Compose, "`depends_on` is a mapping");
 pub(crate) const DNSRR_WITH_INGRESS_PORT: Rule = refusal(

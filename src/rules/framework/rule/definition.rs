@@ -46,6 +46,8 @@ pub(crate) struct Rule {
     pub can_be_info: bool,
     /// The level of its worst findings, if that is above the usual one.
     pub can_rise_to: Option<Severity>,
+    /// Whether its warnings are about a milder problem, and not a doubtful one, so that the settings can raise them.
+    pub has_certain_warnings: bool,
     /// Whether `plan` explains the same problem. This is implied for the rules that place tasks.
     pub is_in_plan: bool,
     /// The words that mark a service in the table of a plan, in place of the `summary`. A minor rule needs them to
@@ -83,6 +85,7 @@ impl Rule {
         in_change: ChangeRole::Ordinary,
         can_be_info: false,
         can_rise_to: None,
+        has_certain_warnings: false,
         is_in_plan: false,
         in_table: None,
         loses_variable: false,
