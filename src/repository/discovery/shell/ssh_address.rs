@@ -11,14 +11,11 @@ pub(super) fn of_command(words: &[String]) -> Option<String> {
     let arguments = &words[words.iter().position(is_ssh)? + 1..];
     let ssh_options = &arguments[..arguments.iter().position(|it| *it == destination)?];
 
-    let settings = options(ssh_options, &["-o"]);
-    let setting = |name: &str| {
-        let mut pairs = settings.iter().filter_map(|it| it.split_once(['=', ' ']));
-        pairs.find(|(key, _)| key.eq_ignore_ascii_case(name)).map(|(_, it)| it.trim().to_owned())
-    };
     let is_indirect = arguments.iter().any(is_ssh)
         || !options(ssh_options, &["-J", "-F"]).is_empty()
-        || ["ProxyJump", "ProxyCommand", "HostName"].iter().any(|it| setting(it).is_some());
+        || ["ProxyJump", "ProxyCommand", "HostName"]
+            .iter()
+            .any(|it| setting(ssh_options, it).is_some());
     if is_indirect {
         return None;
     }
@@ -26,11 +23,33 @@ pub(super) fn of_command(words: &[String]) -> Option<String> {
     // `ssh` also accepts its options after the destination, but later words can belong to the remote command.
     let following = &arguments[ssh_options.len() + 1..];
     let following = following.get(..2).filter(|it| it[0].starts_with('-')).unwrap_or_default();
-    let option = |flag: &str, name: &str| {
-        options(&[ssh_options, following].concat(), &[flag]).pop().or_else(|| setting(name))
-    };
-    let machine = destination.trim_start_matches("ssh://");
-    Some(join(option("-l", "User").as_deref(), machine, option("-p", "Port").as_deref()))
+    let all_options = [ssh_options, following].concat();
+
+    // The first value wins, so `-l` wins over the `USER@` that follows it.
+    let mut machine = destination.trim_start_matches("ssh://");
+    if first_value(ssh_options, "-l", "User").is_some() {
+        machine = machine.rsplit('@').next().unwrap_or(machine);
+    }
+    let user = first_value(&all_options, "-l", "User");
+    Some(join(user.as_deref(), machine, first_value(&all_options, "-p", "Port").as_deref()))
+}
+
+/// Returns the first value that the options of `ssh` give to a setting, with its `flag` or with `-o NAME=VALUE`.
+fn first_value(words: &[String], flag: &str, name: &str) -> Option<String> {
+    (0..words.len()).find_map(|at| {
+        let option = &words[at..words.len().min(at + 2)];
+        if option[0].starts_with("-o") {
+            return setting(option, name);
+        }
+        options(option, &[flag]).into_iter().next().filter(|_| option[0].starts_with(flag))
+    })
+}
+
+/// Returns the value of the first `-o NAME=VALUE` among the options of `ssh`.
+fn setting(words: &[String], name: &str) -> Option<String> {
+    let settings = options(words, &["-o"]);
+    let mut pairs = settings.iter().filter_map(|it| it.split_once(['=', ' ']));
+    pairs.find(|(key, _)| key.eq_ignore_ascii_case(name)).map(|(_, it)| it.trim().to_owned())
 }
 
 /// Adds a user and a port to a `machine`, which can already start with a user.
