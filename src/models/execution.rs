@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use swarm_plan_core::image::image_repository_name;
+use swarm_plan_core::image::program::Program;
 use swarm_plan_core::shell::{
     CommandLine, CommandWord, ProgramInvocation, WrapperTarget, program_name, without_wrappers,
 };
@@ -114,6 +115,38 @@ pub(crate) fn runs_file(service: &Service, path: &str) -> bool {
             && (it.target == WrapperTarget::ScriptFile || line.script.is_some())
     };
     first.is_some_and(is_started) || programs(service).iter().any(|it| it.word.value == path)
+}
+
+/// Returns the item of the command line that starts a `program` without the entrypoint of the image, as a script or the
+/// service's own entrypoint does.
+pub(crate) fn direct_start<'a>(service: &'a Service, program: &str) -> Option<&'a Text> {
+    let line = commands(service);
+    if service.entrypoint.is_none() && line.script.is_none() {
+        return None;
+    }
+    let start = line.commands.iter().find(|it| it.program() == program)?;
+    command_line(service).nth(start.words.first()?.item)
+}
+
+/// Whether a data store serves its data on a `port` of the container. An option such as `--port` replaces the usual one.
+pub(crate) fn serves_data_on(service: &Service, program: &Program, port: u32) -> bool {
+    let chosen = program.port_option.as_deref().and_then(|it| port_of_server(service, it));
+    chosen.map_or_else(|| program.serves_data_on(port), |it| it == port)
+}
+
+/// Returns the number that the server of a service gets in an `option`.
+fn port_of_server(service: &Service, option: &str) -> Option<u32> {
+    // A script can give the same option to a client, such as `mongosh`.
+    let is_server = |command: &&ProgramInvocation| {
+        let name = command.program();
+        name.starts_with('-')
+            || name.ends_with("-server")
+            || matches!(name, "mongod" | "docker-entrypoint.sh")
+    };
+    let line = commands(service);
+    let words = line.commands.iter().filter(is_server).flat_map(|it| &it.words);
+    let words: Vec<_> = words.flat_map(|it| it.text.split([' ', '='])).collect();
+    words.windows(2).rfind(|it| it[0] == option)?[1].parse().ok()
 }
 
 /// Whether the program may get an option that is not in sight: from a variable, or from a script that was not

@@ -1,6 +1,7 @@
 //! Queries about mounts and their volumes that several rules share.
 
 use swarm_plan_core::image::RecognizedImage;
+use swarm_plan_core::image::drives::Drives;
 use swarm_plan_core::image::quirks::sqlite_path;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::{
@@ -11,7 +12,9 @@ use swarm_plan_core::stack::{Service, Stack, Volume};
 use swarm_plan_core::value::keyword::MountType;
 
 pub(crate) use crate::models::calls::config::mounts::path_contains;
-use crate::models::services::{has_unknown_variable, known_env_value, resolved_image_text};
+use crate::models::services::{
+    command_line, has_unknown_variable, known_env_value, resolved_image_text,
+};
 
 /// Returns the top-level declaration of a volume.
 pub(crate) fn find_volume_declaration<'a>(
@@ -68,11 +71,27 @@ pub(crate) fn bind_source(mount: &Mount) -> Option<&Text> {
     known_source(mount, MountType::Bind)
 }
 
-/// Returns the writable mount that holds the data of a known image.
-pub(crate) fn data_mount<'a>(service: &'a Service, known: &RecognizedImage) -> Option<&'a Mount> {
+/// Returns the drives that the command of a service names, unless a variable replaces them.
+pub(crate) fn drives<'a>(service: &'a Service, known: &RecognizedImage) -> Option<Drives<'a>> {
+    let drives = Drives::of(known.program(), command_line(service).map(|it| it.as_str()))?;
+    let is_moved =
+        service.environment.iter().any(|it| known.program().moved_by.contains(&it.name.value));
+    (!is_moved).then_some(drives)
+}
+
+/// Returns the directories in which a known image may keep its data.
+pub(crate) fn data_paths<'a>(service: &'a Service, known: &RecognizedImage) -> Vec<&'a str> {
+    if let Some(Drives::Directories(paths)) = drives(service, known) {
+        return paths;
+    }
     let moved = known.program().moved_by.iter().filter_map(|it| known_env_value(service, it));
     let moved = moved.map(|it| it.value.as_str()).filter(|it| it.starts_with('/'));
-    let paths: Vec<&str> = known.product.data.iter().map(|(_, path)| *path).chain(moved).collect();
+    known.product.data.iter().map(|(_, path)| *path).chain(moved).collect()
+}
+
+/// Returns the writable mount that holds the data of a known image.
+pub(crate) fn data_mount<'a>(service: &'a Service, known: &RecognizedImage) -> Option<&'a Mount> {
+    let paths = data_paths(service, known);
     service.volumes.iter().filter(|it| is_writable(it)).find(|mount| {
         let target = mount.target.as_ref().map_or("", |it| it.value.trim_end_matches('/'));
         let lasts = matches!(mount.mount_type(), Some(MountType::Volume | MountType::Bind));

@@ -72,6 +72,20 @@ pub(crate) fn may_have_one_per_node(service: &Service) -> bool {
     service.max_replicas_per_node().may_be(|it| *it == 1)
 }
 
+/// Whether some replicas may stay pending if only one node can run the service, because of `max_replicas_per_node` or
+/// a port in host mode.
+pub(crate) fn needs_several_nodes(service: &Service) -> bool {
+    let count = known_replica_count(service);
+    let exceeds = |most: u64| most > 0 && count.is_none_or(|it| it > most);
+    let has_host_port = service.ports.iter().any(|it| host_port(it).is_some());
+    let is_limited = match service.max_replicas_per_node() {
+        FieldValue::Absent => false,
+        FieldValue::Unknown(_) => exceeds(1),
+        FieldValue::Known(most) => exceeds(most.value),
+    };
+    is_limited || (has_host_port && exceeds(1))
+}
+
 /// Whether the name of the service may resolve to its tasks, as with `endpoint_mode: dnsrr`.
 pub(crate) fn may_skip_virtual_ip(service: &Service) -> bool {
     service.endpoint_mode().may_be(|it| it == "dnsrr")

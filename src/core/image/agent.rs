@@ -6,7 +6,8 @@ use crate::image::program::Role;
 /// Whether an image needs one task on every node. `reads_node` is whether the service mounts files
 /// of the node.
 pub fn is_node_agent(image: &str, reads_node: bool) -> bool {
-    has_role(image, Role::NodeAgent) || reads_node && has_role(image, Role::Collector)
+    let is_collector = || has_role(image, Role::Collector) || has_role(image, Role::LogShipper);
+    has_role(image, Role::NodeAgent) || (reads_node && is_collector())
 }
 
 /// Whether an image filters the requests to the Docker socket.

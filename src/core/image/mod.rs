@@ -15,6 +15,8 @@ pub mod build;
 mod completions;
 #[doc(hidden)]
 pub mod dockerfile;
+#[doc(hidden)]
+pub mod drives;
 mod end_of_life;
 #[doc(hidden)]
 pub mod facts;

@@ -48,6 +48,8 @@ pub struct Program {
     pub optional_ports: BTreeMap<String, Vec<u32>>,
     /// All variables that replace the first of its `ports`. `None` if they are not known.
     pub port_variables: Option<Vec<String>>,
+    /// The option of its server that replaces the first of its `ports`.
+    pub port_option: Option<String>,
     /// Prefixes of the other variables that can open a port.
     #[serde(default)]
     pub more_port_variables: Vec<String>,
@@ -72,6 +74,8 @@ pub struct Program {
     /// The variables that name another directory for the data.
     #[serde(default)]
     pub moved_by: Vec<String>,
+    /// Set if its command names the directories for the data.
+    pub data_arguments: Option<DataArguments>,
     /// The settings with which it can do without its data directory.
     #[serde(default)]
     pub other_storage: OtherStorage,
@@ -81,6 +85,11 @@ pub struct Program {
     /// The variables that it reads only while it has no data. Each stands for its `_FILE` form too.
     #[serde(default)]
     pub first_start: Vec<String>,
+    /// Where it keeps the values of `first_start`, if it has no `data`.
+    pub first_start_store: Option<Store>,
+    /// The passwords that it applies at each start, although it is a database.
+    #[serde(default)]
+    pub each_start: Vec<String>,
     /// Set if it does not create its data without a password.
     pub needs_password: Option<NeededPassword>,
     /// Set if it has no login by default. Holds the settings that may add one.
@@ -105,6 +114,15 @@ pub struct Program {
     /// The variables whose file must not have the plain value, each with a description of its content.
     #[serde(default)]
     pub secret_formats: std::collections::BTreeMap<String, String>,
+    /// The variables that a mounted secret can replace, each with the keys that the secret needs.
+    #[serde(default)]
+    pub secret_mounts: BTreeMap<String, String>,
+    /// The variables that it takes either all from files, or all as plain values.
+    #[serde(default)]
+    pub file_groups: Vec<FileGroup>,
+    /// The programs of the original image that this one lacks, each with its new name.
+    #[serde(default)]
+    pub renamed_programs: BTreeMap<String, String>,
     /// The versions of Docker's API that its releases request without negotiating.
     #[serde(default)]
     pub api: Vec<Api>,
@@ -206,6 +224,8 @@ pub enum Role {
     NodeAgent,
     /// Is an agent if it reads the files of its node.
     Collector,
+    /// Is an agent if it reads the logs of its node, from files or through the Docker socket.
+    LogShipper,
     /// Receives telemetry from other services, on ports that nothing else uses.
     Telemetry,
     /// Stores metrics that programs outside the swarm read.
@@ -367,6 +387,35 @@ pub struct Data {
     /// Whether it is used only if the settings ask for that.
     #[serde(default)]
     pub is_optional: bool,
+}
+
+/// How a command names the directories for the data, as in `server --address :9000 /export`.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct DataArguments {
+    /// The subcommand that takes them.
+    pub after: String,
+    /// Its options without a value. All others have one.
+    pub switches: Vec<String>,
+}
+
+/// The place in which a program keeps its accounts.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Store {
+    /// The directory of its built-in database.
+    pub path: String,
+    /// The prefix of the variables with the address of another database.
+    pub address: String,
+}
+
+/// Variables of which a program ignores all at its installation, if only some come from files.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct FileGroup {
+    pub variables: Vec<String>,
+    /// With all of these variables, any mix works.
+    pub unless: Vec<String>,
 }
 
 /// The settings that select another storage than the data directory, such as a bucket.

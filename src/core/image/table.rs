@@ -14,7 +14,8 @@ use crate::image::program::{Program, Protocol, is_before};
 const OF_NAMES: [&str; 5] = ["last-release", "moved", "newest", "variant", "without-latest"];
 
 /// The fields that `runs` takes.
-const OF_PROGRAM: [&str; 7] = ["boot", "kind", "one-writer", "ports", "speaks", "title", "upgrade"];
+const OF_PROGRAM: [&str; 8] =
+    ["boot", "kind", "one-writer", "port-option", "ports", "speaks", "title", "upgrade"];
 
 /// A row of the table, in its two forms.
 #[derive(Clone, Copy, Debug)]
@@ -206,7 +207,8 @@ mod tests {
             assert!(!it.source.is_empty(), "{it:?}");
             assert!(it.data.iter().all(|it| it.path.starts_with('/')), "{it:?}");
             assert!(it.data.is_sorted_by_key(|it| it.since), "{it:?}");
-            assert!(it.first_start.is_empty() || !it.data.is_empty(), "{it:?}");
+            let can_keep_values = !it.data.is_empty() || it.first_start_store.is_some();
+            assert!(it.first_start.is_empty() || can_keep_values, "{it:?}");
             assert!(it.other_ports.is_none() || !it.ports.is_empty(), "{it:?}");
             assert!(it.last_release.keys().all(|name| it.moved.contains_key(name)), "{it:?}");
             let mut renamed = it.moved.keys().chain(it.without_latest.keys());

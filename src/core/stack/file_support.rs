@@ -4,6 +4,7 @@
 //! that reads the file, and a service can replace that script or make it run something else. So rules, helps and fixes
 //! ask [`file_support`].
 
+use crate::image::quirks::keeps_newline;
 use crate::image::{Both, file_variable, program_for_image, secret_format, secret_reference};
 use crate::image::{depends_on_version, later_version, plain_variable};
 use crate::shell::program_name;
@@ -52,6 +53,10 @@ pub struct FileReader {
     pub owner: Option<u32>,
     /// A description of the file's content, if that is not the plain value.
     pub format: Option<&'static str>,
+    /// Whether a final newline of the file becomes a part of the value.
+    pub keeps_newline: bool,
+    /// The plain variables of the service that must come from files too, or a new installation ignores them all.
+    pub plain_siblings: Vec<&'static str>,
 }
 
 impl FileSupport {
@@ -72,7 +77,7 @@ impl FileReader {
 
     /// Whether it is enough to put the value into a secret with the default mode, so that a fix can do it.
     pub fn takes_plain_secret(&self) -> bool {
-        self.modes.is_empty() && self.format.is_none()
+        self.modes.is_empty() && self.format.is_none() && self.plain_siblings.is_empty()
     }
 }
 
@@ -99,6 +104,8 @@ pub fn file_support(service: &Service, variable: &str) -> FileSupport {
     FileSupport::Reads(FileReader {
         image: image.to_owned(),
         format: secret_format(image, &name),
+        keeps_newline: keeps_newline(image, &name),
+        plain_siblings: plain_siblings(service, variable),
         variable: name,
         mistaken_name: row.not,
         is_verified: row.verified && !may_be_too_old,
@@ -106,6 +113,23 @@ pub fn file_support(service: &Service, variable: &str) -> FileSupport {
         modes: row.modes,
         owner: user.or(row.uid).filter(|it| *it != 0 && !row.modes.is_empty()),
     })
+}
+
+/// Returns the other variables in the group of `variable` that a service sets to plain values.
+fn plain_siblings(service: &Service, variable: &str) -> Vec<&'static str> {
+    let names = || service.environment.iter().map(|it| it.name.as_str());
+    let is_set = |name: &String| names().any(|it| it.trim_end_matches("_FILE") == name);
+    let is_plain = |name: &&str| *name != variable && names().any(|it| it == *name);
+
+    let groups =
+        program_for_image(text(service.image.as_ref())).into_iter().flat_map(|it| &it.file_groups);
+    groups
+        .filter(|group| {
+            group.variables.iter().any(|it| it == variable) && !group.unless.iter().all(is_set)
+        })
+        .flat_map(|group| group.variables.iter().map(String::as_str))
+        .filter(is_plain)
+        .collect()
 }
 
 /// Returns how a service reads the file that a variable such as `POSTGRES_PASSWORD_FILE` names, if it is known to.

@@ -2,6 +2,7 @@
 //!
 //! The storage rules, the node failures of `plan`, `--maintenance` and `diff` all use these definitions.
 
+use crate::image::drives::Drives;
 use crate::image::{self, RecognizedImage};
 use crate::swarm::spec::{Mount, ServiceSpec};
 pub use crate::value::file_system::network_file_system;
@@ -76,13 +77,20 @@ fn is_bound_data(mount: &Mount, spec: &ServiceSpec) -> bool {
         || is_data_directory(&mount.source, &[])
 }
 
-/// Returns the directory that a variable such as `PGDATA` names.
+/// Returns the directory that a variable such as `PGDATA` names, or else the command.
 #[doc(hidden)]
 pub fn moved_directory<'a>(spec: &'a ServiceSpec, known: &RecognizedImage) -> Option<&'a str> {
-    let mut variables =
-        spec.task_template.container_spec.env.iter().filter_map(|it| it.split_once('='));
+    const UNKNOWN: &str = "${unknown}";
+
+    let container = &spec.task_template.container_spec;
+    let mut variables = container.env.iter().filter_map(|it| it.split_once('='));
     let moved = variables.find(|(name, _)| known.program().moved_by.iter().any(|it| it == name));
-    moved.map(|(_, value)| if value.starts_with('/') { value } else { "${unknown}" })
+    if let Some((_, value)) = moved {
+        return Some(if value.starts_with('/') { value } else { UNKNOWN });
+    }
+
+    let items = container.command.iter().chain(&container.args).map(String::as_str);
+    Some(Drives::of(known.program(), items)?.single().unwrap_or(UNKNOWN))
 }
 
 /// Whether a directory of a container has a name for data, or overlaps the `paths` in which its program keeps it.

@@ -41,7 +41,9 @@ use swarm_plan_core::stack::nodes::{HoldsOnNodes, SwarmNodes};
 use swarm_plan_core::stack::{Service, Stack, VariableUse, placeholder};
 
 use crate::models::message_format::backticked;
-use crate::models::services::{backticked_name, may_be_global, may_be_job, parsed_image_reference};
+use crate::models::services::{
+    backticked_name, may_be_global, may_be_job, needs_several_nodes, parsed_image_reference,
+};
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
@@ -126,7 +128,9 @@ fn report_never_pushed(
     stack: &Stack,
     context: &mut RuleContext,
 ) {
-    let can_be_pinned = !may_be_global(service) && !stack.context.nodes.confine_to_workers(service);
+    let can_be_pinned = !may_be_global(service)
+        && !needs_several_nodes(service)
+        && !stack.context.nodes.confine_to_workers(service);
     let pin = can_be_pinned.then(|| {
         SuggestedAction::Move(Workload::of(service, stack))
             .help_with_caveats("add a `node.hostname` constraint for the node that builds it")

@@ -42,6 +42,7 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::image::Image;
 
+use crate::models::execution::direct_start;
 use crate::models::message_format::backticked;
 use crate::models::services::{command_line, known_env_value, parsed_image_reference};
 use crate::rules::framework::diagnostic::Severity;
@@ -107,8 +108,14 @@ fn check_withdrawn(service: &Named<Service>, stack: &Stack, context: &mut RuleCo
         return;
     }
 
+    let mut renamed = program_for_image(fork).into_iter().flat_map(|it| &it.renamed_programs);
+    let new_start =
+        renamed.find(|(old, _)| direct_start(service, old).is_some()).map(|(old, new)| {
+            format!("it has no {}, so start {} instead", backticked(old), backticked(new))
+        });
     let mut use_fork =
-        Help::from(format!("use a version of the maintained fork {}", backticked(fork)));
+        Help::from(format!("use a version of the maintained fork {}", backticked(fork)))
+            .and_maybe(new_start);
     let settings = command_line(service).chain(known_env_value(service, "MINIO_VOLUMES"));
     if OldDrive::of(written, settings.map(|it| it.as_str())).is_some() {
         let cost = "it cannot read a drive in the format from before October 2022, so migrate the objects with \

@@ -47,6 +47,7 @@ use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::execution::serves_data_on;
 use crate::models::services::{command_line, host_port, published_port_location, recognized_image};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
@@ -76,7 +77,9 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for port in &service.ports {
         let Some(target) = &port.target else { continue };
         let product = match recognized_image(service) {
-            Some(known) if known.program().serves_data_on(target.value) => Some(known.product),
+            Some(known) if serves_data_on(service, known.program(), target.value) => {
+                Some(known.product)
+            }
             // A known program, but not the port of its data.
             Some(_) => None,
             // For an unknown image, the port suggests the product.

@@ -54,6 +54,7 @@ use crate::models::constraints::parsed_constraints;
 use crate::models::message_format::backticked;
 use crate::models::proxy_networks::{PeerService, ProxyKind};
 use crate::models::services::backticked_name;
+use crate::models::services::needs_several_nodes;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
@@ -105,10 +106,12 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
         let node = backticked(&node.name.value);
         let name = backticked_name(service);
         let message = format!("nginx-proxy on node {node} does not see {name} on other nodes");
-        context.report(&host.name, message).help(
-            Help::from("use a proxy that reads services, such as Traefik")
-                .or(SuggestedAction::Move(Workload::of(service, deployment.stack))
-                    .help_with_caveats("run both on the same node")),
-        );
+        let pin = (!needs_several_nodes(service)).then(|| {
+            SuggestedAction::Move(Workload::of(service, deployment.stack))
+                .help_with_caveats("run both on the same node")
+        });
+        context
+            .report(&host.name, message)
+            .help(Help::from("use a proxy that reads services, such as Traefik").or_maybe(pin));
     }
 }

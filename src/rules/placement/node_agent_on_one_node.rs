@@ -31,13 +31,14 @@
 //!
 //! The manuals of the programs; Docker's manual, "Deploy services to a swarm", global services.
 
-use swarm_plan_core::image::is_node_agent;
+use swarm_plan_core::image::program::Role;
+use swarm_plan_core::image::{has_role, is_node_agent};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::message_format::backticked;
-use crate::models::mounts::{bind_source, path_contains};
+use crate::models::mounts::{bind_source, host_path, path_contains};
 use crate::models::services::{host_port, may_be_global, resolved_image_text};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
@@ -70,7 +71,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     // Mounts of the node's state or logs count. The Docker socket doesn't, because a central collector mounts it too,
     // to discover services.
     let reads_node = node_mounts(service).any(|it| !it.ends_with("/docker.sock"))
-        || sources.any(|source| LOGS.iter().any(|it| path_contains(it, source)));
+        || sources.any(|source| LOGS.iter().any(|it| path_contains(it, source)))
+        || (has_role(image, Role::LogShipper) && may_read_logs(service, stack));
     if may_be_global(service) || !is_node_agent(&image.value, reads_node) {
         return;
     }
@@ -94,6 +96,18 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         .draft_assuming_nodes(can_move)
         .report(image, format!("{name} only sees its own node, and does not run on every node"))
         .help(help(service));
+}
+
+/// Whether a service mounts something through which it gets logs of its node: the Docker socket, a directory above
+/// those in [`LOGS`], or a path such as `/srv/shop/logs`.
+fn may_read_logs(service: &Service, stack: &Stack) -> bool {
+    service.volumes.iter().filter_map(|it| host_path(it, stack)).any(|source| {
+        source.ends_with("/docker.sock")
+            || LOGS.iter().any(|it| path_contains(source, it) || path_contains(it, source))
+            || source
+                .split(['/', '.', '-', '_'])
+                .any(|it| matches!(it, "containers" | "log" | "logs"))
+    })
 }
 
 /// Says how to run the agent on every node.

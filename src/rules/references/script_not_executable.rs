@@ -32,6 +32,10 @@
 //!   start: {external: true}
 //! ```
 //!
+//! ## Details
+//!
+//! The rule also reports a program that the image has renamed, such as `minio` in `pgsty/silo`.
+//!
 //! ## Source
 //!
 //! Docker's manual, Compose file, `configs`, long syntax; the start script of the image `nginx`: "Ignoring, not
@@ -42,22 +46,23 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::execution::{ExecutedFile, programs};
-use crate::models::files::{config_path, secret_path};
-use crate::models::message_format::backticked_path;
-use crate::models::services::resolved_image_text;
+use crate::models::execution::{ExecutedFile, direct_start, programs};
+use crate::models::files::{config_path, may_exist, secret_path};
+use crate::models::message_format::{backticked, backticked_path};
+use crate::models::services::{command_line, recognized_image, resolved_image_text};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::shared::built::unmodified_image_assumption;
 
 pub(crate) const RULE: Rule = Rule {
     id: "script-not-executable",
-    summary: "script has no permission to be executed",
+    summary: "container cannot execute a script or a program",
     group: Group::References,
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
-    check: Check::Service(check),
+    check: Check::Several(&[Check::Service(check), Check::Service(check_renamed)]),
     ..Rule::DEFAULT
 };
 
@@ -105,6 +110,28 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
             .report(place, message)
             .help("add `mode: 0555` to the config in the service")
             .fix(Patch::risky(patch, "allow everyone to execute it"));
+    }
+}
+
+/// Reports a program that the service starts by its former name, which only the entrypoint of the image still accepts.
+fn check_renamed(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
+    let Some(known) = recognized_image(service) else { return };
+    for (old, new) in &known.program().renamed_programs {
+        let Some(start) = direct_start(service, old) else { continue };
+        // A script that knows the new name may choose between both, or create a link.
+        let may_have_old = command_line(service)
+            .any(|it| it.split([' ', '/', '\n', ';']).any(|word| word == new))
+            || may_exist(service, &format!("/usr/bin/{old}"));
+        if may_have_old {
+            continue;
+        }
+
+        let message = format!("{} has no program {}", backticked(known.name()), backticked(old));
+        context
+            .draft()
+            .assuming(unmodified_image_assumption(service))
+            .report(start, message)
+            .help(format!("replace {} with {}", backticked(old), backticked(new)));
     }
 }
 

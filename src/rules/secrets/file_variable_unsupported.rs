@@ -35,7 +35,8 @@
 //!
 //! ## Details
 //!
-//! Pi-hole 6 does support a `_FILE` variable, but expects the secret's name rather than its path.
+//! Pi-hole 6 does support a `_FILE` variable, but expects the secret's name rather than its path. Without an admin
+//! account in its variables, Nextcloud needs the name, the user and the password of its database all in files, or none.
 //!
 //! ## Source
 //!
@@ -43,18 +44,18 @@
 
 use swarm_plan_core::image::{file_variable, file_variables, takes_secret_name};
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::file_support::{FileReader, FileSupport, file_support};
+use swarm_plan_core::stack::file_support::{FileReader, FileSupport, file_reader, file_support};
 use swarm_plan_core::stack::model::Variable;
 use swarm_plan_core::stack::placeholder;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::message_format::{backticked, backticked_snippet};
-use crate::models::services::{command_line, resolved_image_text};
+use crate::models::services::{command_line, has_unknown_variable, resolved_image_text};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
-use crate::rules::secrets::variable_help::rename_to_file_variable;
+use crate::rules::secrets::variable_help::{rename_to_file_variable, siblings_step};
 use crate::rules::shared::built::unmodified_image_assumption;
 use crate::rules::shared::fixes::rename_variable;
 use crate::rules::shared::start::lacks_shell;
@@ -65,7 +66,11 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Secrets,
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
-    check: Check::Several(&[Check::Service(check), Check::Service(check_names)]),
+    check: Check::Several(&[
+        Check::Service(check),
+        Check::Service(check_names),
+        Check::Service(check_groups),
+    ]),
     ..Rule::DEFAULT
 };
 
@@ -165,6 +170,29 @@ fn help_without_variable(service: &Service, since: Option<&str>) -> Help {
     Help::from("replace the variable with a setting in the application's config file, and store that file as a Docker secret")
         .or_maybe((!lacks_shell(service)).then_some(wrap))
         .or_maybe(since.map(|it| format!("upgrade to version {it}, which reads the variable")))
+}
+
+/// Reports a `_FILE` variable that an image only reads together with others, which the service lacks.
+fn check_groups(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
+    let Some(image) = resolved_image_text(service) else { return };
+    let mut variables = service.environment.iter().filter(|it| it.name.ends_with("_FILE"));
+    let incomplete =
+        variables.find_map(|it| Some((it, siblings_step(&file_reader(service, &it.name)?)?)));
+    let Some((variable, help)) = incomplete.filter(|_| !has_unknown_variable(service)) else {
+        return;
+    };
+
+    let message = format!(
+        "{} ignores {} while related variables are not files",
+        backticked(image),
+        backticked(&variable.name)
+    );
+    context
+        .draft()
+        .downgrade_to(Severity::Warning)
+        .report(variable.name.place, message)
+        .note("An existing installation is not affected.")
+        .help(help);
 }
 
 /// Reports a path in a variable to which the image itself adds `/run/secrets/`.

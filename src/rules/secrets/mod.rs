@@ -29,3 +29,5 @@ pub(super) mod secret_unreadable_by_user;
 pub(super) mod ssh_key_readable;
 mod token_words;
 mod variable_help;
+
+pub(super) use variable_help::access_keys;

@@ -9,7 +9,7 @@ use swarm_plan_core::stack::model::text;
 use crate::models::mounts::data_mount;
 use crate::models::services::recognized_image;
 use crate::rules::framework::finding::{CostRole, Help};
-use crate::rules::shared::first_start::keeps_first_value;
+use crate::rules::shared::first_start::{FirstValues, first_value_of};
 
 /// Parts of the names of keys that applications use to encrypt or hash the data that they store.
 const DATA_KEYS: &[&str] = &[
@@ -38,6 +38,9 @@ const DATABASE_PASSWORD: &str =
 /// The same for another program, such as Grafana.
 const FIRST_START_VALUE: &str = "An existing volume keeps the old value from the first start, so change it in the application too.";
 
+/// The same for a program with an external database, such as Keycloak.
+const FIRST_START_VALUE_IN_DATABASE: &str = "An existing database keeps the old value from the first start, so change it in the application too.";
+
 /// The caveat for a database that loses its data with any edit.
 const DATA_IN_TASK: &str = "The data is not on a volume, so save it before you deploy this edit.";
 
@@ -57,7 +60,7 @@ pub(super) fn with_rotation(help: Help, exposure: &Exposure, stack: &Stack) -> H
     let service = exposure.service.as_ref().and_then(|it| stack.service(it));
     let database =
         service.and_then(|it| recognized_image(it)).filter(|it| it.product.kind == Kind::Database);
-    let is_database = database.is_some();
+    let keeps_password = database.is_some_and(|it| !it.program().each_start.contains(&name));
     let has_data_in_task = service.zip(database).is_some_and(|(service, known)| {
         // A mount whose path is a variable may hold the data.
         let has_unknown_mount =
@@ -74,11 +77,13 @@ pub(super) fn with_rotation(help: Help, exposure: &Exposure, stack: &Stack) -> H
 
     if DATA_KEYS.iter().any(|it| name.contains(it)) {
         help.with_caveat(DATA_KEY)
-    } else if is_database && name.contains("PASS") {
+    } else if keeps_password && name.contains("PASS") {
         help.with_caveat(DATABASE_PASSWORD)
-    } else if service.is_some_and(|it| keeps_first_value(it, stack, &name)) {
-        help.with_caveat(FIRST_START_VALUE)
     } else {
-        help
+        match service.and_then(|it| first_value_of(it, stack, &name)) {
+            Some(FirstValues::OnMount(_)) => help.with_caveat(FIRST_START_VALUE),
+            Some(FirstValues::InDatabase(_)) => help.with_caveat(FIRST_START_VALUE_IN_DATABASE),
+            None => help,
+        }
     }
 }

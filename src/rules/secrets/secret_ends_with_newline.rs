@@ -3,7 +3,7 @@
 //! ## Why
 //!
 //! Editors and `echo` add a newline to the end of a file, and Docker keeps it in the secret. Most images strip the
-//! newline, but Diun, WUD and the LinuxServer.io images don't, so they fail to authenticate.
+//! newline, but some, such as Diun, Paperless and the LinuxServer.io images, don't, so they fail to authenticate.
 //!
 //! ## Example
 //!

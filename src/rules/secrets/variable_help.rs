@@ -7,8 +7,8 @@ use swarm_plan_core::stack::file_support::{FileReader, FileSupport, file_reader,
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::{backticked, backticked_snippet};
-use crate::models::services::command_line;
+use crate::models::message_format::{backticked, backticked_short_list, backticked_snippet};
+use crate::models::services::{command_line, recognized_image};
 use crate::rules::advice::{STILL_INSPECTABLE, untrack_env_files};
 use crate::rules::framework::finding::{CostRole, Help};
 use crate::rules::framework::rule::RuleContext;
@@ -40,12 +40,20 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
     let further: Vec<_> = reader.into_iter().chain(sharing).collect();
     let removal = removal_step(name, holder.is_only_password);
 
-    match service.filter(|_| is_replaceable).map(|it| (it, file_support(it, name))) {
-        Some((_, FileSupport::Reads(reader))) => {
+    if let Some(help) = service.and_then(|it| mount_in_place(it, name, secret)) {
+        return with_steps(help);
+    }
+
+    match service.map(|it| (it, file_support(it, name))) {
+        Some((_, FileSupport::Reads(mut reader))) => {
+            // The password in `DATABASE_URL` cannot move alone.
+            if !is_replaceable {
+                reader.format.get_or_insert("the whole value of the variable");
+            }
             let separator = separator(exposure, name, context);
             with_steps(use_file_variable(&reader, name, secret, separator))
         }
-        Some((_, FileSupport::Bypassed(file))) => {
+        Some((_, FileSupport::Bypassed(file))) if is_replaceable => {
             let step = format!(
                 "make its command set {} from {}; with a command or an entrypoint of its own, the \
                  service might not read {}",
@@ -57,7 +65,7 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
             read_then_remove(secret, "read by the command", step, &further, removal)
                 .or(as_variable())
         }
-        Some((service, FileSupport::Lacks { since, .. })) => {
+        Some((service, FileSupport::Lacks { since, .. })) if is_replaceable => {
             let upgrade = since.map(|it| {
                 Help::from(format!("upgrade to version {it}"))
                     .with_cost(CostRole::Consequence, "it can read this value from a file")
@@ -65,10 +73,15 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
             let help = with_steps(without_file_variable(service, name, secret));
             help.or_maybe(upgrade).or(as_variable())
         }
-        Some((_, FileSupport::Unknown)) | None => {
-            read_by_application(secret, &further, removal).or(as_variable())
-        }
+        _ => read_by_application(secret, &further, removal).or(as_variable()),
     }
+}
+
+/// Returns the help for a variable whose value the program also reads from a fixed path.
+fn mount_in_place(service: &Service, name: &str, secret: &str) -> Option<Help> {
+    let keys = recognized_image(service)?.program().secret_mounts.get(name)?;
+    let steps = [format!("give it {keys} there"), removal_step(name, true)];
+    Some(use_secret(secret, steps).of_kind(keys))
 }
 
 /// Returns the step that takes a password out of the variable `name`, and so ends its finding.
@@ -190,7 +203,23 @@ pub(super) fn secret_steps(reader: &FileReader) -> Vec<String> {
     let access = access_keys(reader).map(|it| {
         format!("give the secret {it} in the service's `secrets`, or the container will exit")
     });
-    format.into_iter().chain(access).collect()
+    let newline = reader
+        .keeps_newline
+        .then(|| "write the secret without a final newline, as with `printf`".to_owned());
+    [format, newline, access, siblings_step(reader)].into_iter().flatten().collect()
+}
+
+/// Returns the step that moves the variables which have to come from files together with that of a `reader`.
+pub(super) fn siblings_step(reader: &FileReader) -> Option<String> {
+    if reader.plain_siblings.is_empty() {
+        return None;
+    }
+    let files: Vec<_> = reader.plain_siblings.iter().map(|it| format!("{it}_FILE")).collect();
+    Some(format!(
+        "replace {} with {} too, or a new installation will ignore the database",
+        backticked_short_list(reader.plain_siblings.iter().copied()),
+        backticked_short_list(files.iter().map(String::as_str)),
+    ))
 }
 
 /// Returns a help that renames a variable to the one that a `reader` takes.
@@ -208,7 +237,7 @@ pub(super) fn with_secret_steps(action: String, reader: Option<&FileReader>) -> 
 }
 
 /// Returns the keys that the secret of a service needs, such as `mode: 0400`, if the default ones won't do.
-pub(super) fn access_keys(reader: &FileReader) -> Option<String> {
+pub(in crate::rules) fn access_keys(reader: &FileReader) -> Option<String> {
     let mode = reader.modes.first()?;
     let owner = reader.owner.map(|it| format!(" and `uid: \"{it}\"`"));
     Some(format!("`mode: {mode}`{}", owner.unwrap_or_default()))

@@ -51,7 +51,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::execution::commands;
+use crate::models::execution::{commands, serves_data_on};
 use crate::models::files::may_exist;
 use crate::models::services::{
     command_line, has_unknown_option, has_unknown_variable, published_port_location,
@@ -102,7 +102,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     }
 
     let advice = password_advice(service, &known, context);
-    let serves = |it: u32| known.program().serves_data_on(it);
+    let serves = |it: u32| serves_data_on(service, known.program(), it);
     for port in
         service.ports.iter().filter(|port| port.target.as_ref().is_some_and(|it| serves(it.value)))
     {

@@ -52,7 +52,8 @@ use swarm_plan_core::image::{
 };
 use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::field::FieldValue;
-use swarm_plan_core::stack::model::Port;
+use swarm_plan_core::stack::file_support::{FileSupport, file_support};
+use swarm_plan_core::stack::model::{Port, is_true};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::message_format::backticked;
@@ -60,14 +61,15 @@ use crate::models::services::{
     backticked_name, has_unknown_option, published_port_location, resolved_image_text,
 };
 use crate::models::traefik::{
-    TraefikLabels, TraefikSection, arguments, effective_startup_options, labels_of, proxy_of,
-    traefik_routing_table,
+    TraefikLabels, TraefikNode, TraefikSection, arguments, effective_startup_options, labels_of,
+    proxy_of, traefik_routing_table,
 };
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{CostRole, Finding, Help};
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
-use crate::rules::security::routed_without_login::has_no_login;
+use crate::rules::secrets::access_keys;
+use crate::rules::security::routed_without_login::{has_no_login, may_be_protected};
 use crate::rules::shared::start::default_arguments_step;
 use crate::rules::shared::texts;
 
@@ -142,7 +144,8 @@ fn check_variables(service: &Named<Service>, stack: &Stack, context: &mut RuleCo
         let Some((name, _, what)) = row else { continue };
 
         let setting = backticked(&format!("{name}={given}"));
-        let help = SuggestedAction::RequireLogin.help_with_caveats(password_help(name, &setting));
+        let help =
+            SuggestedAction::RequireLogin.help_with_caveats(password_help(service, name, &setting));
         report(
             value.place,
             &format!("{setting} {what}"),
@@ -153,26 +156,59 @@ fn check_variables(service: &Named<Service>, stack: &Stack, context: &mut RuleCo
     }
 }
 
+/// Returns the help that turns on the login of Elasticsearch.
+fn elasticsearch_help(service: &Service) -> Help {
+    let in_file = "give it a password as a Docker secret in `ELASTIC_PASSWORD_FILE`";
+    let password = match file_support(service, "ELASTIC_PASSWORD") {
+        FileSupport::Reads(reader) => access_keys(&reader)
+            .into_iter()
+            .fold(in_file.to_owned(), |step, it| format!("{step}, with {it}")),
+        FileSupport::Unknown => format!("{in_file}, with `mode: 0400` and `uid: \"1000\"`"),
+        FileSupport::Lacks { .. } | FileSupport::Bypassed(_) => {
+            "give it a password in `ELASTIC_PASSWORD`, from a variable of the deploy".to_owned()
+        }
+    };
+    let health_check = has_anonymous_request(service).then_some(
+        "make its health check log in as `elastic` with that password, or Swarm will stop every task",
+    );
+
+    // Before version 8, security is off by default.
+    let steps = ["set `xpack.security.enabled=true`", &password].into_iter().chain(health_check).chain([
+        "if it is a cluster, set up TLS between its nodes",
+        "if Kibana uses it, set a password for `kibana_system` after the deploy, and give Kibana that user; \
+         since version 8, it refuses `elastic`, and will be down until then",
+    ]);
+    Help::in_steps("turn on its login", steps)
+}
+
+/// Whether the health check of a service sends an HTTP request without credentials, which a new login can refuse.
+fn has_anonymous_request(service: &Service) -> bool {
+    let checks = service.healthcheck.iter().filter(|it| !is_true(&it.disable));
+    let words: Vec<_> =
+        checks.flat_map(|it| &it.test).flat_map(|it| it.split_whitespace()).collect();
+    let is_login = |word: &&str| *word == "-u" || word.starts_with("--user") || word.contains('@');
+    words.iter().any(|it| it.ends_with("curl") || it.ends_with("wget"))
+        && !words.iter().any(is_login)
+}
+
+/// Returns the further step of a help that turns on a login, if that can break the health check.
+fn health_check_step(service: &Service) -> Option<&'static str> {
+    has_anonymous_request(service).then_some("its health check might then need credentials too")
+}
+
 /// Returns the help that replaces a `setting` of the variable `name` with a password.
-fn password_help(name: &str, setting: &str) -> Help {
+fn password_help(service: &Service, name: &str, setting: &str) -> Help {
     if name.starts_with("xpack") {
-        return Help::in_steps(
-            "turn on its login",
-            [
-                // Before version 8, security is off by default.
-                "set `xpack.security.enabled=true`",
-                "give it a password as a Docker secret in `ELASTIC_PASSWORD_FILE`, with `mode: 0400` and `uid: \"1000\"`",
-                "if it is a cluster, set up TLS between its nodes",
-                "if Kibana uses it, set a password for `kibana_system` after the deploy, and give Kibana that user; \
-                 since version 8, it refuses `elastic`, and will be down until then",
-            ],
-        );
+        return elasticsearch_help(service);
     }
 
     let action = format!("remove {setting}, and require a password from a Docker secret");
     // These images apply their variables only to an empty data directory.
     let is_stored = ["MARIADB", "MYSQL", "POSTGRES"].iter().any(|it| name.starts_with(it));
-    if is_stored { format!("{action}, also in the running database") } else { action }.into()
+    let action = if is_stored { format!("{action}, also in the running database") } else { action };
+    // These settings protect the whole HTTP server of OpenSearch.
+    let protects_http = name.to_ascii_lowercase().contains("security");
+    Help::from(action).and_maybe(health_check_step(service).filter(|_| protects_http))
 }
 
 /// Reports the APIs that listen on a published port.
@@ -258,26 +294,56 @@ fn check_options(service: &Named<Service>, stack: &Stack, context: &mut RuleCont
 
 /// Returns the steps that put the dashboard of Traefik behind a login.
 fn dashboard_help(service: &Named<Service>, stack: &Stack, context: &RuleContext) -> Help {
-    let form = proxy_of(service, stack).map(|it| it.form).unwrap_or_default();
+    let proxy = proxy_of(service, stack);
+    let form = proxy.as_ref().map(|it| it.form).unwrap_or_default();
     let switch = format!(
         "replace {} with {}",
         form.name("api.insecure"),
         form.option("api.dashboard", "true")
     );
-    if let Some(router) = dashboard_router(service, stack) {
-        let open = format!(
-            "open the dashboard through the existing router {router}, which should require authentication"
-        );
-        // Without the option, the dashboard is no longer on its port.
-        let closing = published_entry(service, TRAEFIK).map(|it| {
-            SuggestedAction::ClosePort(it, context).sentence_with_caveats(remove_port(TRAEFIK))
-        });
-        return Help::in_steps("serve the dashboard only through its router", [switch, open])
-            .and_maybe(closing);
-    }
 
+    let router = dashboard_router(service, stack);
+    let help = match router {
+        Some((router, is_protected)) => {
+            // Without the option, the dashboard is no longer on its port.
+            let closing = published_entry(service, TRAEFIK).map(|it| {
+                SuggestedAction::ClosePort(it, context).sentence_with_caveats(remove_port(TRAEFIK))
+            });
+            use_router(switch, &router.name, is_protected).and_maybe(closing)
+        }
+        None => add_router(&switch, service, stack),
+    };
+
+    // A config that these steps edit needs a new name.
+    let option =
+        proxy.as_ref().and_then(|it| it.options.get("api.insecure")).map(|it| &it.value_at);
+    let open_router = router.filter(|(_, is_protected)| !is_protected).map(|(it, _)| &it.name_at);
+    match option.into_iter().chain(open_router).find(|it| it.file().is_some()) {
+        Some(location) => location.advise(help, stack),
+        None => help,
+    }
+}
+
+/// Returns the help that leaves the dashboard to an existing `router`, after the step that `switch`es the option.
+fn use_router(switch: String, router: &str, is_protected: bool) -> Help {
+    let router = backticked(router);
+    let step = if is_protected {
+        format!(
+            "open the dashboard through the existing router {router}, which should require authentication"
+        )
+    } else {
+        format!(
+            "add a middleware with `basicauth.usersfile`, whose file is a Docker secret, to the existing router \
+             {router}, which has no login"
+        )
+    };
+    Help::in_steps("serve the dashboard only through its router", [switch, step])
+}
+
+/// Like [`use_router`], for a dashboard that has no router yet.
+fn add_router(switch: &str, service: &Named<Service>, stack: &Stack) -> Help {
     let steps = [
-        &switch,
+        switch,
         "replace its port with a router to `api@internal`",
         "protect that router with `basicauth.usersfile`, whose file is a Docker secret",
     ];
@@ -300,11 +366,16 @@ fn remove_port(port: u32) -> String {
     format!("remove port {port} from `ports`")
 }
 
-/// Returns the quoted name of a router that already serves the dashboard.
-fn dashboard_router(service: &Named<Service>, stack: &Stack) -> Option<String> {
-    let mut routers =
-        traefik_routing_table(stack).view_of(&service.name)?.routers().map(|it| it.object.node);
-    routers.find(|it| it.text_at("service") == Some("api@internal")).map(|it| backticked(&it.name))
+/// Returns a router that already serves the dashboard, and whether it may be protected. An open one comes first.
+fn dashboard_router<'a>(
+    service: &Named<Service>,
+    stack: &'a Stack,
+) -> Option<(&'a TraefikNode, bool)> {
+    let view = traefik_routing_table(stack).view_of(&service.name)?;
+    view.routers()
+        .filter(|it| it.object.node.text_at("service") == Some("api@internal"))
+        .map(|it| (it.object.node, may_be_protected(it, view)))
+        .min_by_key(|(_, is_protected)| *is_protected)
 }
 
 /// Returns the ports of the container that the variables and options of this rule open.
@@ -394,7 +465,9 @@ fn login_help(service: &Service, image: &str) -> Option<Help> {
         None => format!("require authentication with its {} settings", backticked(setting)).into(),
     };
 
-    let help = help.with_cost(CostRole::Consequence, "all its clients then need credentials");
+    let help = help
+        .and_maybe(health_check_step(service))
+        .with_cost(CostRole::Consequence, "all its clients then need credentials");
     Some(match default_arguments_step(service).filter(|_| login.variables.is_empty()) {
         Some(step) => help.with_cost(CostRole::Step, &step),
         None => help,

@@ -146,7 +146,7 @@ fn check_router(
 ) {
     let Some(rule) = router.object.node.child("rule").filter(|it| !it.is_unknown()) else { return };
     let Some(page) = page_without_login(router, service, view) else { return };
-    if rule.written().contains("ClientIP(") || may_reject_requests(router, view) {
+    if may_be_protected(router, view) {
         return;
     }
 
@@ -224,6 +224,12 @@ pub(super) fn has_no_login(service: &Service) -> bool {
     let mounts = service.volumes.iter().filter_map(|it| it.target.as_ref());
     let words = words.chain(files).chain(mounts).map(|it| it.value.as_str());
     is_open_page(&image.value, words, service.environment.iter().map(|it| it.name.value.as_str()))
+}
+
+/// Whether a router filters by the address of the client, or may ask for a login.
+pub(super) fn may_be_protected(router: TraefikDefinition, view: &ProxyView) -> bool {
+    router.object.node.child("rule").is_some_and(|it| it.written().contains("ClientIP("))
+        || may_reject_requests(router, view)
 }
 
 /// Returns whether a middleware of the router or of its entry points may reject unauthorized requests.

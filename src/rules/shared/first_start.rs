@@ -4,12 +4,13 @@
 //! new database, but locks the clients out of an existing one.
 
 use swarm_plan_core::image::RecognizedImage;
+use swarm_plan_core::image::program::Role;
 use swarm_plan_core::source::{Named, Span, Spanned};
-use swarm_plan_core::stack::model::Variable;
+use swarm_plan_core::stack::model::{Mount, Variable};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::message_format::backticked;
-use crate::models::mounts::data_mount;
+use crate::models::mounts::{data_mount, innermost_mount};
 use crate::models::services::backticked_name;
 use crate::rules::framework::finding::Finding;
 use crate::rules::shared::built::known_or_base;
@@ -78,18 +79,54 @@ fn supplies_value(finding: &Finding) -> bool {
         || finding.rule == variables::unset_variable::RULE.id && finding.fix.is_some()
 }
 
-/// Whether a service keeps the value that a variable had at its first start.
-pub(crate) fn keeps_first_value(service: &Named<Service>, stack: &Stack, variable: &str) -> bool {
-    program_with_data(service, stack)
-        .is_some_and(|known| known.program().first_start.iter().any(|it| it == variable))
+/// Where a service keeps the values that its variables had at its first start.
+pub(crate) enum FirstValues<'a> {
+    OnMount(&'a Mount),
+    /// In the database whose address is in the variables with this prefix.
+    InDatabase(&'static str),
 }
 
-/// Returns the program of a service, if a mount keeps its data.
+impl<'a> FirstValues<'a> {
+    /// Returns `None` if each task of a `known` program starts from nothing.
+    pub(crate) fn of(service: &'a Service, known: &RecognizedImage) -> Option<Self> {
+        let has_variable =
+            |prefix: &str| service.environment.iter().any(|it| it.name.starts_with(prefix));
+        let program = known.program();
+        // Without a fixed name, each task of RabbitMQ creates new data on the volume.
+        let has_name = service.hostname.is_some() || has_variable("RABBITMQ_NODENAME");
+        if program.is(Role::DataByHostname) && !has_name {
+            return None;
+        }
+
+        match &program.first_start_store {
+            Some(store) if has_variable(&store.address) => Some(Self::InDatabase(&store.address)),
+            Some(store) => {
+                let mount = innermost_mount(service, &store.path).filter(|it| it.source.is_some());
+                mount.map(Self::OnMount)
+            }
+            None => data_mount(service, known).map(Self::OnMount),
+        }
+    }
+}
+
+/// Returns where a service keeps the value that a variable had at its first start, if it does.
+pub(crate) fn first_value_of<'a>(
+    service: &'a Named<Service>,
+    stack: &'a Stack,
+    variable: &str,
+) -> Option<FirstValues<'a>> {
+    let known = known_or_base(service, stack)?;
+    let is_kept = known.program().first_start.iter().any(|it| it == variable);
+    FirstValues::of(service, &known).filter(|_| is_kept)
+}
+
+/// Returns the program of a service, if a mount keeps its first values.
 fn program_with_data<'a>(
     service: &'a Named<Service>,
     stack: &'a Stack,
 ) -> Option<RecognizedImage<'a>> {
-    known_or_base(service, stack).filter(|it| data_mount(service, it).is_some())
+    known_or_base(service, stack)
+        .filter(|it| matches!(FirstValues::of(service, it), Some(FirstValues::OnMount(_))))
 }
 
 fn kept_variables(stack: &Stack) -> Vec<KeptVariable<'_>> {

@@ -3,7 +3,8 @@
 //! A single drive used to have the format `fs`. New drives have had another since June 2022 (minio/minio#15030), and
 //! the old one was removed that October (minio/docs#624). Servers with several drives never used it.
 
-use swarm_plan_core::image::{recognize_image, tag};
+use swarm_plan_core::image::drives::Drives;
+use swarm_plan_core::image::{program_for_image, recognize_image, tag};
 use swarm_plan_core::value::day::Day;
 
 /// The first release that creates a single drive in the new format.
@@ -24,7 +25,8 @@ impl OldDrive {
     /// Returns `None` unless the image is MinIO from before the removal, and serves one drive. `settings` are the
     /// words of its command, and the value of `MINIO_VOLUMES`.
     pub(crate) fn of<'a>(image: &str, settings: impl Iterator<Item = &'a str>) -> Option<Self> {
-        let day = release_day(image).filter(|_| is_minio(image) && has_one_drive(settings))?;
+        let day =
+            release_day(image).filter(|_| is_minio(image) && has_one_drive(image, settings))?;
         if is_before(day, NEW_FORMAT_SINCE) {
             return Some(Self::Certain);
         }
@@ -58,17 +60,7 @@ fn is_before(day: Day, release: &str) -> bool {
 }
 
 /// Whether the settings name one directory, and not a list, URLs or a pattern such as `/disk{1...4}`.
-fn has_one_drive<'a>(settings: impl Iterator<Item = &'a str>) -> bool {
-    let words: Vec<_> = settings.flat_map(str::split_whitespace).collect();
-    // Whatever precedes the last `server` only prepares the start.
-    let arguments = words.rsplit(|it| *it == "server").next().unwrap_or_default();
-    let takes_directory = |option: &str| option.ends_with("-dir") || matches!(option, "-C" | "-S");
-    let drives = arguments.iter().enumerate().filter(|(index, word)| {
-        let is_option_value = arguments[..*index].last().is_some_and(|it| takes_directory(it));
-        word.contains('/') && !word.starts_with('-') && !is_option_value
-    });
-
-    let drives: Vec<_> = drives.map(|(_, word)| *word).collect();
-    !words.contains(&"gateway")
-        && matches!(drives[..], [only] if !only.contains("...") && !only.contains("://"))
+fn has_one_drive<'a>(image: &str, settings: impl Iterator<Item = &'a str>) -> bool {
+    let drives = program_for_image(image).and_then(|it| Drives::of(it, settings));
+    drives.is_some_and(|it| it.single().is_some())
 }

@@ -49,10 +49,8 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
 
 use crate::models::message_format::{backticked, backticked_snippet};
-use crate::models::mounts::{could_mount, find_volume_declaration, path_contains};
-use crate::models::services::{
-    known_env_value, known_replica_count, recognized_image, service_report_location,
-};
+use crate::models::mounts::{could_mount, data_paths, find_volume_declaration, path_contains};
+use crate::models::services::{known_replica_count, recognized_image, service_report_location};
 use crate::rules::advice::{SuggestedAction, mount_volume_at};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -171,18 +169,7 @@ fn report_drive(mount: &Mount, drive: &str, context: &mut RuleContext) {
 
 /// Whether a directory of a service is known to hold data.
 fn holds_data(service: &Service, target: &str) -> bool {
-    let mut paths = Vec::new();
-    if let Some(known) = recognized_image(service) {
-        paths.extend(known.product.data.iter().map(|(_, path)| *path));
-        paths.extend(
-            known
-                .program()
-                .moved_by
-                .iter()
-                .filter_map(|it| known_env_value(service, it))
-                .map(|it| it.as_str()),
-        );
-    }
+    let paths = recognized_image(service).map(|it| data_paths(service, &it)).unwrap_or_default();
     is_data_directory(target, &paths)
 }
 

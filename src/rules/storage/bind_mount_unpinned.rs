@@ -40,6 +40,7 @@
 //!
 //! The Engine says "bind source path does not exist"; moby/moby#29219.
 
+use swarm_plan_core::image::RecognizedImage;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Mount, Text};
@@ -48,8 +49,10 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
 
 use crate::models::message_format::backticked_path;
-use crate::models::mounts::{host_path, path_contains};
-use crate::models::services::{backticked_name, may_be_global};
+use crate::models::mounts::{data_mount, host_path, path_contains};
+use crate::models::services::{
+    backticked_name, known_replica_count, may_be_global, recognized_image,
+};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{
@@ -115,28 +118,51 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         }
     }
 
+    let data = source_of_data(service, stack);
     for (source, directory) in host_directories {
         let message = format!(
             "every node that can run {} must have {}",
             backticked_name(service),
             backticked_path(directory)
         );
+        let (note, help) = if data.is_some_and(|it| it.span() == source.span()) {
+            (HOLDS_DATA, Help::from(PIN_TO_DATA))
+        } else {
+            (
+                "Swarm does not create or copy it. Without it, the node will reject the task.",
+                label_nodes(service),
+            )
+        };
         context
             .draft_assuming_nodes(can_move)
             .report_known_part(source, message)
-            .note("Swarm does not create or copy it. Without it, the node will reject the task.")
+            .note(note)
             .note("If all nodes mount it, list it under `shared-paths` in `nodes.yml`.")
-            .help(Help::in_steps(
-                "keep the service on the nodes that have the path",
-                [
-                    "add a label to the nodes that have it".to_owned(),
-                    format!(
-                        "require that label with a constraint such as `node.labels.{} == true`",
-                        service.name.value
-                    ),
-                ],
-            ));
+            .help(help);
     }
+}
+
+const HOLDS_DATA: &str = "Swarm does not copy it. On another node, the task will start without its data, or be rejected.";
+const PIN_TO_DATA: &str = "add a `node.hostname` constraint for the node that has the data";
+
+/// Returns the directory of the node in which the only task of a known program keeps its data. A label for all nodes
+/// with that path would let the task start on an empty one.
+fn source_of_data<'a>(service: &'a Service, stack: &'a Stack) -> Option<&'a Text> {
+    let known = recognized_image(service).filter(RecognizedImage::is_keeper)?;
+    let mount = data_mount(service, &known)
+        .filter(|_| known_replica_count(service).is_none_or(|it| it <= 1))?;
+    host_path(mount, stack).or(mount.source.as_ref())
+}
+
+fn label_nodes(service: &Named<Service>) -> Help {
+    let constraint = format!("`node.labels.{} == true`", service.name.value);
+    Help::in_steps(
+        "keep the service on the nodes that have the path",
+        [
+            "add a label to the nodes that have it".to_owned(),
+            format!("require that label with a constraint such as {constraint}"),
+        ],
+    )
 }
 
 /// Returns the source of a bind mount under an unset variable, such as `${DATA}/shop`, as it is written. It is

@@ -47,18 +47,21 @@
 //! The `VOLUME` lines of the images. A volume at a parent directory does not contain the data,
 //! because Docker creates a separate volume for the path in the image.
 
+use swarm_plan_core::image::drives::Drives;
 use swarm_plan_core::image::program::Data;
 use swarm_plan_core::image::{Kind, RecognizedImage};
-use swarm_plan_core::source::Named;
+use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::files::may_exist;
 use crate::models::message_format::backticked;
-use crate::models::mounts::{could_mount, has_one_writer, has_unknown_target, path_contains};
+use crate::models::mounts::{
+    could_mount, drives, has_one_writer, has_unknown_target, path_contains,
+};
 use crate::models::services::{
-    backticked_name, has_unknown_option, has_unknown_variable, known_env_value, recognized_image,
-    service_report_location,
+    backticked_name, command_line, has_unknown_option, has_unknown_variable, known_env_value,
+    recognized_image, service_report_location,
 };
 use crate::rules::advice::{SuggestedAction, mount_volume_at};
 use crate::rules::framework::assumption::Assumption;
@@ -94,6 +97,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         && service.volumes.is_empty()
     {
         report_without_volumes(service, stack, context);
+    } else if let Some(drives) = drives(service, &known) {
+        check_drives(service, &known, &drives, stack, context);
     } else if let Some(path) = known.data()
         && !declares_other_version(service, &known, path, stack)
         && !may_keep_data_elsewhere(service, &known, path)
@@ -101,7 +106,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     {
         let mut variables = service.environment.iter().map(|it| &it.name.value);
         match variables.find(|it| known.program().moved_by.contains(it)) {
-            Some(variable) => check_moved_directory(service, &known, variable, stack, context),
+            Some(variable) => {
+                let Some(path) = known_env_value(service, variable) else { return };
+                check_moved_directory(service, &known, (path, path.place), stack, context);
+            }
             None => check_directories(service, &known, path, stack, context),
         }
     }
@@ -157,15 +165,37 @@ fn uses_other_storage(service: &Service, known: &RecognizedImage) -> bool {
     })
 }
 
-/// Reports the directory to which a `variable` moves the data, if no mount keeps it.
-fn check_moved_directory(
+/// Reports the directories that the command names for the data, if no mount keeps them.
+fn check_drives(
     service: &Named<Service>,
     known: &RecognizedImage,
-    variable: &str,
+    drives: &Drives,
     stack: &Stack,
     context: &mut RuleContext,
 ) {
-    let Some(path) = known_env_value(service, variable) else { return };
+    let Drives::Directories(paths) = drives else { return };
+    // A variable wins over the command.
+    if has_unknown_variable(service) {
+        return;
+    }
+
+    for &path in paths {
+        if known.data() == Some(path) {
+            check_directories(service, known, path, stack, context);
+        } else if let Some(item) = command_line(service).filter(|it| it.contains(path)).last() {
+            check_moved_directory(service, known, (path, item.place), stack, context);
+        }
+    }
+}
+
+/// Reports the `path` to which the setting at a `place` moves the data, if no mount keeps it.
+fn check_moved_directory(
+    service: &Named<Service>,
+    known: &RecognizedImage,
+    (path, place): (&str, ValueLocation),
+    stack: &Stack,
+    context: &mut RuleContext,
+) {
     // MinIO also takes URLs, lists and patterns such as `/disk{1...4}`.
     let is_one_directory = path.starts_with('/') && !path.contains([' ', '{']);
     // The image's own `VOLUME` hides a mount further up, also for a directory below it.
@@ -181,7 +211,7 @@ fn check_moved_directory(
         context
             .draft()
             .assuming_if(is_provisioned(service, known), Assumption::Possible)
-            .report(path, not_on_volume(path))
+            .report(place, not_on_volume(path))
             .help(
                 SuggestedAction::AddVolume(service, stack).help_with_caveats(mount_volume_at(path)),
             );
@@ -270,8 +300,7 @@ fn is_provisioned(service: &Service, known: &RecognizedImage) -> bool {
 }
 
 /// Returns whether a word of the command might move the data: it names a directory, a configuration
-/// file or a script. The default `path` itself does not count, because MinIO always takes it as an
-/// argument.
+/// file or a script. The default `path` itself does not count.
 fn may_move(word: &str, path: &str) -> bool {
     const SIGNS: &[&str] = &["data", "dbpath", "conf", "defaults", "dir", " "];
     let word = word.to_lowercase();

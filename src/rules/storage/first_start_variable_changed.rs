@@ -73,13 +73,13 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::swarm::spec::ContainerSpec;
 
 use crate::models::message_format::backticked;
-use crate::models::mounts::data_mount;
 use crate::models::services::backticked_name;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
 use crate::rules::shared::built::known_or_base;
+use crate::rules::shared::first_start::FirstValues;
 
 pub(crate) const RULE: Rule = Rule {
     id: "first-start-variable-changed",
@@ -107,14 +107,14 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let old = &old.spec.task_template.container_spec;
         let new = &new.task_template.container_spec;
 
-        // On another volume, the program starts from nothing.
-        let target = data_mount(service, &known).map(|it| text(it.target.as_ref()));
-        let data = new.mounts.iter().find(|it| Some(it.target.as_str()) == target);
-        let keeps_data =
-            data.is_some_and(|data| old.mounts.iter().any(|it| it.source == data.source));
-        if !keeps_data {
+        let Some(store) = FirstValues::of(service, &known).filter(|it| stays(it, change, old, new))
+        else {
             continue;
-        }
+        };
+        let target = match store {
+            FirstValues::OnMount(mount) => Some(text(mount.target.as_ref())),
+            FirstValues::InDatabase(_) => None,
+        };
 
         let has_unseen_variables = may_have_had_unseen_variables(service, change, old);
         for name in &known.program().first_start {
@@ -125,9 +125,11 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
                 continue;
             }
             let changed = changed_variable(name, service, change, old, new);
+            // A program with a store has no default password, so a new variable only replaces an older name.
             let corrected = || {
-                corrected_variable(name, service, &known, change, old)
-                    .filter(|_| !has_unseen_variables)
+                corrected_variable(name, service, &known, change, old).filter(|_| {
+                    !has_unseen_variables && known.program().first_start_store.is_none()
+                })
             };
             let Some(span) = changed.or_else(corrected) else { continue };
             // The data still has the value from before the last deploy, unless that has moved it to a new place.
@@ -157,6 +159,20 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
                 .report(span, message);
             finding.service = Some(service.name.value.clone());
             finding.help("make the same change in the running application before you deploy");
+        }
+    }
+}
+
+/// Whether a change keeps the `store` of the first values. With another one, the program starts from nothing.
+fn stays(store: &FirstValues, change: &Change, old: &ContainerSpec, new: &ContainerSpec) -> bool {
+    match store {
+        FirstValues::OnMount(mount) => {
+            let data = new.mounts.iter().find(|it| it.target == text(mount.target.as_ref()));
+            data.is_some_and(|data| old.mounts.iter().any(|it| it.source == data.source))
+        }
+        FirstValues::InDatabase(prefix) => {
+            let address = format!(".Env[{prefix}");
+            !change.fields.iter().any(|it| it.path.contains(&address))
         }
     }
 }

@@ -56,7 +56,7 @@ use swarm_plan_core::value::constraint::{Constraint, Key, Operator};
 use crate::models::constraints::parsed_constraints;
 use crate::models::message_format::{backticked, backticked_short_list};
 use crate::models::mounts::{is_writable, local_volume};
-use crate::models::services::may_be_global;
+use crate::models::services::{may_be_global, needs_several_nodes};
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
@@ -178,9 +178,16 @@ fn report_reader(
         "{reader_name} will see an empty volume {}, because it never runs on the node of {writer_name}",
         backticked(volume)
     );
-    let help = SuggestedAction::Move(Workload::of(reader.service, stack))
-        .help_with_caveats(format!("give {reader_name} the placement constraints of {writer_name}"))
-        .or(SuggestedAction::ReplaceMount.help_with_caveats(SHARE));
+    let share = SuggestedAction::ReplaceMount.help_with_caveats(SHARE);
+    let help = if needs_several_nodes(reader.service) && writer.moves(stack) == HoldsOnNodes::No {
+        share
+    } else {
+        SuggestedAction::Move(Workload::of(reader.service, stack))
+            .help_with_caveats(format!(
+                "give {reader_name} the placement constraints of {writer_name}"
+            ))
+            .or(share)
+    };
 
     let finding = context.report(reader.place(), message);
     finding.service = Some(reader.service.name.value.clone());
@@ -253,6 +260,11 @@ fn report(volume: &str, users: &[VolumeUser], stack: &Stack, context: &mut RuleC
     let help = if users.iter().any(VolumeUser::may_be_global) {
         SuggestedAction::ReplaceMount
             .help_with_caveats(format!("{SHARE}, because a global service runs on all nodes"))
+    } else if let Some(spread) = users.iter().find(|it| needs_several_nodes(it.service)) {
+        let name = backticked(&spread.service.name.value);
+        SuggestedAction::ReplaceMount.help_with_caveats(format!(
+            "{SHARE}, because the replicas of {name} do not fit on one node"
+        ))
     } else {
         SuggestedAction::ReplaceMount
             .help_with_caveats(Help::from(pin_together(pinned.first().copied())).or(SHARE))
