@@ -292,6 +292,7 @@ fn tables_about_images_have_a_date() {
         "agent.rs",
         "build.rs",
         "base.rs",
+        "drives.rs",
         "unauthenticated.rs",
         "program.rs",
         "quirks.rs",

@@ -146,7 +146,8 @@ fn port_of_server(service: &Service, option: &str) -> Option<u32> {
     let line = commands(service);
     let words = line.commands.iter().filter(is_server).flat_map(|it| &it.words);
     let words: Vec<_> = words.flat_map(|it| it.text.split([' ', '='])).collect();
-    words.windows(2).rfind(|it| it[0] == option)?[1].parse().ok()
+    // With `--port 0`, Redis only serves TLS, which is usually on its usual port.
+    words.windows(2).rfind(|it| it[0] == option)?[1].parse().ok().filter(|it| *it != 0)
 }
 
 /// Whether the program may get an option that is not in sight: from a variable, or from a script that was not

@@ -1,6 +1,8 @@
 //! The rules for refusals, sorted by ID.
 
+use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::JudgedFinding;
 use crate::rules::framework::rule::Group::{Compose, References, Swarm, Variables, Yaml};
 use crate::rules::framework::rule::{Absence, Check, Group, Grouping, Mark, Rule, RuleImpact};
 use crate::rules::refusals::{check, created};
@@ -211,5 +213,13 @@ impl Rule {
     const fn needing_all_files(mut self) -> Self {
         self.absence = Absence::Specific;
         self
+    }
+}
+
+impl JudgedFinding {
+    /// Whether Docker refuses the deploy for it. That doesn't hold for a warning that the settings made an error.
+    pub(crate) fn is_refusal(&self) -> bool {
+        let can_be_raised = || rules::lookup(self.rule).is_some_and(|it| it.has_certain_warnings);
+        rules::is_refusal(self.rule, self.severity) && (self.is_certain || !can_be_raised())
     }
 }

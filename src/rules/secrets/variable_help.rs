@@ -48,7 +48,9 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
         Some((_, FileSupport::Reads(mut reader))) => {
             // The password in `DATABASE_URL` cannot move alone.
             if !is_replaceable {
-                reader.format.get_or_insert("the whole value of the variable");
+                reader
+                    .format
+                    .get_or_insert("the variable's whole value, and not only its password");
             }
             let separator = separator(exposure, name, context);
             with_steps(use_file_variable(&reader, name, secret, separator))
@@ -216,7 +218,7 @@ pub(super) fn siblings_step(reader: &FileReader) -> Option<String> {
     }
     let files: Vec<_> = reader.plain_siblings.iter().map(|it| format!("{it}_FILE")).collect();
     Some(format!(
-        "replace {} with {} too, or a new installation will ignore the database",
+        "replace {} with {}, or a new installation will ignore the database",
         backticked_short_list(reader.plain_siblings.iter().copied()),
         backticked_short_list(files.iter().map(String::as_str)),
     ))

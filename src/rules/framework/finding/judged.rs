@@ -2,7 +2,6 @@
 
 use std::ops::{Deref, DerefMut};
 
-use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{FailureScope, Impact};
@@ -41,14 +40,6 @@ pub(crate) struct JudgedFinding {
 }
 
 impl JudgedFinding {
-    /// Whether Docker refuses the deploy for it. That doesn't hold for a warning that the settings made an error.
-    pub(crate) fn is_refusal(&self) -> bool {
-        let is_raised = || {
-            !self.is_certain && rules::lookup(self.rule).is_some_and(|it| it.has_certain_warnings)
-        };
-        rules::is_refusal(self.rule, self.severity) && !is_raised()
-    }
-
     /// Creates a finding that is not certain, and that stands for no other.
     pub(crate) fn new(stated: Finding, stops: FailureScope, impact: Impact) -> Self {
         Self {

@@ -15,6 +15,8 @@ git init -q -b main
 script "DOCKER_HOST=tcp://m1.example.org:2375 docker $deploy"; says "docker -H tcp://m1.example.org:2375 $create"
 script "ssh ops@m1.example.org docker $deploy"; says "docker -H ssh://ops@m1.example.org $create"
 script "ssh -p 2222 -l ops m1.example.org 'docker $deploy'"; says "docker -H ssh://ops@m1.example.org:2222 $create"
+# `ssh` takes the first user and the first port that it gets.
+script "ssh -o Port=2201 -p 2202 -l ann ops@m1.example.org docker $deploy"; says "docker -H ssh://ann@m1.example.org:2201 $create"
 script "ssh ops@m1.example.org 'sudo docker $deploy'"; says "ssh ops@m1.example.org sudo docker $create - < .swarm-plan"
 
 script "ssh -J gate.example.org m1 docker $deploy"; says "ssh://HOST $create .* to which deploy.sh:1 deploys"

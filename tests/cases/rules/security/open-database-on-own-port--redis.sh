@@ -16,3 +16,6 @@ services:
 END
 run check stack.yml --select database-without-password --format json
 holds 'sorted(it["range"]["start"]["line"] for it in errors) == [6, 12]'
+
+sed -i 's/--port 6380/--port 0 --tls-port 6379 --requirepass ${WORD}/' stack.yml
+run check stack.yml --select database-port-published --show info; says 'can connect to Redis'
