@@ -223,13 +223,21 @@ impl MaskingClues {
             });
         }
 
+        // A finding can also quote a line from an env file of the deploy.
+        let exposed = stack
+            .exposures
+            .iter()
+            .filter(|it| it.section == Section::EnvFile)
+            .map(|it| it.span.source);
+        let env_files: BTreeSet<_> = stack.env_files.iter().copied().chain(exposed).collect();
+
         // A value that only names an object stays readable, even if its variable looks like a credential.
         let naming = NamingVariables::of(stack, environment);
         let values = environment.credentials().iter().filter(|it| !naming.values.contains(*it));
         Self {
             spans,
             files,
-            env_files: stack.env_files.clone(),
+            env_files: env_files.into_iter().collect(),
             values: values.cloned().collect(),
             resolved: Resolved::all(stack, environment),
             naming,

@@ -16,7 +16,7 @@ END
 put .env <<'END'
 UNUSED_TOKEN=Hn4rXw72mQzcLp8v
 UPLOAD_TOKEN=Vq7nWd42kLpsTg5m
-REGISTRY_TOKEN=Rw6kPd29xMnbLm8v
+REGISTRY_TOKEN=Rw6kPd29xMnbLm8v # OLD_TOKEN=Zt5wqK69fNsB3xJd
 SESSION_SECRET=9c1e7a40d3b85f2671ea04c9b7d2583f
 DB_PASSWORD=postgres
 END
@@ -24,7 +24,7 @@ commit
 lines='sorted(it["range"]["start"]["line"] for it in findings if it["rule"] == "secret-in-env-file")'
 run check --format json; holds "$lines == [2, 3, 4]"
 holds 'any(it["help"].startswith("keep this env file out of Git") for it in errors)'
-run check --show info; lacks 'Hn4rXw72|Vq7nWd42|Rw6kPd29|9c1e7a40'
+run check --show info; lacks 'Zt5wqK69|Hn4rXw72|Vq7nWd42|Rw6kPd29|9c1e7a40'
 
 sed -i s/api:1.4/api:1.5/ stack.yml
 run diff HEAD; lacks 'secret-in-env-file'
