@@ -24,7 +24,8 @@ use crate::cli::plan as planning;
 use crate::cli::{refusal, terminal};
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::rejected_files::RejectedFiles;
-use crate::deploy::{DeployInputs, Workspace};
+use crate::deploy::{DeployInputs, Workspace, full_path};
+use crate::models::stand_ins::shown_mark;
 use crate::output::views::compare::{self, ComparisonOptions, UnchangedStackOptions};
 use crate::output::{
     ComparedStack, DeployLikelihood, PlanFormat, ReportOptions, ReviewedComparison, StackState,
@@ -399,7 +400,7 @@ fn of_file(
     global: &GlobalArgs,
 ) -> Result<OldState, Error> {
     let name = path.display().to_string();
-    let old = new.deploy.clone().with_files(vec![path]);
+    let old = new.deploy.clone().with_files(old_files(path, &new.deploy.source.files, args));
     let old = old.before(&new.deploy, &new.name).read_from(workspace)?;
 
     let stack = new.load();
@@ -413,6 +414,28 @@ fn of_file(
             Error::Told
         },
     )
+}
+
+/// Returns the files of the old side. The `old` file replaces its counterpart among the `new` ones, so that both sides
+/// have the deploy's other files. The files of `-c` are a whole stack, so they have no counterpart.
+fn old_files(old: PathBuf, new: &[PathBuf], args: &Arguments) -> Vec<PathBuf> {
+    let named: Vec<_> = args.sides.iter().skip(1).map(|it| full_path(it)).collect();
+    let counterpart = new.iter().position(|it| named.contains(&full_path(it)));
+    // `diff /tmp/stack.yml shop` names no new file.
+    let counterpart =
+        counterpart.or_else(|| new.iter().position(|it| it.file_name() == old.file_name()));
+    let Some(index) = counterpart.filter(|_| args.stack.files.is_empty()) else { return vec![old] };
+
+    let mut files = new.to_vec();
+    if new.iter().any(|it| full_path(it) == full_path(&old)) {
+        // `diff stack.yml override.yml` shows what the override adds.
+        if full_path(&new[index]) != full_path(&old) {
+            files.remove(index);
+        }
+    } else {
+        files[index] = old;
+    }
+    files
 }
 
 /// Warns of the env files that both sides read from the disk: their earlier content is lost.
