@@ -67,6 +67,7 @@ impl ChangedDeploy<'_> {
         let mut services_by_edited_file: IndexMap<String, IndexSet<&str>> = IndexMap::new();
         let mut edits_by_source = BTreeMap::new();
         let reloads = LazyCell::new(|| self.scripted_reloads(stack));
+        let always_restarted = LazyCell::new(|| self.restarted_by_each_release(stack, diff));
         let not_restarted = stack.services.iter().filter(|it| !restarted.contains(&it.name.value));
         let mounts = not_restarted
             .flat_map(|service| service.volumes.iter().map(move |mount| (service, mount)));
@@ -87,7 +88,8 @@ impl ChangedDeploy<'_> {
                     path,
                     tree: new,
                 };
-                if file.is_config() && differs_only_in_comments(path, old, new) {
+                let is_comment = file.is_config() && differs_only_in_comments(path, old, new);
+                if is_comment || always_restarted.contains(&service.name.value) {
                     continue;
                 }
 
@@ -106,6 +108,17 @@ impl ChangedDeploy<'_> {
         }
 
         self.record_unfollowed_files(services_by_edited_file, stack, old, diff, facts);
+    }
+
+    /// Returns the keys of the services that use the commit or the time, so that they restart although the `diff` of two
+    /// revisions has the same spec for them. A swarm has the real values, so its diff already shows such a restart.
+    fn restarted_by_each_release(&self, stack: &Stack, diff: &Diff) -> BTreeSet<String> {
+        if diff.running.is_real_swarm() {
+            return BTreeSet::new();
+        }
+        let outside = self.outside_values(stack);
+        let variables = self.release_variables(stack, &self.sources, |it| outside.contains(it));
+        variables.into_iter().filter(|it| it.fresh.is_some()).map(|it| it.service).collect()
     }
 
     /// Fills `facts.unfollowed` with the changed files whose effect on the deploy is unknown, each with the reason.
