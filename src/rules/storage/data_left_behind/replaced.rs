@@ -156,7 +156,7 @@ fn span(mount: Option<&Mount>, service: &Named<Service>) -> Span {
 fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>> {
     let mounts = &new.task_template.container_spec.mounts;
     let old_directory = DataDirectory::of(old);
-    let new_directory = DataDirectory::of(new);
+    let new_directory = directory_after(old, new);
     let keeps_location = old_directory
         .as_ref()
         .zip(new_directory.as_ref())
@@ -190,6 +190,25 @@ fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>>
         losses.push(loss);
     }
     losses
+}
+
+/// Returns the data directory of the `new` spec. A mount of one of its subfolders does not hold it, if the `old` spec had
+/// that mount besides the one with the data.
+fn directory_after<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<DataDirectory<'a>> {
+    let mut directory = DataDirectory::of(new)?;
+    let Some(old_main) = DataDirectory::of(old).and_then(|it| it.mount) else {
+        return Some(directory);
+    };
+
+    let path = directory.path;
+    let old_mounts = &old.task_template.container_spec.mounts;
+    directory.mount.take_if(|mount| {
+        !path_contains(&mount.target, path)
+            && mount.target != old_main.target
+            && mount.source != old_main.source
+            && old_mounts.iter().any(|it| it.target == mount.target)
+    });
+    Some(directory)
 }
 
 /// Replaces the advice to copy a database's files if the new image cannot read them, as when
@@ -248,7 +267,7 @@ fn lost_mount<'a>(before: &Mount, after: Option<&'a Mount>) -> Loss<'a> {
 /// location stays the same.
 fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'a>> {
     let old_directory = DataDirectory::of(old)?;
-    let new_directory = DataDirectory::of(new)?;
+    let new_directory = directory_after(old, new)?;
     // Other rules report what a new version or another program does to the data.
     if is_other_version(old, new) {
         return None;
