@@ -1,6 +1,7 @@
 //! Where a service keeps its data. Each side of a change is asked on its own, because the image can change too.
 
 use std::borrow::Cow;
+use std::net::IpAddr;
 
 use swarm_plan_core::cluster::UpdateState;
 use swarm_plan_core::cluster::running::RunningService;
@@ -52,7 +53,12 @@ impl<'a> DataDirectory<'a> {
             let (server, device) = share(mount)?;
             Some((server.map(str::to_owned), it.location()?.replacen(storage(mount), device, 1)))
         };
+        let is_repaired = self.mount.zip(other.mount).is_some_and(|(before, after)| {
+            repairs_share(before, after)
+                && self.path.strip_prefix(&before.target) == other.path.strip_prefix(&after.target)
+        });
         self.location() == other.location()
+            || is_repaired
             || on_server(self).is_some_and(|it| Some(it) == on_server(other))
     }
 
@@ -154,9 +160,28 @@ pub(crate) fn share(mount: &Mount) -> Option<(Option<&str>, &str)> {
     Some((server, options.get("device")?))
 }
 
-/// Whether a volume `after` only adds the server to an NFS volume `before` that names none, so that no node could mount it.
+/// Whether a volume `after` only adds the server to a network volume `before` that has no `addr`.
 pub(crate) fn repairs_share(before: &Mount, after: &Mount) -> bool {
-    let Some((None, old_device)) = share(before) else { return false };
-    old_device.starts_with(':')
-        && share(after).is_some_and(|(_, device)| device.ends_with(old_device))
+    let (Some((None, old_device)), Some((option, device))) = (share(before), share(after)) else {
+        return false;
+    };
+    if old_device.starts_with(':') {
+        return device.ends_with(old_device);
+    }
+
+    let Some(address) = option.and_then(|it| it.strip_prefix("addr=")) else { return false };
+    let Some((host, directory)) = host_and_directory(old_device) else { return false };
+    let Some((new_host, new_directory)) = host_and_directory(device) else { return false };
+    // A name in the device may resolve to the new address, but another address is another server.
+    let is_same_server = host == address || (host == new_host && host.parse::<IpAddr>().is_err());
+    is_same_server && directory == new_directory
+}
+
+/// Splits a device such as `nas:/tank/scans` or `//nas/scans`. The host of `:/tank/scans` is empty.
+fn host_and_directory(device: &str) -> Option<(&str, &str)> {
+    let (host, directory) = match device.strip_prefix("//") {
+        Some(share) => share.split_once('/')?,
+        None => device.split_once(":/")?,
+    };
+    Some((host.trim_matches(['[', ']']), directory.trim_end_matches('/')))
 }
