@@ -171,6 +171,17 @@ impl Effect {
         text.replace("{is}", is).replace("{it}", it)
     }
 
+    /// Returns its words for rewriting the values that they quote.
+    pub(super) fn template_mut(&mut self) -> &mut String {
+        &mut self.template
+    }
+
+    /// Adds that the service might not work after its restart. That replaces a reason for a mere interruption.
+    fn with_lasting_risk(self) -> Self {
+        let restart = if self.has_reason { Self::new(self.kind, "{will} restart") } else { self };
+        restart.followed_by(", and might stop working")
+    }
+
     /// Rewords the effect for a deploy that will not happen as things are.
     pub(super) fn make_conditional(&mut self) {
         self.template = self.template.replace("{will}", "would");
@@ -372,19 +383,27 @@ impl ReviewedComparison<'_> {
             RestartImpact::Stuck => return stalled_update(true),
             RestartImpact::GoesDown => return outage(),
             RestartImpact::RemovedFirst => {
-                return Effect::new(EffectKind::Downtime, "{will} restart with downtime,")
+                let effect = Effect::new(EffectKind::Downtime, "{will} restart with downtime,")
                     .because_of(
                         id::STACK_REMOVED_BEFORE_DEPLOY,
                         "the deploy removes the stack first",
                     );
+                let risk = if self.is_cut_off(change) { ", and might stop working" } else { "" };
+                return effect.followed_by(risk);
             }
             RestartImpact::AlreadyDown => restart_with(", and {is} not running now"),
             // Without a forecast, `pace` still says how many tasks restart together, as in "one task at a time".
+            RestartImpact::Unknown if self.is_cut_off(change) => {
+                restart_with("").with_lasting_risk()
+            }
             RestartImpact::Unknown => restart_with(&pace(spec, change)),
             RestartImpact::Proceeds(forecast) => match &forecast.effect {
                 UpdateEffect::Reruns(_) => Effect::new(EffectKind::RunsAgain, "{will} run again"),
+                UpdateEffect::Loses(downtime) if self.is_cut_off(change) => {
+                    effect_of_downtime(downtime).with_lasting_risk()
+                }
                 UpdateEffect::Loses(downtime) => effect_of_downtime(downtime),
-                _ if self.is_cut_off(change) => restart_with(", and might stop working"),
+                _ if self.is_cut_off(change) => restart_with("").with_lasting_risk(),
                 // The clients of a closed port lose the service for good, however smoothly its tasks are replaced.
                 _ if self.closed_ports(change).is_some() => restart_with(""),
                 UpdateEffect::Seamless => restart_with(" without downtime"),
