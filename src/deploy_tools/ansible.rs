@@ -2,6 +2,7 @@
 
 use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::environment::DeployTimeVariables;
+use swarm_plan_core::stack::unknown::UnknownDeployInputs;
 use swarm_plan_core::stack::{self, Input, Stack};
 use swarm_plan_core::yaml::{self, Document, Node, Value};
 
@@ -51,6 +52,7 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     let text = &sources.get(playbook).text;
     let Document { root: playbook_root, mut comments, .. } = yaml::parse(playbook, text);
     let mut given = input.environment.given().clone();
+    let unknown = without_marks_of_other_tasks(inline, &playbook_root, &files, sources, input);
     for mapping in &inline.mappings {
         let Some(mut root) = descend(&playbook_root, &mapping.path).cloned() else { continue };
         // Handle the Jinja expressions of the mapping. `given` collects the variables that only the deploy knows.
@@ -62,12 +64,43 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
         documents.insert(mapping.position.min(documents.len()), (playbook, document));
     }
 
-    let environment = input.environment.with(given);
+    let environment = input.environment.with(given).with_unknown(unknown);
     let input = Input { environment: &environment, ..*input };
     let mut stack = stack::load_documents(sources, &input, documents, None);
     // The documents differ from the text of the files, so a fix can't derive its edits from them.
     stack.tool.is_rewritten = true;
     stack
+}
+
+/// Returns the unknown inputs with only those placeholders that are in the mappings or in the other `files`.
+fn without_marks_of_other_tasks(
+    inline: &InlineMappings,
+    playbook: &Node,
+    files: &[SourceId],
+    sources: &Sources,
+    input: &Input,
+) -> UnknownDeployInputs {
+    let mappings: Vec<_> =
+        inline.mappings.iter().filter_map(|it| descend(playbook, &it.path)).collect();
+    let mut unknown = UnknownDeployInputs::clone(input.environment.unknown());
+    unknown.substitution_markers.retain(|mark| {
+        mappings.iter().any(|it| contains_text(it, mark))
+            || files.iter().any(|it| sources.get(*it).text.contains(mark))
+    });
+    unknown.is_template &= !unknown.substitution_markers.is_empty();
+    unknown
+}
+
+/// Whether a key or a string in a node contains this `part`.
+fn contains_text(node: &Node, part: &str) -> bool {
+    match &node.value {
+        Value::Map(map) => {
+            map.entries.iter().any(|it| it.key.text.contains(part) || contains_text(&it.node, part))
+        }
+        Value::List(items) => items.iter().any(|it| contains_text(it, part)),
+        Value::Text(text) => text.contains(part),
+        _ => false,
+    }
 }
 
 fn descend<'n>(root: &'n Node, path: &[usize]) -> Option<&'n Node> {
