@@ -136,7 +136,7 @@ impl<'a> SwarmPlan<'a> {
     /// `None` if the managers have no quorum then, so that nothing can be deployed.
     pub(super) fn on_remaining_nodes(&self) -> Option<Self> {
         let plan = if self.plan.what_if.is_some() { self.after_loss? } else { self.plan };
-        Some(Self { plan, ..*self })
+        self.plan.quorum.is_kept().then_some(Self { plan, ..*self })
     }
 
     /// Whether the report has only what the files prove, and not the result on the assumed nodes.

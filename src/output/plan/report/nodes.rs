@@ -44,9 +44,9 @@ enum NodeFailure {
 }
 
 impl NodeFailure {
-    fn of(FailureText { failure, effect, .. }: &FailureText) -> Self {
+    fn of(FailureText { failure, effect, .. }: &FailureText, has_quorum_now: bool) -> Self {
         match effect.outages.values().min() {
-            _ if !failure.has_quorum => Self::NoQuorum,
+            _ if has_quorum_now && !failure.has_quorum => Self::NoQuorum,
             Some(worst) => Self::Causes(*worst),
             None if effect.possible.values().any(|it| it.is_at_risk()) => Self::MightCauseOutage,
             None if !effect.closed_ports.is_empty() => Self::ClosesPorts,
@@ -111,7 +111,7 @@ fn node_rows<'a>(planned: &SwarmPlan<'a>, risks: &NodeRisks) -> Vec<NodeRow<'a>>
                 TableCell::of_problem(StatusSymbol::Risk, "it is down now"),
             ),
             None => (NodeFailure::NotSimulated, "not simulated".into()),
-            Some(failure) => (NodeFailure::of(failure), risks.cell(failure)),
+            Some(failure) => (NodeFailure::of(failure, plan.quorum.is_kept()), risks.cell(failure)),
         };
         NodeRow { node, load, cost, worst }
     });

@@ -281,6 +281,10 @@ impl<'a> RowBuilder<'_, 'a> {
     fn update(&self) -> UpdateColumn {
         let planned = self.planned;
         let plan = planned.plan;
+        // Tasks that have no node are still worth their own explanation.
+        if !plan.quorum.is_kept() && self.missing_tasks().is_none() {
+            return TableCell::of_problem(self.fault, "not possible without a quorum").into();
+        }
         let simulated = plan.update_of(self.index);
         if let Some(problem) = self.failed_update(simulated) {
             return problem;

@@ -37,7 +37,8 @@ impl<'a> ServiceTable<'a> {
         stacks.retain(|_, rows| !rows.is_empty());
 
         let updated = wording::updated_services(planned);
-        for rows in stacks.values_mut().filter(|it| it.len() > 1) {
+        let can_update = planned.plan.quorum.is_kept();
+        for rows in stacks.values_mut().filter(|it| can_update && it.len() > 1) {
             sort_by_order(rows, &updated, planned);
         }
         let has_order = stacks.values().flatten().any(|it| it.order.is_some());

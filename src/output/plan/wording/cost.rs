@@ -88,7 +88,13 @@ impl<'a> FailureCosts<'a> {
             let ports = comma_list_at_most(&ports, MAX_LISTED);
             facts.push((None, format!("ports closed here: {ports}")));
         }
-        if !failure.has_quorum {
+        let plan = self.planned.plan;
+        if !plan.quorum.is_kept() {
+            // A quorum that is already lost is not the cost of this failure.
+            if failure.nodes.iter().any(|it| plan.loads[*it as usize].tasks > 0) {
+                facts.push((None, "its tasks are not replaced".to_owned()));
+            }
+        } else if !failure.has_quorum {
             facts.push((None, "no quorum: no deploys or recovery".to_owned()));
         }
         if facts.is_empty() {

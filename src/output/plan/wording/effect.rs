@@ -87,7 +87,7 @@ impl<'a> FailureText<'a> {
             (Vec::from_iter(jobs), "will not finish"),
         ];
         let outages = outages.iter().filter(|(services, _)| !services.is_empty());
-        let mut results = (!failure.has_quorum)
+        let mut results = (!failure.has_quorum && plan.quorum.is_kept())
             .then(|| "the managers will lose their quorum".to_owned())
             .into_iter()
             .chain(
