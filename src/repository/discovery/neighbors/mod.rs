@@ -401,7 +401,8 @@ impl Ties {
             {
                 !shares_port()
             }
-            Some(_) => true,
+            // Two files can get the same name from their paths, and a swarm has only one service of each name.
+            Some(_) => !replaces(),
             // One is a guess, so an equal name may be a coincidence. The other signs decide.
             None if weaker_evidence == DeployEvidence::Resembles => {
                 !(are_alternatives() || are_apart())
