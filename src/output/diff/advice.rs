@@ -54,7 +54,6 @@ pub(super) fn advice(
 ) -> Option<RejectionAdvice> {
     let diff = reviewed.diff;
     let swarm = &*reviewed.review.swarm;
-    let shares_files = reviewed.review.shares_files;
     let changes_field = |path: &str| change.fields.iter().any(|it| it.path == path);
 
     // A command with a guessed stack name could hit the wrong service, so it gets a placeholder instead.
@@ -81,7 +80,7 @@ pub(super) fn advice(
     match (change.object, change.outcome) {
         // Swarm cannot change the content of a secret or config, so new content needs a new name.
         (Object::Secret | Object::Config, Outcome::Fails) if changes_field("Data") => {
-            Some(RejectionAdvice::edit(new_name(change, diff, shares_files)))
+            Some(RejectionAdvice::edit(new_name(change, diff, &reviewed.review.object_names)))
         }
         // Swarm cannot change the mode of a service, as from `replicated` to `global`.
         (Object::Service, Outcome::Fails) if changes_field("Mode") => {

@@ -22,6 +22,7 @@ use crate::output::views::order::SafeDeployOrder;
 use crate::output::views::outside_inputs::ExternalObject;
 use crate::output::views::replaced_contents::ReplacedContent;
 use crate::output::{Connections, ReportedFinding};
+use crate::rules::advice::ObjectNames;
 use crate::rules::framework::change::UnshownEdit;
 use crate::rules::framework::rule::FailureScope;
 
@@ -54,8 +55,7 @@ pub(crate) struct DiffReview {
     pub revert_notes: Vec<String>,
     /// Whether the old side has the same files, so that the change is not the cause of any problem.
     pub is_untouched: bool,
-    /// Whether other stacks may use one of the stack files.
-    pub shares_files: bool,
+    pub object_names: ObjectNames,
     /// Whether the name of the stack is a guess that no swarm confirms.
     pub is_name_guessed: bool,
     /// Sentences about the findings that comments ignore without naming them. Secrets are not masked yet.

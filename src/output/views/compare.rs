@@ -29,6 +29,7 @@ use crate::output::{
     Comparison, DiffReview, EffectsIfAccepted, OldSideKind, OldSpecs, RejectedComparison,
     ReviewedComparison, StackDiagnostics, WrittenVersions,
 };
+use crate::rules::advice::ObjectNames;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::TrackedFinding;
 
@@ -183,7 +184,7 @@ fn review(
             None => OldSideKind::Given,
         },
         is_untouched: old.impact().is_some_and(|it| !it.is_touched),
-        shares_files: prepared.stack.may_share_files(),
+        object_names: ObjectNames::of(&prepared.stack),
         // If no swarm confirms a guessed stack name, suggested commands have a placeholder for it.
         is_name_guessed: prepared.stack.unknown.name && !diff.running.is_real_swarm(),
         // These sentences mention the findings that comments ignore without naming them.

@@ -19,7 +19,7 @@ mod workload;
 pub(crate) use loss::ActionCost;
 pub(crate) use nodes::{Drain, NodeChange, label_command, misspelled_label};
 pub(crate) use remedies::{RemedyWriter, known_as};
-pub(crate) use rename::{ObjectRename, new_name};
+pub(crate) use rename::{ObjectNames, ObjectRename, new_name};
 pub(crate) use workload::Workload;
 
 use std::collections::BTreeSet;

@@ -1,12 +1,119 @@
 //! The advice for a config or a secret whose content has changed.
 
+use std::collections::BTreeMap;
+
+use regex::Regex;
 use swarm_plan_core::plan::diff::{Change, Diff};
 use swarm_plan_core::stack::{Object, Stack};
+use swarm_plan_core::value::interpolation::{self, VariableUse};
 use swarm_plan_core::value::namespace::Namespace;
+use swarm_plan_core::yaml::Node;
 
-use crate::models::message_format::backticked_snippet;
+use crate::models::message_format::{backticked, backticked_snippet};
 use crate::models::mounts::{bind_source, path_contains};
 use crate::rules::advice::ActionCost;
+
+/// The words that mark a variable as a version, as in `SITE_REV`.
+const VERSION_WORDS: [&str; 6] = ["REV", "REVISION", "SERIAL", "V", "VER", "VERSION"];
+
+/// How the files of a stack name its configs and secrets.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ObjectNames {
+    /// Whether other stacks may use one of the stack files.
+    shares_files: bool,
+    /// Each `name` with its variables, by the kind of its object, such as `config`, and its key.
+    written: BTreeMap<(&'static str, String), String>,
+}
+
+impl ObjectNames {
+    /// Reads the names. A later file overrides an earlier one.
+    pub(crate) fn of(stack: &Stack) -> Self {
+        let mut written = BTreeMap::new();
+        for file in &stack.files {
+            for (kind, section) in [("config", "configs"), ("secret", "secrets")] {
+                let objects = file.document.root.get(section).and_then(Node::as_map);
+                for entry in objects.iter().flat_map(|it| &it.entries) {
+                    let key = (kind, entry.key.text.clone());
+                    match entry.node.get("name").and_then(Node::as_text) {
+                        Some(name) => written.insert(key, name.to_owned()),
+                        None => written.remove(&key),
+                    };
+                }
+            }
+        }
+        Self { shares_files: stack.may_share_files(), written }
+    }
+}
+
+/// A `name` with variables, such as `site-${V:-0}`.
+struct VariableName<'a> {
+    written: &'a str,
+    /// The name after interpolation.
+    resolved: &'a str,
+    /// Its variables, without those in the default of another. There is at least one.
+    uses: Vec<VariableUse>,
+}
+
+impl<'a> VariableName<'a> {
+    /// Returns `None` if the name of a changed object is fixed.
+    fn of(change: &'a Change, names: &'a ObjectNames) -> Option<Self> {
+        let written = names.written.get(&(change.object.word(), change.key.clone()?))?;
+        let mut uses = interpolation::substitute(written, &|_| None).uses;
+        uses.sort_by_key(|it| it.range.start);
+        uses.dedup_by(|next, kept| next.range.start < kept.range.end);
+        (!uses.is_empty()).then_some(Self { written, resolved: &change.name, uses })
+    }
+
+    /// Returns the value that each variable has in the resolved name, if that is a number.
+    fn numbers(&self) -> Vec<Option<u64>> {
+        let mut pattern = "^".to_owned();
+        let mut end = 0;
+        for used in &self.uses {
+            pattern += &regex::escape(&self.written[end..used.range.start]);
+            pattern += "(.*)";
+            end = used.range.end;
+        }
+        pattern += &regex::escape(&self.written[end..]);
+        pattern.push('$');
+
+        let values = Regex::new(&pattern).ok().and_then(|it| it.captures(self.resolved));
+        let number = |group| values.as_ref()?.get(group)?.as_str().parse().ok();
+        (1..=self.uses.len()).map(number).collect()
+    }
+
+    /// Returns the variable that counts the versions, with its value if that is a number.
+    fn counter(&self) -> Option<(&str, Option<u64>)> {
+        let variables = self.uses.iter().map(|it| it.written.as_str()).zip(self.numbers());
+        variables
+            .filter(|(name, number)| says_version(name) || number.is_some())
+            .max_by_key(|(name, number)| (says_version(name), number.is_some()))
+    }
+
+    /// Returns the written name with the next unused suffix, such as `site-${ENV}_v2`.
+    fn with_suffix(&self, diff: &Diff) -> String {
+        let last = self.uses.last();
+        let (head, tail) = self.written.split_at(last.map_or(0, |it| it.range.end));
+        let resolved_head = self.resolved.strip_suffix(tail).unwrap_or(self.resolved);
+        let suffix = next_name(tail, &|it| exists(&format!("{resolved_head}{it}"), diff));
+        match last {
+            // `$ENV_v2` would be another variable.
+            Some(used) if !used.braced && tail.is_empty() => {
+                format!("{}${{{}}}{suffix}", &head[..used.range.start], used.written)
+            }
+            _ => format!("{head}{suffix}"),
+        }
+    }
+}
+
+fn says_version(variable: &str) -> bool {
+    let name = variable.to_ascii_uppercase();
+    name.ends_with("VERSION") || name.split('_').any(|word| VERSION_WORDS.contains(&word))
+}
+
+/// Whether the swarm has a config or a secret with this name.
+fn exists(name: &str, diff: &Diff) -> bool {
+    diff.running.secrets.contains_key(name) || diff.running.configs.contains_key(name)
+}
 
 /// The edit that gives a config or secret a name that the swarm does not have yet.
 pub(crate) enum ObjectRename {
@@ -19,10 +126,7 @@ pub(crate) enum ObjectRename {
 impl ObjectRename {
     /// If the stack `shares_files`, a `name` there would give its object to all stacks, so the key has to change.
     pub(crate) fn of(change: &Change, diff: &Diff, shares_files: bool) -> Self {
-        let exists = |name: &str| {
-            diff.running.secrets.contains_key(name) || diff.running.configs.contains_key(name)
-        };
-        let name = next_name(&change.name, &exists);
+        let name = next_name(&change.name, &|it| exists(it, diff));
         let namespace = Namespace(diff.name);
         let is_key = namespace.key_of(&change.name) == change.key.as_deref();
 
@@ -33,10 +137,20 @@ impl ObjectRename {
     }
 }
 
-/// Describes the [`ObjectRename`] for a changed object.
-pub(crate) fn new_name(change: &Change, diff: &Diff, shares_files: bool) -> String {
+/// Says how to give a changed object a new name. The variables in its name stay.
+pub(crate) fn new_name(change: &Change, diff: &Diff, names: &ObjectNames) -> String {
     let word = change.object.word();
-    match ObjectRename::of(change, diff, shares_files) {
+    let variable_name = VariableName::of(change, names);
+    if let Some((variable, number)) = variable_name.as_ref().and_then(VariableName::counter) {
+        let now = number.map(|it| format!(", which is now {it},")).unwrap_or_default();
+        return format!("raise {}{now} to give the {word} a new name", backticked(variable));
+    }
+
+    let rename = match variable_name {
+        Some(name) => ObjectRename::Name(name.with_suffix(diff)),
+        None => ObjectRename::of(change, diff, names.shares_files),
+    };
+    match rename {
         ObjectRename::Key(key) => {
             format!(
                 "give the {word} a new key, such as {}, and keep its `target`",
