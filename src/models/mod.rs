@@ -23,6 +23,7 @@ pub(crate) mod revert;
 pub(crate) mod scripted_networks;
 pub(crate) mod service_update;
 pub(crate) mod services;
+pub(crate) mod stand_ins;
 pub(crate) mod subject;
 pub(crate) mod traefik;
 pub(crate) mod unmounted_paths;

@@ -116,7 +116,7 @@ impl<'a> Comparer<'a> {
             let (sources, loaded) = workspace.parse_cache.load(&inputs);
             let is_assumed = |name: &String| assumed.has(GapKind::EarlierValues, &name.into());
             let variables = inputs.release_variables(&loaded, &sources, is_assumed);
-            stack.assumed_variables = variables.into_iter().map(|it| it.name).collect();
+            stack.assumed_variables = variables.iter().map(|it| shown_mark(&it.name)).collect();
         }
         Ok(stack)
     }

@@ -159,6 +159,7 @@ impl<'p> SimulatedSwarm<'p> {
             half_read_inventory: self.half_read_inventory.as_deref(),
             not_checked: Some(&self.not_checked),
             unknown_placement: &self.unknown_placement,
+            stand_ins: &planned.stand_ins,
             recovery_varies: self.recovery_varies,
             missing_objects: &planned.missing_objects,
             status_findings: &self.status_findings,

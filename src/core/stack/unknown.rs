@@ -67,6 +67,12 @@ impl UnknownDeployInputs {
         })
     }
 
+    /// Returns the name that stands for a mark in the specs: `site_domain` for `{{ site.domain }}`.
+    #[doc(hidden)]
+    pub fn name_of_mark(mark: &str) -> String {
+        super::substitution_markers::name(mark)
+    }
+
     /// Returns the marks as reports show them. Jinja statements can span whole blocks, so their text is left out.
     pub fn shown_marks(&self) -> BTreeSet<String> {
         let shown = |mark: &String| {

@@ -15,6 +15,7 @@ use crate::deploy::outside_values::ReleaseVariable;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::masking::mask::Mask;
 use crate::models::calls::stale::StaleCall;
+use crate::models::stand_ins::StandIns;
 use crate::models::traefik::route_change::RouteChange;
 use crate::output::diff::{Comparison, EffectsIfAccepted, WrittenVersions};
 use crate::output::reported_finding::DisprovedPart;
@@ -56,6 +57,7 @@ pub(crate) struct DiffReview {
     /// Whether the old side has the same files, so that the change is not the cause of any problem.
     pub is_untouched: bool,
     pub object_names: ObjectNames,
+    pub stand_ins: StandIns,
     /// Whether the name of the stack is a guess that no swarm confirms.
     pub is_name_guessed: bool,
     /// Sentences about the findings that comments ignore without naming them. Secrets are not masked yet.

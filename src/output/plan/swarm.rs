@@ -14,6 +14,7 @@ use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::outcome::{self, DeployStatus};
 use crate::analysis::requests::InboundRoutes;
 use crate::deploy_tools::command::SwarmSelection;
+use crate::models::stand_ins::StandIns;
 use crate::output::reported_finding::DisprovedPart;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::{Connections, ReportedFinding};
@@ -51,6 +52,7 @@ pub(crate) struct SwarmPlan<'a> {
     pub not_checked: Option<&'a NotChecked>,
     /// The unknown values that decide how many tasks of a service run, or where, by the service's full name.
     pub unknown_placement: &'a BTreeMap<String, ServiceUnknowns>,
+    pub stand_ins: &'a StandIns,
     /// Whether Swarm's random order decides how many tasks recover from `--down` or `--drain`.
     pub recovery_varies: bool,
     /// The kind of each external object that has to be created before the deploy.
@@ -105,6 +107,7 @@ impl<'a> SwarmPlan<'a> {
             half_read_inventory: None,
             not_checked: None,
             unknown_placement: &NOTHING_UNKNOWN,
+            stand_ins: StandIns::NONE,
             recovery_varies: false,
             missing_objects: &[],
             status_findings: &[],
@@ -188,9 +191,14 @@ impl<'a> SwarmPlan<'a> {
         if are_names { &[] } else { self.labels }
     }
 
+    /// Returns the variables and placeholders that decide where one service runs, as its stack file has them.
+    pub(super) fn names_of_placement(&self, unknown: &ServiceUnknowns) -> Vec<String> {
+        unknown.names_of_placement().iter().map(|it| self.stand_ins.in_value(it)).collect()
+    }
+
     /// Returns the sorted names of the unknown values that decide how many tasks run, or where.
     pub(super) fn unknown_names(&self) -> Vec<String> {
-        let names = self.unknown_placement.values().flat_map(ServiceUnknowns::names_of_placement);
+        let names = self.unknown_placement.values().flat_map(|it| self.names_of_placement(it));
         let mut names = Vec::from_iter(names.collect::<BTreeSet<_>>());
         names.extend(
             self.half_read_inventory.map(|_| "the unknown parts of the inventory".to_owned()),

@@ -20,6 +20,7 @@ use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::report::RepositoryFinding;
 use crate::deploy::{DeployInputs, digests, make_names_relative};
 use crate::masking::mask::Mask;
+use crate::models::stand_ins::StandIns;
 use crate::output::needs::required_variables;
 use crate::output::views::order::{OrderSections, SafeDeployOrder};
 use crate::output::views::{
@@ -148,6 +149,14 @@ fn review(
         WrittenVersions::default()
     };
 
+    let old_marks = written.old.as_ref().map_or(&[][..], |it| &it.marks);
+    let versions: Vec<&Sources> =
+        std::iter::once(sources).chain(old.stack().map(|it| &it.sources)).collect();
+    let stand_ins = StandIns::of_versions(&prepared.stack, diff.name, old_marks, &versions);
+    let findings: Vec<_> = findings.iter().map(|(finding, weight)| (finding, *weight)).collect();
+    let mut reported = status_findings::weighed(&findings, sources, to_mask, !inputs.in_editor);
+    status_findings::restore_placeholders(&mut reported, &stand_ins, sources, to_mask);
+
     DiffReview {
         order: SafeDeployOrder::default(),
         // The changes of routes assume that the whole deploy is applied.
@@ -166,12 +175,7 @@ fn review(
         } else {
             BTreeSet::new()
         },
-        status_findings: status_findings::weighed(
-            &findings.iter().map(|(finding, weight)| (finding, *weight)).collect::<Vec<_>>(),
-            sources,
-            to_mask,
-            !inputs.in_editor,
-        ),
+        status_findings: reported,
         unexplained: weighed.unexplained,
         connections: connections::describe(prepared, sources, to_mask, inputs, &[]),
         image_reasons: digests::reasons(prepared, old.shown_services()),
@@ -185,6 +189,7 @@ fn review(
         },
         is_untouched: old.impact().is_some_and(|it| !it.is_touched),
         object_names: ObjectNames::of(&prepared.stack),
+        stand_ins,
         // If no swarm confirms a guessed stack name, suggested commands have a placeholder for it.
         is_name_guessed: prepared.stack.unknown.name && !diff.running.is_real_swarm(),
         // These sentences mention the findings that comments ignore without naming them.

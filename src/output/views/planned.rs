@@ -17,6 +17,7 @@ use crate::deploy::judged_swarm::{JudgedStack, RejectedStack, SwarmDeploys, miss
 use crate::deploy::not_checked::nodes_without_size;
 use crate::deploy::report::requirements::UnmatchedRequirement;
 use crate::deploy::{InputError, StackDeploy};
+use crate::models::stand_ins::StandIns;
 use crate::output::join_abbreviated;
 use crate::output::reported_finding::DisprovedPart;
 use crate::output::views::{connections, status_findings};
@@ -63,6 +64,8 @@ pub(crate) struct PlannedSwarm {
     pub connections: Connections,
     /// The kind of each external object that the accepted stacks need, and that does not exist yet.
     pub missing_objects: Vec<Object>,
+    /// The placeholders of the accepted stacks.
+    pub stand_ins: StandIns,
 }
 
 /// How the stacks of a swarm are judged and shown.
@@ -89,6 +92,7 @@ impl PlannedSwarm {
         let mut accepted = Vec::new();
         let mut connections = Connections::default();
         let mut missing = BTreeSet::new();
+        let mut all_stand_ins = StandIns::default();
 
         let (swarm, rejected) = deploys.judge(cluster, options.nodes_are_assumed, |judged| {
             inspect(&judged);
@@ -98,8 +102,16 @@ impl PlannedSwarm {
             let hidden = hidden.as_ref();
 
             let is_relative = !inputs.in_editor;
-            let status_findings =
+            let mut status_findings =
                 status_findings::shown(status_findings, sources, hidden, is_relative);
+            let stand_ins = StandIns::of(&prepared.stack, &inputs.name, sources);
+            status_findings::restore_placeholders(
+                &mut status_findings,
+                &stand_ins,
+                sources,
+                hidden,
+            );
+            all_stand_ins.extend(stand_ins);
             connections.extend(connections::describe(prepared, sources, hidden, inputs, &names));
             // `true` says that there are nodes to place the tasks on, so the placement is not listed as unchecked.
             let mut not_checked = inputs.not_checked(&prepared.stack, sources, true);
@@ -118,7 +130,14 @@ impl PlannedSwarm {
 
         // The names only served to count an object once if several stacks lack it.
         let missing_objects = missing.into_iter().map(|(kind, _)| kind).collect();
-        Ok(Self { swarm, accepted, rejected, connections, missing_objects })
+        Ok(Self {
+            swarm,
+            accepted,
+            rejected,
+            connections,
+            missing_objects,
+            stand_ins: all_stand_ins,
+        })
     }
 
     /// Adds the warning about an entry of `min-available` that matches no service.
@@ -236,6 +255,6 @@ impl PlannedSwarm {
                 specs.services.insert(format!("{:06}", specs.services.len()), spec);
             }
         }
-        names
+        names.iter().map(|it| self.stand_ins.in_value(it)).collect()
     }
 }

@@ -11,11 +11,13 @@ use crate::change::LooseFinding;
 use crate::change::assess_problems::weigh_alone;
 use crate::deploy::judged_swarm::RejectedStack;
 use crate::deploy::{DeployInputs, make_names_relative};
+use crate::masking::mask::Mask;
+use crate::models::stand_ins::StandIns;
 use crate::output::finding::{FindingLocation, OwnNames};
 use crate::output::outline::Outlines;
 use crate::output::{self, ReportedFinding, StackDiagnostics, without_secrets};
 use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::finding::{JudgedFinding, TrackedFinding};
 
 /// Describes the status findings of an outcome for a report. The `hidden` secrets are masked.
 pub(super) fn describe(
@@ -113,6 +115,29 @@ pub(super) fn weighed(
         to_reported_finding(original, weight, finding, outlines.keys(original.span), &stack)
     });
     described.collect()
+}
+
+/// Shows the placeholders in the texts of some findings as the stack file has them, and masks the `hidden` secrets.
+pub(super) fn restore_placeholders(
+    findings: &mut [ReportedFinding],
+    stand_ins: &StandIns,
+    sources: &Sources,
+    hidden: Option<&Redactions>,
+) {
+    if stand_ins.is_empty() || findings.is_empty() {
+        return;
+    }
+    let versions =
+        hidden.map(|hidden| [StackDiagnostics { hidden, ..StackDiagnostics::new(sources, &[]) }]);
+    let mask = Mask::of(versions.as_ref().map(|it| &it[..]));
+    for reported in findings {
+        let JudgedFinding { stated, effects, outages, .. } = &mut reported.finding.judged;
+        let texts = stated.printed_texts_mut().chain(effects).chain(outages);
+        for text in texts.chain(&mut reported.names.subject) {
+            stand_ins.restore(text);
+            *text = mask.message(text);
+        }
+    }
 }
 
 /// Builds the printable form of one finding, which no longer needs the sources of its `stack`.

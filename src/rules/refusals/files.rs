@@ -87,8 +87,7 @@ fn help_for_missing_file(
         return "run `git-crypt unlock` before the deploy".into();
     }
     if matches!(reason, Unreadable::IsDirectory) {
-        return Help::from("name a file in that directory")
-            .or("replace the directory with a file");
+        return Help::from("name a file in that directory").or("replace the directory with a file");
     }
 
     let written = context.text(span).trim_start_matches(['"', '\'']);

@@ -14,6 +14,7 @@ use crate::analysis::verdict::{Entry, Policy, Verdict};
 use crate::deploy::StackDeploy;
 use crate::deploy::outside_values::ReleaseVariable;
 use crate::masking::mask::Mask;
+use crate::models::stand_ins::StandIns;
 use crate::output::diff::document::DiffJson;
 use crate::output::diff::html::PlanData;
 use crate::output::diff::report::edits::EditWriter;
@@ -167,6 +168,7 @@ impl ComparedStack {
         if stack.is_still_rejected() {
             stack.look_past_rejection(&EffectsIfAccepted::of(reviewed));
         }
+        stack.restore_placeholders(&review.stand_ins, &mask);
         if options.format == PlanFormat::Html {
             stack.details.plan = PlanData::of(reviewed, &stack)?;
         }
@@ -339,8 +341,36 @@ impl ComparedStack {
                 _ => return true,
             };
             let object = reviewed.review.external_objects.get(&(kind, row.names[0].clone()));
-            !object.is_some_and(|it| self.needs.has(kind, &mask.redact(&it.name).into()))
+            !object.is_some_and(|it| {
+                self.needs.has(kind, &shown_name(&it.name, reviewed, mask).into())
+            })
         });
+    }
+
+    /// Shows the placeholders in its rows and sentences as the stack file has them.
+    fn restore_placeholders(&mut self, stand_ins: &StandIns, mask: &Mask) {
+        if stand_ins.is_empty() {
+            return;
+        }
+        let mut texts: Vec<&mut String> = self.notes.iter_mut().collect();
+        texts.extend(self.possible_releases.iter_mut().map(|it| &mut it.name));
+        let services_of_problems = self.problems.iter_mut().flat_map(|it| &mut it.block.services);
+        let services_of_rows =
+            self.rows.iter_mut().flat_map(|it| it.names.iter_mut().chain(&mut it.affected));
+        for name in services_of_problems.chain(services_of_rows) {
+            *name = mask.message(&stand_ins.service_name(name));
+        }
+        for Row { effect, affected, edits, notes, .. } in &mut self.rows {
+            texts.push(effect.template_mut());
+            texts.extend(affected.iter_mut().chain(notes));
+            for line in edits {
+                line.rewrite_value(|it| mask.message(&stand_ins.in_value(it)));
+            }
+        }
+        for text in texts {
+            stand_ins.restore(text);
+            *text = mask.message(text);
+        }
     }
 
     fn add_gaps(&mut self, reviewed: &ReviewedComparison) {
@@ -414,13 +444,18 @@ fn needs(reviewed: &ReviewedComparison, mask: &Mask) -> NotChecked {
         match review.external_objects.get(&(kind, gap.name.clone())) {
             _ if review.is_untouched => {}
             Some(object) if is_new && !object.was_used || object.is_newly_used => {
-                needs.add(kind, [mask.redact(&object.name)]);
+                needs.add(kind, [shown_name(&object.name, reviewed, mask)]);
             }
             None if review.new_variables.contains(&gap.name) => needs.add(kind, [&gap.name]),
             _ => {}
         }
     }
     needs
+}
+
+/// Returns the name of an external object as the stack file has it, masked.
+fn shown_name(name: &str, reviewed: &ReviewedComparison, mask: &Mask) -> String {
+    mask.redact(&reviewed.review.stand_ins.in_value(name))
 }
 
 /// Says what a deploy without changes still restarts.

@@ -179,7 +179,10 @@ impl<'a> RowBuilder<'_, 'a> {
         // The simulation ignores a constraint with an unknown value, such as `node.hostname == ${HOST}`. If that makes
         // its choice of nodes meaningless, show the constraints instead.
         let nodes = TableCell::from(match planned.constraints_in_place_of_nodes(service) {
-            Some(unknown) => unknown.constraints().map(with_spaces).collect::<Vec<_>>().join(", "),
+            Some(unknown) => {
+                let constraints: Vec<_> = unknown.constraints().map(with_spaces).collect();
+                planned.stand_ins.in_value(&constraints.join(", "))
+            }
             None => wording::placement(plan, wording::nodes_of(service, planned.facts)),
         });
 
@@ -253,7 +256,8 @@ impl<'a> RowBuilder<'_, 'a> {
             needs.retain(|it| !pins_to_one_node(it));
         }
         if let Some(unknown) = self.planned.unknown_placement.get(service.name) {
-            needs.push(format!("depends on {}", join_abbreviated(&unknown.names_of_placement())));
+            let names = self.planned.names_of_placement(unknown);
+            needs.push(format!("depends on {}", join_abbreviated(&names)));
         }
 
         let mut cell = TableCell::from(if needs.is_empty() {
