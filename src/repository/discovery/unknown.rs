@@ -20,7 +20,7 @@ use crate::repository::discovery::gather::{has_sample, missing_files};
 use crate::repository::discovery::locate::{copied_paths, is_download};
 use crate::repository::discovery::marks;
 use crate::repository::discovery::path;
-use crate::repository::discovery::programs::is_own_program;
+use crate::repository::discovery::programs::{ProgramAction, is_own_program};
 use crate::repository::discovery::resolve::is_template;
 use crate::repository::discovery::script::ScriptFile;
 use crate::repository::discovery::script_facts::ScriptFacts;
@@ -237,7 +237,10 @@ fn replaced_marks(
             // A script outside the deploy may just maintain the file, as by raising its versions, so its replacements
             // count only if they look like placeholders.
             let replaced = marks::replaced_by(words, &text).into_iter();
-            found_marks.extend(replaced.filter(|it| is_in_deploy || marks::looks_like_mark(it)));
+            // `envsubst` maintains nothing, so it also counts in another script, such as that of an earlier job.
+            let prepares_deploy = is_in_deploy
+                || words.first().is_some_and(|it| ProgramAction::of(it) == ProgramAction::Renders);
+            found_marks.extend(replaced.filter(|it| prepares_deploy || marks::looks_like_mark(it)));
         }
         found_marks
             .extend(programs_naming_file.flat_map(|it| marks::replaced_in_code(&it.text, &text)));
