@@ -263,8 +263,10 @@ fn is_kept(written: &str, old_text: &str, file: SourceId, new: Version) -> bool 
     if exposures.any(|it| new_text.get(it.span.range()) == Some(written)) {
         return true;
     }
-    // A fix may escape a `$` or remove quotes. Count the parts, because `postgres` is also the name of an image.
-    let mut parts = written.split(['$', '"', '\'']).filter(|it| !it.is_empty());
+    // A fix may escape a `$`, remove quotes or indent a line. Count the parts, because `postgres` is also the name of an
+    // image.
+    let lines = written.lines().map(str::trim_start);
+    let mut parts = lines.flat_map(|it| it.split(['$', '"', '\''])).filter(|it| !it.is_empty());
     parts.all(|part| new_text.matches(part).count() >= old_text.matches(part).count())
 }
 

@@ -110,9 +110,14 @@ pub(super) fn is_only_for_script(
     !stack.variables.iter().map(|it| &it.name).chain(of_services).any(|it| *it == holder.name)
 }
 
+/// Whether a password is in an environment variable, and not in a label or a command.
+fn is_in_variable(exposure: &Exposure) -> bool {
+    matches!(exposure.section, Section::Environment | Section::Extension | Section::EnvFile)
+}
+
 /// Returns how a password is written. `rule` is the one that reports it.
 fn kind(exposure: &Exposure, names: &PasswordNames, rule: &'static str) -> PasswordKind {
-    if !matches!(exposure.section, Section::Environment | Section::Extension | Section::EnvFile) {
+    if !is_in_variable(exposure) {
         PasswordKind::Elsewhere(rule)
     } else if exposure.leak.in_default {
         PasswordKind::Default
@@ -126,7 +131,7 @@ fn kind(exposure: &Exposure, names: &PasswordNames, rule: &'static str) -> Passw
 /// Returns the variable with which the service can read the password from a file.
 fn file_variable(exposure: &Exposure, names: &PasswordNames, stack: &Stack) -> Option<String> {
     let service = stack.service(names.service.as_ref()?)?;
-    let name = names.replaceable(exposure)?;
+    let name = names.replaceable(exposure).filter(|_| is_in_variable(exposure))?;
     let reader = file_support(service, name).reader()?;
     // Some images take a path in the variable that also takes the value.
     Some(reader.variable).filter(|it| it != name)

@@ -17,6 +17,9 @@ const MAX_LINES: usize = 500;
 /// The number of lines on each side of an item that show how its list writes options.
 const NEIGHBORS: usize = 10;
 
+/// The most lines that are searched for the key above a line.
+const MAX_SIBLINGS: usize = 200;
+
 /// What is wrong with a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::yaml) enum SlipKind {
@@ -208,8 +211,12 @@ impl<'t> TypedLine<'t> {
 
         let (start, end) = (self.end() - rest.len(), self.end() - value.len());
         let is_anchor_or_tag = value.starts_with(['&', '!']) && value.contains(' ');
-        let needs_quotes =
-            value.starts_with(['#', '*', '@', '%', '`', '&', '!']) && !is_anchor_or_tag;
+        let is_other_type = value.starts_with(['[', '{'])
+            || (value.starts_with(['|', '>']) && !self.has_children())
+            || ["~", "null", "Null", "NULL"].contains(&value);
+        let needs_quotes = (value.starts_with(['#', '*', '@', '%', '`', '&', '!'])
+            && !is_anchor_or_tag)
+            || (is_other_type && self.is_under(&["environment", "labels"]));
         if needs_quotes {
             let quoted =
                 vec![RepairEdit::replace(start, end, ": '"), RepairEdit::insert(self.end(), "'")];
@@ -228,7 +235,11 @@ impl<'t> TypedLine<'t> {
         }
         match leading_dashes(self.text) {
             0 => !self.text.is_empty(),
-            1 => is_letter_option(self.text) || self.has_neighbor_with_dashes(1),
+            1 => {
+                is_letter_option(self.text)
+                    || self.has_neighbor_with_dashes(1)
+                    || self.is_argument()
+            }
             2 => !is_letter_option(self.text) && !self.is_among_short_options(),
             _ => false,
         }
@@ -244,6 +255,29 @@ impl<'t> TypedLine<'t> {
             2 => is_letter_option(self.text) || self.has_neighbor_with_dashes(1),
             dashes => dashes == 3,
         }
+    }
+
+    /// Whether it is a direct part of the value of one of these `keys`.
+    fn is_under(&self, keys: &[&str]) -> bool {
+        let indent = self.line.indent();
+        // A list can have the indentation of its key.
+        let is_parent = |it: &RecoveryLine| {
+            it.indent() < indent
+                || (it.indent() == indent && !it.is_item() && self.text.starts_with('-'))
+        };
+        let parent = self.line.above().take(MAX_SIBLINGS).find(is_parent);
+        parent
+            .and_then(|it| Self::of(it).text.strip_suffix(':'))
+            .is_some_and(|it| keys.contains(&it))
+    }
+
+    /// Whether it is a word such as `-jar` that follows another word of a command, and so can be an option.
+    fn is_argument(&self) -> bool {
+        let name = self.text[1..].split('=').next().unwrap_or_default();
+        name.starts_with(char::is_alphabetic)
+            && name.chars().all(|it| it.is_alphanumeric() || "-_.:".contains(it))
+            && self.line.above().next().is_some_and(|it| it.is_item())
+            && self.is_under(&["command", "entrypoint"])
     }
 
     /// Whether its list writes options as `-debug`, and never as `--debug`.

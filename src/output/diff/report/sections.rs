@@ -236,6 +236,8 @@ impl<'a> RowFolder<'a> {
         // A short edit such as `~ replicas: 2 → 3` is quicker to read than to look up.
         match &row.edits[..] {
             [] => None,
+            // Hidden values can differ.
+            [only] if only.value.as_ref().is_none_or(|it| it.contains("***")) => None,
             [only] if only.text().chars().count() < reference.chars().count() => None,
             _ => Some(reference),
         }
