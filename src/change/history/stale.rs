@@ -61,7 +61,7 @@ fn head_of(deploy: &StackDeploy) -> Option<Arc<HeadCommit>> {
     };
     let root = discovery::root_of(&directory, &Disk);
     let has_files = deploy.source.exported.is_none();
-    (has_files && root.join(".git").exists()).then(|| HeadCommit::of(&root))
+    (has_files && disk::is_repository(&root)).then(|| HeadCommit::of(&root))
 }
 
 /// Returns the swarm with each service as it was before its last update.

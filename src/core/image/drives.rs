@@ -66,7 +66,10 @@ mod tests {
     use crate::image::program_for_image;
 
     fn drives(command: &str) -> Option<Drives<'_>> {
-        Drives::of(program_for_image("pgsty/silo").unwrap(), std::iter::once(command))
+        Drives::of(
+            program_for_image("pgsty/silo").expect("a known image"),
+            std::iter::once(command),
+        )
     }
 
     #[test]

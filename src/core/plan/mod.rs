@@ -57,6 +57,7 @@ mod quorum;
 mod rejected;
 mod search;
 mod service;
+mod spec_texts;
 #[doc(hidden)]
 pub mod spreading;
 mod stacks;

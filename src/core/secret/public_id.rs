@@ -2,7 +2,7 @@
 
 use crate::secret::name::is_only_adjective;
 
-/// The prefixes of Stripe's and Paddle's IDs for what is sold, and of PayPal's for a plan.
+/// The prefixes of the IDs that payment providers such as Stripe and Paddle give to products, prices and plans.
 const OF_PRODUCTS: [&str; 6] = ["P-", "plan_", "pri_", "price_", "pro_", "prod_"];
 
 /// The prefixes of AWS's IDs for networks and machines. 8 or 17 hexadecimal digits follow them.

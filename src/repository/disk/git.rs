@@ -46,7 +46,12 @@ pub(super) fn may_be_encrypted(path: &Path) -> bool {
 
 /// Returns the root of the repository that contains a directory.
 pub(super) fn root_of(directory: &Path) -> Option<&Path> {
-    directory.ancestors().find(|it| it.join(".git").exists())
+    directory.ancestors().find(|it| is_repository(it))
+}
+
+/// Whether a directory is the root of a repository.
+pub(crate) fn is_repository(directory: &Path) -> bool {
+    directory.join(".git").exists()
 }
 
 /// Returns the Git directory of a repository: `.git`, or the directory that a `.git` file points to.

@@ -45,8 +45,8 @@ use crate::masking::escape::escape_control_chars;
 pub(crate) use checkout::Checkout;
 pub(crate) use file_cache::ReadAhead;
 pub(crate) use git::{
-    answer as ask_git, has_many_files, is_in_index, is_left_out, is_stored_with_cr, regular_files,
-    run as run_git,
+    answer as ask_git, has_many_files, is_in_index, is_left_out, is_repository, is_stored_with_cr,
+    regular_files, run as run_git,
 };
 pub use head::Head;
 pub(crate) use ignores::remove_hidden;

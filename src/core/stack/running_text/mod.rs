@@ -5,34 +5,29 @@
 //!
 //! [`RunningTexts`] collects the `fields` in which a swarm differs from today's files. The caller then adds `written`
 //! versions until one matches each field as a `pattern`. From that, `secrets` decides what to hide, and `values` whether
-//! a variable has a value in the swarm.
+//! a variable has a value in the swarm. The module `plan::spec_texts` reads the texts from specs.
 
 mod fields;
 mod pattern;
 mod secrets;
-#[cfg(test)]
-mod tests;
 mod values;
 mod written;
 
+pub(crate) use fields::{FieldKind, TextField};
 pub(crate) use pattern::is_option;
+pub(crate) use written::ObjectName;
 pub use written::WrittenTexts;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use crate::cluster::running::{DeployedState, RunningService};
-use crate::plan::diff::revealed;
 use crate::stack::placeholder::Placeholders;
-use crate::stack::running_text::fields::{FieldKind, TextField};
 use crate::stack::running_text::pattern::{Pattern, is_certain_option};
 use crate::stack::running_text::values::RunningValue;
-use crate::stack::running_text::written::{ObjectName, is_same_place};
-use crate::swarm::convert::IMAGE_LABEL;
-use crate::swarm::spec::{ServiceSpec, Specs};
+use crate::stack::running_text::written::is_same_place;
 
 /// The start of what a snapshot has in the place of a secret.
-const HASH: &str = "sha256:";
+pub(crate) const HASH: &str = "sha256:";
 
 /// The texts in which a running stack differs from its files.
 #[doc(hidden)]
@@ -49,7 +44,7 @@ pub struct RunningTexts {
 
 /// A service or network with texts that the deploy does not send.
 #[derive(Clone)]
-struct DifferingObject {
+pub(crate) struct DifferingObject {
     name: ObjectName,
     /// All that the deploy sends.
     sent: Vec<TextField>,
@@ -111,35 +106,8 @@ impl fmt::Debug for RunningTexts {
 }
 
 impl RunningTexts {
-    /// Compares the `specs` of a `stack`, in which some variables are `unknown`, with the `running` swarm. Unless the
-    /// result is empty, [`Self::set_files`] must follow.
-    pub fn new(
-        stack: &str,
-        specs: &Specs,
-        unknown: &Placeholders,
-        running: &DeployedState,
-    ) -> Self {
-        let sent: BTreeMap<&str, _> = specs.services.values().map(|it| (&*it.name, it)).collect();
-        let mut objects = Vec::new();
-        for (name, spec) in &sent {
-            let service = running.services.get(*name);
-            objects.extend(service.map(|it| DifferingObject::of_service(it, spec, unknown)));
-        }
-        for (_, service) in running.services_of(stack).filter(|(name, _)| !sent.contains_key(name))
-        {
-            objects.push(DifferingObject::of_orphan(&service.spec));
-        }
-        for (name, spec) in &specs.networks {
-            let Some(network) = running.networks.get(name) else { continue };
-            let [sent, running] = [spec, &network.spec].map(fields::of_network);
-            objects.push(DifferingObject::new(
-                ObjectName::Network(name.clone()),
-                sent,
-                running,
-                unknown,
-            ));
-        }
-
+    /// Keeps those of the compared `objects` that differ.
+    pub(crate) fn of(mut objects: Vec<DifferingObject>) -> Self {
         objects.retain(|it| !it.running.is_empty());
         Self { objects, ..Self::default() }
     }
@@ -268,7 +236,8 @@ impl RunningTexts {
 }
 
 impl DifferingObject {
-    fn new(
+    /// Compares the texts that are `sent` by a deploy with the `running` ones.
+    pub(crate) fn new(
         name: ObjectName,
         sent: Vec<TextField>,
         running: Vec<TextField>,
@@ -281,49 +250,35 @@ impl DifferingObject {
         Self { name, unchanged: unchanged.into_iter().map(|it| it.place).collect(), sent, running }
     }
 
-    fn of_service(service: &RunningService, spec: &ServiceSpec, unknown: &Placeholders) -> Self {
-        let name = ObjectName::Service(spec.name.clone());
-        let current = revealed_fields(&service.spec, spec);
-        let mut previous = service.previous.as_ref().map(|it| revealed_fields(it, spec));
-        previous.iter_mut().for_each(|fields| fields.retain(|it| !current.contains(it)));
-        let mut object = Self::new(name, fields::of_service(spec), current, unknown);
-
-        // Only findings about an update, and the errors of old tasks, quote the previous spec.
-        let has_errors = service.tasks.iter().flat_map(|it| &it.all).any(|it| !it.error.is_empty());
-        let may_be_quoted = has_errors
-            || service.spec.labels.get(IMAGE_LABEL).is_some_and(|running| {
-                spec.labels.get(IMAGE_LABEL).is_some_and(|it| !unknown.may_equal(it, running))
-            })
-            || object.running.iter().any(|it| it.difference == Difference::Certain);
-        for field in previous.into_iter().flatten().filter(|it| !object.sent.contains(it)) {
-            let mut previous = RunningField::new(field, &object.sent, unknown);
+    /// Adds the `fields` that only the previous spec has. Reports only quote them about an update, or if the service
+    /// `has_other_news`, such as a task with an error.
+    pub(crate) fn add_previous(
+        &mut self,
+        fields: Vec<TextField>,
+        has_other_news: bool,
+        unknown: &Placeholders,
+    ) {
+        let may_be_quoted =
+            has_other_news || self.running.iter().any(|it| it.difference == Difference::Certain);
+        for field in fields.into_iter().filter(|it| !self.sent.contains(it)) {
+            let mut previous = RunningField::new(field, &self.sent, unknown);
             previous.is_previous = true;
             if !may_be_quoted || previous.is_variable() {
                 previous.difference = Difference::Unseen;
             }
-            object.running.push(previous);
+            self.running.push(previous);
         }
-        object
     }
 
-    fn of_orphan(spec: &ServiceSpec) -> Self {
-        let name = ObjectName::Service(spec.name.clone());
-        let mut object = Self::new(name, Vec::new(), fields::of_service(spec), &Placeholders::NONE);
+    /// Takes the `running` texts of a service that the files no longer have.
+    pub(crate) fn of_orphan(name: ObjectName, running: Vec<TextField>) -> Self {
+        let mut object = Self::new(name, Vec::new(), running, &Placeholders::NONE);
         object.running.retain(|it| !it.is_variable());
         for running in &mut object.running {
             running.difference = Difference::Orphaned;
         }
         object
     }
-}
-
-/// Returns the texts of a `running` spec. If it has the hash of a value of the `sent` one, the result has that value.
-fn revealed_fields(running: &ServiceSpec, sent: &ServiceSpec) -> Vec<TextField> {
-    let fields = fields::of_service(running);
-    if fields.iter().any(|it| it.text.contains(HASH)) {
-        return fields::of_service(&revealed(running, sent));
-    }
-    fields
 }
 
 impl RunningField {

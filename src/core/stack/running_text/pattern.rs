@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use crate::hidden::looks_like_password;
+use crate::secret::unmistakable::looks_like_password;
 use crate::stack::placeholder::Placeholders;
 
 /// The part of a running text that a variable can have supplied.

@@ -48,11 +48,11 @@ impl RunningTexts {
 
 /// Returns a field with a variable in the place of each of the `masked` values.
 fn with_masked_values(field: &TextField, masked: &BTreeSet<&str>) -> TextField {
-    let mut marked = field.clone();
+    let mut result = field.clone();
     for value in masked.iter().filter(|it| field.text.contains(*it)) {
-        marked.text = marked.text.replace(value, &format!("${{{MASKED}}}"));
+        result.text = result.text.replace(value, &format!("${{{MASKED}}}"));
     }
-    marked
+    result
 }
 
 /// The fields in which today's files give an object a secret.

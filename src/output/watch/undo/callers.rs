@@ -51,10 +51,10 @@ impl WatchEvidence {
         let callees = undone
             .iter()
             .filter(|it| calls(&caller.spec, &it.spec) || calls(&target.spec, &it.spec));
-        let callee = callees.max_by_key(|it| has_other_settings(it))?;
+        let server = callees.max_by_key(|it| has_other_settings(it))?;
 
-        let may_belong_together = has_other_settings(callee) && !target.other_keys().is_empty();
+        let may_belong_together = has_other_settings(server) && !target.other_keys().is_empty();
         let undo = may_belong_together.then(|| self.restore(&target, progress, details));
-        Some(ChangedCaller { name: &progress.service, callee: &callee.spec.name, undo })
+        Some(ChangedCaller { name: &progress.service, callee: &server.spec.name, undo })
     }
 }

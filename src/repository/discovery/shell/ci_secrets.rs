@@ -10,8 +10,7 @@ impl ShellState {
     pub(in crate::repository::discovery) fn ci_secrets(&self) -> BTreeSet<String> {
         let is_secret = |value: &str| matches!(placeholder::parts(value)[..], [StringPart::Variable(name, _)] if name.starts_with("secrets."));
         let exported = self.given.iter();
-        let secrets =
-            exported.filter(|name| self.variables.get(name).is_some_and(|it| is_secret(it)));
+        let secrets = exported.filter(|name| self.variables.get(name).is_some_and(is_secret));
         secrets.map(str::to_owned).collect()
     }
 }

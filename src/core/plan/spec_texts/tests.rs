@@ -1,10 +1,12 @@
+//! Tests of what is hidden in running texts, and of which values count as lost.
+
 use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use super::{RunningTexts, WrittenTexts};
 use crate::cluster::running::DeployedState;
 use crate::stack::placeholder::Placeholders;
+use crate::stack::running_text::{RunningTexts, WrittenTexts};
 use crate::swarm::spec::{ServiceSpec, Specs};
 
 /// Returns a stack with one service, whose container has these fields.

@@ -1,0 +1,121 @@
+//! Reads the texts that [`RunningTexts`] and [`WrittenTexts`] compare from the specs of services and networks.
+
+mod fields;
+#[cfg(test)]
+mod tests;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::cluster::hide::secrets_in_spec;
+use crate::cluster::running::{DeployedState, RunningService};
+use crate::plan::diff::revealed;
+use crate::stack::placeholder::Placeholders;
+use crate::stack::running_text::{
+    DifferingObject, HASH, ObjectName, RunningTexts, TextField, WrittenTexts,
+};
+use crate::swarm::convert::IMAGE_LABEL;
+use crate::swarm::spec::{ServiceSpec, Specs};
+
+impl RunningTexts {
+    /// Compares the `specs` of a `stack`, in which some variables are `unknown`, with the `running` swarm. Unless the
+    /// result is empty, [`Self::set_files`] must follow.
+    pub fn new(
+        stack: &str,
+        specs: &Specs,
+        unknown: &Placeholders,
+        running: &DeployedState,
+    ) -> Self {
+        let sent: BTreeMap<&str, _> = specs.services.values().map(|it| (&*it.name, it)).collect();
+        let mut objects = Vec::new();
+        for (name, spec) in &sent {
+            let service = running.services.get(*name);
+            objects.extend(service.map(|it| compare_service(it, spec, unknown)));
+        }
+        for (_, service) in running.services_of(stack).filter(|(name, _)| !sent.contains_key(name))
+        {
+            let name = ObjectName::Service(service.spec.name.clone());
+            objects.push(DifferingObject::of_orphan(name, fields::of_service(&service.spec)));
+        }
+        for (name, spec) in &specs.networks {
+            let Some(network) = running.networks.get(name) else { continue };
+            let [sent, running] = [spec, &network.spec].map(fields::of_network);
+            objects.push(DifferingObject::new(
+                ObjectName::Network(name.clone()),
+                sent,
+                running,
+                unknown,
+            ));
+        }
+
+        Self::of(objects)
+    }
+}
+
+/// Compares the current and the previous spec of a running `service` with the `spec` that a deploy sends.
+fn compare_service(
+    service: &RunningService,
+    spec: &ServiceSpec,
+    unknown: &Placeholders,
+) -> DifferingObject {
+    let current = revealed_fields(&service.spec, spec);
+    let previous = service.previous.iter().flat_map(|it| revealed_fields(it, spec));
+    let previous = previous.filter(|it| !current.contains(it)).collect();
+
+    let has_errors = service.tasks.iter().flat_map(|it| &it.all).any(|it| !it.error.is_empty());
+    let has_new_image = service.spec.labels.get(IMAGE_LABEL).is_some_and(|running| {
+        spec.labels.get(IMAGE_LABEL).is_some_and(|it| !unknown.may_equal(it, running))
+    });
+
+    let name = ObjectName::Service(spec.name.clone());
+    let mut object = DifferingObject::new(name, fields::of_service(spec), current, unknown);
+    object.add_previous(previous, has_errors || has_new_image, unknown);
+    object
+}
+
+/// Returns the texts of a `running` spec. If it has the hash of a value of the `sent` one, the result has that value.
+fn revealed_fields(running: &ServiceSpec, sent: &ServiceSpec) -> Vec<TextField> {
+    let fields = fields::of_service(running);
+    if fields.iter().any(|it| it.text.contains(HASH)) {
+        return fields::of_service(&revealed(running, sent));
+    }
+    fields
+}
+
+impl WrittenTexts {
+    /// Takes the texts of some `specs`, in which these variables are `unknown`.
+    pub fn new(specs: &Specs, unknown: &Placeholders) -> Self {
+        let mut texts = Self::empty(unknown);
+        for spec in specs.services.values() {
+            let name = ObjectName::Service(spec.name.clone());
+            texts.add(name, fields::of_service(spec), |names| used_as_secrets(names, spec));
+        }
+        for (name, spec) in &specs.networks {
+            texts.add(ObjectName::Network(name.clone()), fields::of_network(spec), |_| Vec::new());
+        }
+        texts
+    }
+
+    /// Whether other values of single variables are enough to explain the texts that an update has changed.
+    pub fn explains_update(&self, previous: &ServiceSpec, running: &ServiceSpec) -> bool {
+        let before = fields::of_service(previous);
+        let mut changed = fields::of_service(running);
+        changed.retain(|it| !before.contains(it) && !it.text.contains(HASH));
+        self.explains(&ObjectName::Service(running.name.clone()), &changed)
+    }
+}
+
+/// Returns those of the variables with these `names` that a service uses as secrets. A use such as `--password ${WORD}` is
+/// found by putting a password in that place.
+fn used_as_secrets(names: &BTreeSet<&str>, spec: &ServiceSpec) -> Vec<String> {
+    let password = |index: usize| format!("Kx9v{index}Tq");
+
+    let mut filled = serde_json::to_string(spec).unwrap_or_default();
+    for (index, name) in names.iter().enumerate() {
+        filled = filled.replace(&format!("${{{name}}}"), &password(index));
+    }
+    let found = serde_json::from_str(&filled).map(|it| secrets_in_spec(&it)).unwrap_or_default();
+
+    let is_found = |index: usize| found.iter().any(|it| it.contains(&password(index)));
+    let secrets = names.iter().enumerate().filter(|(index, _)| is_found(*index));
+    secrets.map(|(_, name)| (*name).to_owned()).collect()
+}
