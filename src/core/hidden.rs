@@ -277,6 +277,7 @@ impl MaskingClues {
             static SUSPECTS: Memo<Vec<Range<usize>>> = Memo::new();
             let text = &sources.get(file).text;
             add(file, SUSPECTS.of(text.as_bytes(), || secret::suspects(text)));
+            add(file, keys_in_comments(text));
         }
 
         // A variable with a harmless name can be a secret because of where it is used, as in
@@ -599,4 +600,23 @@ pub fn merge_spans(mut spans: Vec<Span>) -> Vec<Span> {
         overlap
     });
     spans
+}
+
+/// Returns the words that look like keys in the comments after the values of an env file, as in `KEY=… # was Pq7Zr4Lm`.
+fn keys_in_comments(text: &str) -> Vec<Range<usize>> {
+    let mut keys = Vec::new();
+    let mut line_start = 0;
+    for line in text.split_inclusive('\n') {
+        if let Some((before, comment)) = line.split_once(" #") {
+            let mut start = line_start + before.len() + " #".len();
+            for word in comment.split(' ') {
+                if is_unmistakable(word.trim_end()) {
+                    keys.push(start..start + word.trim_end().len());
+                }
+                start += word.len() + 1;
+            }
+        }
+        line_start += line.len();
+    }
+    keys
 }

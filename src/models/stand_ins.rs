@@ -150,7 +150,7 @@ fn by_first_word(marks: &[String]) -> BTreeMap<&str, String> {
         let shown = shown_mark(mark);
         let known = found.entry(word).or_insert_with(|| shown.clone());
         if *known != shown {
-            *known = format!("{{{{ {word} }}}}");
+            *known = format!("{{{{ {word}.… }}}}");
         }
     }
     found

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use swarm_plan_core::cluster::Cluster;
@@ -400,7 +400,9 @@ fn of_file(
     global: &GlobalArgs,
 ) -> Result<OldState, Error> {
     let name = path.display().to_string();
-    let old = new.deploy.clone().with_files(old_files(path, &new.deploy.source.files, args));
+    let files = old_files(path.clone(), &new.deploy.source.files, args);
+    report_shared_overrides(&path, &files, &new.deploy.source.files);
+    let old = new.deploy.clone().with_files(files);
     let old = old.before(&new.deploy, &new.name).read_from(workspace)?;
 
     let stack = new.load();
@@ -436,6 +438,21 @@ fn old_files(old: PathBuf, new: &[PathBuf], args: &Arguments) -> Vec<PathBuf> {
         files[index] = old;
     }
     files
+}
+
+/// Says which of the `new` files the `old` one is merged with. They would hide changes if it were a whole stack.
+fn report_shared_overrides(old: &Path, old_side: &[PathBuf], new: &[PathBuf]) {
+    let is_merged = old_side.len() > 1 && new.iter().all(|it| full_path(it) != full_path(old));
+    if is_merged {
+        let shared = old_side.iter().filter(|it| *it != old).map(|it| path_for_display(it));
+        let options = new.iter().map(|it| format!("-c {}", path_for_display(it)));
+        terminal::complain(&format!(
+            "both stacks are merged with {}, as in the deploy; if {} is a whole stack, compare it with `{}`",
+            shared.collect::<Vec<_>>().join(" and "),
+            path_for_display(old),
+            options.collect::<Vec<_>>().join(" ")
+        ));
+    }
 }
 
 /// Warns of the env files that both sides read from the disk: their earlier content is lost.

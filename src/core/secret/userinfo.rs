@@ -78,9 +78,10 @@ fn is_operator(text: &str, at: usize) -> bool {
 pub(super) fn password_after(text: &str, at: usize, separator: char) -> Option<Range<usize>> {
     let (user, rest) = split_login(without_next_url(rest_of_url(text, at)), separator)?;
     let password = &rest[..end_of_password(rest)?];
-    // The `?` in `${user:?}` does not start a query.
-    let is_variable = user.starts_with("${") && user.find('}') == Some(user.len() - 1);
-    if password.is_empty() || (!is_variable && user.contains(['/', '?', '#', '|'])) {
+    // The `?` in `app_${user:?}` does not start a query.
+    let mut outside_variables =
+        user.split('}').map(|it| it.split_once("${").map_or(it, |(before, _)| before));
+    if password.is_empty() || outside_variables.any(|it| it.contains(['/', '?', '#', '|'])) {
         return None;
     }
 

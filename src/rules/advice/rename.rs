@@ -1,6 +1,6 @@
 //! The advice for a config or a secret whose content has changed.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use regex::Regex;
 use swarm_plan_core::plan::diff::{Change, Diff};
@@ -11,6 +11,7 @@ use swarm_plan_core::yaml::Node;
 
 use crate::models::message_format::{backticked, backticked_snippet};
 use crate::models::mounts::{bind_source, path_contains};
+use crate::models::services::recognized_image;
 use crate::rules::advice::ActionCost;
 
 /// The words that mark a variable as a version, as in `SITE_REV`.
@@ -23,6 +24,8 @@ pub(crate) struct ObjectNames {
     shares_files: bool,
     /// Each `name` with its variables, by the kind of its object, such as `config`, and its key.
     written: BTreeMap<(&'static str, String), String>,
+    /// The variables that also give a port or the version of a known program, so that raising them would do harm.
+    settings: BTreeSet<String>,
 }
 
 impl ObjectNames {
@@ -41,7 +44,17 @@ impl ObjectNames {
                 }
             }
         }
-        Self { shares_files: stack.may_share_files(), written }
+
+        let is_setting = |path: &[String]| match path {
+            [_, service, key] if key == "image" => {
+                stack.service(service).is_some_and(|it| recognized_image(it).is_some())
+            }
+            [_, _, key, ..] => key == "ports",
+            _ => false,
+        };
+        let settings = stack.variables.iter().filter(|it| is_setting(&it.path));
+        let settings = settings.map(|it| it.name.clone()).collect();
+        Self { shares_files: stack.may_share_files(), written, settings }
     }
 }
 
@@ -52,6 +65,8 @@ struct VariableName<'a> {
     resolved: &'a str,
     /// Its variables, without those in the default of another. There is at least one.
     uses: Vec<VariableUse>,
+    /// See [`ObjectNames::settings`].
+    settings: &'a BTreeSet<String>,
 }
 
 impl<'a> VariableName<'a> {
@@ -61,7 +76,12 @@ impl<'a> VariableName<'a> {
         let mut uses = interpolation::substitute(written, &|_| None).uses;
         uses.sort_by_key(|it| it.range.start);
         uses.dedup_by(|next, kept| next.range.start < kept.range.end);
-        (!uses.is_empty()).then_some(Self { written, resolved: &change.name, uses })
+        (!uses.is_empty()).then_some(Self {
+            written,
+            resolved: &change.name,
+            uses,
+            settings: &names.settings,
+        })
     }
 
     /// Returns the value that each variable has in the resolved name, if that is a number.
@@ -85,6 +105,7 @@ impl<'a> VariableName<'a> {
     fn counter(&self) -> Option<(&str, Option<u64>)> {
         let variables = self.uses.iter().map(|it| it.written.as_str()).zip(self.numbers());
         variables
+            .filter(|(name, _)| !self.settings.contains(*name))
             .filter(|(name, number)| says_version(name) || number.is_some())
             .max_by_key(|(name, number)| (says_version(name), number.is_some()))
     }

@@ -101,7 +101,14 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 /// Whether a service mounts something through which it gets logs of its node: the Docker socket, a directory above
 /// those in [`LOGS`], or a path such as `/srv/shop/logs`.
 fn may_read_logs(service: &Service, stack: &Stack) -> bool {
-    service.volumes.iter().filter_map(|it| host_path(it, stack)).any(|source| {
+    // The target counts too, because the source can be a variable, or have any name.
+    let binds = service.volumes.iter().filter(|it| {
+        host_path(it, stack).is_some()
+            || it.source.as_ref().is_some_and(|it| it.place.is_interpolated())
+    });
+    let targets = binds.filter_map(|it| it.target.as_ref());
+    let sources = service.volumes.iter().filter_map(|it| host_path(it, stack));
+    sources.chain(targets).any(|source| {
         source.ends_with("/docker.sock")
             || LOGS.iter().any(|it| path_contains(source, it) || path_contains(it, source))
             || source

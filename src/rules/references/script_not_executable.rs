@@ -119,8 +119,9 @@ fn check_renamed(service: &Named<Service>, _: &Stack, context: &mut RuleContext)
     for (old, new) in &known.program().renamed_programs {
         let Some(start) = direct_start(service, old) else { continue };
         // A script that knows the new name may choose between both, or create a link.
+        let is_new_program = |word: &str| word == new || word.ends_with(&format!("bin/{new}"));
         let may_have_old = command_line(service)
-            .any(|it| it.split([' ', '/', '\n', ';']).any(|word| word == new))
+            .any(|it| it.split([' ', '\n', ';']).any(is_new_program))
             || may_exist(service, &format!("/usr/bin/{old}"));
         if may_have_old {
             continue;

@@ -67,11 +67,15 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports that all services are down, also if the script waits.
-fn check_downtime(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
+fn check_downtime(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let stopped: Vec<_> =
         diff.changes().filter(|it| it.service_notes.contains(&ServiceNote::RemovedFirst)).collect();
     let Some(span) = stopped.iter().find_map(|it| it.span) else { return };
     let is_old = !context.change_facts().would_removal_be_new;
+    // An old downtime is no news, and would take the place of the finding that the deploy might fail.
+    if is_old && deployment.stack.tool.removed_just_before.is_some() {
+        return;
+    }
     let names = backticked_short_list(stopped.iter().map(|it| it.name.as_str()));
     context
         .draft()

@@ -93,7 +93,10 @@ impl<'a> FirstValues<'a> {
             |prefix: &str| service.environment.iter().any(|it| it.name.starts_with(prefix));
         let program = known.program();
         // Without a fixed name, each task of RabbitMQ creates new data on the volume.
-        let has_name = service.hostname.is_some() || has_variable("RABBITMQ_NODENAME");
+        let has_name =
+            service.hostname.as_ref().is_some_and(|it| {
+                !it.value.contains(".Task.ID") && !it.value.contains(".Task.Name")
+            }) || has_variable("RABBITMQ_NODENAME");
         if program.is(Role::DataByHostname) && !has_name {
             return None;
         }

@@ -91,7 +91,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Minor,
     check: Check::Service(check),
     absence: Absence::Common,
-    grouping: Grouping::OneRemedy,
+    grouping: Grouping::ByHelp,
     ..Rule::DEFAULT
 };
 

@@ -89,7 +89,10 @@ fn search(
     found.retain(|exposure| {
         let variable = variable_at(&text, exposure.span.start());
         let secret = &text[exposure.span.range()];
-        let is_used = || of_stack.contains(variable) || expands(&script, variable);
+        let is_used = || {
+            (of_stack.contains(variable) || expands(&script, variable))
+                && !only_names_objects(variable, stack)
+        };
         !known.contains(&exposure.span)
             && (is_passed_on(variable, secret) || (is_real_key(exposure, secret) && is_used()))
     });
@@ -110,10 +113,22 @@ fn search(
 
 /// Whether a `secret` is neither a placeholder nor a sample, such as `postgres` or `dev-password-1`.
 fn is_real_key(exposure: &Exposure, secret: &str) -> bool {
-    // The user of a database is a common sample for its password, and so is a name such as `shop_local`.
-    let may_be_name = secret.chars().all(|it| it.is_ascii_lowercase() || "-_".contains(it));
+    // The user of a database is a common sample for its password, and so is a name such as `shop_local` or `minio123`.
+    let is_word = |part: &str| {
+        let letters = part.trim_end_matches(|it: char| it.is_ascii_digit());
+        part.len() - letters.len() <= "2024".len()
+            && letters.chars().all(|it| it.is_ascii_lowercase())
+    };
+    let may_be_name = secret.split(['-', '_']).all(is_word);
     let is_made_up = may_be_name || is_sample(secret);
     exposure.leak.gravity == LeakSeverity::Major && (has_shape(&exposure.leak) || !is_made_up)
+}
+
+/// Whether a stack uses a `variable` only for the names of secrets and configs, as in `name: ${DB_SECRET}`.
+fn only_names_objects(variable: &str, stack: &Stack) -> bool {
+    let mut uses = stack.variables.iter().filter(|it| it.name == variable).peekable();
+    uses.peek().is_some()
+        && uses.all(|it| it.path.first().is_some_and(|it| it == "secrets" || it == "configs"))
 }
 
 fn script_text(stack: &Stack, disk: &dyn Files) -> Option<String> {
