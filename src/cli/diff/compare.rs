@@ -400,8 +400,8 @@ fn of_file(
     global: &GlobalArgs,
 ) -> Result<OldState, Error> {
     let name = path.display().to_string();
-    let files = old_files(path.clone(), &new.deploy.source.files, args);
-    report_shared_overrides(&path, &files, &new.deploy.source.files);
+    let files = old_files(path, &new.deploy.source.files, args);
+    report_shared_overrides(Path::new(&name), &files, &new.deploy.source.files);
     let old = new.deploy.clone().with_files(files);
     let old = old.before(&new.deploy, &new.name).read_from(workspace)?;
 
