@@ -710,7 +710,8 @@ fn the_comment_has_each_finding_once_at_the_level_of_its_annotation() {
     for (only_new, old) in [("true", 0), ("false", 1)] {
         let (code, log) = job.run_with(&[("SWARM_PLAN_ONLY_NEW", only_new)]);
         let comment = job.comments().remove(0);
-        let counts = ["###", "### ❌", "❌ **PostgreSQL 17", "warning", "`MAIL_PASSWORD`", "Jd6-"];
+        let counts =
+            ["###", "### ❌", "❌ **PostgreSQL 17", "warning", "`MAIL_PASSWORD` contains", "Jd6-"];
         assert_eq!(counts.map(|it| comment.matches(it).count()), [1, 1, 1, 0, old, 0], "{comment}");
         let annotations = ["::error ", "::warning "].map(|it| log.matches(it).count());
         assert_eq!((code, annotations), (1, [1 + old, 0]), "{log}");

@@ -21,6 +21,9 @@ const FAULTS: [&str; 10] = [
     "  unrelated-fault\n",
 ];
 
+/// The number of faults at the end of that list that are invalid YAML.
+const INVALID_YAML: usize = 5;
+
 /// Returns the rule id and marked source of each finding that is not about the inserted service.
 fn other_findings(findings: &Findings) -> Vec<(String, String)> {
     let diagnostics = findings.analysis.diagnostics.iter();
@@ -67,7 +70,7 @@ fn an_unrelated_error_does_not_hide_findings() {
         before.retain(|(rule, _)| rule != "mounted-config-changed");
         let fault = dice.of(&FAULTS);
         // A manual change is only known from a commit that can be parsed.
-        if !fault.starts_with(' ') {
+        if FAULTS[FAULTS.len() - INVALID_YAML..].contains(&fault) {
             before.retain(|(rule, _)| rule != "manual-change-overwritten");
         }
         let Some(changed) = with_fault(&text, fault) else { continue };

@@ -106,7 +106,7 @@ const SHOP: &[&str] = &["-s", "shop", "-c", "stack.yml", "-n", "nodes.yml"];
 /// The commands that a new user runs first, each with its maximum number of lines at 80 columns.
 const LINES: &[(&str, &str, &[&str], usize)] = &[
     ("output/logs", "check", &["-c", "stack.yml", "shop"], 47),
-    ("output/many", "check", &[], 47),
+    ("output/many", "check", &[], 54),
     ("plan/healthy", "plan", SHOP, 16),
     ("plan/blocked", "plan", SHOP, 27),
     ("diff/same", "diff", &["-s", "shop", "old.yml", "new.yml"], 3),

@@ -6,6 +6,7 @@ use crate::secret::repeated::may_be_word;
 use crate::secret::{self, Context, Text};
 use crate::swarm::convert::NAMESPACE_LABEL;
 use crate::swarm::spec::ServiceSpec;
+use crate::swarm::unknown::COMMANDS;
 use crate::value::quote::go_quote;
 use crate::value::sha256::{digits, hashed, sha256};
 use base64::Engine;
@@ -16,9 +17,6 @@ use std::ops::Range;
 
 /// The maximum nesting depth. Deeper values, which the Engine API never returns, become null.
 const MAX_DEPTH: usize = 64;
-
-/// The fields that hold a command line.
-pub(crate) const COMMANDS: [&str; 3] = ["Args", "Command", "Test"];
 
 /// The minimum length of a secret to search for in error messages, in bytes. Shorter strings would
 /// match by chance.

@@ -42,12 +42,14 @@ impl Corrections {
             Some(_) => (self.advice_to_list(), None),
             None => (None, doubts),
         };
+        // Docker either gets other files or gets them unchanged, so these two are one step.
+        let about_files = possible_listing.into_iter().chain(self.advice_to_raise());
+        let about_files = about_files.reduce(|all, it| format!("{all} {it}"));
         let sentences = [
             likely_listing,
             self.advice_to_remove(),
             about_skipped,
-            possible_listing,
-            self.advice_to_raise(),
+            about_files,
             self.inferred_names(),
         ];
         sentences.into_iter().flatten().collect()

@@ -51,9 +51,7 @@ use crate::models::services::{attached_network_keys, network};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{
-    ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
-};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
     id: "stack-removed-before-deploy",
@@ -62,7 +60,6 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Several(&[Check::Stack(check), Check::Change(check_downtime)]),
-    in_change: ChangeRole::EachRestart,
     ..Rule::DEFAULT
 };
 
@@ -73,7 +70,7 @@ fn check_downtime(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleCo
     let Some(span) = stopped.iter().find_map(|it| it.span) else { return };
     let is_old = !context.change_facts().would_removal_be_new;
     // An old downtime is no news, and would take the place of the finding that the deploy might fail.
-    if is_old && deployment.stack.tool.removed_just_before.is_some() {
+    if is_old && report_missing_wait(deployment.stack, true, context) {
         return;
     }
     let names = backticked_short_list(stopped.iter().map(|it| it.name.as_str()));
@@ -87,16 +84,24 @@ fn check_downtime(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleCo
         .help(
             "deploy without removing the stack first; an edited config or secret then needs a \
              new name",
-        );
+        )
+        .cause
+        .is_only_downtime = true;
 }
 
 fn check(stack: &Stack, context: &mut RuleContext) {
-    let Some((script, line)) = &stack.tool.removed_just_before else { return };
+    report_missing_wait(stack, false, context);
+}
+
+/// Reports a removal after which the script does not wait, and returns whether there is one. If it `is_in_every_deploy`,
+/// the report of a change shows it, but doesn't call it new.
+fn report_missing_wait(stack: &Stack, is_in_every_deploy: bool, context: &mut RuleContext) -> bool {
+    let Some((script, line)) = &stack.tool.removed_just_before else { return false };
     let is_own = |name: &&str| network(stack, name).is_none_or(|it| !is_true(&it.external));
     let Some(service) =
         stack.services.iter().find(|it| attached_network_keys(it).iter().any(is_own))
     else {
-        return;
+        return false;
     };
 
     let place = backticked(&format!("{script}:{line}"));
@@ -111,7 +116,10 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         Help::from("deploy without removing the stack first").or(wait)
     };
     context
+        .draft()
+        .of_every_restart_if(is_in_every_deploy)
         .report(&service.name, format!("the deploy might fail, because `docker stack rm` at {place} does not wait"))
         .note("The networks disappear a moment later, and the deploy then stops with `network not found`.")
         .help(help);
+    true
 }

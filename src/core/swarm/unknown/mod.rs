@@ -39,6 +39,9 @@ pub const PORTS: &str = "/EndpointSpec/Ports";
 /// The pointer of a service's constraints.
 pub const CONSTRAINTS: &str = "/TaskTemplate/Placement/Constraints";
 
+/// The fields that hold a command line.
+pub(crate) const COMMANDS: [&str; 3] = ["Args", "Command", "Test"];
+
 /// What is unknown about one version of a service.
 #[derive(Clone, Debug, Default)]
 pub struct ServiceUnknowns {

@@ -2,9 +2,9 @@
 
 use serde_json::Value;
 
-use crate::cluster::hide::COMMANDS;
 use crate::stack::placeholder::Placeholders;
 use crate::stack::running_text::is_option;
+use crate::swarm::unknown::COMMANDS;
 use crate::value::sha256::digits;
 
 /// Whether `stored` is `sent` with what the manager adds to it.

@@ -68,15 +68,8 @@ impl Problem {
     pub(super) fn defer_to(&mut self, rows: &[Row]) {
         let Some(finding) = &self.finding else { return };
         let names_cause = |row: &Row| {
-            // The rule about `docker stack rm` has one finding for all restarts. Its other one says that the deploy
-            // might fail, which no row does.
-            let is_about_row = match &finding.service {
-                _ if finding.rule == id::STACK_REMOVED_BEFORE_DEPLOY => {
-                    finding.origin == FindingOrigin::Restart
-                }
-                Some(service) => row.is_of_service(service),
-                None => false,
-            };
+            let is_about_row = finding.cause.is_only_downtime
+                || finding.service.as_ref().is_some_and(|it| row.is_of_service(it));
             row.effect.repeated_by == Some(finding.rule) && is_about_row
         };
         let is_old_warning = self.block.is_existing

@@ -30,7 +30,7 @@ pub(super) fn rejections(change: &ComparedChange, policy: Policy) -> Vec<String>
             .locations
             .first()
             .map_or_else(|| (*stack).to_owned(), |it| format!("{}:{}", it.path, it.line));
-        format!("Existing error in {place}: {}.", block.message)
+        format!("Existing error: {} ({place}).", block.message)
     });
     let omitted = first_by_stack.len().saturating_sub(MAX_UNCHANGED_STACKS);
     let others = (omitted > 0).then(|| {

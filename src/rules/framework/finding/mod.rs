@@ -94,6 +94,8 @@ pub(crate) struct FindingCause {
     pub resolved_path: Option<String>,
     /// The keys of the services that get a default image because the deploy lacks the variable that it reports.
     pub with_lost_image: Vec<String>,
+    /// Whether it only says that the removal of a stack takes all its services down.
+    pub is_only_downtime: bool,
     /// Whether it is a misspelled word.
     pub is_typo: bool,
     /// Whether it is wrong indentation, so that the structure of the file is not what its author meant.

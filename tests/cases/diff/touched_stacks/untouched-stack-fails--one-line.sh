@@ -1,4 +1,4 @@
-# The stacks that the change does not touch share one line, which names `--changed`.
+# The stacks that the change does not touch share one line, which names `--changed`. One that Docker rejects also gets its reason.
 . "$LIB/lib.sh"
 printf 'services:\n  web:\n    image: example/web:1.4\n' | tee blog.yml gpu.yml > vault.yml
 echo '    deploy: {placement: {constraints: [node.labels.gpu == yes]}}' >> gpu.yml
@@ -9,8 +9,9 @@ commit
 sed -i 's/1.4/1.5/' blog.yml
 for format in human markdown; do
     run diff --git HEAD --format $format; exits 1; says 'web:1.4 → 1.5'; lacks "$PWD"
+    says 'Existing error: [^(]*key.txt[^(]*\(vault.yml:6\)'
     for name in gpu vault; do
-        [ "$(grep -c $name <<< "$out")" = 1 ] || fail "$name does not take one line"
+        [ "$(grep -v "$name.yml:" <<< "$out" | grep -c $name)" = 1 ] || fail "$name does not take one line"
         says "unchanged stacks [^.]*$name[^.]* cannot be deployed.*--changed"
     done
 done
