@@ -115,10 +115,12 @@ fn report_missing_wait(stack: &Stack, is_in_every_deploy: bool, context: &mut Ru
     } else {
         Help::from("deploy without removing the stack first").or(wait)
     };
+    // With equal messages, the two findings would be merged into the one that a change doesn't show.
+    let deploy = if is_in_every_deploy { "this deploy" } else { "the deploy" };
     context
         .draft()
         .of_every_restart_if(is_in_every_deploy)
-        .report(&service.name, format!("the deploy might fail, because `docker stack rm` at {place} does not wait"))
+        .report(&service.name, format!("{deploy} might fail, because `docker stack rm` at {place} does not wait"))
         .note("The networks disappear a moment later, and the deploy then stops with `network not found`.")
         .help(help);
     true
