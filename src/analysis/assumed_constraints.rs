@@ -108,7 +108,7 @@ fn open_constraints(stacks: &[SimulatedStack], cluster: &Cluster) -> Vec<OpenCon
                 member.facts.of(spec).unknown.iter().flat_map(ServiceUnknowns::equalities);
             let applicable = unknown.filter(|(it, _)| {
                 is_key_of_one_node(it)
-                    || it.starts_with("node.labels.") && !member.has_assumed_nodes
+                    || (it.starts_with("node.labels.") && !member.has_assumed_nodes)
             });
             // A second one would have to fit the first, so it stays out of the spec.
             if let Some(equality) = applicable.min_by_key(|(it, _)| !is_key_of_one_node(it)) {

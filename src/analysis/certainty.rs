@@ -49,7 +49,7 @@ impl<'a> Uncertainty<'a> {
         let mut uses: Vec<_> = (stack.variables.iter())
             .filter(|it| {
                 stack.is_unknown(it.place.span)
-                    || stack.unknown.variables && is_unset_or_assumed(it)
+                    || (stack.unknown.variables && is_unset_or_assumed(it))
                     || step_that_might_fill(stack, &it.name).is_some()
             })
             .collect();
@@ -164,7 +164,7 @@ impl<'a> Uncertainty<'a> {
 
     /// Whether a step of the deploy can repair a problem before Docker sees it.
     pub(super) fn may_be_repaired(&self, problem: &Problem) -> bool {
-        self.stack.unknown.may_be_repaired() && !self.typos.contains(&problem.span)
+        (self.stack.unknown.may_be_repaired() && !self.typos.contains(&problem.span))
             || self.about_env_line(problem.span).is_some()
     }
 
@@ -231,8 +231,8 @@ impl<'a> Uncertainty<'a> {
             || stack.variables.iter().any(may_cause_finding)
             || stack.unknown_value_spans.iter().any(covers)
             || stack.unknown_uses().any(is_in_covered_service)
-            || !stack.files_elsewhere.is_empty()
-                && (names(rules::id::MISSING_FILE) || names(rules::id::ENV_FILE_MISSING))
+            || (!stack.files_elsewhere.is_empty()
+                && (names(rules::id::MISSING_FILE) || names(rules::id::ENV_FILE_MISSING)))
     }
 
     /// Returns what a finding of `rule` at `span` assumes about the unknown inputs, or `None` if it holds regardless.
@@ -271,7 +271,7 @@ impl<'a> Uncertainty<'a> {
         // fair if the deploy reads a missing file, or could not be followed. `SuppliedBy` is weaker evidence: no
         // command merges the files, but one of them has something that this one lacks. It only excuses errors, and not
         // even the error about a network that was probably just left out of `networks`.
-        let is_unseen = level == Severity::Error && !self.is_forgotten_network(span)
+        let is_unseen = (level == Severity::Error && !self.is_forgotten_network(span))
             || !matches!(partial, PartialStack::SuppliedBy(_));
 
         // Two kinds of findings would remain warnings with `WholeStack`, and are too doubtful for that.

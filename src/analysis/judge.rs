@@ -442,7 +442,7 @@ fn join_by_cause(
         // Report each lost route with the finding that causes it. If old findings are filtered out later, only a
         // finding about the change can be that cause here.
         let is_cause = |it: &JudgedFinding| {
-            it.origin == FindingOrigin::Change || it.is_certain && !change.is_asked
+            it.origin == FindingOrigin::Change || (it.is_certain && !change.is_asked)
         };
         merge_by_cause::join_routes(findings, stack_name, &change.routes, is_cause);
         merge_by_cause::join_removals(findings);

@@ -56,6 +56,6 @@ fn outlasts_merge(problem: &Problem) -> bool {
 /// Whether a value has text such as `__ZONE__` or `<zone>`, or is a word in upper case.
 fn resembles_placeholder(value: &str) -> bool {
     ["{{", "((", "[[", "#{", "__", "%", "@"].iter().any(|it| value.contains(it))
-        || value.contains('<') && value.contains('>')
+        || (value.contains('<') && value.contains('>'))
         || !value.contains(char::is_lowercase)
 }

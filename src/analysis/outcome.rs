@@ -376,7 +376,7 @@ fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
     // behind. That doubt is ignored if any restart would raise it, because it then says nothing about this edit.
     let is_of_any_restart = finding.origin == FindingOrigin::Restart;
     if rules::is_unchecked_input(finding.rule, finding.severity)
-        || rules::is_doubt(finding.rule, finding.severity) && !is_of_any_restart
+        || (rules::is_doubt(finding.rule, finding.severity) && !is_of_any_restart)
     {
         return DeployStatus::Unknown;
     }

@@ -54,7 +54,8 @@ impl ServiceRemoval {
     /// Returns those of the `running` services that a deploy of `specs` removes.
     pub(super) fn removed(self, running: Vec<&str>, specs: &Specs) -> BTreeSet<String> {
         let kept: FxHashSet<&str> = specs.services.values().map(|it| it.name.as_str()).collect();
-        let is_removed = |it: &&str| self == Self::All || self == Self::Prune && !kept.contains(it);
+        let is_removed =
+            |it: &&str| self == Self::All || (self == Self::Prune && !kept.contains(it));
         running.into_iter().filter(is_removed).map(str::to_owned).collect()
     }
 }

@@ -179,6 +179,6 @@ fn has_run(rule: &Rule, PreparedDeploy { stack, context, .. }: &PreparedDeploy) 
     let lacks_images = || stack.services.iter().any(|it| stack.images.facts(it).is_none());
     !(context.request.levels.disables(rule)
         || needs(Subjects::CHANGES)
-        || needs(Subjects::CLUSTER) && context.inventory().known().is_none()
-        || rule.needs_registry && lacks_images())
+        || (needs(Subjects::CLUSTER) && context.inventory().known().is_none())
+        || (rule.needs_registry && lacks_images()))
 }

@@ -87,8 +87,8 @@ fn mention_compose(findings: &mut [Finding]) {
 fn changes_compose(fix: &Fix, dependencies: &FxHashSet<Span>) -> bool {
     let removes = !fix.changes.is_empty() && fix.edits.iter().any(|it| it.replacement.is_empty());
     let only_removes = removes && fix.edits.iter().all(|it| it.replacement.is_empty());
-    removes && fix.effect == Effect::None
-        || only_removes && fix.safety == Safety::Unsafe
+    (removes && fix.effect == Effect::None)
+        || (only_removes && fix.safety == Safety::Unsafe)
         || fix.changes.iter().any(|it| dependencies.contains(&it.span))
 }
 

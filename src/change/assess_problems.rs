@@ -258,7 +258,7 @@ fn is_unrelated_old_risk(finding: &TrackedFinding, diff: &Diff) -> bool {
     let is_deployed = || diff.changes().any(|it| is_about(finding, it) && starts_tasks(it));
     // If an undeployed file has always published the same port, that has not stopped the earlier deploys either.
     let is_real = !finding.cause.needs_undeployed_stack || finding.severity == Severity::Error;
-    !(finding.is_new() || is_real && finding.affects_new_tasks() && is_deployed())
+    !(finding.is_new() || (is_real && finding.affects_new_tasks() && is_deployed()))
 }
 
 /// Whether a finding is about the service or other object that `change` affects.

@@ -179,7 +179,8 @@ impl ChangeBase {
         let may_change_command = old.source.origin != new.source.origin
             || new.script().is_some_and(|it| paths.differs(&new.source.root.join(it)));
         let changes_script = old.script() != new.script()
-            || may_change_command && old_scripts.command_line(old) != new_scripts.command_line(new);
+            || (may_change_command
+                && old_scripts.command_line(old) != new_scripts.command_line(new));
         if changes_script || old.configuration_files().ne(new.configuration_files()) {
             return ChangeProximity::Reconfigured;
         }

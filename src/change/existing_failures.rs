@@ -128,7 +128,7 @@ impl<'a> ExistingOutage<'a> {
     fn is_made_worse_by(&self, finding: &TrackedFinding) -> bool {
         let is_waiting = finding.service.as_deref().is_some_and(|it| self.waiting.contains(it));
         finding.rule == rules::id::FAILING_VERSION_DEPLOYED
-            || finding.rule == rules::id::DEPLOY_OVER_PENDING_TASK && is_waiting
+            || (finding.rule == rules::id::DEPLOY_OVER_PENDING_TASK && is_waiting)
     }
 
     /// Whether there is an outage, and nothing else keeps the deploy from succeeding.

@@ -208,7 +208,7 @@ impl ChangedPaths {
             !base.later().has(it)
                 || it.is_dir()
                 || !base.is_tracked(it)
-                || self.searched.has_read(it) && self.differs(it)
+                || (self.searched.has_read(it) && self.differs(it))
         };
         self.given.as_ref().is_none_or(|given| given.difference(&self.prose).any(alters))
     }
@@ -217,7 +217,7 @@ impl ChangedPaths {
     pub(super) fn leave_out(&self, deploy: &StackDeploy) -> bool {
         let is_outside = |it: &PathBuf| {
             !(self.searched.checkout.is_in_git(&full_path(it))
-                || self.given.is_some() && self.has(it))
+                || (self.given.is_some() && self.has(it)))
         };
         self.is_commit && deploy.script().is_none() && deploy.source.files.iter().all(is_outside)
     }

@@ -189,7 +189,7 @@ fn keep_known_keys(keys: &mut Vec<String>) {
     let is_variable = |name: &str| name.chars().all(|it| it.is_ascii_uppercase() || it == '_');
     let known = match &keys[..] {
         [_, _, setting, name, ..]
-            if setting == "deploy" || setting == "environment" && is_variable(name) =>
+            if setting == "deploy" || (setting == "environment" && is_variable(name)) =>
         {
             4
         }

@@ -152,7 +152,7 @@ pub(super) fn with_stack_name(words: &[PathBuf], args: &StackArgs) -> Result<Sta
 
 /// Whether a word names a stack file, which need not exist.
 pub(super) fn is_file(word: &Path) -> bool {
-    deploy::is_stdin(word) || !word.is_dir() && (disk::is_yaml(word) || word.exists())
+    deploy::is_stdin(word) || (!word.is_dir() && (disk::is_yaml(word) || word.exists()))
 }
 
 /// Returns the stacks below the current directory that the argument `name` selects, which may be none.

@@ -171,7 +171,7 @@ impl<'a> OpenProjects<'a> {
         let root = discovery::root_of(folder, &self.disk);
         let known = self.by_root.get(root.as_os_str());
         if known
-            .is_none_or(|it| !it.covers(folder) || reach == SearchDepth::Whole && !it.is_whole())
+            .is_none_or(|it| !it.covers(folder) || (reach == SearchDepth::Whole && !it.is_whole()))
         {
             // Limit the first search to its directory. A second directory suggests that more
             // follow.

@@ -175,8 +175,8 @@ fn is_half_read(inventory: &DeployInputs, deploys: &SwarmDeploys) -> bool {
             .is_ok_and(|it| it.misses_details_in(inventory))
     };
     inventory.context().is_inventory_half_read
-        || inventory.deploy.swarm.inventory.reported.is_node_table
-            && deploys.all.iter().any(needs_more)
+        || (inventory.deploy.swarm.inventory.reported.is_node_table
+            && deploys.all.iter().any(needs_more))
 }
 
 /// Whether an inventory leaves the nodes open, for example because it lists only secrets and networks.

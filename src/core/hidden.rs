@@ -378,7 +378,7 @@ fn is_name_of_variable(range: Range<usize>, text: &str) -> bool {
     let is_named_at = |at: usize| {
         let before = &text[..at];
         let starts_word = !before.ends_with(|it: char| it.is_ascii_alphanumeric() || it == '_');
-        before.ends_with("${") || starts_word && text[at + word.len()..].starts_with([':', '='])
+        before.ends_with("${") || (starts_word && text[at + word.len()..].starts_with([':', '=']))
     };
     is_constant
         && secret::is_secret_name(word)

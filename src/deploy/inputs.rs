@@ -108,7 +108,7 @@ impl DeployInputs {
     /// this stack asks for something that `docker node ls` does not print.
     pub(crate) fn misses_details_in(&self, inventory: &Self) -> bool {
         inventory.inventory.iter().any(|it| it.kind.loses_value())
-            || inventory.deploy.swarm.inventory.reported.is_node_table && self.needs_node_details
+            || (inventory.deploy.swarm.inventory.reported.is_node_table && self.needs_node_details)
     }
 
     /// The request that analyzes this deploy.

@@ -335,8 +335,8 @@ pub(crate) fn nodes_without_size(stack: &Stack, cluster: &Cluster) -> BTreeSet<S
         if names.len() < incomplete && (reserves_cpus || reserves_memory) {
             let nodes = crate::rules::nodes_matching_constraints(service, cluster).into_iter();
             let unknown = nodes.filter(|it| {
-                reserves_cpus && it.nano_cpus.is_none()
-                    || reserves_memory && it.memory_bytes.is_none()
+                (reserves_cpus && it.nano_cpus.is_none())
+                    || (reserves_memory && it.memory_bytes.is_none())
             });
             names.extend(unknown.map(|it| it.name.value.clone()));
         }

@@ -206,7 +206,7 @@ fn resembles_valid_value(word: &str) -> bool {
 
     let lowercase = word.to_lowercase();
     word.starts_with(char::is_numeric)
-        || word.starts_with("SIG") && !word.contains('_')
+        || (word.starts_with("SIG") && !word.contains('_'))
         || KEYWORDS.split_whitespace().any(|it| it == lowercase || is_misspelling(it, &lowercase))
 }
 

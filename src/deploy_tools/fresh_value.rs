@@ -73,7 +73,7 @@ impl FreshValue {
             ["describe", ..] => !has_option("--abbrev=0") && !has_option("--exact-match"),
             ["log", options @ ..] => {
                 // Allow only options, and the `1` of `-n 1`. Another word, or `--`, could select a path or a branch.
-                options.iter().all(|it| it.starts_with('-') && *it != "--" || *it == "1")
+                options.iter().all(|it| (it.starts_with('-') && *it != "--") || *it == "1")
                     && (command.contains("%h") || command.contains("%H"))
             }
             _ => false,

@@ -50,7 +50,7 @@ pub(crate) fn is_structure_fixed(text: &str) -> bool {
         let start = text[..tag.range.start].rfind('\n').map_or(0, |it| it + 1);
         let before = &text[start..tag.range.start];
         let is_in_value = before.contains(": ") || before.trim_start().starts_with("- ");
-        if !is_in_value || open_blocks > 0 && start != line_start {
+        if !is_in_value || (open_blocks > 0 && start != line_start) {
             return false;
         }
 

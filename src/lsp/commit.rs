@@ -236,7 +236,7 @@ fn unversioned(
 
     let disk = RecordingFiles::new(&Disk);
     for (question, path) in asked.iter().filter(|(_, path)| !commit.is_tracked(path)) {
-        if question == &FileAccess::Content && commit.is_ignored(path) || !path.exists() {
+        if (question == &FileAccess::Content && commit.is_ignored(path)) || !path.exists() {
             // A failure is recorded too.
             let _ = disk.read(path);
         }

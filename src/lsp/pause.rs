@@ -165,5 +165,5 @@ impl Server {
 fn breaks_settings(document: &OpenDocument) -> bool {
     let is_valid = |text: &str| settings::parse(SourceId::default(), text).1.is_empty();
     DeTable::parse(&document.text).is_err()
-        || is_valid(&document.checked_text) && !is_valid(&document.text)
+        || (is_valid(&document.checked_text) && !is_valid(&document.text))
 }

@@ -432,8 +432,8 @@ impl ProjectCache {
 /// Whether a text has the top-level key `services`, even if it does not parse.
 fn has_services(text: &str) -> bool {
     text.lines().any(|it| it.starts_with("services:"))
-        || text.contains("services")
-            && yaml::parse(SourceId::default(), text).root.get("services").is_some()
+        || (text.contains("services")
+            && yaml::parse(SourceId::default(), text).root.get("services").is_some())
 }
 
 impl CheckJob {

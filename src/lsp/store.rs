@@ -262,7 +262,7 @@ impl Server {
         let is_compose = name.contains("compose");
         let is_needed = self.role(path) == DocumentRole::Draft
             && (discover::reason_to_pass(text, Kind::Compose).is_none()
-                || !is_compose && (document.is_edited || !self.files().is_tracked(path)));
+                || (!is_compose && (document.is_edited || !self.files().is_tracked(path))));
         if !is_needed || has_other_services(text) {
             return None;
         }
@@ -353,7 +353,7 @@ fn has_other_services(text: &str) -> bool {
         services.filter_map(|it| it.node.as_map()).flat_map(|it| &it.entries).collect();
     let is_of_container = |key: &str| keys::lookup(&["services", "web", key]).is_some();
 
-    !settings.is_empty() && !settings.iter().any(|it| is_of_container(&it.key.text))
+    (!settings.is_empty() && !settings.iter().any(|it| is_of_container(&it.key.text)))
         || root.get("services").is_some_and(|it| it.as_list().is_some())
         || ["jobs", "pipeline", "stages", "steps"].iter().any(|it| root.get(it).is_some())
 }

@@ -59,8 +59,8 @@ impl<'t> WrittenKey<'t> {
 
         let mut is_in_variable = false;
         let mut parts = text[start..].split(|c: char| {
-            is_in_variable = c == '{' || is_in_variable && c != '}';
-            c == '\n' || !is_in_variable && (c.is_whitespace() || "=:\"',".contains(c))
+            is_in_variable = c == '{' || (is_in_variable && c != '}');
+            c == '\n' || (!is_in_variable && (c.is_whitespace() || "=:\"',".contains(c)))
         });
         let path = parts.next()?.trim_end_matches(']');
 

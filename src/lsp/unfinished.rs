@@ -85,7 +85,7 @@ impl<'a> WordAtCursor<'a> {
         let next = rest.trim_start_matches(|it| it == ' ' || CLOSERS.contains(&it));
 
         let ends_here =
-            next.is_empty() || next.starts_with('#') || place.flow && next.starts_with(',');
+            next.is_empty() || next.starts_with('#') || (place.flow && next.starts_with(','));
         ends_here.then(|| Self {
             text: word,
             is_absent: word.is_empty() && !text[..offset].ends_with(CLOSERS),
@@ -167,7 +167,7 @@ impl<'a> WordAtCursor<'a> {
         let mut keys = object["properties"].as_object().into_iter().flat_map(|it| it.keys());
         // The names of nodes and labels are the user's choice.
         keys.any(|it| it.starts_with(self.text))
-            || object["additionalProperties"].is_object() && self.starts_name()
+            || (object["additionalProperties"].is_object() && self.starts_name())
     }
 
     /// Whether it can become something that a stack file allows here.
@@ -180,7 +180,7 @@ impl<'a> WordAtCursor<'a> {
             Shape::Record(record) if self.may_be_key() => {
                 let is_special = |it: &&str| word.starts_with(it) || it.starts_with(word);
                 record.known(NEWEST).any(|it| it.name.starts_with(word))
-                    || ["x-", "<<"].iter().any(is_special) && self.starts_name()
+                    || (["x-", "<<"].iter().any(is_special) && self.starts_name())
             }
             Shape::Map(_) if self.place.slot == ExpectedElement::Key => self.starts_name(),
             Shape::Enum(choices) => self.starts_choice(choices),
@@ -195,7 +195,7 @@ impl<'a> WordAtCursor<'a> {
     /// Whether a key can start here, as it also can after the dash of a list item.
     fn may_be_key(&self) -> bool {
         let CursorContext { slot, flow, .. } = self.place;
-        slot == ExpectedElement::Key || slot == ExpectedElement::Item && !flow
+        slot == ExpectedElement::Key || (slot == ExpectedElement::Item && !flow)
     }
 
     /// Whether it is the start of one of the `choices`, and more has to follow.

@@ -175,8 +175,8 @@ impl Server {
             self.projects.for_each_question(|question, path| {
                 let path = normalize_path(path);
                 matters |= path.ancestors().any(|it| paths.contains(it))
-                    || question == FileAccess::Names
-                        && paths.iter().any(|it| it.parent() == Some(&*path));
+                    || (question == FileAccess::Names
+                        && paths.iter().any(|it| it.parent() == Some(&*path)));
             });
         }
         if matters {
@@ -193,7 +193,7 @@ impl Server {
     /// Forgets all results if another commit is checked out, or if it is time to look and the disk has changed.
     pub(super) fn follow_disk(&mut self) {
         let must_look = std::mem::take(&mut self.watching.must_look);
-        if self.projects.has_new_commit() || must_look && !self.projects.match_the_disk() {
+        if self.projects.has_new_commit() || (must_look && !self.projects.match_the_disk()) {
             self.all_changed();
         }
     }

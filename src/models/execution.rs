@@ -154,7 +154,7 @@ fn port_of_server(service: &Service, option: &str) -> Option<u32> {
 /// read. In `--port=${PORT}`, only the value is unknown.
 pub(crate) fn has_unknown_option(service: &Service) -> bool {
     let may_be_option =
-        |start: &str| start.is_empty() || start.starts_with('-') && !start.contains('=');
+        |start: &str| start.is_empty() || (start.starts_with('-') && !start.contains('='));
     let line = commands(service);
     let mut before_expansions = line.words().filter_map(|it| Some(&it.text[..it.expansion?]));
 

@@ -57,13 +57,13 @@ pub(crate) fn is_same_secret(one: &str, other: &str) -> bool {
         let is_typo =
             || shorter < 64 && edit_distance_within(one, other, 1 + shorter / 7).is_some();
         one == other
-            || shorter >= 3
+            || (shorter >= 3
                 && !is_numbered(one)
                 && !is_numbered(other)
-                && (one.starts_with(other) || other.starts_with(one) || is_typo())
+                && (one.starts_with(other) || other.starts_with(one) || is_typo()))
     };
     one.concat() == other.concat()
-        || one.len() == other.len() && one.iter().zip(&other).all(is_close)
+        || (one.len() == other.len() && one.iter().zip(&other).all(is_close))
 }
 
 /// Returns the place at which a stack names a file or its directory. The path is as the user sees it.

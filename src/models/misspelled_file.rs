@@ -56,7 +56,7 @@ fn likeness(written: &str, existing: &str) -> Likeness {
         environment(one).zip(environment(other)).is_some_and(|(a, b)| a != b);
     // A single letter numbers the files too, as in `node-a.env` and `node-b.env`.
     let has_other_number =
-        digits(&written) != digits(&existing) || one.len() == 1 && other.len() == 1;
+        digits(&written) != digits(&existing) || (one.len() == 1 && other.len() == 1);
     let limit = if one.len().min(other.len()) >= LONG_WORD { 2 } else { 1 };
     if is_other_environment
         || has_other_number

@@ -171,7 +171,7 @@ impl<'a> PeerService<'a> {
     pub(crate) fn is_on(self, key: &str, stack: &Stack) -> bool {
         let name = full_name(key, stack);
         self.network_names().into_iter().any(|network| match self {
-            Self::Own(_) => network == key || name.is_some() && full_name(network, stack) == name,
+            Self::Own(_) => network == key || (name.is_some() && full_name(network, stack) == name),
             Self::Neighbor(_) => Some(network) == name.as_deref(),
         })
     }

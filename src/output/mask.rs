@@ -25,8 +25,8 @@ pub(super) struct MaskedFindings {
 
 /// Returns masked copies of a stack's findings, or `None` if there is nothing to mask.
 pub(super) fn findings(stack: &StackDiagnostics) -> Option<MaskedFindings> {
-    if stack.diagnostics.is_empty() && stack.silenced.is_empty()
-        || stack.hidden.spans.is_empty() && stack.hidden.values.is_empty()
+    if (stack.diagnostics.is_empty() && stack.silenced.is_empty())
+        || (stack.hidden.spans.is_empty() && stack.hidden.values.is_empty())
     {
         return None;
     }

@@ -74,9 +74,9 @@ impl ReportedFinding {
     /// Whether it is about placing tasks, which a plan explains in more detail.
     pub(super) fn is_of_placement(&self) -> bool {
         rules::definition(self.rule).is_in_plan
-            || rules::has_check(self.rule, |it| {
+            || (rules::has_check(self.rule, |it| {
                 matches!(it, Check::Cluster(_) | Check::Placement(_))
-            }) && !rules::has_check(self.rule, |it| matches!(it, Check::Change(_)))
+            }) && !rules::has_check(self.rule, |it| matches!(it, Check::Change(_))))
     }
 
     /// Returns its message, with its service in front unless the message names that.

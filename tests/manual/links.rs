@@ -48,7 +48,7 @@ fn links_lead_somewhere() {
             let (file, anchor) = target.split_once('#').unwrap_or((target, ""));
             let file = if file.is_empty() { path.clone() } else { path.with_file_name(file) };
             let has_anchor = || anchor.is_empty() || anchors(&read(&file)).any(|it| it == anchor);
-            if !(target.contains("://") || file.exists() && has_anchor()) {
+            if !(target.contains("://") || (file.exists() && has_anchor())) {
                 broken.push(format!("{}: {target}", path.display()));
             }
         }

@@ -168,7 +168,7 @@ fn compare(
 /// update.
 fn is_admissible(seen: &(String, u64), planned: &(String, u64), here: &[SimulatedUpdate]) -> bool {
     let is_sure = here.iter().all(|it| it.seen == here[0].seen && it.lowest == seen.1);
-    seen == planned || !is_sure && seen.0 == planned.0 && seen.1 > planned.1
+    seen == planned || (!is_sure && seen.0 == planned.0 && seen.1 > planned.1)
 }
 
 /// Compares a real update with the plan of the new stack file, based on an inventory of the running
@@ -205,7 +205,7 @@ fn compare_deploy(
         counts
     };
     let is_same = spread(nodes) == spread(&placed)
-        || plan.varies(&service) && nodes.values().sum::<u64>() == all;
+        || (plan.varies(&service) && nodes.values().sum::<u64>() == all);
     tally.count("swarm: tasks per node after deploys over what runs", name, is_same, || {
         format!("\n    Swarm: {nodes:?}\n    plan:  {placed:?}")
     });

@@ -111,7 +111,7 @@ fn check_refusals(before: &Analysis, after: &Analysis, edited: &Edited) -> Resul
     let loads = |it: &Analysis| {
         config_verdict(it.stack.problems.iter().chain(&it.stack.incomplete)).is_none()
     };
-    if accepts(before) && !accepts(after) || loads(before) && !loads(after) {
+    if (accepts(before) && !accepts(after)) || (loads(before) && !loads(after)) {
         return Err("Docker would reject the stack afterwards".to_owned());
     }
 

@@ -158,8 +158,8 @@ impl PolicyVisibility<'_> {
         let value = variable.value.as_ref().map_or("", |it| &it.value);
         self.gap(variable.place, value).is_some()
             || self.gap(name.place, name).is_some()
-            || variable.from_shell && self.confidential.has_variable(name)
-            || variable.env_file.is_some() && !secret::in_variable(name, value).is_empty()
+            || (variable.from_shell && self.confidential.has_variable(name))
+            || (variable.env_file.is_some() && !secret::in_variable(name, value).is_empty())
     }
 
     /// Removes the items with a gap from a list whose short syntax Docker expands. One string can become

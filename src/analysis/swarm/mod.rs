@@ -435,7 +435,7 @@ impl StackInSwarm {
         // `unordered` rest are the possible rivals. `strong` leaves out the stacks with less evidence of being deployed
         // than the others.
         let (ordered, unordered): (Vec<usize>, Vec<_>) = swarm.strong().partition(|index| {
-            *index == self.index || run.is_some() && swarm.entries[*index].run == *run
+            *index == self.index || (run.is_some() && swarm.entries[*index].run == *run)
         });
         let schedule = simulation.schedule();
         let service =

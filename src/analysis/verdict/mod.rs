@@ -251,7 +251,7 @@ fn worst_failure(entries: &[&Entry]) -> Option<DeployFailure> {
     // A report shows no finding of an unchanged stack, so the verdict has to name each one that fails.
     let is_unchanged = blame < Blame::Past;
     let is_alike =
-        |it: &&&Entry| rank(it) == (blame, effect) || is_unchanged && it.weight.blame() == blame;
+        |it: &&&Entry| rank(it) == (blame, effect) || (is_unchanged && it.weight.blame() == blame);
     let alike = entries.iter().filter(is_alike);
 
     let stacks: IndexSet<_> = alike.map(|it| it.stack.clone()).collect();

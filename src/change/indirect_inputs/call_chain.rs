@@ -462,7 +462,7 @@ fn is_path_to(file: &str, word: &str, script: &str) -> bool {
 fn may_run_commands(file: &FileVersions) -> bool {
     let has_substitution = || file.text().contains("$(") || file.text().contains('`');
     file.is_script
-        || detect_script_format(&file.path) != Some(ScriptFormat::Yaml) && has_substitution()
+        || (detect_script_format(&file.path) != Some(ScriptFormat::Yaml) && has_substitution())
 }
 
 /// Whether a script might work in `folder`: it has `cd sizes`, or the name on its own, as in

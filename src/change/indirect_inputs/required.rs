@@ -61,7 +61,7 @@ pub(in crate::change) fn is_optional(name: &str, script: &str, text: &str) -> bo
         .any(|it| ProgramAction::of(it).command_files().contains(&path::name(script)));
     let mut commands = outline.statements_at(outline.commands_by_word.get(name));
     allows_missing(&outline, name)
-        || has_dotenv_setting && !commands.any(|it| it.runs(".") || it.runs("source"))
+        || (has_dotenv_setting && !commands.any(|it| it.runs(".") || it.runs("source")))
 }
 
 /// Returns the outline of a file that is known to be a script.

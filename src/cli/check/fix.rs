@@ -440,7 +440,7 @@ fn remove_unwanted_fixes(
         age::compare_with(old, findings);
     }
     for finding in findings {
-        if finding.severity < least || old.is_some() && !finding.is_new() {
+        if finding.severity < least || (old.is_some() && !finding.is_new()) {
             finding.fix = None;
         }
     }

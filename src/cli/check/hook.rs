@@ -183,7 +183,7 @@ fn keeps_commands(path: &Path, root: &Path) -> Option<bool> {
 
 /// Whether the caller provides the list of changed files. The list may be empty.
 fn has_names(args: &Arguments, root: &Path) -> bool {
-    !args.paths.is_empty() || is_run_by_pre_commit() && pre_commit::passes_file_names(root)
+    !args.paths.is_empty() || (is_run_by_pre_commit() && pre_commit::passes_file_names(root))
 }
 
 fn changed_since(checkout: &Checkout, root: &Path, commit: &str) -> BTreeSet<PathBuf> {

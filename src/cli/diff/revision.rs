@@ -224,7 +224,7 @@ fn gaps_of_change(
     let touches_nothing = change.relations.iter().all(|it| *it < ChangeProximity::Touched);
     let is_listed = |file: &SkippedFile| {
         check::is_worth_naming(file, &projects.texts.checkout)
-            || touches_nothing && matches!(file.reason, Reason::Development | Reason::NoSign)
+            || (touches_nothing && matches!(file.reason, Reason::Development | Reason::NoSign))
     };
     skipped.retain(|it| is_listed(it) && change.edits(Path::new(&it.path)));
 

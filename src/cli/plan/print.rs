@@ -78,7 +78,7 @@ pub(super) fn report(
 
     let verdict = Verdict::of_command(&entries, Policy::DEPLOY);
     // Print nothing if the HTML page would have no plan, or if `--quiet` has no failure to report.
-    if is_page_empty || is_brief && !verdict.fails() {
+    if is_page_empty || (is_brief && !verdict.fails()) {
         return Ok(verdict);
     }
 

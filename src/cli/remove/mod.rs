@@ -120,7 +120,7 @@ fn select<'s>(
     matches.retain(|it| files.is_empty() || it.files() == files);
     // `-c` alone is the only way to select an entry without env files.
     let has_exact = matches.iter().any(|it| it.env_files() == env_files);
-    if !env_files.is_empty() || !files.is_empty() && has_exact {
+    if !env_files.is_empty() || (!files.is_empty() && has_exact) {
         matches.retain(|it| it.env_files() == env_files);
     }
 

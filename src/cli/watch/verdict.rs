@@ -204,7 +204,8 @@ fn dead_nodes(end: &WatchEnd, evidence: &WatchEvidence) -> Vec<WatchNote> {
         end.unconverged().iter().filter_map(|it| services.get(&it.service)).collect();
     let is_involved = |service: &RunningService| {
         unconverged.iter().any(|it| {
-            it.spec.name == service.spec.name || calls(&it.spec, &service.spec) && service.is_down()
+            it.spec.name == service.spec.name
+                || (calls(&it.spec, &service.spec) && service.is_down())
         })
     };
     // The reasons for a pending task already name the nodes that are down.

@@ -58,7 +58,7 @@ fn secret_variables(spec: &Value) -> Vec<String> {
     };
     let is_searched = |it: &&str| {
         it.len() >= MIN_REPEATED
-            && (looks_like_password(it) || secret::is_distinctive(it) && !is_name(it))
+            && (looks_like_password(it) || (secret::is_distinctive(it) && !is_name(it)))
     };
     secrets.filter(is_searched).map(str::to_owned).collect()
 }

@@ -156,7 +156,7 @@ fn may_install(keyword: &str, arguments: &str, program: &str) -> bool {
         "RUN" => {
             let installs = has(&["apk", "apt", "aptitude", "dpkg"]);
             arguments.contains("<<")
-                || installs && (!has_plain_list(arguments) || has(&["xargs", "deb"]))
+                || (installs && (!has_plain_list(arguments) || has(&["xargs", "deb"])))
                 || runs_script(arguments)
         }
         "ADD" | "COPY" => may_copy_programs(arguments),

@@ -295,7 +295,7 @@ impl<'a> RecognizedImage<'a> {
         let may_differ = self.is_copy || self.may_differ_in(|it| it.program.start.as_ref());
         // Projects add such a variant to their usual image.
         let is_distroless = self.tag.is_some_and(|it| it.contains("distroless"));
-        self.program.start.as_ref().filter(|it| !(may_differ || is_distroless && it.has_shell))
+        self.program.start.as_ref().filter(|it| !(may_differ || (is_distroless && it.has_shell)))
     }
 
     /// Whether a fact depends on the variant, and the tag does not show which one this is.

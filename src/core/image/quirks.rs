@@ -16,7 +16,7 @@ pub fn keeps_newline(image: &str, variable: &str) -> bool {
     // All images of LinuxServer share their start script.
     let is_of_linuxserver =
         || image_repository_name(image).rsplit('/').nth(1) == Some("linuxserver");
-    variable.starts_with("FILE__") && is_of_linuxserver()
+    (variable.starts_with("FILE__") && is_of_linuxserver())
         || program_for_image(image).is_some_and(|it| it.keeps_newline.iter().any(matches))
 }
 

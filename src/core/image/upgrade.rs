@@ -51,7 +51,7 @@ impl Upgrade {
         // The tag `8` now means the last series of 8. What runs under that tag can be any of them.
         let to = self.last_of(written);
         let latest_old = self.last_of(from);
-        if to < from || self.by == Method::Dump && latest_old < to {
+        if to < from || (self.by == Method::Dump && latest_old < to) {
             return Some(VersionJump { from, to, skipped: None });
         }
 

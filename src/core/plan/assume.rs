@@ -180,9 +180,9 @@ fn assume_networks(
             let is_candidate =
                 !written.contains_key(&old.name) && !running.networks.contains_key(&name);
             old.name == name
-                || is_candidate
+                || (is_candidate
                     && belongs_to_stack(&old.labels, namespace)
-                    && placeholders.may_equal(&name, &old.name)
+                    && placeholders.may_equal(&name, &old.name))
         });
 
         if let Some(old) = old {

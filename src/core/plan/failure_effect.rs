@@ -218,8 +218,8 @@ impl FailureModel {
                     Outage::of(plan, failure, hit).is_some_and(|it| it != Outage::FewerTasks);
                 if selected.contains(&hit.service)
                     || is_crowded_out(hit.service, &rivals, plan, failure)
-                    || concerned.contains(&hit.service)
-                        && (stops || has_only_closed_ports(plan, failure, hit))
+                    || (concerned.contains(&hit.service)
+                        && (stops || has_only_closed_ports(plan, failure, hit)))
                 {
                     shown.insert(hit.service);
                 } else if stops || !host_ports(&plan.services[hit.service]).is_empty() {

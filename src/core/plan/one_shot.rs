@@ -61,5 +61,5 @@ fn restarts_on_schedule(spec: &ServiceSpec, expectation: TaskExpectation) -> boo
 
     // A schedule would end after `max_attempts` runs.
     let attempts = spec.task_template.restart_policy.as_ref().and_then(|it| it.max_attempts);
-    delay >= CERTAIN_SCHEDULE || attempts.unwrap_or(0) == 0 && !is_named_like_server(spec)
+    delay >= CERTAIN_SCHEDULE || (attempts.unwrap_or(0) == 0 && !is_named_like_server(spec))
 }

@@ -52,7 +52,7 @@ impl Service<'_> {
     #[doc(hidden)]
     pub fn lacks_image(&self, facts: &SpecFacts) -> bool {
         let is_recorded = self.message.as_deref() == Some(NO_SUCH_IMAGE);
-        is_recorded || facts.of(self.spec).lacks_image && starts_tasks(self)
+        is_recorded || (facts.of(self.spec).lacks_image && starts_tasks(self))
     }
 
     /// Returns whether the nodes reject every new task, because of its spec or its image.

@@ -211,8 +211,8 @@ impl<'a> UndoTarget<'a> {
 
         let allowed = allowed_nodes(spec, cluster);
         let homes: BTreeSet<&str> = service.versions().nodes_of(&spec.task_template);
-        let stays_home = !allowed.is_empty() && allowed.is_subset(&homes)
-            || homes.is_empty() && allowed.len() == 1;
+        let stays_home = (!allowed.is_empty() && allowed.is_subset(&homes))
+            || (homes.is_empty() && allowed.len() == 1);
         if !self.has_other_constraints() {
             return !stays_home && !names_node(spec);
         }
@@ -247,7 +247,7 @@ fn platforms(version: &TaskSpec) -> &[Platform] {
 /// Returns the host in the name of the image, or `None` for Docker Hub.
 fn registry(spec: &ServiceSpec) -> Option<&str> {
     let (first, _) = spec.task_template.container_spec.image.split_once('/')?;
-    (first.contains(['.', ':']) && first != "docker.io" || first == "localhost").then_some(first)
+    ((first.contains(['.', ':']) && first != "docker.io") || first == "localhost").then_some(first)
 }
 
 fn has_same_tasks(one: &ServiceSpec, other: &ServiceSpec) -> bool {

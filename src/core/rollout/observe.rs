@@ -65,7 +65,7 @@ impl RolloutRun<'_> {
         let lost = |node: u32| is_lost(self.state.node(node));
         let is_job = self.state.services[record.service as usize].spec.mode.is_job();
         let should_run = record.desired <= TaskState::Running && !is_job && !record.is_deleted;
-        if should_run && (record.is_over() || is_slot && record.node.is_some_and(lost)) {
+        if should_run && (record.is_over() || (is_slot && record.node.is_some_and(lost))) {
             self.ended.insert(task);
         }
         if record.is_over() && is_job {

@@ -260,7 +260,7 @@ impl<'g, 'a> TaskGroup<'g, 'a> {
             let first_rejection = self.first_rejection(node);
             let own = self.own[node as usize];
             // A node that has received a task in the meantime was accepted at the start.
-            if first_rejection == ADMITTED || own > 0 && own > self.live.on(node) {
+            if first_rejection == ADMITTED || (own > 0 && own > self.live.on(node)) {
                 break;
             }
             self.outcome.refused[first_rejection as usize] += 1;

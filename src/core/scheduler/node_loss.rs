@@ -231,5 +231,5 @@ fn is_unsettled(run: &mut SchedulerRun, index: usize) -> bool {
     let is_double = |it: &ExistingTask| it.live && !taken.insert(it.slot);
     !work.surplus.is_empty()
         || work.nodes.iter().any(|&it| run.state.first_refusal(demand, live, it).is_none())
-        || has_slots && old.iter().any(is_double)
+        || (has_slots && old.iter().any(is_double))
 }

@@ -107,7 +107,7 @@ fn level_of_auth(value: &str) -> NameSensitivity {
 /// Whether the value of an option names a secret, as in `--secret db` of Docker or `--secret id=npm`.
 fn names_secret(program: &str, option: &str, value: &str) -> bool {
     let has_fields = value.trim_end_matches('=').contains('=');
-    option == "secret" && (program == "docker" || has_fields)
+    (option == "secret" && (program == "docker" || has_fields))
         || purpose::names_secret(option, value)
 }
 
@@ -129,7 +129,7 @@ fn with_value(name: &str, word: &UnquotedWord, from: usize, hits: &mut Vec<LeakI
 /// `user:group`, so its second part must look random.
 fn after_user<'a>(name: &str, value: &'a str) -> Option<&'a str> {
     let (user, password) = split_login(value, ':')?;
-    let is_sure = name.ends_with("auth") || name == "user" && looks_random(password);
+    let is_sure = name.ends_with("auth") || (name == "user" && looks_random(password));
     let is_password = !is_number(password) && !password.contains('/');
     (is_sure && is_password && !user.is_empty()).then_some(password)
 }

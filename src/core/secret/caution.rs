@@ -61,8 +61,8 @@ fn suspect_value(text: &str, Range { start, end }: Range<usize>) -> Option<Range
     let least_level = if is_list { NameSensitivity::Password } else { NameSensitivity::Secret };
 
     let is_variable = text[..start].ends_with("${");
-    if is_variable && is_error_message(&text[end..])
-        || value.start == end + ":".len() && is_in_image(&text[..start])
+    if (is_variable && is_error_message(&text[end..]))
+        || (value.start == end + ":".len() && is_in_image(&text[..start]))
     {
         return None;
     }
@@ -288,10 +288,10 @@ fn suspicious_word(text: &str, start: usize, end: usize) -> Range<usize> {
 fn is_reference(value: &str) -> bool {
     let name = value.strip_prefix('$').map(|it| it.trim_matches(['{', '}', '(', ')']));
     let is_relative_path =
-        value.contains('/') && is_path(value) || value.starts_with("run/secrets/");
-    value.starts_with('/') && is_path(value)
-        || is_relative_path && !looks_like_password(value)
-        || value.starts_with('.') && (value.contains('/') || !is_random(value))
+        (value.contains('/') && is_path(value)) || value.starts_with("run/secrets/");
+    (value.starts_with('/') && is_path(value))
+        || (is_relative_path && !looks_like_password(value))
+        || (value.starts_with('.') && (value.contains('/') || !is_random(value)))
         || name.is_some_and(is_variable_name)
 }
 

@@ -125,7 +125,7 @@ fn is_script(program: &str, command: &[UnquotedWord], at: usize) -> bool {
 /// Returns a hit for an argument that can only be a password, unless it is a variable or a path.
 fn password(option: &str, word: &UnquotedWord, part: &Range<usize>) -> Option<LeakInItem> {
     let value = word.text.get(part.clone())?.trim_start();
-    if value.starts_with('/') || value.starts_with('$') && !is_stray(value, 0) {
+    if value.starts_with('/') || (value.starts_with('$') && !is_stray(value, 0)) {
         return None;
     }
     Some(hit(option, word, part, NameSensitivity::Password, judge_password(value)?))

@@ -33,8 +33,8 @@ pub(super) fn is_expression(value: &str) -> bool {
     let function = function.to_ascii_lowercase();
     let argument = argument.rsplit('(').next().unwrap_or(argument).trim_end_matches(')');
     is_setting(argument)
-        || LOOKUPS.iter().any(|it| function.contains(it))
-            && (argument.is_empty() || argument.starts_with('/') || is_path_of_names(argument))
+        || (LOOKUPS.iter().any(|it| function.contains(it))
+            && (argument.is_empty() || argument.starts_with('/') || is_path_of_names(argument)))
 }
 
 /// Whether the text names another setting, as `var.password` does.

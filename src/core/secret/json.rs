@@ -91,7 +91,7 @@ impl<'t> Position<'t> {
     fn take_name(&mut self, value: &'t str) -> Option<&'t str> {
         let key = self.key.take()?;
         // Keycloak has `{"type": "password", "value": "…"}`.
-        if key == "name" || key == "type" && value == "password" {
+        if key == "name" || (key == "type" && value == "password") {
             self.named = Some(value);
         }
 

@@ -137,7 +137,7 @@ impl<'a> Reader<'a> {
     fn only_looks_like_setting(&self, name: &str, value: &Range<usize>) -> bool {
         let text: &str = &self.written.text;
         // The options in a script are checked as parts of their commands.
-        self.written.is_script && (name.contains(" -") || is_empty_in_script(name, text, value))
+        (self.written.is_script && (name.contains(" -") || is_empty_in_script(name, text, value)))
             || is_switch_in_command(name, &text[value.clone()])
             || is_upstream(name, text, value)
             || is_test_result(name, text, value)
@@ -145,7 +145,7 @@ impl<'a> Reader<'a> {
 
     /// Whether a value without quotes is computed.
     fn is_code(&self, value: &str) -> bool {
-        self.is_program || self.context == Context::Config && is_expression(value)
+        self.is_program || (self.context == Context::Config && is_expression(value))
     }
 }
 
@@ -183,7 +183,7 @@ pub(super) fn is_comment(line: &str) -> bool {
     let line = line.trim_start();
     let is_npm = line.contains("/:_");
     line.starts_with(['#', ';', '*'])
-        || line.starts_with("//") && !is_npm
+        || (line.starts_with("//") && !is_npm)
         || line.starts_with("<!--")
 }
 
@@ -259,7 +259,7 @@ fn has_inline_map(line: &str) -> bool {
 fn is_empty_in_script(name: &str, text: &str, value: &Range<usize>) -> bool {
     let closes_name =
         |quote| text[..value.start].ends_with(quote) && name.matches(quote).count() == 1;
-    text[..value.start].ends_with('=') && text[value.start..].starts_with(';')
+    (text[..value.start].ends_with('=') && text[value.start..].starts_with(';'))
         || ['"', '\''].into_iter().any(closes_name)
 }
 

@@ -295,7 +295,7 @@ pub(super) fn is_amount(name: &str) -> bool {
     let mut words = name.iter().filter(|it| !it.bytes().all(|byte| byte.is_ascii_digit()));
     let counts = |it: &str| {
         matches!(it, "tokens" | "seed")
-            || it != "code" && name_sensitivity(it) == NameSensitivity::None
+            || (it != "code" && name_sensitivity(it) == NameSensitivity::None)
     };
     words.next_back().is_some_and(counts)
 }

@@ -186,7 +186,7 @@ fn has_options(value: &str) -> bool {
         let rest = word.trim_start_matches('-');
         word.len() - rest.len() < 3 && rest.starts_with(|it: char| it.is_ascii_alphabetic())
     };
-    value.starts_with('-') && option(value)
+    (value.starts_with('-') && option(value))
         || value
             .match_indices('-')
             .any(|(at, _)| value[..at].ends_with(' ') && option(&value[at..]))

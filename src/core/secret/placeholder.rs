@@ -62,7 +62,7 @@ fn is_wrapped(value: &str) -> bool {
     let is_generated =
         looks_like_password(value) && !value.starts_with('<') && !value.ends_with('>');
 
-    has_angle_tag && !is_generated
+    (has_angle_tag && !is_generated)
         || inside("[", "]").is_some_and(|it| lacks(it, ']'))
         || inside("#{", "}").is_some()
         || inside("#{", "}#").is_some()
@@ -77,7 +77,7 @@ fn is_filler(value: &str) -> bool {
     let lower = value.to_ascii_lowercase();
     let mut signs = lower.chars().filter(|it| !matches!(it, '-' | '_'));
     let Some(first) = signs.next() else { return value.len() >= 3 };
-    (first == 'x' || "*.?#".contains(first) && value.len() >= 3) && signs.all(|it| it == first)
+    (first == 'x' || ("*.?#".contains(first) && value.len() >= 3)) && signs.all(|it| it == first)
 }
 
 /// Whether the value asks to be replaced, as in `insert-token-here`.

@@ -58,5 +58,5 @@ fn is_anonymous_token(value: &str) -> bool {
 /// Whether a value is the example key of a manual. Those of AWS say so at their end.
 fn is_example_key(value: &str) -> bool {
     EXAMPLES.iter().any(|it| value.starts_with(it))
-        || value.len() >= 20 && (value.ends_with("EXAMPLE") || value.ends_with("EXAMPLEKEY"))
+        || (value.len() >= 20 && (value.ends_with("EXAMPLE") || value.ends_with("EXAMPLEKEY")))
 }

@@ -23,7 +23,7 @@ const SETTINGS: &[&str] =
 pub fn takes_value(name: &str) -> bool {
     let segments = segments(name);
     let words: Vec<&str> = segments.iter().collect();
-    let is_path = |it: &&str| PATHS.contains(it) || it.ends_with("file") && *it != "profile";
+    let is_path = |it: &&str| PATHS.contains(it) || (it.ends_with("file") && *it != "profile");
 
     match words.as_slice() {
         _ if words.iter().any(is_path) => false,
@@ -37,7 +37,7 @@ pub fn takes_value(name: &str) -> bool {
         }
         [.., last] => {
             SETTINGS.contains(last)
-                || name_sensitivity(name) >= NameSensitivity::Secret && !takes_name(name)
+                || (name_sensitivity(name) >= NameSensitivity::Secret && !takes_name(name))
         }
     }
 }

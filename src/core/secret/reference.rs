@@ -78,7 +78,7 @@ pub(super) fn is_reference(value: &str) -> bool {
     };
 
     MARKS.iter().any(has)
-        || value.contains(UNKNOWN) && !is_cut_key(value)
+        || (value.contains(UNKNOWN) && !is_cut_key(value))
         || is_command(value)
         || is_lookup(quoted.trim_start_matches(['"', '\'']))
         || starts_with_variable(value)
@@ -116,7 +116,7 @@ pub(super) fn has_shell_variable(word: &str) -> bool {
                 && name.starts_with(|it: char| it.is_ascii_uppercase())
                 && !name.contains(|it: char| it.is_ascii_lowercase())
         });
-        is_constant || rest.starts_with('{') && rest.contains('}')
+        is_constant || (rest.starts_with('{') && rest.contains('}'))
     })
 }
 
@@ -126,7 +126,7 @@ fn is_command(value: &str) -> bool {
     value
         .split_once("$(")
         .is_some_and(|(before, rest)| before.is_empty() || rest.contains([')', ' ']))
-        || value.starts_with('`') && value.contains([' ', '/'])
+        || (value.starts_with('`') && value.contains([' ', '/']))
 }
 
 /// Whether the value is a random key with punctuation, such as Django generates. A `$` in such a

@@ -16,7 +16,7 @@ pub fn is_unmistakable(text: &str) -> bool {
     let switches = bytes.windows(2).filter(|it| it[0].is_ascii_digit() != it[1].is_ascii_digit());
     (MIN_SEARCH_LENGTH..=MAX_SEARCH_LENGTH).contains(&text.len())
         && (looks_like_password(text)
-            || is_token && switches.count() >= 4 && text.contains(char::is_alphabetic))
+            || (is_token && switches.count() >= 4 && text.contains(char::is_alphabetic)))
 }
 
 /// Whether `text` looks like a password rather than a name: a single word with lowercase letters,

@@ -75,7 +75,7 @@ fn password_without_scheme(text: &str, at: usize) -> Option<Range<usize>> {
     // Without a port, `user:ann@example.org` and `key:auth@file` have the same form, so the password must then look
     // like one, and have no dot.
     let is_password = !password.contains(['/', ':', ',', '=', '(', '{'])
-        && (has_port || looks_like_password(password) && !password.contains('.'));
+        && (has_port || (looks_like_password(password) && !password.contains('.')));
     (is_user && is_host && is_password).then(|| at - password.len()..at)
 }
 

@@ -48,14 +48,14 @@ impl<'a> LoneUser<'a> {
     /// Whether no output may show it. HTTP has little use for a user without a password, so a digit is enough there.
     pub(super) fn might_be_key(&self) -> bool {
         let has_digit = self.name.contains(|it: char| it.is_ascii_digit());
-        self.name.len() >= MIN_MASKED && (self.is_http() && has_digit || is_generated(self.name))
+        self.name.len() >= MIN_MASKED && ((self.is_http() && has_digit) || is_generated(self.name))
     }
 
     /// Whether it deserves a finding. Sentry's HTTP addresses and those of Ethereum's nodes have public keys.
     pub(super) fn is_secret_key(&self) -> bool {
         let can_be_public = self.is_http() || matches!(&*self.scheme, "enode" | "enrtree");
         self.is_token()
-            || !can_be_public && self.name.len() >= MIN_REPORTED && is_generated(self.name)
+            || (!can_be_public && self.name.len() >= MIN_REPORTED && is_generated(self.name))
     }
 
     /// Whether it is long and random in both letter cases, as in `discord://TOKEN@channel`. Public keys have one case.
@@ -101,7 +101,7 @@ fn might_be_key_in_url(word: &str) -> bool {
         .as_bytes()
         .windows(2)
         .filter(|pair| pair[0].is_ascii_lowercase() && pair[1].is_ascii_uppercase());
-    is_generated_key(&joined) || word.len() >= MIN_TOKEN && case_changes.count() * 5 > word.len()
+    is_generated_key(&joined) || (word.len() >= MIN_TOKEN && case_changes.count() * 5 > word.len())
 }
 
 /// Whether a word is a commit or a digest, given the part of its URL `before` it. A reviewer needs to see those.

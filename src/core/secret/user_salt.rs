@@ -57,7 +57,8 @@ fn yaml_records(text: &str) -> Vec<Range<usize>> {
         let entries = parent.as_map().into_iter().flat_map(|it| &it.entries);
         for (child_key, child) in items.chain(entries.map(|it| (it.key.text.as_str(), &it.node))) {
             let is_record = child.as_map().is_some()
-                && (is_one_of(key, COLLECTIONS) || parent.as_list().is_some() && names_user(child));
+                && (is_one_of(key, COLLECTIONS)
+                    || (parent.as_list().is_some() && names_user(child)));
             if is_record {
                 records.push(child.span().range());
             } else {

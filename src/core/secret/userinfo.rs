@@ -154,7 +154,7 @@ fn starts_with_host(text: &str) -> bool {
         || host.contains(UNKNOWN)
         || port.parse::<u16>().is_ok()
         || has_query
-        || is_word(host) && rest.matches('/').count() > 1
+        || (is_word(host) && rest.matches('/').count() > 1)
 }
 
 /// Whether the text between `:` and `@` is a port and more, as in `8080/packages/` or `1433;user=ann`.
@@ -168,7 +168,7 @@ fn starts_with_port(text: &str, is_http: bool) -> bool {
         Some('/') => is_http || has_parameter(rest) || !looks_like_password(rest),
         Some(',' | ';') => has_parameter(rest),
         Some(it) if it == '?' || it == '#' || is_delimiter(it) => {
-            has_parameter(rest) || is_http && !looks_like_password(rest)
+            has_parameter(rest) || (is_http && !looks_like_password(rest))
         }
         _ => false,
     }

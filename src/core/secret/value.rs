@@ -127,7 +127,7 @@ fn is_public(value: &str) -> bool {
     ["ssh-", "ecdsa-sha2-", "sk-ssh-", "sk-ecdsa-", "sha256:", "sha512:"]
         .iter()
         .any(|it| value.starts_with(it))
-        || value.starts_with("-----BEGIN") && !value.contains("PRIVATE KEY")
+        || (value.starts_with("-----BEGIN") && !value.contains("PRIVATE KEY"))
         || is_address(value)
 }
 
@@ -242,7 +242,7 @@ pub(super) fn describes_test(text: &str) -> bool {
         && first_word.ends_with(|it: char| it.is_ascii_digit())
         && first_word.chars().all(char::is_alphanumeric);
     let is_alone = !text[first_word.len()..].starts_with(' ');
-    !(looks_like_password(first_word) || looks_random(first_word) || is_numbered_word && is_alone)
+    !(looks_like_password(first_word) || looks_random(first_word) || (is_numbered_word && is_alone))
 }
 
 /// Whether the value is a prompt or a note, such as `A challenge password`.

@@ -44,7 +44,7 @@ fn line_shows_second_node(line: &str) -> bool {
     };
 
     line.starts_with("spread:")
-        || line.contains("node.") && constraint_shows_second_node(line)
+        || (line.contains("node.") && constraint_shows_second_node(line))
         || value("type:").or_else(|| value("driver:")).is_some_and(is_network_storage)
 }
 

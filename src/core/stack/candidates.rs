@@ -193,8 +193,8 @@ impl FileOutline {
         let may_need_base = !other.undeclared.is_empty()
             || !other.has_all_images()
             || !self.services.is_disjoint(&other.services);
-        let has_base_word = !is_other_alone
-            && (is_base(&other_words) || is_base(&own_words) && may_need_base)
+        let has_base_word = (!is_other_alone
+            && (is_base(&other_words) || (is_base(&own_words) && may_need_base)))
             || own_words.union(&other_words).any(|it| *it == "override");
         let extends_other = if own_words == other_words {
             // If `docker-stack.yml` has its own images, it is an alternative to `docker-compose.yml`, not an override.

@@ -158,7 +158,7 @@ fn of_service(service: &Named<Service>, stack: &Stack, stack_name: &str) -> Neig
 pub fn is_certain(place: ValueLocation, stack: &Stack) -> bool {
     let mut uses = stack.variables.iter().filter(|it| it.place.span == place.span).peekable();
     !place.is_interpolated()
-        || !place.is_unset() && uses.peek().is_some() && uses.all(|it| it.is_set)
+        || (!place.is_unset() && uses.peek().is_some() && uses.all(|it| it.is_set))
 }
 
 /// Replaces the keys of a service's volumes with their names in the swarm.

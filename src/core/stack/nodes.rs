@@ -80,7 +80,7 @@ impl SwarmNodes {
         let is_spread = service.is_global() || nodes_for_replicas(service) > 1;
         !self.are_for_development()
             && (self.confine_to_workers(service)
-                || is_spread && self.has_several_nodes_for(service) == HoldsOnNodes::Yes)
+                || (is_spread && self.has_several_nodes_for(service) == HoldsOnNodes::Yes))
     }
 
     /// Whether only workers meet the constraints of a service.

@@ -45,7 +45,7 @@ impl NamingVariables {
         let before = text[..span.start()].trim_end_matches(['"', '\'', '=']);
         let is_assigned = self.values.contains(value.trim_matches(['"', '\'']))
             && self.names.iter().any(|it| before.ends_with(it.as_str()));
-        is_assigned || is_like_name(value) && self.expressions.iter().any(|it| it.contains(span))
+        is_assigned || (is_like_name(value) && self.expressions.iter().any(|it| it.contains(span)))
     }
 }
 

@@ -100,5 +100,5 @@ fn may_print(mark: &str) -> bool {
     let statement = statement.trim_start_matches(['-', '+', ' ']);
     let has_body = statement.split_once("%}").is_some_and(|(_, rest)| !rest.trim().is_empty());
     PRINTING_STATEMENTS.iter().any(|it| statement.starts_with(it))
-        || has_body && !statement.starts_with("macro")
+        || (has_body && !statement.starts_with("macro"))
 }

@@ -83,7 +83,7 @@ impl ServiceFacts {
             let has_part = unknowns.parts.iter().any(|it| it.pointer.starts_with("/TaskTemplate"));
             let [written, assumed] = [written, assumed]
                 .map(|it| serde_json::to_string(&it.task_template).unwrap_or_default());
-            has_part || unknowns.names.occur_in(&written) && written != assumed
+            has_part || (unknowns.names.occur_in(&written) && written != assumed)
         })
     }
 }

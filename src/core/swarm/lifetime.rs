@@ -100,7 +100,7 @@ impl<'a> LifetimeClues<'a> {
 
         migration_word(&words).is_some()
             || runs_migration(self.name)
-            || names_migration(self.name) && !may_be_daemon()
+            || (names_migration(self.name) && !may_be_daemon())
     }
 
     fn words(&self) -> Vec<&'a str> {
@@ -288,7 +288,7 @@ pub fn is_restarted_server(service: &Named<Service>, is_called: impl FnOnce() ->
     let signs = LifetimeClues { is_job: false, ..LifetimeClues::of_service(service) };
     let waits_for_schedule = service.replicas().is(|it| *it == 0);
     has_port_or_route(service)
-        || !waits_for_schedule && signs.lifetime(is_called) == Lifetime::Server
+        || (!waits_for_schedule && signs.lifetime(is_called) == Lifetime::Server)
 }
 
 /// Whether swarm-cronjob starts the tasks of a service.

@@ -98,7 +98,7 @@ pub fn moved_directory<'a>(spec: &'a ServiceSpec, known: &RecognizedImage) -> Op
 pub fn is_data_directory(target: &str, paths: &[&str]) -> bool {
     let target = target.trim_end_matches('/');
     paths.iter().any(|path| {
-        path_contains(target, path) || path_contains(path, target) && !has_extension(target)
+        path_contains(target, path) || (path_contains(path, target) && !has_extension(target))
     }) || image::keeping(target).is_some()
         || target.rsplit('/').next().is_some_and(|it| DATA_DIRECTORIES.contains(&it))
 }

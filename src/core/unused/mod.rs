@@ -102,8 +102,8 @@ impl<'a> ObjectUsers<'a> {
 
         self.ids.contains(object.id.as_str())
             || self.declared.has(object.object, &object.name)
-            || object.object == Object::Secret
-                && self.volumes.as_ref().is_none_or(|it| it.iter().any(has_secret))
+            || (object.object == Object::Secret
+                && self.volumes.as_ref().is_none_or(|it| it.iter().any(has_secret)))
     }
 }
 

@@ -164,7 +164,7 @@ fn is_path(source: &str) -> bool {
     let first = chars.next().is_some_and(is_letter);
     source.starts_with(['.', '/', '~'])
         || source.starts_with(r"\\")
-        || first && chars.next() == Some(':')
+        || (first && chars.next() == Some(':'))
 }
 
 #[cfg(test)]

@@ -53,7 +53,7 @@ fn is_printable(c: char) -> bool {
 
 /// Whether Go counts the character as a letter.
 pub(crate) fn is_letter(c: char) -> bool {
-    c.is_ascii_alphabetic() || !c.is_ascii() && matches(LETTER.as_ref(), c)
+    c.is_ascii_alphabetic() || (!c.is_ascii() && matches(LETTER.as_ref(), c))
 }
 
 fn matches(class: Option<&Regex>, c: char) -> bool {

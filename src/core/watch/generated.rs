@@ -56,7 +56,7 @@ fn is_random(word: &str) -> bool {
     let has_one_case = !has(u8::is_ascii_uppercase) || !has(u8::is_ascii_lowercase);
     let lowercase = word.to_ascii_lowercase();
     let unusual = lowercase.as_bytes().windows(2).filter(|it| !is_usual(it[0], it[1])).count();
-    (has(u8::is_ascii_digit) || has_one_case && word.len() >= 20) && unusual * 3 > word.len()
+    (has(u8::is_ascii_digit) || (has_one_case && word.len() >= 20)) && unusual * 3 > word.len()
 }
 
 /// For each letter from `a` to `z`, the letters that often follow it in English.

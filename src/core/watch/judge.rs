@@ -249,8 +249,8 @@ impl<'a> ServiceView<'a> {
     /// Whether only the end of its tasks shows success, as for a job or a migration.
     fn must_complete(&self) -> bool {
         self.service.is_job()
-            || self.expectation.lifetime == Lifetime::OneShot
-                && !matches!(self.service.restart, Restart::Always(_))
+            || (self.expectation.lifetime == Lifetime::OneShot
+                && !matches!(self.service.restart, Restart::Always(_)))
     }
 
     /// Whether Swarm has paused the update of a one-shot only because its single task succeeded quickly.
@@ -711,7 +711,7 @@ fn scheduled_runs<'a>(
     let is_run = |task: &&Task| {
         task.state == TaskState::Complete
             || expectation.is_failure(task.state, task.error())
-            || task.is_wanted() && task.desired != TaskState::Ready
+            || (task.is_wanted() && task.desired != TaskState::Ready)
     };
     let mut last_runs = newest_by_slot(service, tasks.iter().copied().filter(is_run));
 

@@ -68,7 +68,7 @@ pub fn unreadable_driver(driver: &Value) -> Option<&str> {
     let option = driver["Options"]["cache-disabled"].as_str().unwrap_or_default();
     let has_no_copy = ["1", "t", "true"].iter().any(|it| it.eq_ignore_ascii_case(option));
     let is_remote = !["", "journald", "json-file", "local"].contains(&name);
-    (name == "none" || is_remote && has_no_copy).then_some(name)
+    (name == "none" || (is_remote && has_no_copy)).then_some(name)
 }
 
 fn last_lines(bytes: &[u8], secrets: LogSecrets, count: usize) -> Vec<String> {

@@ -54,7 +54,7 @@ pub(super) fn platform_filter(spec: &ServiceSpec, nodes: Option<&[Value]>) -> Op
         nodes.into_iter().flatten().filter(|it| !platforms.iter().any(|own| admits(own, it)));
     let names: Vec<&str> =
         foreign.filter_map(|it| it["Description"]["Hostname"].as_str()).collect();
-    if platforms.is_empty() || nodes.is_some() && names.is_empty() {
+    if platforms.is_empty() || (nodes.is_some() && names.is_empty()) {
         return None;
     }
 

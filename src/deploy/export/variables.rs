@@ -74,7 +74,7 @@ impl ExtractedVariables {
         let found = self
             .names
             .keys()
-            .filter(|it| it.len() >= MIN_SEARCHED && !is_word(it) || is_distinctive(it));
+            .filter(|it| (it.len() >= MIN_SEARCHED && !is_word(it)) || is_distinctive(it));
         let of_process = if self.is_enabled { stream::secrets_of_process() } else { Vec::new() };
         let known: Vec<&String> = found.chain(&of_process).collect();
         if !known.is_empty() {

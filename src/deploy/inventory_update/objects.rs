@@ -56,8 +56,8 @@ pub(super) fn update_items(
 ) -> Edited {
     let is_same = |old: &Node, new: &Node| {
         old == new
-            || old.as_map().is_some()
-                && differing_keys(old, new).iter().all(|it| it.starts_with("x-"))
+            || (old.as_map().is_some()
+                && differing_keys(old, new).iter().all(|it| it.starts_with("x-")))
     };
 
     let mut missing: Vec<&Node> = items(new).iter().collect();

@@ -194,7 +194,8 @@ fn difference(written: &str, real: &str) -> Option<Misreading> {
         Some(Misreading::QuotesKept)
     } else {
         let is_meant = has_reference
-            && (written.contains("${") || bare.starts_with('$') && bare.matches('$').count() == 1);
+            && (written.contains("${")
+                || (bare.starts_with('$') && bare.matches('$').count() == 1));
         (is_meant && !written.starts_with('\'') && (real == written || real == bare))
             .then_some(Misreading::NotExpanded)
     }
@@ -249,6 +250,6 @@ fn may_be_secret(line: &AssignmentLine, text: &str) -> bool {
         && (secret::is_secret_name(name)
             || keys.any(|it| secret::is_secret_name(it.trim_matches(['{', '"'])))
             || !secret::shapes(value).is_empty()
-            || value.contains("://") && value.contains('@')
+            || (value.contains("://") && value.contains('@'))
             || super::has_stray_dollar(value))
 }

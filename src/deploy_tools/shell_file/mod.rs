@@ -168,7 +168,7 @@ fn misreading(word: &str, after: &str) -> Option<Misreading> {
         _ if ["&&", "||", ";", "\\", "2>", ">"].iter().any(|it| rest.starts_with(it)) => None,
         _ if is_variable(rest) || rest.contains("docker ") => None,
         _ if word.is_empty() => Some(Misreading::SpaceAtEquals),
-        _ if rest.ends_with('>') || rest.contains('(') && !rest.contains(['$', '"', '\'']) => {
+        _ if rest.ends_with('>') || (rest.contains('(') && !rest.contains(['$', '"', '\''])) => {
             Some(Misreading::Syntax)
         }
         _ => Some(Misreading::Space),
@@ -188,7 +188,7 @@ fn is_command(text: &str, word: &str) -> bool {
         first,
         ";" | "." | "source" | "export" | "readonly" | "set" | "unset" | "shift" | "echo"
     );
-    is_builtin || is_variable(first) && !word.contains('=')
+    is_builtin || (is_variable(first) && !word.contains('='))
 }
 
 fn looks_like_json(word: &str) -> bool {
@@ -275,7 +275,7 @@ impl AssignmentLine {
     fn quote(&self, text: &str) -> Option<char> {
         let value = unquoted(text[self.value.clone()].trim_start());
         let is_stray = has_stray_dollar(value);
-        if value.contains('\'') || value.contains('$') && !is_stray {
+        if value.contains('\'') || (value.contains('$') && !is_stray) {
             (!is_stray && !value.contains(['"', '`', '\\'])).then_some('"')
         } else {
             Some('\'')

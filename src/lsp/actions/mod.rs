@@ -96,10 +96,10 @@ pub(super) fn actions(server: &mut Server, params: &CodeActionParams) -> Vec<Val
             if is_disabled(action) {
                 return known["title"] == action["title"];
             }
-            known["edit"] == action["edit"] && known["kind"] == action["kind"]
-                || known["kind"] != "quickfix"
+            (known["edit"] == action["edit"] && known["kind"] == action["kind"])
+                || (known["kind"] != "quickfix"
                     && known["title"] == action["title"]
-                    && !is_disabled(known)
+                    && !is_disabled(known))
         };
         if !all.iter().any(is_duplicate) {
             all.push(action);

@@ -216,13 +216,13 @@ fn names_mapping(anchor: &Anchor, text: &str) -> bool {
     let after = text.get(anchor.span.end()..).unwrap_or_default();
     let (line, below) = after.split_once('\n').unwrap_or((after, ""));
     let is_list = below.trim_start().starts_with("- ");
-    line.trim_start().starts_with('{') || line.trim().is_empty() && !is_list
+    line.trim_start().starts_with('{') || (line.trim().is_empty() && !is_list)
 }
 
 /// Offers anchors after a `*`. For a merge key, offers only anchors of mappings.
 pub(super) fn anchors(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     let is_merge = context.place.path.iter().rev().take(2).any(|it| it == "<<");
-    let is_begun = context.typed().starts_with('*') || is_merge && context.typed().is_empty();
+    let is_begun = context.typed().starts_with('*') || (is_merge && context.typed().is_empty());
     if !is_begun {
         return Vec::new();
     }

@@ -85,7 +85,7 @@ impl Insertion {
         let rest = rest_of_line(file, self.end);
         // A directory, or the start of a label, only replaces one step of its path.
         let is_separator =
-            |it: char| SEPARATORS.contains(&it) || "/.".contains(it) && self.text.ends_with(it);
+            |it: char| SEPARATORS.contains(&it) || ("/.".contains(it) && self.text.ends_with(it));
         let ends_field =
             |it: char| is_separator(it) || !(it.is_alphanumeric() || "_-./".contains(it));
         let length = rest.find(ends_field).unwrap_or(rest.len());
@@ -135,7 +135,7 @@ impl Insertion {
         matches!(self.kind, File | Folder | Variable)
             && (self.text.contains(" #")
                 || self.text.contains(": ")
-                || place.flow && self.text.contains([',', '[', ']', '{', '}']))
+                || (place.flow && self.text.contains([',', '[', ']', '{', '}'])))
     }
 
     /// Quotes the text, together with the rest of the value that it is a part of.
@@ -201,7 +201,7 @@ fn name_length(text: &str) -> usize {
 /// Returns the offset at which the value at `place` ends on its line, searching from `offset`.
 pub(super) fn scalar_end(file: &str, place: &CursorContext, offset: usize) -> usize {
     let rest = rest_of_line(file, offset);
-    let ends_value = |it| it == '#' || QUOTES.contains(&it) || place.flow && ",]}".contains(it);
+    let ends_value = |it| it == '#' || QUOTES.contains(&it) || (place.flow && ",]}".contains(it));
     offset + rest.split(ends_value).next().unwrap_or_default().trim_end().len()
 }
 

@@ -139,7 +139,7 @@ fn options(context: &CompletionInputs) -> Vec<CompletionCandidate> {
         image::has_role(name, Role::Traefik)
             || image::image_repository_name(name).ends_with("/traefik")
     };
-    let is_begun = typed.is_empty() || typed.starts_with('-') && !typed.contains(['=', ' ']);
+    let is_begun = typed.is_empty() || (typed.starts_with('-') && !typed.contains(['=', ' ']));
     if !context.image().is_some_and(is_traefik) || !is_begun {
         return Vec::new();
     }

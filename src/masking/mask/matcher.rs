@@ -104,7 +104,7 @@ impl SecretMatcher {
     fn add_random_words(&mut self, secret: &str) {
         let all = words::ranges(secret).map(|it| &secret[it]);
         let mut random = all
-            .filter(|it| it.len() >= MIN_VALUE && looks_like_password(it) || is_unmistakable(it))
+            .filter(|it| (it.len() >= MIN_VALUE && looks_like_password(it)) || is_unmistakable(it))
             .peekable();
         // Once a word has stars, no later filter recognizes the rest of the secret.
         if random.peek().is_some() {

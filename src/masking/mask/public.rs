@@ -108,7 +108,7 @@ impl PublicText {
         for pending in self.pending.drain(..) {
             self.files.add(&pending);
         }
-        self.files.has(found) || self.can_be_ours(text, range, kind) && self.is_own_word(found)
+        self.files.has(found) || (self.can_be_ours(text, range, kind) && self.is_own_word(found))
     }
 
     /// Whether the program itself can have written these bytes of `text`.

@@ -194,12 +194,12 @@ impl Scanner<'_> {
             return;
         }
 
-        let is_end = |it: char| "/?#\\".contains(it) || it != ',' && SEPARATORS.contains(&it);
+        let is_end = |it: char| "/?#\\".contains(it) || (it != ',' && SEPARATORS.contains(&it));
         for (at, authority) in rest.split(is_end).next().unwrap_or(rest).split(',').enumerate() {
             let (host, port) = split_port(authority);
             let number = port.and_then(|it| it.parse().ok());
             if number.is_some() || port.is_none_or(|it| it.is_empty() || is_placeholder(it)) {
-                let is_guess = at > 0 && port.is_none() || !is_protocol(scheme);
+                let is_guess = (at > 0 && port.is_none()) || !is_protocol(scheme);
                 self.add(scheme, host, number, is_guess);
             }
         }

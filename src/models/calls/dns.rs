@@ -55,8 +55,8 @@ impl<'a> JoinedNetwork<'a> {
     }
 
     fn is(&self, other: &Self) -> bool {
-        self.key.is_some() && self.key == other.key
-            || self.name.is_some() && self.name == other.name
+        (self.key.is_some() && self.key == other.key)
+            || (self.name.is_some() && self.name == other.name)
     }
 
     /// Returns a key that sorts networks as Docker asks them (`Endpoint.Less` in libnetwork): internal ones
@@ -279,7 +279,7 @@ impl<'h> DnsQuery<'h> {
     }
 
     fn is_domain(&self) -> bool {
-        self.name.contains('.') || self.wants_tasks && TOP_LEVEL_DOMAINS.contains(&self.name)
+        self.name.contains('.') || (self.wants_tasks && TOP_LEVEL_DOMAINS.contains(&self.name))
     }
 }
 
@@ -437,7 +437,7 @@ impl<'a> Dns<'a> {
         // The other is an alias such as `${NAME}` (`open` has the services with such names), which isn't taken to stand
         // for a domain such as `example.com`.
         if targets.iter().any(|it| !is_meant(it) && it.shares_network.is_none())
-            || self.index().open.iter().any(may_have_alias) && !query.is_domain()
+            || (self.index().open.iter().any(may_have_alias) && !query.is_domain())
         {
             return HostResolution::Unknown;
         }

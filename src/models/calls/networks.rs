@@ -33,7 +33,7 @@ pub(crate) fn swarm_name<'a>(key: &'a str, stack: &'a Stack) -> SwarmName<'a> {
         FieldValue::Known(name) => SwarmName::Exact(&name.value),
         FieldValue::Absent if external.is(|it| *it) => SwarmName::Exact(key),
         FieldValue::Absent
-            if external.is_unknown() || declared.is_none() && key != DEFAULT_NETWORK =>
+            if external.is_unknown() || (declared.is_none() && key != DEFAULT_NETWORK) =>
         {
             SwarmName::Unknown
         }

@@ -186,7 +186,8 @@ impl Reader<'_> {
 
     fn add(&mut self, setting: &str, text: &Text, address: &AddressRanges, source: CallSource) {
         let name = setting.to_ascii_uppercase();
-        if name.contains("IMAGE") && address.scheme.is_empty() || secret::is_secret_name(setting) {
+        if (name.contains("IMAGE") && address.scheme.is_empty()) || secret::is_secret_name(setting)
+        {
             return;
         }
 

@@ -173,15 +173,15 @@ impl Listeners {
             let is_of_image = own_variables.is_some_and(|it| it.contains(&setting.name));
             let is_main = is_of_image || is_main_name(&words);
             // An env file often has the ports of all services, and those that the stack file publishes.
-            if !is_of_image && describes_other_service(setting, &words, &settings, stack)
-                || setting.is_from_env_file && !is_main
+            if (!is_of_image && describes_other_service(setting, &words, &settings, stack))
+                || (setting.is_from_env_file && !is_main)
             {
                 continue;
             }
 
             self.is_incomplete |= is_main && (!setting.is_known() || ports.contains(&None));
             // If the variables of an image are not known, its default port may stay open.
-            replaces_default |= is_of_image || is_main && setting.is_argument();
+            replaces_default |= is_of_image || (is_main && setting.is_argument());
             self.known.extend(ports.into_iter().flatten().map(|port| Listener {
                 port,
                 source: ListenerSource::Setting(setting.name.clone()),

@@ -45,14 +45,14 @@ pub(super) fn may_have_settings(target: &str, service: &Service, program: &Progr
 /// Whether a variable names a config file, or a file with a port, as `N8N_PORT_FILE` does.
 fn leads_to_settings(variable: &str) -> bool {
     CONFIG_VARIABLES.iter().any(|it| variable.contains(it))
-        || variable.contains("_PORT") && variable.ends_with("_FILE")
+        || (variable.contains("_PORT") && variable.ends_with("_FILE"))
 }
 
 /// Whether the value of a variable has a path in the mount at `target`, or is a directory above it.
 fn is_path_to(value: &str, target: &str) -> bool {
     // RabbitMQ adds the extension itself.
     let is_stem = target.strip_prefix(value).is_some_and(|it| it.starts_with(['.', '/']));
-    value.contains(target) || value.len() > 1 && is_stem
+    value.contains(target) || (value.len() > 1 && is_stem)
 }
 
 /// Whether the command names a config file in the mount at `target`, as `redis-server /run/secrets/cache` does.

@@ -140,7 +140,7 @@ fn may_be_respelled(before: &[&Route], after: &[&Route]) -> bool {
     let may_be_same = lacks_port
         || old.has_unknown_rule
         || new.has_unknown_rule
-        || may_be_equal(&old.address, &new.address) && variables(old) != variables(new);
+        || (may_be_equal(&old.address, &new.address) && variables(old) != variables(new));
 
     may_be_same && targets(before) == targets(after)
 }

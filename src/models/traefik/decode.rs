@@ -183,7 +183,7 @@ impl Decoder {
 
     fn items(&mut self, node: &mut TraefikNode, key: &'static TraefikKey) {
         let is_item = |it: &TraefikNode| it.name.starts_with('[');
-        if !node.children.iter().all(is_item) || !node.is_unknown() && !node.items().is_empty() {
+        if !node.children.iter().all(is_item) || (!node.is_unknown() && !node.items().is_empty()) {
             let message =
                 format!("Traefik needs a list of sections for {}", backticked(&node.name));
             let name = &node.name;

@@ -263,7 +263,7 @@ pub(super) fn check_rule(
         let has_default = view.provider().map(|it| it.has("defaultrule"));
         let is_known = view.proxy().is_some_and(|it| !it.is_open);
         // A service with another router that has a rule probably does not rely on a default rule.
-        if has_default == Some(true) || !is_known && other.is_none() {
+        if has_default == Some(true) || (!is_known && other.is_none()) {
             return None;
         }
         effect = FaultEffect::Other(
@@ -290,5 +290,5 @@ pub(super) fn is_separate_router(router: TraefikObject, other: TraefikObject) ->
     let repeats_key =
         router.node.children.iter().any(|it| !it.is("tls") && other.node.has(&it.name));
     let differs_in_tls = router.node.has("tls") != other.node.has("tls");
-    repeats_key || router.node.has("entrypoints") && differs_in_tls
+    repeats_key || (router.node.has("entrypoints") && differs_in_tls)
 }

@@ -142,8 +142,8 @@ fn limit_certainty(fault: TraefikFault, view: &ProxyView, is_proxy_sure: bool) -
     let entry = view.entry(&fault.service);
     let is_read = entry.is_some_and(|it| it.selection == ProviderSelection::Read && it.has_tasks);
     let may_be_off = entry.is_some_and(|it| it.labels.may_be_off());
-    let holds =
-        is_proxy_sure || view.visible_proxy.is_some() && fault.certainty == FaultCertainty::Always;
+    let holds = is_proxy_sure
+        || (view.visible_proxy.is_some() && fault.certainty == FaultCertainty::Always);
 
     fault
         .only_if(!is_read || !holds, FaultCertainty::Likely)

@@ -214,7 +214,7 @@ impl TraefikLabels {
             |offset| TraefikLocation { place: name.place, origin: TraefikOrigin::Label(offset) };
         let (first, rest) = name.split_once('.').unwrap_or((name, ""));
         let is_selected = SELECTED.iter().any(|it| starts_with(rest, it))
-            || starts_with(rest, "swarm.") && !version.is_before(SWARM_LABELS);
+            || (starts_with(rest, "swarm.") && !version.is_before(SWARM_LABELS));
 
         let is_unknown = has_unknown_part(name);
         if is_unknown {
@@ -348,7 +348,7 @@ impl TraefikLabels {
         };
         let is_open = self.is_open
             || self.has_wrong_key
-            || self.has_unknown_name && all.iter().any(may_be_same);
+            || (self.has_unknown_name && all.iter().any(may_be_same));
         TraefikObject { protocol, section, node, is_open }
     }
 

@@ -87,7 +87,7 @@ impl RequestPattern {
             path: self.path.clone().or_else(|| other.path.clone()),
             has_condition: self.has_condition
                 || other.has_condition
-                || self.path.is_some() && other.path.is_some(),
+                || (self.path.is_some() && other.path.is_some()),
             has_client_filter: self.has_client_filter || other.has_client_filter,
         })
     }
@@ -243,7 +243,7 @@ impl<'a> Judge<'a> {
             !name.contains(char::is_lowercase) || !name.chars().skip(1).any(char::is_uppercase);
         let row = table
             .iter()
-            .find(|(own, ..)| own == name || has_one_case && own.eq_ignore_ascii_case(name));
+            .find(|(own, ..)| own == name || (has_one_case && own.eq_ignore_ascii_case(name)));
 
         match row {
             Some(&(name, _, least, most)) if self.known_names().any(|it| it == name) => {

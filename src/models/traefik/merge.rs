@@ -25,7 +25,7 @@ const MAX_COMPARED: usize = 16;
 impl ProviderEntry {
     /// Whether a text of its labels is the same in every deploy.
     pub(super) fn is_fixed(&self, at: &TraefikLocation, stack: &Stack) -> bool {
-        !at.place.is_interpolated() || self.stack.is_none() && is_certain(at.place, stack)
+        !at.place.is_interpolated() || (self.stack.is_none() && is_certain(at.place, stack))
     }
 
     /// Whether the proxy certainly gets a definition of its labels, with the values that we see.
@@ -58,7 +58,7 @@ fn difference(one: TraefikDefinition, other: TraefikDefinition) -> Option<String
         [one.object.node, other.object.node].map(|it| BTreeMap::from_iter(it.paths()));
     let differs = |path: &&String| match (own.get(*path), others.get(*path)) {
         // The servers of both are joined.
-        _ if path.starts_with("loadbalancer.server.") || is_router && *path == "service" => false,
+        _ if path.starts_with("loadbalancer.server.") || (is_router && *path == "service") => false,
         (Some(one), Some(other)) => !has_same_value(one, other),
         (Some(only), None) | (None, Some(only)) => {
             !may_be_default(only) && !only.is_unknown() && !has_unknown_part(path)
@@ -79,7 +79,7 @@ fn difference(one: TraefikDefinition, other: TraefikDefinition) -> Option<String
 /// Whether leaving a key out may give it the same value.
 fn may_be_default(node: &TraefikNode) -> bool {
     node.key.is_some_and(|key| {
-        key.has_default || key.kind == TraefikKeyType::Section || key.name != "*" && is_zero(node)
+        key.has_default || key.kind == TraefikKeyType::Section || (key.name != "*" && is_zero(node))
     })
 }
 

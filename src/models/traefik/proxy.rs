@@ -528,7 +528,7 @@ impl TraefikProxy {
 
     /// Whether it reads the labels of services, or its options are not known well enough to tell.
     pub(crate) fn may_read_services(&self) -> bool {
-        self.provider().is_some() || self.is_open && self.version.major() != Some(1)
+        self.provider().is_some() || (self.is_open && self.version.major() != Some(1))
     }
 
     /// Returns the name after `@` of what the labels of services define.

@@ -122,7 +122,7 @@ impl ReferenceChecker<'_> {
         exists(self.is_in_file())
             || is_default
             || has_unknown_part(name)
-            || self.user.is_none() && exists(true)
+            || (self.user.is_none() && exists(true))
     }
 
     /// Returns the fault of a name that nothing defines, such as `auth` in a router's `middlewares=auth`. Traefik then

@@ -72,7 +72,7 @@ enum KeyKind {
 
 /// Whether a message can start after this part of a line, which may end with the rest of a word.
 pub(super) fn is_start(before: &str) -> bool {
-    before.split_whitespace().count() <= 1 && !before.ends_with(char::is_alphanumeric)
+    (before.split_whitespace().count() <= 1 && !before.ends_with(char::is_alphanumeric))
         || PREFIX.as_ref().is_some_and(|it| it.is_match(before))
 }
 

@@ -218,7 +218,7 @@ impl<'a> SwarmPlan<'a> {
     /// Whether the tasks will run, at least once the missing external objects have been created.
     pub(super) fn can_run(&self) -> bool {
         self.status != DeployStatus::Fails
-            || !self.missing_objects.is_empty() && self.plan.succeeds()
+            || (!self.missing_objects.is_empty() && self.plan.succeeds())
     }
 
     /// Returns the status of what goes wrong in the simulation, which is only a risk if it rests on a guess.

@@ -89,7 +89,7 @@ impl ContentComparer<'_> {
 
         // Both sides read a file that Git does not store from the disk, so equal contents prove nothing.
         let has_own_old_content = diff.running.is_real_swarm()
-            || self.has_old_revision && inputs.tree().is_tracked(&path);
+            || (self.has_old_revision && inputs.tree().is_tracked(&path));
         let remark = if *old_hash != new_hash {
             format!("new content in {}", inputs.shown_path(path))
         } else if has_own_old_content {

@@ -38,7 +38,7 @@ pub(super) fn take(
         .iter()
         .filter_map(guessed_file)
         .filter(|it| {
-            has_clear_stack && !is_clearly_stack(it) || has_likely_stack && !is_for_swarm(it)
+            (has_clear_stack && !is_clearly_stack(it)) || (has_likely_stack && !is_for_swarm(it))
         })
         .filter(|it| {
             !world.stack_files.get(*it).is_some_and(|summary| is_stack_by_name(it, summary))
@@ -80,7 +80,7 @@ fn is_among_stacks(world: &DiscoveryFiles, file: &str, stacks: &[&String]) -> bo
     let depth = |path: &str| path.matches('/').count();
     stacks.iter().filter(|it| depth(it) == depth(file)).any(|other| {
         let is_near = path::folder(path::folder(other)) == path::folder(folder);
-        path::name(other) == path::name(file) || is_near && !is_twin(other)
+        path::name(other) == path::name(file) || (is_near && !is_twin(other))
     })
 }
 

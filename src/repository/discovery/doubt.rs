@@ -175,8 +175,8 @@ fn might_deploy(command: &DeployCommand, found: &DiscoveredStack) -> bool {
         !placeholder::is_known(file_name)
             || stack.files.iter().any(|it| path::name(it) == file_name)
     };
-    name.is_none() && passes_any_file(command)
-        || !has_own_command && command.paths().all(|it| fits_path(it))
+    (name.is_none() && passes_any_file(command))
+        || (!has_own_command && command.paths().all(|it| fits_path(it)))
 }
 
 fn is_program(file: &str) -> bool {

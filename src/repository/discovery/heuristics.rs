@@ -69,7 +69,7 @@ pub(super) fn skip_reason(
     let name = path::name(file).to_ascii_lowercase();
     let is_named_override = name.split(|it: char| !it.is_alphanumeric()).any(|it| it == "override");
     // A file is partial if a service has no image, so that another file must supply it.
-    if is_named_override || stack_file.is_partial && is_override(world, file) {
+    if is_named_override || (stack_file.is_partial && is_override(world, file)) {
         return Some(Reason::Override);
     }
 
@@ -143,7 +143,7 @@ pub(super) fn is_sample(file: &str, stack_file: &StackFile, context: &Repository
     // Under `stacks`, these are names of stacks.
     let is_stack_name = |it: &str| is_among_stacks && matches!(it, "docs" | "backup");
     let is_sample = |word: &str| {
-        context.purposes.shows(word, PathWordMeaning::SampleDirectory) && !is_stack_name(word)
+        (context.purposes.shows(word, PathWordMeaning::SampleDirectory) && !is_stack_name(word))
             || word.starts_with("legacy")
     };
     // A hidden directory such as `.deploy` can have real stacks, but not one such as `.stack_tests`.
@@ -154,7 +154,7 @@ pub(super) fn is_sample(file: &str, stack_file: &StackFile, context: &Repository
 
     is_vendored(file)
         || file.split('/').any(is_hidden)
-        || !is_near && folder.split('/').any(|it| is_sample(&it.to_ascii_lowercase()))
+        || (!is_near && folder.split('/').any(|it| is_sample(&it.to_ascii_lowercase())))
         || name
             .split(|it: char| !it.is_alphanumeric())
             .any(|it| means(it, PathWordMeaning::SampleFile))

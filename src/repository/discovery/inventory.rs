@@ -199,7 +199,7 @@ fn among_stacks(path: &Path, files: &dyn Files) -> Nearest {
 
     let (cluster, _) = inventory::read(SourceId::default(), &decode(bytes).ok()?);
     classify(path.to_owned(), files)
-        .filter(|it| is_named_inventory(path) || it.is_ok() && !cluster.nodes.is_empty())
+        .filter(|it| is_named_inventory(path) || (it.is_ok() && !cluster.nodes.is_empty()))
 }
 
 /// Decides whether a file such as `nodes.yml` is used as the inventory, which describes the nodes of the swarm.

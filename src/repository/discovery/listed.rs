@@ -320,7 +320,7 @@ fn with_command(entry: &DiscoveredStack, command: &DiscoveredStack) -> Discovere
 
     let is_unfollowed = unknown.doubt.as_ref().is_some_and(|it| it.script().is_some());
     let has_only_guesses =
-        command.facts.has_guessed_steps || is_unfollowed && unknown.steps.is_empty();
+        command.facts.has_guessed_steps || (is_unfollowed && unknown.steps.is_empty());
     deploy.facts.is_settled_by_tool = has_only_guesses && !has_rewriter;
     deploy
 }

@@ -141,7 +141,7 @@ pub(super) fn exact(world: &DiscoveryFiles, source: &ScriptPath, wanted: &str) -
     literal_paths(source, wanted).into_iter().find(|file| {
         let path = tree.path(file);
         let is_committed = || !tree.texts.is_ignored(&path) || tree.texts.is_tracked(&path);
-        tree.has(file) || tree.texts.size(&path).is_ok() && is_committed()
+        tree.has(file) || (tree.texts.size(&path).is_ok() && is_committed())
     })
 }
 
@@ -187,7 +187,7 @@ pub(super) fn sends(script: &str, file: &str) -> bool {
 
 /// Whether a copied path is `file` or its directory. The root does not count, because it has every namesake.
 pub(super) fn is_or_contains(copied: &str, file: &str) -> bool {
-    copied == file || !copied.is_empty() && copied == path::folder(file)
+    copied == file || (!copied.is_empty() && copied == path::folder(file))
 }
 
 /// Returns the words of a line that copies files, without a leading `./` or a trailing `/*`.

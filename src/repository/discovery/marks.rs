@@ -125,8 +125,8 @@ pub(super) fn marks(text: &str) -> impl Iterator<Item = &str> {
         !inner.is_some_and(|inner| {
             SWARM_PLACEHOLDERS.iter().any(|it| inner.starts_with(it))
                 || [" .Service.", " .Node.", " .Task."].iter().any(|it| inner.contains(it))
-                || inner.starts_with('"') && !inner.contains(['|', '{'])
-                || inner.starts_with('.') && resembles_swarm(inner)
+                || (inner.starts_with('"') && !inner.contains(['|', '{']))
+                || (inner.starts_with('.') && resembles_swarm(inner))
         })
     })
 }
@@ -189,11 +189,11 @@ pub(super) fn is_meant_as_written(mark: &str, line: &str) -> bool {
         let is_value = [".Values.", ".Env."].iter().any(|it| inner.starts_with(it));
         let is_go = inner.starts_with(['.', '$'])
             || inner.contains(" .")
-            || matches!(
+            || (matches!(
                 first,
                 "end" | "else" | "upstreams" | "if" | "range" | "secret" | "config" | "env"
-            ) && !inner.starts_with("env }");
-        return !is_value && is_go || resembles_swarm(inner);
+            ) && !inner.starts_with("env }"));
+        return (!is_value && is_go) || resembles_swarm(inner);
     }
 
     // These are the keys of .NET, messages, the groups of a regular expression, HTML, dates, and Prometheus labels.
@@ -201,7 +201,7 @@ pub(super) fn is_meant_as_written(mark: &str, line: &str) -> bool {
         || is_in_error_message(mark, line)
         || line.split_once(mark).is_some_and(|(before, _)| before.ends_with(['?', 'P']))
         || line.contains("</")
-        || mark.starts_with('%') && mark.len() == "%FT%".len()
+        || (mark.starts_with('%') && mark.len() == "%FT%".len())
         || matches!(mark, "__name__" | "__address__" | "__main__" | "__path__" | "<br>")
 }
 
@@ -289,7 +289,7 @@ pub(super) fn variable_keys(text: &str) -> impl Iterator<Item = &str> {
 pub(crate) fn looks_like_mark(pattern: &str) -> bool {
     let is_upper = |it: char| it.is_ascii_uppercase() || it.is_ascii_digit() || it == '_';
     marks(pattern).next().is_some()
-        || pattern.len() > 3
+        || (pattern.len() > 3
             && pattern.chars().all(is_upper)
-            && pattern.contains(char::is_alphabetic)
+            && pattern.contains(char::is_alphabetic))
 }

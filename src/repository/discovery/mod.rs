@@ -569,7 +569,8 @@ fn guess_stacks(
 fn linked_file(world: &DiscoveryFiles, file: &str) -> Option<String> {
     let tree = world.tree;
     let may_be_link = !tree.has(file)
-        || heuristics::is_called_stack(file) && tree.texts.follow_link(&tree.path(file)).is_some();
+        || (heuristics::is_called_stack(file)
+            && tree.texts.follow_link(&tree.path(file)).is_some());
     if may_be_link { link_target(&tree.root, file).filter(|it| it != file) } else { None }
 }
 

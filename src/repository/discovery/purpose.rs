@@ -215,7 +215,7 @@ pub(crate) fn is_retired(file: &str) -> bool {
     path::folder(file).split('/').any(|directory| {
         let own = without_fillers(split_lowercase_words(directory));
         says_so(&own)
-            || !own.is_empty() && own.iter().all(|it| means(it, PathWordMeaning::RetiredIfAlone))
+            || (!own.is_empty() && own.iter().all(|it| means(it, PathWordMeaning::RetiredIfAlone)))
     })
 }
 
@@ -272,7 +272,7 @@ pub(super) fn is_test(file: &str) -> bool {
         .iter()
         .any(|it| matches!(it.as_str(), "test" | "tests" | "spec"));
     // A directory or a script called `test` may be for an environment of that name.
-    let is_suite = |it: &str| means(it, PathWordMeaning::TestSuite) || it == "test" && is_named;
+    let is_suite = |it: &str| means(it, PathWordMeaning::TestSuite) || (it == "test" && is_named);
 
     match detect_script_format(file) {
         Some(ScriptFormat::Code) if is_named => true,

@@ -179,7 +179,7 @@ fn as_stack_file(tree: &Tree, path: &str, text: &str, has_usual_name: bool) -> O
     }
 
     let looks_like_stack =
-        resembles_stack(path, text) || has_usual_name && text.contains("deploy:");
+        resembles_stack(path, text) || (has_usual_name && text.contains("deploy:"));
     let is_broken = looks_like_stack
         && !script::lists(path, ScriptFormat::Yaml, text)
         && StackFile::hides_services(text);
@@ -194,10 +194,10 @@ fn has_relevant_command(ScriptFile { path, kind, text }: &ScriptFile) -> bool {
 
     script::mentions_deploy(text)
         || script::lists(path, *kind, text)
-        || matches!(kind, ScriptFormat::Shell | ScriptFormat::Make | ScriptFormat::Yaml)
-            && mentions_build(text)
-        || *kind != ScriptFormat::Document && has("swarm join")
-        || !matches!(kind, ScriptFormat::Document | ScriptFormat::Data) && has("compose")
+        || (matches!(kind, ScriptFormat::Shell | ScriptFormat::Make | ScriptFormat::Yaml)
+            && mentions_build(text))
+        || (*kind != ScriptFormat::Document && has("swarm join"))
+        || (!matches!(kind, ScriptFormat::Document | ScriptFormat::Data) && has("compose"))
 }
 
 /// Whether a file might call a script that deploys, or write one of its files.
@@ -205,7 +205,7 @@ fn may_be_caller(ScriptFile { path, kind, text }: &ScriptFile, is_called_stack: 
     match kind {
         ScriptFormat::Yaml => {
             let writes_file = text.contains(" dest:") || text.contains(" dest=");
-            path.starts_with('.') || writes_file && !is_called_stack
+            path.starts_with('.') || (writes_file && !is_called_stack)
         }
         ScriptFormat::Document => path::name(path).to_lowercase().starts_with("readme"),
         ScriptFormat::Shell | ScriptFormat::Make | ScriptFormat::Just => true,

@@ -63,8 +63,8 @@ fn certain_refusal(tree: &Tree, ways: &[&DeployCommand]) -> Option<RefusedComman
     let length = lines.iter().position(|it| !it.trim_end().ends_with('\\'))? + 1;
     let written = lines[..length].join(" ");
     let is_confirmed = matches!(refusal, CommandRefusal::UnknownOption(_))
-        || has_literal_arguments(&written)
-            && refusal.word().is_none_or(|it| it.starts_with('-') || written.contains(it));
+        || (has_literal_arguments(&written)
+            && refusal.word().is_none_or(|it| it.starts_with('-') || written.contains(it)));
 
     // Programs put punctuation around the words of a command.
     let is_plain = |word: &str| word.chars().all(|it| it.is_alphanumeric() || "-_./".contains(it));

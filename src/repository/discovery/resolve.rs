@@ -334,8 +334,8 @@ impl Resolver<'_, '_> {
         let is_namesake =
             |it: &String| path::name(it) == path::name(file) && self.world.tree.has(it);
         copied.iter().any(|it| locate::is_or_contains(it, file))
-            || !copied.iter().any(is_namesake)
-                && self.world.tree.text(sender).is_some_and(|it| locate::sends(&it, file))
+            || (!copied.iter().any(is_namesake)
+                && self.world.tree.text(sender).is_some_and(|it| locate::sends(&it, file)))
     }
 
     /// Returns the stack file that the script probably sends to the path `wanted` in a way that was not followed, such as
@@ -595,7 +595,7 @@ impl Resolver<'_, '_> {
         let is_stack = !self.find(source, &wanted, SearchAmong::StackFiles).is_empty()
             || self.is_unlisted_stack(output, source, &wanted);
         let is_made = self.made_by_own_script(source, &wanted).is_some();
-        if is_stack || is_made || is_yaml(&wanted) && self.is_absent(source, &wanted) {
+        if is_stack || is_made || (is_yaml(&wanted) && self.is_absent(source, &wanted)) {
             return self.extend_with_path(reading, source, depth + 1);
         }
 
@@ -621,7 +621,7 @@ impl Resolver<'_, '_> {
 
         let file = locate::exact(self.world, source, wanted).filter(|it| is_yaml(it));
         file.is_some_and(|file| {
-            !output.is_changed && output.sources.len() == 1
+            (!output.is_changed && output.sources.len() == 1)
                 || kind_of(path::name(&file).as_ref()).is_some()
                 || self.world.tree.text(&file).and_then(|it| StackFile::read(&it)).is_some()
         })
@@ -657,7 +657,7 @@ impl Resolver<'_, '_> {
             is_shell_identifier(&assignment.name)
                 && text[assignment.range.end..].trim_start_matches([' ', '\t']).starts_with('=')
         };
-        file.assignments.is_empty() && file.given_up.is_empty()
+        (file.assignments.is_empty() && file.given_up.is_empty())
             || file.assignments.iter().any(assigns)
             || shell_file::as_meant(&text).assignments.iter().any(assigns)
     }
@@ -894,9 +894,9 @@ impl Resolver<'_, '_> {
         }
 
         let is_passed = |variable: &LostVariable| {
-            matches!(variable.cause, VariableLoss::Sudo | VariableLoss::SudoRs)
-                && !reading.renderings.is_empty()
-                || variable.cause == VariableLoss::NotExported && given.holds(&variable.name)
+            (matches!(variable.cause, VariableLoss::Sudo | VariableLoss::SudoRs)
+                && !reading.renderings.is_empty())
+                || (variable.cause == VariableLoss::NotExported && given.holds(&variable.name))
         };
         self.deploy.method.lost_variables.iter().filter(|it| !is_passed(it)).cloned().collect()
     }

@@ -37,7 +37,7 @@ impl FileRole {
         summary: &StackFile,
         context: &RepositoryContext,
     ) -> Self {
-        if is_retired(file) && !context.folders.contains(path::folder(file))
+        if (is_retired(file) && !context.folders.contains(path::folder(file)))
             || is_retired(path::name(file))
         {
             Self::Retired
@@ -55,7 +55,7 @@ impl FileRole {
             let script = route.run.split([' ', ':']).next().unwrap_or_default();
             let is_task = path::name(script).to_ascii_lowercase().starts_with("taskfile");
             route.target.is_given()
-                || detect_script_format(script) == Some(ScriptFormat::Yaml) && !is_task
+                || (detect_script_format(script) == Some(ScriptFormat::Yaml) && !is_task)
         };
         let is_local = facts.method.tool.is_none_or(|it| it == Tool::Docker)
             && !facts.routes.iter().any(is_remote);
@@ -131,7 +131,7 @@ fn is_for_compose(
 ) -> bool {
     let is_among_stacks =
         summary.signs > 1 && path::folder(file).split('/').any(|it| it == "stacks");
-    let is_local = summary.builds && !is_among_stacks && !is_stack_by_name(file, summary)
+    let is_local = (summary.builds && !is_among_stacks && !is_stack_by_name(file, summary))
         || stem_words(file).iter().any(|it| means(it, PathWordMeaning::Local));
     let is_private = path::name(file).contains(".local.")
         && summary.comments.is_empty()
@@ -145,8 +145,8 @@ fn is_for_compose(
 
     started == Some(&DeployEvidence::Deployed)
         || is_private
-        || is_local && !summary.is_for_swarm && !(is_named_for_swarm(file) && summary.signs > 1)
-        || !needs_swarm(file, summary) && has_sign()
+        || (is_local && !summary.is_for_swarm && !(is_named_for_swarm(file) && summary.signs > 1))
+        || (!needs_swarm(file, summary) && has_sign())
 }
 
 /// Whether a service asks for a GPU in one of the ways that only Compose has.
@@ -163,7 +163,7 @@ fn reserves_gpu(text: &str) -> bool {
     };
     text.lines().any(|line| {
         let line = split_lowercase_words(line.split('#').next().unwrap_or_default());
-        line.windows(2).any(is_request) || line == ["gpu"] && text.contains("capabilities:")
+        line.windows(2).any(is_request) || (line == ["gpu"] && text.contains("capabilities:"))
     })
 }
 

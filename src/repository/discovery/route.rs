@@ -114,7 +114,7 @@ impl DeployRoute {
     pub(crate) fn meets(&self, other: &Self) -> bool {
         let chosen = |it: &Self| EnvironmentSet::named_in(it.branches.iter().map(|it| &it.arm));
         let is_apart = self.target.differs_from(&other.target)
-            || self.excludes(other) && chosen(self).differs_from(chosen(other));
+            || (self.excludes(other) && chosen(self).differs_from(chosen(other)));
         !is_apart
     }
 
@@ -161,9 +161,9 @@ impl<'a> DeploySite<'a> {
     pub(crate) fn is_apart_from(self, other: Self) -> bool {
         let has_routes = !self.routes.is_empty() && !other.routes.is_empty();
         self.nodes.zip(other.nodes).is_some_and(|(own, other)| own != other)
-            || has_routes && self.meetings(other).next().is_none()
-            || self.is_for_development != other.is_for_development
+            || (has_routes && self.meetings(other).next().is_none())
+            || (self.is_for_development != other.is_for_development
                 && self.nodes.is_none()
-                && !self.is_in_run_of(other)
+                && !self.is_in_run_of(other))
     }
 }

@@ -213,7 +213,7 @@ impl Scan {
 
     /// Records a key of the current network, which counts as at most one sign of Swarm.
     fn network_key(&mut self, key: &str, value: &str) {
-        let is_sign = key == "attachable" || key == "driver" && unquoted(value) == "overlay";
+        let is_sign = key == "attachable" || (key == "driver" && unquoted(value) == "overlay");
         self.stack_file.signs += usize::from(is_sign && !self.is_overlay);
         self.is_overlay |= is_sign;
         self.stack_file.has_swarm_object |= is_sign && key == "driver";

@@ -223,7 +223,7 @@ impl ScriptSource {
     fn is_from_variable(&self, at: usize, word: &str) -> bool {
         let command = self.command_at(at);
         let mut written = command.split(|it: char| it.is_whitespace() || "\"';)".contains(it));
-        !placeholder::is_known(word) || command.contains('$') && written.all(|it| it != word)
+        !placeholder::is_known(word) || (command.contains('$') && written.all(|it| it != word))
     }
 
     /// Creates the place of an entry in a list of stacks. `line` is one-based.

@@ -56,7 +56,7 @@ fn plain_members<'g>(world: &DiscoveryFiles, group: &[&'g String]) -> Vec<&'g St
         // A name such as `docker-compose.yml` can be the twin of any stack beside it.
         let mut beside = stacks.iter().filter(|it| path::folder(it) == path::folder(file));
         let is_twin = namesakes.any(|it| is_twin_of(it))
-            || subject(path::name(file)).is_empty() && beside.any(|it| is_twin_of(it));
+            || (subject(path::name(file)).is_empty() && beside.any(|it| is_twin_of(it)));
         !is_twin
     });
     plain
@@ -65,8 +65,8 @@ fn plain_members<'g>(world: &DiscoveryFiles, group: &[&'g String]) -> Vec<&'g St
 fn has_signs(world: &DiscoveryFiles, file: &str) -> bool {
     let summary = &world.stack_files[file];
     summary.signs > 0
-        || summary.is_unread
-            && StackFile::read(&world.stack_text(file)).is_some_and(|it| it.signs > 0)
+        || (summary.is_unread
+            && StackFile::read(&world.stack_text(file)).is_some_and(|it| it.signs > 0))
 }
 
 /// Returns the words of a path that say which application it is for.

@@ -129,7 +129,7 @@ impl DiscoveryResults<'_, '_> {
                 // if it has a default name of Compose and all deploys are known.
                 Reason::NoSign if is_unlisted => true,
                 Reason::NoSign => {
-                    !(knows_all_deploys && is_read_by_compose(file)
+                    !((knows_all_deploys && is_read_by_compose(file))
                         || self.has_version_for_swarm(file))
                 }
                 // A key such as `build` is the only sign of Compose, and might be a mistake.
@@ -297,7 +297,7 @@ fn has_containers(file: &str, text: &str) -> bool {
     let is_image = |line: &str| line.starts_with("   ") && line.trim_start().starts_with("image:");
     let has_services = text.lines().any(|it| it.starts_with("services:"));
 
-    resembles_stack(file, text) || has_services && text.lines().any(is_image)
+    resembles_stack(file, text) || (has_services && text.lines().any(is_image))
 }
 
 /// Whether the name of a file that is neither YAML nor a script suggests the template of a stack, as `stack.yml.in` does.
@@ -307,7 +307,7 @@ pub(super) fn may_be_template(file: &str) -> bool {
     let name = path::name(file);
     let Some((stem, ending)) = name.rsplit_once('.') else { return false };
     let is_template = ending == "in" || super::is_template(name);
-    path::is_yaml(stem) || is_template && WORDS.iter().any(|it| file.contains(it))
+    path::is_yaml(stem) || (is_template && WORDS.iter().any(|it| file.contains(it)))
 }
 
 /// Whether a file that is neither YAML nor a script is the template of a stack.

@@ -321,7 +321,7 @@ pub(crate) fn resembles_stack(path: &str, text: &str) -> bool {
         ["placement:", "_config:", "mode: global", "mode: replicated", "endpoint_mode:"];
     let has_sign = || {
         text.contains("driver: overlay")
-            || text.contains(" deploy:") && SIGNS.iter().any(|it| text.contains(it))
+            || (text.contains(" deploy:") && SIGNS.iter().any(|it| text.contains(it)))
     };
     text.contains("image:")
         && !has_key(text, "apiVersion")
@@ -363,10 +363,10 @@ fn is_template(text: &str) -> bool {
     let has = |sign: &str| memmem::find(text.as_bytes(), sign.as_bytes()).is_some();
     let is_directive =
         |line: &str| line.starts_with("{{") && line.ends_with("}}") && marks(line).next().is_some();
-    has("{%") && !has_only_statements_in_values(text)
-        || has("{# ") && has(" #}")
+    (has("{%") && !has_only_statements_in_values(text))
+        || (has("{# ") && has(" #}"))
         || has("<%")
-        || has("{{") && text.lines().map(str::trim).any(is_directive)
+        || (has("{{") && text.lines().map(str::trim).any(is_directive))
 }
 
 /// Whether a placeholder stands where it is not valid YAML, or might stand for whole keys.

@@ -224,7 +224,7 @@ fn is_in_place(
     // Paths with different variables can still be the same.
     let differs = |other: &String| {
         let [own, others] = [&target, other].map(|it| placeholder::settled(it).is_some());
-        *other != target && (own && others || Path::new(&target).starts_with(other))
+        *other != target && ((own && others) || Path::new(&target).starts_with(other))
     };
     expected.is_empty() || !expected.iter().all(differs)
 }

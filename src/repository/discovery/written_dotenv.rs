@@ -62,7 +62,7 @@ impl UnreadDotenvs {
         let is_dotenv = |word: &str| path::name(word) == DOTENV;
         let may_write = || code.contains('>') || code.contains("tee ");
         let mut words = code.split([' ', '\n', '>', '<', '"', '\'', ';']);
-        self.has_write_of(run) || code.contains(DOTENV) && may_write() && words.any(is_dotenv)
+        self.has_write_of(run) || (code.contains(DOTENV) && may_write() && words.any(is_dotenv))
     }
 
     fn has_write_of(&self, run: &str) -> bool {

@@ -37,7 +37,7 @@ impl AddedFiles<'_> {
         self.committed.contains(path)
             || path.ends_with(".git")
             || path.is_symlink()
-            || !self.has_committed_file_below(path) && self.tree.is_ignored(path)
+            || (!self.has_committed_file_below(path) && self.tree.is_ignored(path))
     }
 
     /// Whether a path is a directory of the commit. Git seldom ignores one, so only its new entries are worth asking about.

@@ -76,7 +76,7 @@ impl Files for ReadAhead {
 
         // Stack files and inventories are certain to be read again.
         let has = |key: &str| memmem::find(&content, key.as_bytes()).is_some();
-        if !is_first || is_yaml(path) && (has("services") || has("nodes")) {
+        if !is_first || (is_yaml(path) && (has("services") || has("nodes"))) {
             self.keep(path, &content);
         }
         Ok(content)

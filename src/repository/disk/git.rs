@@ -85,7 +85,7 @@ fn lists(path: &Path, part: Part) -> bool {
     with_part(root, part, |paths| {
         let has_other_case = || paths.iter().any(|it| it.eq_ignore_ascii_case(&name));
         paths.binary_search(&name).is_ok()
-            || path.is_file() && has_other_case() && ignores_case(root)
+            || (path.is_file() && has_other_case() && ignores_case(root))
     })
 }
 
@@ -244,7 +244,7 @@ pub(crate) fn regular_files(root: &Path) -> Vec<String> {
     let entries = listing.split('\0').filter_map(|it| it.split_once("0\t"));
     let files = entries.filter(|(mode, path)| {
         mode.starts_with("100")
-            || mode.starts_with("120") && super::walk::is_linked_stack(root, path)
+            || (mode.starts_with("120") && super::walk::is_linked_stack(root, path))
     });
     files.map(|(_, path)| path.to_owned()).collect()
 }

@@ -101,7 +101,7 @@ impl Walk<'_> {
                 continue;
             }
             if kind.is_file()
-                || kind.is_symlink() && is_linked_stack(&self.top, &format!("{prefix}{name}"))
+                || (kind.is_symlink() && is_linked_stack(&self.top, &format!("{prefix}{name}")))
             {
                 content.files.push([prefix.as_str(), name].concat());
             } else if kind.is_dir() {

@@ -75,7 +75,7 @@ impl RemedyWriter<'_> {
                 // its address behind.
                 let lacks_replica =
                     (1..self.service.wanted()).contains(&(self.service.running() as u64));
-                !is_tied_to_node || lacks_replica && (!has_data || workload.has_several_nodes)
+                !is_tied_to_node || (lacks_replica && (!has_data || workload.has_several_nodes))
             }
             _ => true,
         }

@@ -96,7 +96,7 @@ impl Workload {
     }
 
     pub(super) fn data_of_replicas(&self) -> Option<ActionCost> {
-        (self.has_data_in_task || self.has_several_nodes && self.local_data.is_some())
+        (self.has_data_in_task || (self.has_several_nodes && self.local_data.is_some()))
             .then_some(ActionCost::DataOfReplicas)
     }
 }

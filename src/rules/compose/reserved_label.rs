@@ -62,7 +62,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
 
     for (label, is_service) in deployed.map(|it| (it, true)).chain(everywhere) {
         let name = label.name.value.as_str();
-        if name == NAMESPACE_LABEL || is_service && name == IMAGE_LABEL {
+        if name == NAMESPACE_LABEL || (is_service && name == IMAGE_LABEL) {
             let patch = context.editable_entry_at(label.name.span()).and_then(|it| it.remove());
             let message =
                 format!("`docker stack deploy` replaces the value of {}", backticked(name));

@@ -111,7 +111,7 @@ impl Assumption {
     fn apply(self, limit: Severity, finding: &mut JudgedFinding) {
         let lowers = finding.severity > limit;
         // A finding that is mild anyway does not need to explain why it is.
-        let matters = lowers || limit == Severity::Warning && !self.doubts_text();
+        let matters = lowers || (limit == Severity::Warning && !self.doubts_text());
         if !matters {
             return;
         }

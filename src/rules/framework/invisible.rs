@@ -39,7 +39,8 @@ impl InvisibleCharacter {
             let is_there = (place.start()..=place.end()).contains(&start);
             let span = Span::new(place.source, start, start + character.len_utf8());
             let is_byte_order_mark = (start, character) == (0, '\u{feff}');
-            let explains = before.is_empty() || is_there && (separates || has_no_width(character));
+            let explains =
+                before.is_empty() || (is_there && (separates || has_no_width(character)));
             (explains && !is_byte_order_mark).then_some(Self { span, character })
         })
     }

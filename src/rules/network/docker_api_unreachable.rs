@@ -114,14 +114,14 @@ fn is_endpoint(call: &ServiceCall, proxy: &TraefikProxy) -> bool {
 
 /// Whether a service expects the Docker API at an address.
 fn is_for_docker(call: &ServiceCall) -> bool {
-    if call.role != AddressRole::Connect || call.port.is_none() && call.scheme != "tcp" {
+    if call.role != AddressRole::Connect || (call.port.is_none() && call.scheme != "tcp") {
         return false;
     }
     let letters = call.setting.replace(['-', '.', '_'], "").to_ascii_lowercase();
     SETTINGS.iter().any(|it| letters.ends_with(it))
-        || call.scheme == "tcp"
+        || (call.scheme == "tcp"
             && matches!(&*call.setting, "-H" | "--host")
-            && matches!(call.port, Some(2375..=CLUSTER_PORT))
+            && matches!(call.port, Some(2375..=CLUSTER_PORT)))
 }
 
 /// Whether the container may run a Docker daemon, or a tunnel to one.

@@ -146,7 +146,7 @@ fn came_with_last_deploy(change: &RouteChange, diff: &Diff, reverts: &Reverts) -
     revert.restores(|path| {
         is_option(path, "")
             || path == "Labels[traefik.enable]"
-            || is_proxy && configures_proxy(path)
+            || (is_proxy && configures_proxy(path))
     })
 }
 

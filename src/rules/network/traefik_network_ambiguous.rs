@@ -108,7 +108,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
                 && !is_reachable_on_all_networks(service, stack)
         };
         if may_name_network
-            || !has_unshared_network() && !is_on_ingress_without_traefik(service, stack)
+            || (!has_unshared_network() && !is_on_ingress_without_traefik(service, stack))
         {
             continue;
         }

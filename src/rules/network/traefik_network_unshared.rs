@@ -203,7 +203,7 @@ fn may_meet(proxy: &Service, service: &Service, stack: &Stack) -> bool {
     // Services with published ports meet on the ingress network.
     let is_in_mesh =
         |service: &Service| service.ports.iter().any(|it| text(it.mode.as_ref()) != "host");
-    is_in_mesh(service) && is_in_mesh(proxy)
+    (is_in_mesh(service) && is_in_mesh(proxy))
         || includes(&attached_network_keys(service), "host", stack)
 }
 

@@ -149,8 +149,8 @@ fn check_socket(
 /// Returns the parts of Docker's API that a proxy reads, as the variables of a socket proxy name them.
 fn needs(proxy: &TraefikProxy) -> &'static [&'static str] {
     let version = proxy.version;
-    let reads_nodes =
-        version.is_since([3, 5, 1]) || version.major() == Some(2) && version.is_since([2, 11, 29]);
+    let reads_nodes = version.is_since([3, 5, 1])
+        || (version.major() == Some(2) && version.is_since([2, 11, 29]));
     match proxy.provider() {
         None => &["CONTAINERS"],
         Some(_) if reads_nodes => &["NETWORKS", "NODES", "SERVICES", "TASKS"],

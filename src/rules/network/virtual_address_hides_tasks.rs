@@ -199,6 +199,6 @@ fn check_labels(service: &Named<Service>, stack: &Stack, context: &mut RuleConte
 
 fn has_several_tasks(service: &Named<Service>, stack: &Stack) -> bool {
     known_replica_count(service).is_some_and(|it| it > 1)
-        || service.is_global()
-            && stack.context.nodes.has_several_nodes_for(service) == HoldsOnNodes::Yes
+        || (service.is_global()
+            && stack.context.nodes.has_several_nodes_for(service) == HoldsOnNodes::Yes)
 }

@@ -65,14 +65,14 @@ pub(super) fn help_with_leftover(
 ) -> Option<Help> {
     let spec = holders.first()?.spec;
     let is_in_files = deployment.all.services.values().any(|it| it.name == spec.name)
-        || !belongs_to_stack(&spec.labels, deployment.name)
+        || (!belongs_to_stack(&spec.labels, deployment.name)
             && deployment
                 .stack
                 .neighborhood()
                 .all()
                 .0
                 .iter()
-                .any(|it| spec.labels.get(NAMESPACE_LABEL) == Some(&it.stack.name));
+                .any(|it| spec.labels.get(NAMESPACE_LABEL) == Some(&it.stack.name)));
     if is_in_files || holders.iter().any(|it| it.spec.name != spec.name) {
         return None;
     }

@@ -176,7 +176,7 @@ fn usage(purpose: PortNeed, names: &[String]) -> String {
 fn may_publish(service: &Service, port: &PortConfig) -> bool {
     service.ports.iter().any(|entry| {
         entry.place.is_unset()
-            || entry.transport() == port.transport()
-                && FieldValue::of(&entry.published).may_be(|it| *it == port.published_port)
+            || (entry.transport() == port.transport()
+                && FieldValue::of(&entry.published).may_be(|it| *it == port.published_port))
     })
 }

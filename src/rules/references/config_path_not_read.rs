@@ -160,7 +160,7 @@ fn is_named(service: &Service, target: &str) -> bool {
     words.chain(values).any(|word| {
         FieldValue::of(word).is_unknown()
             || word.value.contains(target)
-            || folder.len() > 1 && word.value.contains(folder)
+            || (folder.len() > 1 && word.value.contains(folder))
     })
 }
 

@@ -126,5 +126,5 @@ fn serves(known: &RecognizedImage, service: &Service, call: &ServiceCall) -> boo
         && !product.ports.is_empty()
         && (is_named(product.speaks)
             || image_basename(service).is_some_and(is_named)
-            || is_sql && matches!(&*call.setting, "DB_HOST" | "DATABASE_HOST"))
+            || (is_sql && matches!(&*call.setting, "DB_HOST" | "DATABASE_HOST")))
 }

@@ -248,7 +248,7 @@ fn near_file(service: &Service, wanted: &str) -> Option<String> {
 /// Whether two paths differ only in their extension, or only in their directory.
 fn is_near(file: &str, wanted: &str) -> bool {
     if directory(file) == directory(wanted) {
-        stem(file) == stem(wanted) && is_same_kind(file, wanted)
+        (stem(file) == stem(wanted) && is_same_kind(file, wanted))
             || stem(wanted) == file
             || stem(file) == wanted
     } else {

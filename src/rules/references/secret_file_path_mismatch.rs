@@ -207,8 +207,8 @@ fn meant_path(path: &str, is_declared: bool, service: &Service, stack: &Stack) -
 
     service.secrets.iter().map(secret_path).find(|own| {
         file_name(own) == file_name(path)
-            || !is_declared && is_only_pair && is_of_same_kind(own)
-            || !is_declared && is_same_secret(file_name(own), file_name(path))
+            || (!is_declared && is_only_pair && is_of_same_kind(own))
+            || (!is_declared && is_same_secret(file_name(own), file_name(path)))
     })
 }
 
@@ -292,9 +292,9 @@ fn is_optional(path: &str, script: &str) -> bool {
             || has(&[
                 "[", "[[", "test", "mkdir", "tee", "touch", "rm", "echo", "-out", "-keyout", "-o",
             ])
-            || has(&["cp", "install", "ln", "mv"]) && after.is_empty()
+            || (has(&["cp", "install", "ln", "mv"]) && after.is_empty())
             || after.starts_with("2>")
-            || after.starts_with("||") && !after.contains("exit")
+            || (after.starts_with("||") && !after.contains("exit"))
             || after.starts_with('$')
     })
 }
@@ -322,14 +322,14 @@ fn is_of_client(path: &str, service: &Service, stack: &Stack) -> bool {
         path.get(1..).is_some_and(|it| it.starts_with(":\\Users\\") || it.starts_with(":/Users/"));
     let is_source =
         path.contains('/') && service.volumes.is_empty() && made_from(path, stack).is_some();
-    is_drive || path.starts_with("/Users/") || is_source && !is_mounted_somewhere(path, service)
+    is_drive || path.starts_with("/Users/") || (is_source && !is_mounted_somewhere(path, service))
 }
 
 /// Whether a relative path leads to a mounted file from some working directory.
 fn is_mounted_somewhere(path: &str, service: &Service) -> bool {
     let end = format!("/{}", path.trim_start_matches("./").trim_start_matches("../"));
     may_exist(service, &end)
-        || path.contains('/') && service.secrets.iter().any(|it| secret_path(it).ends_with(&end))
+        || (path.contains('/') && service.secrets.iter().any(|it| secret_path(it).ends_with(&end)))
 }
 
 fn file_name(path: &str) -> &str {

@@ -128,9 +128,9 @@ fn is_typo(one: &str, other: &str) -> bool {
     }
 
     one.replace('-', "_").eq_ignore_ascii_case(&other.replace('-', "_"))
-        || (one.len() != other.len() || letters(one) == letters(other))
+        || ((one.len() != other.len() || letters(one) == letters(other))
             && one.len() <= LONGEST_NAME
-            && strsim::osa_distance(one, other) == 1
+            && strsim::osa_distance(one, other) == 1)
 }
 
 /// The longest name of a secret or a config that Swarm accepts.

@@ -216,7 +216,7 @@ pub(super) fn undeclared(
     let intended = would_be_new.then(|| IntendedNetwork::instead_of(name, context)).flatten();
     // A name from a variable can have another value in the next deploy. And a file that was copied from another
     // environment can declare its own network, but still name that of the original.
-    let is_doubtful = context.text(span).contains('$') || is_shared && !unused.is_empty();
+    let is_doubtful = context.text(span).contains('$') || (is_shared && !unused.is_empty());
     let fix = if is_doubtful || intended.is_some() {
         None
     } else if let Some(meant) = meant {

@@ -162,7 +162,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             .filter(|caller| {
                 let name = &caller.change.name;
                 dependencies.needs_of(name).any(|it| it == database)
-                    || is_down_now && callees_in_other_stacks(name, diff).any(|it| it == database)
+                    || (is_down_now && callees_in_other_stacks(name, diff).any(|it| it == database))
             })
             .filter(|caller| !is_down_now || replaces_working_version(caller, diff))
             .filter(|caller| !is_repaired(caller, database, diff, &facts.reverts))

@@ -104,6 +104,6 @@ pub(crate) fn blocked(service: &Named<Service>) -> Option<(&Text, u32)> {
     let order = start_first_setting(service)?;
     let port = service.ports.iter().find_map(host_port)?;
     let same_node = service.is_global()
-        || has_one_node(service) && known_replica_count(service).is_some_and(|it| it > 0);
+        || (has_one_node(service) && known_replica_count(service).is_some_and(|it| it > 0));
     same_node.then_some((order, port))
 }

@@ -101,7 +101,7 @@ pub(crate) fn offer_all(findings: &mut [JudgedFinding], stack: &Stack) {
     let is_error = |it: &&JudgedFinding| {
         it.highest_level() == Severity::Error
             || it.is_error_in_diff
-            || it.is_certain && it.stops != FailureScope::Nothing
+            || (it.is_certain && it.stops != FailureScope::Nothing)
     };
     let errors: Vec<_> = findings.iter().filter(is_error).collect();
     let faulty = stack
@@ -162,6 +162,6 @@ fn is_released(change: &Change, diff: &Diff) -> bool {
         service.is_failing()
             || service.tasks.iter().flat_map(|it| &it.all).any(RunningTask::lacks_node)
     });
-    let repeats_failure = change.retry().is_some() || is_failing && keeps_version(change);
+    let repeats_failure = change.retry().is_some() || (is_failing && keeps_version(change));
     change.object == Object::Service && is_edited && !repeats_failure
 }

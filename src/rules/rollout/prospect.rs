@@ -163,6 +163,6 @@ fn may_be_needed(change: &Change, diff: &Diff, stack: &Stack) -> bool {
     let spec = diff.specs.services.get(key);
     let known = spec.and_then(|it| image::recognize_image(&it.task_template.container_spec.image));
 
-    change.outcome == Outcome::Create && known.as_ref().is_some_and(RecognizedImage::is_stateful)
+    (change.outcome == Outcome::Create && known.as_ref().is_some_and(RecognizedImage::is_stateful))
         || stack.service(key).is_some_and(is_migration)
 }

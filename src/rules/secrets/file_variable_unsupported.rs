@@ -86,7 +86,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         let is_doubtful = || {
             // A script that wraps the entrypoint can read the variable itself.
             command_line(service).any(|it| it.contains(name))
-                || stack.is_unknown(image.span()) && depends_on_version(image, plain)
+                || (stack.is_unknown(image.span()) && depends_on_version(image, plain))
         };
         if is_unsupported(image, name, &support) && !is_doubtful() {
             report(service, image, variable, support, context);

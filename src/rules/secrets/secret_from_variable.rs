@@ -185,7 +185,7 @@ fn is_reported(variable: &Variable, stack: &Stack, context: &RuleContext) -> boo
 
     stack.exposures.iter().any(|exposure| {
         span.contains(exposure.span)
-            || exposure.section == Section::EnvFile
-                && exposure.leak.name.as_deref().is_some_and(is_used)
+            || (exposure.section == Section::EnvFile
+                && exposure.leak.name.as_deref().is_some_and(is_used))
     })
 }

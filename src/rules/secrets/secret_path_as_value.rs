@@ -167,8 +167,8 @@ fn doubt(service: &Named<Service>, stack: &Stack) -> Option<Assumption> {
 fn secret_paths(service: &Service) -> impl Iterator<Item = (&str, &Text)> {
     let is_secret = |path: &&Text| {
         path.starts_with("/run/secrets/")
-            || path.starts_with('/')
-                && service.secrets.iter().any(|it| secret_path(it) == path.value)
+            || (path.starts_with('/')
+                && service.secrets.iter().any(|it| secret_path(it) == path.value))
     };
     let written = service.environment.iter().filter(|it| !it.from_shell);
     written

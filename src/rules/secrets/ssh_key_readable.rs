@@ -78,8 +78,9 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
 /// Whether SSH reads a private key from the path: by default, or because an option names it.
 fn is_private_key(path: &str, service: &Service) -> bool {
     let (directory, name) = path.rsplit_once('/').unwrap_or_default();
-    let is_default = directory.ends_with("/.ssh") && name.starts_with("id_") && !name.contains('.')
-        || directory == "/etc/ssh" && name.starts_with("ssh_host_") && name.ends_with("_key");
+    let is_default =
+        (directory.ends_with("/.ssh") && name.starts_with("id_") && !name.contains('.'))
+            || (directory == "/etc/ssh" && name.starts_with("ssh_host_") && name.ends_with("_key"));
 
     let mut values = service.environment.iter().map(|it| text(it.value.as_ref()));
     let command =

@@ -74,5 +74,5 @@ fn runs_input(command: &ProgramInvocation) -> bool {
     let has_no_program = command.words.get(1).is_none_or(|it| it.text == "-");
     command.target == WrapperTarget::Input
         || command.program() == "stdin"
-        || matches!(command.program(), "python" | "python3" | "perl") && has_no_program
+        || (matches!(command.program(), "python" | "python3" | "perl") && has_no_program)
 }

@@ -185,7 +185,7 @@ fn may_be_private(router: TraefikDefinition, view: &ProxyView) -> bool {
     has_private_hosts
         || view.proxy().is_some_and(|proxy| {
             let resolvers = proxy.options.below("certificatesresolvers");
-            proxy.is_open && proxy.provider().is_none()
+            (proxy.is_open && proxy.provider().is_none())
                 || resolvers.iter().any(|it| it.has("acme.dnschallenge"))
         })
 }

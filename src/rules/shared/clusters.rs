@@ -125,8 +125,8 @@ fn is_clustered_program(service: &Service) -> bool {
     };
     let has_peers = |product: &Product| {
         product.kind == Kind::Quorum
-            || has_links(service, product.speaks)
-                && !settings(service).any(|it| it == "single-node")
+            || (has_links(service, product.speaks)
+                && !settings(service).any(|it| it == "single-node"))
             || service.environment.iter().any(|it| it.name.contains("ERLANG_COOKIE"))
     };
     // Patroni replicates PostgreSQL, and usually runs from an image that its users build themselves.

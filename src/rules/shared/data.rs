@@ -39,7 +39,7 @@ impl<'a> DataDirectory<'a> {
             .iter()
             .chain(&container.command)
             .any(|it| it.contains('/') && it != path)
-            || !container.configs.is_empty() && lasting(spec).next().is_some()
+            || (!container.configs.is_empty() && lasting(spec).next().is_some())
             || container.mounts.iter().any(|it| it.target.contains('$'))
             || known.program().data.iter().any(|it| it.path == path && it.is_optional);
         (!path.contains('$') && (mount.is_some() || !may_be_elsewhere))
@@ -100,7 +100,7 @@ pub(crate) fn gets_same_data(old: &ServiceSpec, new: &ServiceSpec) -> bool {
     let is_above =
         is.path.strip_prefix(was.path).is_some_and(|it| after == format!("{before}{it}"));
     was.has_location_of(&is)
-        || (is_below || is_above) && chosen_directory(old) == chosen_directory(new)
+        || ((is_below || is_above) && chosen_directory(old) == chosen_directory(new))
 }
 
 /// Returns the data directory that the variables of a known program choose.

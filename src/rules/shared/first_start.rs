@@ -76,7 +76,7 @@ fn may_change_value(finding: &Finding) -> bool {
 fn supplies_value(finding: &Finding) -> bool {
     [variables::dotenv_not_loaded::RULE.id, variables::variable_not_passed::RULE.id]
         .contains(&finding.rule)
-        || finding.rule == variables::unset_variable::RULE.id && finding.fix.is_some()
+        || (finding.rule == variables::unset_variable::RULE.id && finding.fix.is_some())
 }
 
 /// Where a service keeps the values that its variables had at its first start.
@@ -171,7 +171,7 @@ impl KeptVariable<'_> {
             return self.is_at(finding.span);
         };
         let is_passed = self.variable.from_shell || self.variable.value.is_none();
-        is_passed && self.variable.name.value == *name
+        (is_passed && self.variable.name.value == *name)
             || uses.into_iter().any(|(span, used)| used == name && self.is_at(span))
     }
 

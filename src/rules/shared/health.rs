@@ -100,7 +100,7 @@ impl<'a> HealthCommand<'a> {
         };
 
         let commands = &self.parsed.commands;
-        commands.iter().any(|it| it.is_fallback && !fails(it) || it.is_condition)
+        commands.iter().any(|it| (it.is_fallback && !fails(it)) || it.is_condition)
             || commands.last().is_some_and(is_success)
     }
 }

@@ -40,7 +40,7 @@ pub(crate) fn rejects_old_drive(image: &str) -> bool {
         Some(day) => !is_before(day, OLD_FORMAT_REMOVED),
         None => {
             image.contains("pgsty/")
-                || tag(image).is_none_or(|it| it == "latest") && !image.contains('@')
+                || (tag(image).is_none_or(|it| it == "latest") && !image.contains('@'))
         }
     };
     is_new && is_minio(image)

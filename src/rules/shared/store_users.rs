@@ -34,7 +34,7 @@ pub(super) fn probable_users(stack: &Stack) -> Vec<(&str, &str)> {
         let migrates = is_migration(user);
         for (store, kind) in &stores {
             let is_probable = might_have_any_address
-                || migrates && *kind == Kind::Database
+                || (migrates && *kind == Kind::Database)
                 || addresses.iter().any(|it| names_store(it, store, *kind));
             if is_probable && share_network(user, store) {
                 pairs.push((user.name.value.as_str(), store.name.value.as_str()));

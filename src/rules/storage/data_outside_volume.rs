@@ -152,7 +152,7 @@ fn may_keep_data_elsewhere(service: &Service, known: &RecognizedImage, path: &st
             .any(|it| is_about_data(&it.name) && !is_followed(&it.name.value));
 
     // An application with a database server keeps its data there.
-    moved || known.product.single_writer && !has_one_writer(service, known)
+    moved || (known.product.single_writer && !has_one_writer(service, known))
 }
 
 /// Whether a variable replaces the data directory with a storage such as a bucket.
@@ -306,7 +306,7 @@ fn may_move(word: &str, path: &str) -> bool {
     let word = word.to_lowercase();
     let is_elsewhere = word.starts_with("tcp://") || word.contains("/run/secrets/");
     let is_sign = word.starts_with("-d") || SIGNS.iter().any(|it| word.contains(it));
-    word != path && (is_sign || word.contains('/') && !is_elsewhere)
+    word != path && (is_sign || (word.contains('/') && !is_elsewhere))
 }
 
 /// Returns whether a custom entrypoint calls the image's own, or runs `command`, and has no option for the data

@@ -242,7 +242,7 @@ fn corrected_variable(
         Some(value) if !value.is_empty() => {
             added.name.value != name
                 && (value.starts_with("/run/secrets/")
-                    || value.starts_with('/') && secret_at(old, value).is_some())
+                    || (value.starts_with('/') && secret_at(old, value).is_some()))
         }
         _ => is_password(name) && !may_set_elsewhere(name, known, old),
     };
@@ -272,7 +272,7 @@ fn could_start(known: &RecognizedImage, container: &ContainerSpec) -> bool {
         // A pattern is a part of a name, which a misspelled name such as `DB_ROOT_PASSWORD` has too.
         let is_read = name.ends_with("PASSWORD")
             && program.first_start.iter().any(|it| first_word(it) == first_word(name));
-        variable == pattern || is_read && name.contains(pattern) && !value.is_empty()
+        variable == pattern || (is_read && name.contains(pattern) && !value.is_empty())
     };
     let has_own_start = !container.command.is_empty() || mentions(container, "PASSWORD");
     has_own_start

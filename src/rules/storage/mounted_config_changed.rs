@@ -224,7 +224,10 @@ impl MountedFile<'_> {
     fn is_covered_by(&self, reload: &Reload) -> bool {
         // A short option must be a whole word. A feature can be one of several in a value.
         let is_option = |word: &str| {
-            reload.options.iter().any(|it| word == it || it.len() > "-w".len() && word.contains(it))
+            reload
+                .options
+                .iter()
+                .any(|it| word == it || (it.len() > "-w".len() && word.contains(it)))
         };
         let is_enabled = reload.options.is_empty()
             || command_line(self.service).any(|it| it.split_whitespace().any(is_option));

@@ -222,7 +222,7 @@ fn is_relative(written: &str, source: &Text, stack: &Stack) -> bool {
     let relative = default.filter(|it| it.starts_with(['.', '~']));
     let tail = relative.map(|it| it.trim_start_matches(['.', '~', '/']).trim_end_matches('/'));
     tail.is_some_and(|it| !it.is_empty() && source.value.contains(it))
-        || stack.working_dir.len() > 1 && path_contains(&stack.working_dir, &source.value)
+        || (stack.working_dir.len() > 1 && path_contains(&stack.working_dir, &source.value))
 }
 
 /// Whether a mount is a single file that the service only reads.
@@ -234,5 +234,5 @@ fn is_settings(mount: &Mount) -> bool {
     else {
         return false;
     };
-    READ.contains(&ending.as_str()) || is_true(&mount.read_only) && ending != "d"
+    READ.contains(&ending.as_str()) || (is_true(&mount.read_only) && ending != "d")
 }

@@ -118,7 +118,7 @@ fn network_file_system(mount: &Mount, stack: &Stack) -> Option<&'static str> {
 fn database_file(value: &str) -> Option<&str> {
     let is_url = value.starts_with("sqlite") || value.starts_with("jdbc:sqlite:");
     let is_file = matches!(value.rsplit('.').next(), Some("sqlite" | "sqlite3"));
-    let start = value.find('/').filter(|it| is_url || is_file && *it == 0)?;
+    let start = value.find('/').filter(|it| is_url || (is_file && *it == 0))?;
     let slashes = value[start..].bytes().take_while(|it| *it == b'/').count();
     value.get(start + slashes - 1..)
 }

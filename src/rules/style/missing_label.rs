@@ -59,7 +59,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for name in context.required() {
         let mut labels = service.deploy.iter().flat_map(|it| &it.labels);
         let may_have_label = labels.any(|label| {
-            label.name.value == *name && !label.value.is_empty()
+            (label.name.value == *name && !label.value.is_empty())
                 || could_start_with(&label.name, name)
         });
         if !may_have_label {

@@ -145,7 +145,7 @@ fn first_variable_reference<'a>(value: &'a str, names: &BTreeSet<&str>) -> Optio
 
         let begins = name.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_');
         let is_whole = braces.is_some() && name[end..].starts_with(['}', ':', '-']);
-        let is_used = begins && (is_whole || braces.is_none() && names.contains(&name[..end]));
+        let is_used = begins && (is_whole || (braces.is_none() && names.contains(&name[..end])));
         let length = if braces.is_some() { name.find('}')? + 2 } else { end };
         is_used.then(|| &value[at..at + 1 + length])
     })

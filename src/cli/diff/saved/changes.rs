@@ -203,9 +203,10 @@ fn is_masked_text(saved: &str, real: &str) -> bool {
     let is_prefix = saved.split_inclusive(' ').all(|word| {
         // The asterisks in the schedule `* * * * *` or the pattern `**/*.log` are literal. A short password in a URL
         // is not.
-        let has_mask = word.contains("***") || word.contains("://") && word.contains("*@");
-        word.chars()
-            .all(|saved| real.next().is_some_and(|real| real == saved || has_mask && saved == '*'))
+        let has_mask = word.contains("***") || (word.contains("://") && word.contains("*@"));
+        word.chars().all(|saved| {
+            real.next().is_some_and(|real| real == saved || (has_mask && saved == '*'))
+        })
     });
     is_prefix && real.next().is_none()
 }

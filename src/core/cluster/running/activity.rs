@@ -69,7 +69,7 @@ pub(crate) fn nodes_with(nodes: &[Value], path: &str, value: &str) -> BTreeSet<S
 pub fn lost_managers(nodes: &[Value]) -> Vec<String> {
     let is_lost = |node: &&Value| {
         node["ManagerStatus"]["Reachability"] == "unreachable"
-            || node["Spec"]["Role"] == "manager" && node["Status"]["State"] == "down"
+            || (node["Spec"]["Role"] == "manager" && node["Status"]["State"] == "down")
     };
     nodes.iter().filter(is_lost).filter_map(name).collect()
 }

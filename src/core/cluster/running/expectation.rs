@@ -76,7 +76,7 @@ impl TaskExpectation {
 
     /// Whether a task in this state, and with this error, has failed.
     pub(crate) fn is_failure(self, state: TaskState, error: TaskError) -> bool {
-        is_crash(state, error) || state == TaskState::Complete && !self.allows_completion()
+        is_crash(state, error) || (state == TaskState::Complete && !self.allows_completion())
     }
 
     /// Whether a worker exited with 0 after doing some work, and relies on Swarm to start it again. Many do so to free

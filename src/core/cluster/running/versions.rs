@@ -264,7 +264,7 @@ impl<'a> ServiceVersions<'a> {
         tasks.iter().copied().filter(move |it| {
             it.state == TaskState::Complete
                 || self.has_failed(it)
-                || it.was_stopped() && !is_waiting
+                || (it.was_stopped() && !is_waiting)
         })
     }
 

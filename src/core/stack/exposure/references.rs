@@ -189,6 +189,6 @@ fn is_used_as_password(exposure: &Exposure, stack: &Stack) -> bool {
     let image = service.map_or("", |it| text(it.image.as_ref()));
     let is_read = |name: &String| file_variable(image, name).is_some_and(|it| it.verified);
     exposure.leak.kind == LeakKind::UrlPassword
-        || exposure.section == Section::Environment
-            && exposure.leak.name.as_ref().is_some_and(is_read)
+        || (exposure.section == Section::Environment
+            && exposure.leak.name.as_ref().is_some_and(is_read))
 }

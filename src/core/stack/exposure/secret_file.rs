@@ -13,7 +13,7 @@ pub(in crate::stack) fn is_harmless(key: &str, content: &[u8], stack: &Stack) ->
     }
     let Ok(value) = source::decode(content.to_vec()) else { return false };
     let value = value.trim_start_matches('\u{feff}').trim();
-    if is_instruction(value) || !value.contains(char::is_whitespace) && is_published_key(value) {
+    if is_instruction(value) || (!value.contains(char::is_whitespace) && is_published_key(value)) {
         return true;
     }
 
@@ -29,7 +29,7 @@ pub(in crate::stack) fn is_harmless(key: &str, content: &[u8], stack: &Stack) ->
         names.push(key);
     }
 
-    value.is_empty() || !names.is_empty() && names.iter().all(|it| is_plain_setting(it, value))
+    value.is_empty() || (!names.is_empty() && names.iter().all(|it| is_plain_setting(it, value)))
 }
 
 /// Returns the names of the variables that have the path of a secret.

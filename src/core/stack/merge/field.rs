@@ -13,7 +13,7 @@ pub(super) fn text(base: &mut Option<Text>, over: Option<Text>) {
 /// Merges a boolean. `false` in the override does not undo `true` in the base.
 pub(super) fn flag(base: &mut Flag, over: Flag) {
     if let Some(over) =
-        over.filter(|it| it.value || it.place.is_unset() && !is_true(base) || base.is_none())
+        over.filter(|it| it.value || (it.place.is_unset() && !is_true(base)) || base.is_none())
     {
         *base = Some(over);
     }

@@ -29,7 +29,7 @@ pub(crate) fn may_equal(pattern: &Value, value: &Value, names: &Placeholders) ->
         (Value::String(text), _) | (_, Value::String(text)) => names.occur_in(text),
         (Value::Object(fields), Value::Object(others)) => fields.iter().all(|(key, it)| {
             let other = others.get(key).unwrap_or(&Value::Null);
-            key.ends_with("ID") && key.len() > 3 || may_equal(it, other, names)
+            (key.ends_with("ID") && key.len() > 3) || may_equal(it, other, names)
         }),
         (Value::Array(one), Value::Array(other)) => {
             one.len() == other.len()

@@ -35,7 +35,7 @@ impl<'a> DollarScanner<'a> {
         let rest = self.rest(start);
         let length = rest
             .char_indices()
-            .find(|(at, c)| !(is_letter(*c) || *at > 0 && c.is_ascii_digit()))
+            .find(|(at, c)| !(is_letter(*c) || (*at > 0 && c.is_ascii_digit())))
             .map_or(rest.len(), |(at, _)| at);
         if length == 0 {
             return None;

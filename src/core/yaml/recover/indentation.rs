@@ -82,10 +82,10 @@ impl<'t> Row<'t> {
     /// Whether `other` is inside this line's block. A list can have the indentation of its key.
     fn contains(&self, other: &Self) -> bool {
         other.indent > self.indent
-            || other.indent == self.indent
+            || (other.indent == self.indent
                 && other.is_item()
                 && !self.is_item()
-                && self.value == Value::Absent
+                && self.value == Value::Absent)
     }
 }
 

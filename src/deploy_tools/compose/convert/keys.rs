@@ -259,7 +259,8 @@ fn is_accepted(value: &Value, path: &[&str], shapes: &[&Shape]) -> bool {
     match value {
         Value::Text(text) => {
             takes(shapes, Type::Text)
-                || !template::names_in(text).is_empty() && Cast::for_path(&path.join(".")).is_some()
+                || (!template::names_in(text).is_empty()
+                    && Cast::for_path(&path.join(".")).is_some())
         }
         Value::Bool(_) => takes(shapes, Type::Bool),
         Value::Int(_) | Value::Uint(_) | Value::Float(_) => {

@@ -85,7 +85,7 @@ impl ComposeConverter<'_, '_> {
     fn may_use(&self, service: &Node, section: &str, name: &str) -> bool {
         references(service, section).into_iter().any(|(written, _)| {
             written == name
-                || written.contains('$') && written.contains(name)
+                || (written.contains('$') && written.contains(name))
                 || self.expand(written) == name
         })
     }

@@ -95,6 +95,6 @@ fn variables_after<'a>(
 /// Returns the host of an address, or the variable that it starts with.
 fn host(address: &str) -> &str {
     let rest = address.split_once("://").map_or(address, |(_, rest)| rest);
-    let ends = |(at, it): &(usize, char)| matches!(it, ':' | '/') || *it == '$' && *at > 0;
+    let ends = |(at, it): &(usize, char)| matches!(it, ':' | '/') || (*it == '$' && *at > 0);
     &rest[..rest.char_indices().find(ends).map_or(rest.len(), |(at, _)| at)]
 }

@@ -122,7 +122,7 @@ impl<'a> EditWriter<'a> {
             // shown even if no field differs, because the real deploy may use another value.
             let has_effect =
                 edit.key == "env_file" || shown.fields.iter().any(|it| is_same_setting(edit, it));
-            if has_effect && !is_overridden_restart(edit, old, new) || uses_variable(edit) {
+            if (has_effect && !is_overridden_restart(edit, old, new)) || uses_variable(edit) {
                 lines.extend(self.written_lines(edit));
             } else if (edit.old.is_none() || edit.new.is_none()) && self.is_fully_read() {
                 // An added or removed key that changes no field, such as `build`, is marked as having no effect. That

@@ -276,7 +276,7 @@ fn counted_findings<'a>(shown: &[(&str, &'a Problem)], policy: Policy) -> Vec<&'
     let mut counted = Vec::new();
     for &(_, problem) in shown {
         let Problem { weight, block, .. } = problem;
-        let counts = policy.rejects(*weight) || weight.is_notable() && weight.is_of_change();
+        let counts = policy.rejects(*weight) || (weight.is_notable() && weight.is_of_change());
         // Alternative files of one stack declare the same config, which was edited only once.
         let is_about_content =
             block.rule.is_some_and(|it| rules::id::CHANGED_CONTENTS.contains(&it));

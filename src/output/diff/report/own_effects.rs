@@ -21,7 +21,7 @@ impl ComparedChange {
     /// Whether the change edits something that might affect a deploy in an unknown way.
     pub(crate) fn has_unchecked_edit(&self) -> bool {
         self.stacks.iter().any(|it| {
-            it.likelihood == DeployLikelihood::Possible && !it.rows.is_empty()
+            (it.likelihood == DeployLikelihood::Possible && !it.rows.is_empty())
                 || it.state == StackState::Refused
         }) || self.problems().any(|(_, it)| it.is_own() && it.weight.effect() == Effect::Unknown)
     }

@@ -58,7 +58,7 @@ pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
     }
 
     // Variables, labels and options are written as `NAME=value`, and other items as `name: value`.
-    let is_assignment = has_named_entries(key) && key != "networks" || key.ends_with(".options");
+    let is_assignment = (has_named_entries(key) && key != "networks") || key.ends_with(".options");
     let prefix = match item {
         Some(item) if is_assignment => format!("{item}="),
         Some(item) => format!("{item}: "),

@@ -354,7 +354,8 @@ impl RowBuilder<'_> {
             // the old files may have none.
             Outcome::Fails => {
                 !change.fields.is_empty()
-                    || is_service && change.key.as_ref().is_some_and(|it| self.writer.is_edited(it))
+                    || (is_service
+                        && change.key.as_ref().is_some_and(|it| self.writer.is_edited(it)))
             }
             // A new network, secret or config shows in the edits of the services that get it, and goes without saying
             // in a new stack. Without `-v`, it therefore gets a row only if no service is created, restarted, removed

@@ -425,7 +425,7 @@ impl ComparedStack {
 
         // A deploy without changes can still restart tasks, as when a tag has a new image. That is true of every
         // commit, so it is left to `-v` for a Git revision, or if the change does not touch this stack.
-        if !reviewed.review.compares_with_revision() && !reviewed.review.is_untouched
+        if (!reviewed.review.compares_with_revision() && !reviewed.review.is_untouched)
             || view.shows_all()
         {
             self.notes.extend(restarts_without_change(reviewed).map(str::to_owned));
@@ -443,7 +443,7 @@ fn needs(reviewed: &ReviewedComparison, mask: &Mask) -> NotChecked {
         // A rotated secret keeps its key, and gets another name.
         match review.external_objects.get(&(kind, gap.name.clone())) {
             _ if review.is_untouched => {}
-            Some(object) if is_new && !object.was_used || object.is_newly_used => {
+            Some(object) if (is_new && !object.was_used) || object.is_newly_used => {
                 needs.add(kind, [shown_name(&object.name, reviewed, mask)]);
             }
             None if review.new_variables.contains(&gap.name) => needs.add(kind, [&gap.name]),

@@ -108,7 +108,7 @@ fn adds_restart(variable: &ReleaseVariable, rows: &[Row], reviewed: &ReviewedCom
         spec.is_some_and(|it| !matches!(&it.mode, Mode::Replicated(it) if it.replicas == Some(0)));
     let may_keep_tasks = |row: &Row| {
         row.effect.kind.keeps_tasks()
-            || row.effect.kind == EffectKind::MightRestart && variable.fresh.is_some()
+            || (row.effect.kind == EffectKind::MightRestart && variable.fresh.is_some())
     };
 
     has_tasks

@@ -187,7 +187,7 @@ impl WatchEvidence {
         }
 
         // Swarm records no update for a job.
-        details.has_recent_update || details.is_one_shot && self.is_changed(progress)
+        details.has_recent_update || (details.is_one_shot && self.is_changed(progress))
     }
 
     fn resume_rollback(

@@ -70,7 +70,7 @@ fn may_distribute(program: &str, arguments: &[String]) -> bool {
         ProgramAction::Docker => {
             // A global option can select another daemon, as in `docker -H ssh://worker build`.
             let has_global_option = arguments.first().is_some_and(|it| it.starts_with('-'));
-            has(&OF_DOCKER) || has_global_option && has(&["build", "push"])
+            has(&OF_DOCKER) || (has_global_option && has(&["build", "push"]))
         }
         ProgramAction::Unknown => !program.is_empty() && !HARMLESS.contains(&program),
         ProgramAction::Interprets

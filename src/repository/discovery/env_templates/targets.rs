@@ -73,7 +73,7 @@ fn compare_named(tree: &Tree, step: &FillStep, file: &str) -> Option<Target> {
 /// Whether the `output` of a step can have the name of `file`, or be a directory.
 fn may_keep_name(output: &str, file: &str) -> bool {
     let name = path::name(output);
-    fits(name, path::name(file)) || !name.contains('.') && output != "/dev/null"
+    fits(name, path::name(file)) || (!name.contains('.') && output != "/dev/null")
 }
 
 fn is_on_server(path: &str) -> bool {

@@ -132,7 +132,7 @@ fn is_placeholder(text: &str, script: &[String], target: Target) -> bool {
     if marks::looks_like_mark(text) {
         let is_delimited = marks::marks(text).next() == Some(text);
         let is_name = text.contains('_') && marks::marks(text).next().is_none();
-        return is_delimited || naming.next().is_some() || is_name && target == Target::Resolved;
+        return is_delimited || naming.next().is_some() || (is_name && target == Target::Resolved);
     }
 
     // An ordinary word, as in `s/changeme/$1/`.

@@ -102,6 +102,6 @@ impl<'a> DeployVariant<'a> {
             || self.listed_variables != other.listed_variables;
 
         self.environments.differs_from(other.environments)
-            || are_listed && share_base && have_other_inputs
+            || (are_listed && share_base && have_other_inputs)
     }
 }

@@ -348,8 +348,8 @@ impl Ties {
     fn are_variants(&self, own: usize, at: usize, tie: SameSwarmEvidence) -> bool {
         let (one, other) = (&self.members[own], &self.members[at]);
         let are_deployed = one.home.by.is_some() && other.home.by.is_some();
-        let are_together = are_deployed && one.site().is_in_run_of(other.site())
-            || tie == SameSwarmEvidence::Nodes && one.is_listed && other.is_listed;
+        let are_together = (are_deployed && one.site().is_in_run_of(other.site()))
+            || (tie == SameSwarmEvidence::Nodes && one.is_listed && other.is_listed);
 
         let traits = self.traits[own].as_ref().zip(self.traits[at].as_ref());
         !are_together && traits.is_some_and(|(one, other)| one.is_variant_of(other, tie))
@@ -467,8 +467,8 @@ fn swarms(
     for newcomer in first.into_iter().chain(rest) {
         let can_run_beside = |index: &usize| {
             runs[newcomer] == runs[*index]
-                || members[newcomer].home.nodes == members[*index].home.nodes
-                    && can_meet(newcomer, *index)
+                || (members[newcomer].home.nodes == members[*index].home.nodes
+                    && can_meet(newcomer, *index))
         };
         match swarms.iter_mut().find(|swarm_members| swarm_members.iter().all(can_run_beside)) {
             Some(swarm) => swarm.push(newcomer),

@@ -178,17 +178,17 @@ impl StackTraits {
         // `blog` and `shop` can each be one `web` service with nginx. That is too little to overrule a common inventory.
         let can_be_copy = tie != SameSwarmEvidence::Nodes
             || self.services.len().min(other.services.len()) > 1
-            || self.folder == other.folder && self.is_guessed;
-        self.name.is_some() && self.name == other.name
+            || (self.folder == other.folder && self.is_guessed);
+        (self.name.is_some() && self.name == other.name)
             || self.files.iter().any(|it| other.files.contains(it))
             || self.environments.differs_from(other.environments)
             || self.is_part_of(other)
             || other.is_part_of(self)
             || is_same_path
-            || can_be_copy
+            || (can_be_copy
                 && (self.is_draft_of(other)
                     || self.is_like(other)
-                    || self.namesakes.iter().any(|it| other.namesakes.contains(it)))
+                    || self.namesakes.iter().any(|it| other.namesakes.contains(it))))
     }
 
     /// Returns whether nothing deploys either stack and they have the same services, as a draft and its original do.
@@ -197,7 +197,7 @@ impl StackTraits {
             && other.is_guessed
             && !self.services.is_empty()
             && (self.services == other.services
-                || self.main_labels.is_some() && self.main_labels == other.main_labels)
+                || (self.main_labels.is_some() && self.main_labels == other.main_labels))
     }
 
     /// Returns whether the other stack has a copy of each service, as a file has that is put together from others.
@@ -205,8 +205,8 @@ impl StackTraits {
         let has_copy = |service: &(usize, usize)| {
             let (name, _) = service;
             other.services.binary_search(service).is_ok()
-                || self.with_unknown_image.contains(name)
-                    && other.services.iter().any(|(other_name, _)| other_name == name)
+                || (self.with_unknown_image.contains(name)
+                    && other.services.iter().any(|(other_name, _)| other_name == name))
         };
         (self.by.is_none() || other.by.is_none())
             && self.services.len() < other.services.len()

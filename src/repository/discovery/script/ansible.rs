@@ -234,7 +234,7 @@ fn record_folder(
     let mut needed: Vec<_> = contents.take_while(|it| facts.budget.spend(64 + it.len())).collect();
     needed.retain(|it| {
         world.mentions_missing(path::name(it))
-            || path::is_yaml(it) && world.stack_file(&path::join(folder, it)).is_some()
+            || (path::is_yaml(it) && world.stack_file(&path::join(folder, it)).is_some())
     });
 
     // The empty path stands for the folder itself.

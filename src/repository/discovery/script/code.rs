@@ -95,7 +95,7 @@ fn command(lines: &[&str]) -> Option<(String, usize)> {
     let renders = line.contains("compose") && line.contains(" config");
     // The provisioners of Terraform have one command in each string, and an earlier one can download the stack file.
     let downloads = ["curl ", "wget "].iter().any(|it| line.contains(it)) && line.contains(".y");
-    if renders || downloads || mentions_deploy(line) && line.contains("stack ") {
+    if renders || downloads || (mentions_deploy(line) && line.contains("stack ")) {
         return Some(gathered(lines));
     }
 

@@ -130,8 +130,8 @@ pub(super) fn may_write(world: &DiscoveryFiles, text: &str) -> bool {
 pub(super) fn lists(path: &str, kind: ScriptFormat, text: &str) -> bool {
     let has = |word: &&str| memmem::find(text.as_bytes(), word.as_bytes()).is_some();
     let has_action = || has(&"uses:") && yaml::ACTIONS.iter().any(has);
-    kind == ScriptFormat::Terraform && has(&terraform::STACK)
-        || kind == ScriptFormat::Yaml && (yaml::KEYS.iter().any(has) || has_action())
+    (kind == ScriptFormat::Terraform && has(&terraform::STACK))
+        || (kind == ScriptFormat::Yaml && (yaml::KEYS.iter().any(has) || has_action()))
         || tool_reader(path, kind, text).is_some()
 }
 

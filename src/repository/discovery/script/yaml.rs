@@ -214,7 +214,7 @@ impl<'r, 't> Reader<'r, 't> {
             matches!(key, "run" | "script") && self.facts.dotenvs.depend_on(&self.facts.run, text)
         };
         match &node.value {
-            Value::Text(text) if key != "name" && self.matters(text) || concerns_dotenv(text) => {
+            Value::Text(text) if (key != "name" && self.matters(text)) || concerns_dotenv(text) => {
                 self.run_strings(vec![(node, text)], scope);
             }
             Value::List(items) => {
@@ -377,7 +377,8 @@ impl<'r, 't> Reader<'r, 't> {
 
             // A job is at the top level, or directly under `jobs` or the `tasks` of a Taskfile. `route` has an index
             // for each level from the root to this mapping.
-            if self.route.is_empty() || self.route.len() == 1 && matches!(name, "jobs" | "tasks") {
+            if self.route.is_empty() || (self.route.len() == 1 && matches!(name, "jobs" | "tasks"))
+            {
                 self.facts.begin_run(format!("{} {key}", self.path));
                 self.trail = RunState::default();
             }
@@ -440,9 +441,9 @@ impl<'r, 't> Reader<'r, 't> {
         mentions_deploy(text)
             || prepares_deploy(text)
             || starts(self.world, text)
-            || text.contains(' ') && (may_write(self.world, text) || self.may_get_stack(text))
+            || (text.contains(' ') && (may_write(self.world, text) || self.may_get_stack(text)))
             // The path can be in a variable.
-            || self.mentions_missing && text.contains(['>', '|']) && text.contains('$')
+            || (self.mentions_missing && text.contains(['>', '|']) && text.contains('$'))
     }
 
     /// Whether a command names the copy of a stack file, or ends in the directory of one.
@@ -450,7 +451,7 @@ impl<'r, 't> Reader<'r, 't> {
         let mut copies = self.facts.made.iter().map(|it| path::name(&it.file.path));
         let folder = path::join("", text.split_whitespace().next_back().unwrap_or_default());
         let mut names = self.world.stack_paths().filter(|it| it.starts_with(&folder));
-        text.contains(".y") && copies.any(|it| it.contains(".y") && text.contains(it))
+        (text.contains(".y") && copies.any(|it| it.contains(".y") && text.contains(it)))
             || names.any(|it| path::folder(it) == folder)
     }
 
@@ -835,8 +836,8 @@ fn prepares_deploy(text: &str) -> bool {
         || mentions_removal(text)
         || mentions_build(text)
         || text.contains("service update")
-        || text.contains("compose ")
-            && (text.contains(" config") || text.contains(" build") || text.contains(" push"))
+        || (text.contains("compose ")
+            && (text.contains(" config") || text.contains(" build") || text.contains(" push")))
 }
 
 /// Collects the strings of a list, including those of nested lists, which aliases often create.

@@ -198,7 +198,7 @@ impl ShellInterpreter<'_, '_> {
             }
             // GitLab passes all variables from the project's settings to every job.
             let is_in_job = self.place.path.contains("gitlab")
-                || self.facts.calls.is_empty() && self.facts.run.starts_with(gitlab::PIPELINE);
+                || (self.facts.calls.is_empty() && self.facts.run.starts_with(gitlab::PIPELINE));
             self.has_more |= is_in_job && !name.starts_with("CI_");
         }
 

@@ -137,7 +137,7 @@ impl ShellInterpreter<'_, '_> {
         let is_folder = target.ends_with('/')
             || sources.len() > 1
             || matches!(target, "" | "." | "~")
-            || is_local && is_repository_folder();
+            || (is_local && is_repository_folder());
 
         for source in sources {
             let from =

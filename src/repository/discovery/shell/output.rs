@@ -98,7 +98,7 @@ impl From<ProgramOutput> for StandardStream {
 
 impl PartialEq for StandardStream {
     fn eq(&self, other: &Self) -> bool {
-        self.0 == other.0 || self.is_empty() && other.is_empty()
+        self.0 == other.0 || (self.is_empty() && other.is_empty())
     }
 }
 

@@ -354,6 +354,6 @@ impl<'a> RuleContext<'a> {
 fn names_service(finding: &Finding, stack: &Stack) -> bool {
     let Some(key) = &finding.service else { return false };
     let has = |name: &str| finding.message.contains(&format!("`{name}`"));
-    has(key) && stack.service(key).is_some()
+    (has(key) && stack.service(key).is_some())
         || known_name(stack).is_some_and(|it| has(&Namespace(it).qualify(key)))
 }

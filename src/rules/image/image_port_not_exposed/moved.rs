@@ -205,7 +205,7 @@ impl<'a> StackComparison<'a> {
         let Some(update) = update else {
             // The files of another stack are not read.
             let has_mounts = !server.configs.is_empty() || !server.volumes.is_empty();
-            return is_in_settings || has_mounts && !is_stated;
+            return is_in_settings || (has_mounts && !is_stated);
         };
 
         let mut files = self.facts.mounted_files.get(&server.name.value).into_iter().flatten();
@@ -226,7 +226,7 @@ impl<'a> StackComparison<'a> {
         }
         is_mentioned
             || update.replaces_image()
-            || exposes(port_use.port) && (!is_stated || exposes(*old_port))
+            || (exposes(port_use.port) && (!is_stated || exposes(*old_port)))
     }
 
     /// Whether a change may give a service settings from a file that the repository lacks.

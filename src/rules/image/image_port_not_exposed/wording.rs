@@ -34,8 +34,8 @@ impl LostConnection {
     /// Whether a port comes from a hidden value. Reports mask those only as a whole, so they must not name it.
     pub(super) fn is_hidden(&self, hidden: &HiddenPlaces) -> bool {
         let PortMismatch { port_use, listener, .. } = &self.mismatch;
-        self.is_caller_in_stack && hidden.hides_port(port_use.place.span, port_use.port)
-            || self.is_server_in_stack && hidden.hides_port(listener.place.span, listener.port)
+        (self.is_caller_in_stack && hidden.hides_port(port_use.place.span, port_use.port))
+            || (self.is_server_in_stack && hidden.hides_port(listener.place.span, listener.port))
             || matches!(&listener.source, ListenerSource::Config { file, .. } if hidden.has_config(file))
     }
 

@@ -130,7 +130,7 @@ fn is_filter(words: &[&str], file: &ProxyConfigFile, reads_header: bool) -> bool
     match file.program {
         ConfiguredProgram::Nginx => matches!(words[0], "allow" | "deny"),
         ConfiguredProgram::Caddy => {
-            has("remote_ip") && !has("forwarded") || has("client_ip") && !reads_header
+            (has("remote_ip") && !has("forwarded")) || (has("client_ip") && !reads_header)
         }
         ConfiguredProgram::HaProxy => has("src"),
         ConfiguredProgram::Grafana | ConfiguredProgram::Prometheus | ConfiguredProgram::Traefik => {

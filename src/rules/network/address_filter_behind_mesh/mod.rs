@@ -143,7 +143,7 @@ fn entrance<'a>(proxy: &'a Service, filter: &AddressFilter) -> Option<&'a Port> 
             let is_web = |it: u32| matches!(it, 80 | 443);
             is_web(*target)
                 || port.published.as_ref().is_some_and(|it| is_web(it.value))
-                || is_all_in_mesh && !ADMIN_PORTS.contains(target)
+                || (is_all_in_mesh && !ADMIN_PORTS.contains(target))
         }
         ports => ports.contains(target),
     };

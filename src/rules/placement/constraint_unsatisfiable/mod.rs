@@ -178,7 +178,7 @@ pub(super) fn has_static_error(constraints: &[ParsedConstraint]) -> bool {
                 _ => false,
             };
         let is_invalid =
-            parsed.constraint.is_hopeless() || is_no_value && !excludes_only_value(parsed);
+            parsed.constraint.is_hopeless() || (is_no_value && !excludes_only_value(parsed));
         is_invalid || constraints[..index].iter().any(|it| contradiction::contradict(it, parsed))
     })
 }

@@ -87,5 +87,5 @@ fn keeps_task(ServiceUpdate { change, new, .. }: ServiceUpdate) -> bool {
     change.outcome == Outcome::Restart
         && !change.service_notes.contains(&ServiceNote::RemovedFirst)
         && !new.mode.is_job()
-        && (tasks > 0 && new.starts_first() || (1..tasks).contains(&batch))
+        && ((tasks > 0 && new.starts_first()) || (1..tasks).contains(&batch))
 }

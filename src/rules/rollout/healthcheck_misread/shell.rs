@@ -51,7 +51,7 @@ fn is_redirection(word: &str) -> bool {
     let rest = word.trim_start_matches(|c: char| c.is_ascii_digit() || c == '&');
     let target = rest.trim_start_matches(['<', '>']);
     let is_target = target.is_empty() || target.trim_start().starts_with(['/', '&']);
-    word.starts_with(SOCKETS) || target.len() < rest.len() && is_target
+    word.starts_with(SOCKETS) || (target.len() < rest.len() && is_target)
 }
 
 /// Returns a fix that replaces a flow list with a single string, if no word needs quotes.

@@ -78,9 +78,9 @@ impl Name {
             let may_be_other = stack.neighborhood().needs_left_out_stack(holder.iter());
             let defined = proxy.options.below(section);
             defined.iter().any(|it| it.name == self.text)
-                || !proxy.is_open
+                || (!proxy.is_open
                     && !may_be_other
-                    && !defined.iter().any(|it| has_unknown_part(&it.name))
+                    && !defined.iter().any(|it| has_unknown_part(&it.name)))
         })
     }
 }

@@ -138,7 +138,7 @@ fn may_hold_data_in_unknown_mount(old: &ServiceSpec, new: &ServiceSpec, service:
             && !target.contains('$')
             && !places.iter().any(|it| path_contains(it, target) || path_contains(target, it));
         let is_sent = new.task_template.container_spec.mounts.iter().any(|it| it.target == target);
-        (has_unknown(&mount.target) || has_unknown(&mount.source) && !is_sent) && !is_elsewhere
+        (has_unknown(&mount.target) || (has_unknown(&mount.source) && !is_sent)) && !is_elsewhere
     })
 }
 
@@ -168,7 +168,7 @@ fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>>
         // same storage.
         let is_main = old_directory.as_ref().is_some_and(|it| it.mount == Some(before));
         let is_kept = mounts.iter().any(|it| may_have_same_files(before, it));
-        if is_kept || is_main && keeps_location {
+        if is_kept || (is_main && keeps_location) {
             continue;
         }
 
@@ -236,7 +236,7 @@ fn may_have_same_files(before: &Mount, after: &Mount) -> bool {
         || storage(after) == storage(before)
         || share(after).is_some_and(|it| Some(it) == share(before))
         || repairs_share(before, after)
-        || after.target == before.target && share(before).is_some() && has_unknown_option(after)
+        || (after.target == before.target && share(before).is_some() && has_unknown_option(after))
 }
 
 fn lost_mount<'a>(before: &Mount, after: Option<&'a Mount>) -> Loss<'a> {

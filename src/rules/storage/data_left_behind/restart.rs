@@ -25,7 +25,7 @@ pub(super) fn of_change(
     context: &mut RuleContext,
 ) {
     if change.outcome == Outcome::Create
-        || change.outcome == Outcome::Restart && change.replaced() != Some(0)
+        || (change.outcome == Outcome::Restart && change.replaced() != Some(0))
     {
         check(old, service, deployment, context);
     }

@@ -387,7 +387,7 @@ impl<'s, 't> MakeScope<'s, 't> {
         let is_passed = self.base.given.contains(name) && self.base.variables.get(name).is_some();
         let is_included =
             std::ptr::eq(layer, &raw const self.make.global) && self.included.contains_key(name);
-        Some(layer).filter(|it| !(is_included || is_passed && it.defaulted.contains(name)))
+        Some(layer).filter(|it| !(is_included || (is_passed && it.defaulted.contains(name))))
     }
 
     /// Follows one command of a recipe.
