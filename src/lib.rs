@@ -162,6 +162,8 @@ pub mod output;
 #[doc(inline)]
 pub use output::explain;
 
+mod review;
+
 #[expect(clippy::disallowed_methods, reason = "the server reads the files of a workspace")]
 pub mod lsp;
 

@@ -24,7 +24,7 @@ fn the_source_has_a_few_folders_that_say_what_belongs_in_them() {
     let (folders, mut others): (Vec<_>, Vec<_>) = entries.partition(|it| it.is_dir());
     others.sort();
     assert_eq!(others, ["src/build.rs", "src/lib.rs", "src/main.rs"].map(|it| root().join(it)));
-    assert!(folders.len() <= 14, "{folders:?}");
+    assert!(folders.len() <= 15, "{folders:?}");
     let architecture = read(&root().join("docs/architecture.md"));
     for name in folders.iter().map(|it| it.file_name().unwrap().display()) {
         assert!(
@@ -220,12 +220,33 @@ fn only_the_analysis_simulates() {
     assert_eq!(found, [""; 0]);
 }
 
+/// Whether a file prints a report, or prepares the values of one.
+fn is_for_reports(file: &str) -> bool {
+    file.starts_with("output/") || file.starts_with("review/")
+}
+
 #[test]
 fn reports_judge_nothing() {
     let examples = ["analysis::prepare(", " prepare(&mut", "analysis::judge(", "SwarmModel::new("];
     let mut found = files_with(r"(analysis::| )(prepare|judge)\(|\bSwarmModel::new\(", &examples);
-    found.retain(|it| it.starts_with("output/"));
+    found.retain(|it| is_for_reports(it));
     assert_eq!(found, [""; 0], "judge in src/deploy or src/change, and pass the result on");
+
+    let judges = r"\b(judge_(for_report|rejected|unchanged)|compare_valid_parts)\b|\.judge\(";
+    let weighs = r"\bweigh(_alone|_rejected)?\(";
+    let examples = [
+        "judge_for_report(",
+        "judge_rejected(",
+        "judge_unchanged(",
+        "compare_valid_parts(",
+        "deploys.judge(",
+        ".weigh(",
+        ".weigh_rejected(",
+        "weigh_alone(",
+    ];
+    let mut found = files_with(&format!("{judges}|{weighs}"), &examples);
+    found.retain(|it| it.starts_with("output/"));
+    assert_eq!(found, [""; 0], "src/output only prints, so call this in src/review");
 }
 
 /// The values of a running swarm are private to `src/change`. A report must not read a swarm by itself either.
@@ -233,7 +254,7 @@ fn reports_judge_nothing() {
 fn reports_reach_no_running_value() {
     let examples = ["engine::read(", "RealSwarm::hiding(", "DeployedState::of_snapshot("];
     let mut found = files_with(r"engine::read\(|\bRealSwarm\b|::of_snapshot\(", &examples);
-    found.retain(|it| it.starts_with("output/"));
+    found.retain(|it| is_for_reports(it));
     assert_eq!(found, [""; 0], "take the swarm from `change::reportable`");
 
     let mut found =
@@ -249,7 +270,7 @@ fn only_the_analysis_builds_a_status() {
     let indirect = r"DeployStatus::(of_problem|REFUSED|default)\b";
     let examples = ["return DeployStatus::Fails;", "DeployStatus::of_problem("];
     let mut found = files_with(&format!("{variant}|{indirect}"), &examples);
-    found.retain(|it| it.starts_with("output/") || it.starts_with("cli/"));
+    found.retain(|it| is_for_reports(it) || it.starts_with("cli/"));
     assert_eq!(found, [""; 0]);
 }
 
@@ -262,7 +283,7 @@ fn reports_and_commands_decide_no_verdict() {
     let examples =
         ["ProblemAssessment::without_finding(", "{ Severity::Error } else { Severity::Warning }"];
     let mut found = files_with(&format!("{sign}|{weight}|{severity}"), &examples);
-    found.retain(|it| it.starts_with("output/") || it.starts_with("cli/"));
+    found.retain(|it| is_for_reports(it) || it.starts_with("cli/"));
     assert_eq!(found, [""; 0]);
 
     // The results of these commands don't follow from a list of findings.

@@ -22,11 +22,11 @@ use crate::deploy::exposed_ports::{ExposedPort, exposed_ports};
 use crate::deploy::judged_swarm::SwarmDeploys;
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::finding::{FindingBlock, group_by_remedy};
-use crate::output::views::planned::PlannedSwarm;
 use crate::output::{
     self, Clients, Peers, PortFindings, PortsNodes, PortsReport, Rejection, ReportedFinding,
     SwarmPorts, SwarmSection, Swarms,
 };
+use crate::review::planned::PlannedSwarm;
 use crate::rules;
 
 #[derive(Debug, Args)]

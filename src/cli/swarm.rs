@@ -17,7 +17,7 @@ use crate::deploy::{
     DeployInputs, ParseCache, StackDeploy, Workspace, neighbors, shared_simulation,
 };
 use crate::output::Rejection;
-use crate::output::views::planned::{PlannedSwarm, PlanningOptions};
+use crate::review::planned::{PlannedSwarm, PlanningOptions};
 
 /// Where the nodes of a swarm come from.
 pub(super) enum NodeSource {

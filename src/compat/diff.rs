@@ -8,11 +8,11 @@ use crate::analysis::partial::findings_of_diff;
 use crate::analysis::verdict::{Blame, Effect, Policy, ProblemAssessment, Verdict};
 use crate::change::assess_problems::failure_beyond;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
-use crate::output::views::status_findings;
 use crate::output::{
     ComparedChange, ComparedStack, Comparison, DiffReview, JsonShape, PlanFormat, Problem,
     ReportOptions, ReviewedComparison, StackDescription, StackState, UndeclaredObjects, View,
 };
+use crate::review::status_findings;
 use crate::rules::advice::SuggestedAction;
 
 /// The result of comparing one stack.

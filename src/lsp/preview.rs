@@ -18,7 +18,7 @@ use crate::lsp::commit::SinceLastCommit;
 use crate::lsp::placement::{self, PlacementSummary};
 use crate::lsp::swarm::RunningSwarm;
 use crate::output::ReviewedComparison;
-use crate::output::views::compare::{ComparisonOptions, compare};
+use crate::review::compare::{ComparisonOptions, compare};
 use crate::rules::framework::rule::FailureScope;
 
 /// The predicted result of deploying a stack, as shown in code lenses, inlay hints and hovers.

@@ -1,8 +1,8 @@
 //! The reports of all commands, for terminals and for other programs. Each format has its own file.
 //!
 //! Start with the folder of a command, such as `check`, `plan` or `ports`. Each builds one report value, which its
-//! formats print. `views` converts the results of the analysis for them. They share the layout of a finding
-//! (`finding`), the list of unchecked inputs (`not_checked`), and `table` and `text`.
+//! formats print. They share the layout of a finding (`finding`), the list of unchecked inputs (`not_checked`), and
+//! `table` and `text`. Nothing here judges a deploy: `review` does that, and fills in the types that reports print.
 
 mod check;
 mod checkstyle;
@@ -49,7 +49,6 @@ mod text;
 mod unified_diff;
 mod unused;
 mod uri;
-pub(crate) mod views;
 mod watch;
 mod xml;
 
@@ -80,18 +79,21 @@ pub(crate) use convert::ConversionReport;
 pub(crate) use diagnosis::{TaskLog, WatchEvidence, abbreviated, has_log};
 pub(crate) use diff::GateReport;
 pub(crate) use diff::{
-    CommitVerdict, ComparedChange, ComparedStack, DeployLikelihood, DiffReview, EffectsIfAccepted,
-    JsonShape, LastCommits, OldSideKind, OldSpecs, Problem, RejectedComparison, ReportOptions,
-    ReviewedComparison, StackState, UndeclaredObjects, WrittenVersions,
+    CaptionedLines, CommitVerdict, ComparedChange, ComparedStack, DeployLikelihood, DiffReview,
+    EffectsIfAccepted, ExternalObject, JsonShape, LastCommits, OldSideKind, OldSpecs, Problem,
+    RejectedComparison, ReplacedContent, ReportOptions, ReviewedComparison, SafeDeployOrder,
+    StackState, UndeclaredObjects, WrittenVersions,
 };
 pub use diff::{Comparison, View, service_lines};
 pub(crate) use finding_metadata::FindingMetadata;
 pub use fingerprint::Prints;
 pub(crate) use mask::hidden_in_settings;
 pub use mask::masked;
+pub(crate) use needs::required_variables;
+pub(crate) use outline::Outlines;
 pub(crate) use plan::{
     AssumedNodes, MaintenanceReport, ManagerFacts, NodeRefusal, PlanReport, ShownSections,
-    SwarmMaintenance, SwarmPlan, node_refusals,
+    SwarmMaintenance, SwarmPlan, UpdateChart, node_refusals, order_sentence,
 };
 pub use plan::{PlanFormat, PlanSection, write_nodes};
 pub use ports::{Clients, Firewall, Peers, PortsFormat};

@@ -37,7 +37,7 @@ pub(super) fn sentence(needs: &NotChecked) -> Option<String> {
 }
 
 /// Returns the variables that some files use without a default.
-pub(super) fn required_variables(sources: &Sources) -> BTreeSet<&str> {
+pub(crate) fn required_variables(sources: &Sources) -> BTreeSet<&str> {
     // Even an empty default, as in `${LEVEL:-}`, says that the variable is optional.
     let required = variable_uses(sources)
         .filter(|(_, rest)| !rest.trim_start_matches(':').starts_with(['-', '+']));

@@ -14,7 +14,7 @@ const DEEPEST: usize = 32;
 const NEAR: usize = 200;
 
 /// The outlines of a stack's files, built on first use.
-pub(super) struct Outlines<'a> {
+pub(crate) struct Outlines<'a> {
     stack: &'a StackDiagnostics<'a>,
     known: BTreeMap<SourceId, Outline>,
 }
@@ -32,7 +32,7 @@ struct Line {
 }
 
 impl<'a> Outlines<'a> {
-    pub(super) fn of(stack: &'a StackDiagnostics<'a>) -> Self {
+    pub(crate) fn of(stack: &'a StackDiagnostics<'a>) -> Self {
         Self { stack, known: BTreeMap::new() }
     }
 
@@ -67,7 +67,7 @@ impl<'a> Outlines<'a> {
     }
 
     /// Returns the parts of the span's [entry](Self::entry).
-    pub(super) fn keys(&mut self, span: Span) -> Vec<String> {
+    pub(crate) fn keys(&mut self, span: Span) -> Vec<String> {
         let enclosing = self.enclosing_keys(span);
         enclosing.into_iter().chain(self.inline_key(span)).map(str::to_owned).collect()
     }

@@ -93,7 +93,7 @@ impl ReportedFinding {
 
     /// Returns whether the finding breaks the service's tasks or its update. Returns `None` if it breaks neither,
     /// or if the simulation already shows the failure.
-    pub(super) fn broken(&self) -> Option<DisprovedPart> {
+    pub(crate) fn broken(&self) -> Option<DisprovedPart> {
         if !self.fails_deploy || self.is_of_placement() {
             return None;
         }

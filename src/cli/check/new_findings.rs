@@ -15,12 +15,12 @@ use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal;
 use crate::deploy::StackDeploy;
 use crate::deploy::report::{RepositoryFinding, RepositoryReport, StackReport, StacksToCheck};
-use crate::output::views::status_findings::located;
 use crate::output::{ChangeOmissions, OldFailure, StackDiagnostics, masked, place};
 use crate::repository::discovery::root_of;
 use crate::repository::disk::revision::TreeSource;
 use crate::repository::disk::{Disk, history};
 use crate::repository::phase::Phase;
+use crate::review::status_findings::located;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::FailureScope;
 

@@ -11,9 +11,9 @@ use crate::cli::args::{self, GlobalArgs};
 use crate::cli::check;
 use crate::cli::rule_selection::RuleOptions;
 use crate::cli::swarm_args::LiveArgs;
-use crate::output::views::order::OrderSections;
 use crate::output::{ReportOptions, View};
 use crate::repository::disk::DirectoryOverlay;
+use crate::review::order::OrderSections;
 
 #[derive(Debug, Args)]
 pub(in crate::cli) struct Arguments {

@@ -26,11 +26,11 @@ use crate::deploy::footprint::LoadedStack;
 use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::{DeployInputs, Workspace, full_path};
 use crate::models::stand_ins::shown_mark;
-use crate::output::views::compare::{self, ComparisonOptions, UnchangedStackOptions};
 use crate::output::{
     ComparedStack, DeployLikelihood, PlanFormat, ReportOptions, ReviewedComparison, StackState,
 };
 use crate::repository::disk::path_for_display;
+use crate::review::compare::{self, ComparisonOptions, UnchangedStackOptions};
 
 /// How a stack is treated if none of its files has changed since the revision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

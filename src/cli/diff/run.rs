@@ -14,12 +14,12 @@ use crate::cli::history_tip;
 use crate::cli::outcome::Outcome;
 use crate::cli::page_origin;
 use crate::cli::terminal::Terminal;
-use crate::output::views::status_findings;
 use crate::output::{
     ComparedChange, ComparedStack, JsonShape, PlanFormat, Problem, ReportOptions, StackState,
 };
 use crate::repository::disk::Checkout;
 use crate::repository::phase::Phase;
+use crate::review::status_findings;
 
 /// The result of comparing all stacks.
 pub(super) struct Compared {

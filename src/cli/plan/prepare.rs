@@ -16,10 +16,10 @@ use crate::cli::terminal;
 use crate::deploy::judged_swarm::SwarmDeploys;
 use crate::deploy::{StackDeploy, Workspace, lookups};
 use crate::deploy_tools::command::SwarmSelection;
-use crate::output::views::planned::PlannedSwarm;
 use crate::output::{PlanFormat, Rejection};
 use crate::repository::discovery::SkippedInventory;
 use crate::repository::phase::Phase;
+use crate::review::planned::PlannedSwarm;
 
 /// A swarm that is ready for its plan.
 pub(super) struct PreparedSwarm {

@@ -13,6 +13,8 @@ mod last;
 mod leftover_objects;
 mod line;
 mod markdown;
+mod objects;
+mod order;
 mod report;
 mod restart;
 mod review;
@@ -26,6 +28,8 @@ pub(crate) use documents::{JsonShape, UndeclaredObjects};
 pub(crate) use gate::GateReport;
 pub(crate) use last::{CommitVerdict, LastCommits};
 pub use line::service_lines;
+pub(crate) use objects::{ExternalObject, ReplacedContent};
+pub(crate) use order::{CaptionedLines, SafeDeployOrder};
 pub(crate) use report::{
     ComparedChange, ComparedStack, DeployLikelihood, DiffReport, EffectsIfAccepted, Problem,
     ReportOptions, StackState, WrittenVersions,

@@ -17,11 +17,11 @@ use crate::masking::mask::Mask;
 use crate::models::calls::stale::StaleCall;
 use crate::models::stand_ins::StandIns;
 use crate::models::traefik::route_change::RouteChange;
-use crate::output::diff::{Comparison, EffectsIfAccepted, WrittenVersions};
+use crate::output::diff::{
+    Comparison, EffectsIfAccepted, ExternalObject, ReplacedContent, SafeDeployOrder,
+    WrittenVersions,
+};
 use crate::output::reported_finding::DisprovedPart;
-use crate::output::views::order::SafeDeployOrder;
-use crate::output::views::outside_inputs::ExternalObject;
-use crate::output::views::replaced_contents::ReplacedContent;
 use crate::output::{Connections, ReportedFinding};
 use crate::rules::advice::ObjectNames;
 use crate::rules::framework::change::UnshownEdit;

@@ -22,7 +22,7 @@ pub(crate) struct OwnNames {
 
 impl OwnNames {
     /// Returns the names of a finding at a `span`, without the keys.
-    pub(in crate::output) fn of(
+    pub(crate) fn of(
         finding: &Diagnostic,
         facts: &Finding,
         span: Span,

@@ -28,7 +28,8 @@ pub(crate) use report::PlanReport;
 pub(crate) use swarm::{AssumedNodes, SwarmPlan};
 pub use view::PlanSection;
 pub(crate) use view::ShownSections;
-pub(in crate::output) use wording::{capitalized, left_out, nowhere, order_sentence, resumes};
+pub(crate) use wording::order_sentence;
+pub(in crate::output) use wording::{capitalized, left_out, nowhere, resumes};
 
 use std::collections::BTreeMap;
 

@@ -15,6 +15,7 @@ use crate::deploy::StackDeploy;
 use crate::deploy::outside_values::ReleaseVariable;
 use crate::masking::mask::Mask;
 use crate::models::stand_ins::StandIns;
+use crate::output::diff::CaptionedLines;
 use crate::output::diff::document::DiffJson;
 use crate::output::diff::html::PlanData;
 use crate::output::diff::report::edits::EditWriter;
@@ -31,7 +32,6 @@ use crate::output::diff::{
 use crate::output::needs;
 use crate::output::plan::{UpdateChart, left_out, lost_managers, placement_table};
 use crate::output::table::ColumnTable;
-use crate::output::views::order::CaptionedLines;
 use crate::output::{PlanFormat, StackDescription};
 use crate::repository::discovery::{EnvironmentSet, Qualifier};
 use crate::rules::framework::change::ChangeDoubt;

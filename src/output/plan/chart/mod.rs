@@ -43,7 +43,7 @@ pub(crate) struct UpdateChart {
     /// Likewise, for a new version that never passes its health check.
     unhealthy: Vec<(String, String)>,
     /// The sentences that end the chart.
-    pub(in crate::output) assumptions: Vec<String>,
+    pub assumptions: Vec<String>,
 }
 
 /// The services that share a time axis.
@@ -67,11 +67,7 @@ impl UpdateChart {
     ///
     /// A service that is meant to exit, such as a migration, is never down and is left out. Returns `None` if no other
     /// update remains.
-    pub(in crate::output) fn new(
-        plan: &Plan,
-        entrances: &InboundRoutes,
-        updates: &[&Update],
-    ) -> Option<Self> {
+    pub(crate) fn new(plan: &Plan, entrances: &InboundRoutes, updates: &[&Update]) -> Option<Self> {
         let updates: Vec<_> =
             updates.iter().copied().filter(|it| wording::updates_server(plan, it)).collect();
         if updates.is_empty() {

@@ -34,7 +34,7 @@ pub(in crate::output::plan) fn updated_services<'a>(planned: &SwarmPlan<'a>) -> 
 
 /// Suggests an order for the services that depend on each other, without the name of the `stack`.
 /// Unless they are `known_to_change`, the advice is for a later deploy. Returns `None` if no order is needed.
-pub(in crate::output) fn order_sentence(
+pub(crate) fn order_sentence(
     steps: &[Vec<&str>],
     dependencies: &Dependencies,
     stack: &str,

@@ -8,19 +8,7 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::change::old_state::OldState;
 use crate::deploy::DeployInputs;
-
-/// A config or a secret that a service gets at a target where it had another one. Secrets are not masked yet.
-#[derive(Clone, Debug)]
-pub(crate) struct ReplacedContent {
-    /// The name of the service in the swarm.
-    pub service: String,
-    /// `configs` or `secrets`.
-    pub section: &'static str,
-    /// The key of the new object, and its name in the swarm.
-    pub names: [String; 2],
-    /// For example, `new content in site.ini`.
-    pub remark: String,
-}
+use crate::output::ReplacedContent;
 
 /// Returns the objects that a deploy replaces, as far as both contents are known.
 pub(super) fn of_deploy(

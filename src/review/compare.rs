@@ -1,4 +1,4 @@
-//! The view of `diff` and of the editor's lenses: the outcome of a deploy that follows an earlier state.
+//! Reviews a deploy that follows an earlier state, for `diff` and the editor's lenses.
 
 use std::collections::BTreeSet;
 
@@ -21,15 +21,12 @@ use crate::deploy::report::RepositoryFinding;
 use crate::deploy::{DeployInputs, digests, make_names_relative};
 use crate::masking::mask::Mask;
 use crate::models::stand_ins::StandIns;
-use crate::output::needs::required_variables;
-use crate::output::views::order::{OrderSections, SafeDeployOrder};
-use crate::output::views::{
-    connections, outside_inputs, replaced_contents, revert, status_findings,
-};
 use crate::output::{
     Comparison, DiffReview, EffectsIfAccepted, OldSideKind, OldSpecs, RejectedComparison,
-    ReviewedComparison, StackDiagnostics, WrittenVersions,
+    ReviewedComparison, SafeDeployOrder, StackDiagnostics, WrittenVersions, required_variables,
 };
+use crate::review::order::{OrderSections, safe_order};
+use crate::review::{connections, outside_inputs, replaced_contents, revert, status_findings};
 use crate::rules::advice::ObjectNames;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::TrackedFinding;
@@ -107,7 +104,7 @@ pub(crate) fn compare<T>(
         }
         // An order is no use for a deploy that Docker rejects, and the editor shows none.
         if diff.succeeds() && !inputs.in_editor {
-            review.order = SafeDeployOrder::of(&comparison, &review, prepared, inputs, options);
+            review.order = safe_order(&comparison, &review, prepared, inputs, options);
         }
 
         show(&ReviewedComparison { comparison, review: &review })

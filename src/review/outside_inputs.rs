@@ -7,17 +7,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::analysis::not_checked::GapKind;
-
-/// A network, secret or config that the stack file declares.
-#[derive(Clone, Debug)]
-pub(crate) struct ExternalObject {
-    /// Its name in the swarm. Secrets are not masked yet.
-    pub name: String,
-    /// Whether a service uses it after the deploy, and none did before.
-    pub is_newly_used: bool,
-    /// Whether a service used it before, possibly under another key.
-    pub was_used: bool,
-}
+use crate::output::ExternalObject;
 
 /// Returns the networks, secrets and configs of a stack, with whether a service used each before the deploy.
 ///

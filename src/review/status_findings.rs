@@ -14,8 +14,7 @@ use crate::deploy::{DeployInputs, make_names_relative};
 use crate::masking::mask::Mask;
 use crate::models::stand_ins::StandIns;
 use crate::output::finding::{FindingLocation, OwnNames};
-use crate::output::outline::Outlines;
-use crate::output::{self, ReportedFinding, StackDiagnostics, without_secrets};
+use crate::output::{self, Outlines, ReportedFinding, StackDiagnostics, without_secrets};
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::{JudgedFinding, TrackedFinding};
 

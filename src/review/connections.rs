@@ -41,6 +41,7 @@ pub(super) fn describe(
         file_name: &file_name,
         hidden: hidden.as_ref(),
     };
-    let connections = Connections::of(own, |name| others.iter().any(|it| it == name));
-    Connections { entrances: InboundRoutes::new(prepared, sources), ..connections }
+    let mut connections = Connections::of(own, |name| others.iter().any(|it| it == name));
+    connections.entrances = InboundRoutes::new(prepared, sources);
+    connections
 }

@@ -11,12 +11,10 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use crate::deploy::{DeployInputs, StackDeploy, is_stdin};
 use crate::deploy_tools::command::{SOME_STACK, SuggestedCommand, SwarmSelection};
 use crate::deploy_tools::{DeployFlags, Tool};
-use crate::output::join_abbreviated;
-use crate::output::text::join_at_most;
-use crate::output::views::order::CaptionedLines;
-use crate::output::views::step_hazards::share_storage;
+use crate::output::{CaptionedLines, join_abbreviated, join_at_most};
 use crate::repository::discovery::Origin;
 use crate::repository::disk::is_handed_over;
+use crate::review::step_hazards::share_storage;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::shared::order::Dependencies;
 

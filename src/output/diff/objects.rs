@@ -1,0 +1,25 @@
+//! What the report of `diff` knows about the networks, secrets and configs of a stack.
+
+/// A network, secret or config that the stack file declares.
+#[derive(Clone, Debug)]
+pub(crate) struct ExternalObject {
+    /// Its name in the swarm. Secrets are not masked yet.
+    pub name: String,
+    /// Whether a service uses it after the deploy, and none did before.
+    pub is_newly_used: bool,
+    /// Whether a service used it before, possibly under another key.
+    pub was_used: bool,
+}
+
+/// A config or a secret that a service gets at a target where it had another one. Secrets are not masked yet.
+#[derive(Clone, Debug)]
+pub(crate) struct ReplacedContent {
+    /// The name of the service in the swarm.
+    pub service: String,
+    /// `configs` or `secrets`.
+    pub section: &'static str,
+    /// The key of the new object, and its name in the swarm.
+    pub names: [String; 2],
+    /// For example, `new content in site.ini`.
+    pub remark: String,
+}

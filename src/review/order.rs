@@ -1,0 +1,169 @@
+//! Finds a safe order for the services that a deploy changes.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::plan::Plan;
+use swarm_plan_core::plan::diff::{Diff, Object, Outcome, Remark};
+use swarm_plan_core::stack::Stack;
+
+use crate::analysis::PreparedDeploy;
+use crate::deploy::DeployInputs;
+use crate::output::{
+    Comparison, DiffReview, ReportedFinding, SafeDeployOrder, UpdateChart, order_sentence,
+};
+use crate::review::compare::ComparisonOptions;
+use crate::review::step_hazards::{hazard, is_down};
+use crate::review::steps;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::shared::order::Dependencies;
+
+/// The sections that the user asks for.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct OrderSections {
+    pub updates: bool,
+    pub steps: bool,
+    /// Whether both are shown if the changed services depend on each other.
+    pub if_needed: bool,
+}
+
+/// Finds a safe order for the updates, and renders the timeline and the steps if the `options` ask for them.
+///
+/// Swarm updates services in parallel, even if `web` needs the new version of `api`. Each step is a set of
+/// services that can be deployed together, after the steps before it.
+pub(super) fn safe_order(
+    comparison: &Comparison,
+    review: &DiffReview,
+    prepared: &PreparedDeploy,
+    inputs: &DeployInputs,
+    options: ComparisonOptions,
+) -> SafeDeployOrder {
+    let diff = comparison.diff;
+    let dependencies = &review.connections.dependencies;
+    let sections = options.order;
+    let updated = updated_services(diff, &prepared.stack, inputs);
+    // `dependencies` says which service needs which. `constraints` adds what this deploy requires of the order,
+    // such as freeing a port before another service publishes it.
+    let constraints = order_constraints(diff, dependencies.clone());
+    let steps = constraints.steps(&updated);
+
+    let mut order = SafeDeployOrder::default();
+    // If no spec changes, `updated` can still have services whose variables the deploy sets, as in `app:${TAG}`.
+    // They get an order only if the user asks for steps.
+    let is_wanted = sections.steps || !diff.is_empty();
+    // A removal is work too, although it is in none of the `steps`.
+    let has_work = !steps.is_empty() || diff.changes().any(|it| it.outcome == Outcome::Delete);
+    if !is_wanted || !has_work {
+        return order;
+    }
+
+    // A single step is no order, so `order.steps` stays empty.
+    if steps.len() > 1 {
+        let owned = steps.iter().map(|step| step.iter().map(|&name| name.to_owned()).collect());
+        order.steps = owned.collect();
+    }
+
+    // With `if_needed`, the timeline and the steps appear only if the order matters.
+    let shows_both = sections.if_needed && steps.len() > 1;
+    if sections.updates || shows_both {
+        order.timeline = timeline(comparison, review, prepared, options);
+    }
+
+    order.shows_steps = sections.steps || shows_both;
+    if order.shows_steps {
+        let swarm = inputs.deploy.swarm_selection().cloned().unwrap_or_default();
+        // Following the steps can be unsafe, as after a failed migration. Say why instead of printing them.
+        let hazard =
+            hazard(&updated, diff, dependencies, &swarm, &prepared.facts.inventory.shared_paths);
+        let hazard = hazard.or_else(|| new_error(review, options));
+        order.listings = if let Some(reason) = hazard {
+            let label = inputs.deploy.label();
+            vec![format!("There are no steps for {label}, because {reason}.").into()]
+        } else {
+            steps::describe(&steps, diff, dependencies, &prepared.stack, inputs)
+        };
+    } else if sections.updates {
+        // The user asked for the timeline but not for the steps, so only sum up the order in a sentence.
+        let known_to_change = true;
+        let sentence = order_sentence(&steps, &constraints, diff.name, known_to_change);
+        order
+            .listings
+            .extend(sentence.map(|it| format!("{it} Use --show steps to see how.").into()));
+    }
+    order
+}
+
+/// Returns the reason to withhold the steps of a change whose new error fails the command.
+fn new_error(review: &DiffReview, options: ComparisonOptions) -> Option<String> {
+    let fails_command =
+        |it: &&ReportedFinding| it.weight.effect().is_failure() || options.fail_on.is_some();
+    let errors =
+        review.status_findings.iter().filter(|it| it.is_new() && it.severity == Severity::Error);
+    match errors.filter(fails_command).count() {
+        0 => None,
+        1 => Some("the change has an error; fix that error first".to_owned()),
+        count => Some(format!("the change has {count} errors; fix these errors first")),
+    }
+}
+
+/// Returns the names of the services that the deploy creates or may change.
+fn updated_services<'a>(diff: &'a Diff, stack: &Stack, inputs: &DeployInputs) -> BTreeSet<&'a str> {
+    // Only a swarm shows which values the last deploy had.
+    let may_differ = if diff.running.is_real_swarm() {
+        BTreeSet::new()
+    } else {
+        inputs.services_with_outside_values(stack)
+    };
+
+    let services =
+        diff.changes().filter(|it| it.object == Object::Service && it.outcome != Outcome::Delete);
+    let updated = services.filter(|change| {
+        change.outcome >= Outcome::InPlace
+            || change.key.as_deref().is_some_and(|key| may_differ.contains(key))
+    });
+    updated.map(|it| it.name.as_str()).collect()
+}
+
+/// Adds what this deploy requires of the order: ports that move, and services that are down.
+fn order_constraints(diff: &Diff, mut dependencies: Dependencies) -> Dependencies {
+    let services = || diff.changes().filter(|it| it.object == Object::Service);
+    for change in services() {
+        for remark in &change.remarks {
+            if let Remark::PortFreed { by, .. } = remark {
+                dependencies.put_first(by, &change.name);
+            }
+        }
+    }
+
+    dependencies.set_down(services().filter(|it| is_down(it, diff)).map(|it| &*it.name));
+    dependencies
+}
+
+/// Returns the chart of the rolling updates that this deploy causes, or `None` if there are none to draw. Without known
+/// nodes, it simulates them on assumed ones, and the chart says so.
+fn timeline(
+    comparison: &Comparison,
+    review: &DiffReview,
+    prepared: &PreparedDeploy,
+    options: ComparisonOptions,
+) -> Option<UpdateChart> {
+    // The simulation assumes that the new tasks work, so leave out the services for which a finding says otherwise.
+    let failing: BTreeSet<_> = review.failing_services().collect();
+    let chart_of = |plan: &Plan| {
+        let works =
+            |service: usize| plan.services[service].key.is_none_or(|key| !failing.contains(key));
+        let updates: Vec<_> =
+            plan.updates.iter().filter(|it| it.is_deploy && works(it.service)).collect();
+        UpdateChart::new(plan, &review.connections.entrances, &updates)
+    };
+    if let Some(plan) = comparison.plan {
+        return chart_of(plan);
+    }
+
+    let times = options.simulation.unwrap_or_default().assumptions;
+    // The outer `None` means that no plan could be made, and the inner one that it has no update to draw.
+    let mut chart = prepared.with_assumed_plan(comparison.sources, times, chart_of)??;
+    chart
+        .assumptions
+        .push("The nodes are assumed too. Use --live, or list your nodes in nodes.yml.".to_owned());
+    Some(chart)
+}
