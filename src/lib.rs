@@ -17,7 +17,7 @@
 //! use std::path::Path;
 //!
 //! use swarm_plan::analysis::{self, Analysis, Request};
-//! use swarm_plan::output::{CheckFormat, CheckView, Checked};
+//! use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
 //! use swarm_plan::source::{NoFiles, Sources};
 //!
 //! fn analyze(text: &str) -> (Sources, Analysis) {
@@ -40,7 +40,7 @@
 //! let (sources, analysis) = analyze("services: {web: {image: 'nginx:1.27', networks: [back]}}");
 //! assert!(analysis.diagnostics.iter().any(|it| it.rule == "undefined-network"));
 //!
-//! let stacks = [Checked::new(&sources, &analysis.diagnostics)];
+//! let stacks = [StackDiagnostics::new(&sources, &analysis.diagnostics)];
 //! let mut report = termcolor::NoColor::new(Vec::new());
 //! CheckFormat::Short.write(CheckView::of(&stacks), &mut report)?;
 //! assert!(report.get_ref().starts_with(b"stack.yml:1:"));
