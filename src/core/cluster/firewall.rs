@@ -119,7 +119,7 @@ impl Ports {
 impl Firewall {
     /// Whether `ports` are open to at least one source.
     pub fn opens(&self, ports: &Ports) -> bool {
-        let opens = |it: &Allow| it.ports.iter().any(|it| it.covers(ports));
+        let opens = |rule: &Allow| rule.ports.iter().any(|allowed| allowed.covers(ports));
         self.default.value == Policy::Allow || self.allow.iter().any(opens)
     }
 
@@ -127,10 +127,9 @@ impl Firewall {
     /// an arbitrary client.
     pub fn lets_in(&self, from: Option<(&str, &str)>, ports: &Ports) -> bool {
         self.default.value == Policy::Allow
-            || self
-                .allow
-                .iter()
-                .any(|it| it.from.meets(from) && it.ports.iter().any(|it| it.covers(ports)))
+            || self.allow.iter().any(|rule| {
+                rule.from.meets(from) && rule.ports.iter().any(|allowed| allowed.covers(ports))
+            })
     }
 }
 

@@ -54,7 +54,8 @@ fn secret_variables(spec: &Value) -> Vec<String> {
     let names =
         [&task["ContainerSpec"]["Image"], &task["ContainerSpec"]["Labels"][NAMESPACE_LABEL]];
     let is_name = |text: &str| {
-        may_be_word(text) || names.iter().any(|it| it.as_str().is_some_and(|it| it.contains(text)))
+        may_be_word(text)
+            || names.iter().any(|field| field.as_str().is_some_and(|name| name.contains(text)))
     };
     let is_searched = |it: &&str| {
         it.len() >= MIN_REPEATED

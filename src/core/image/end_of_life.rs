@@ -46,7 +46,8 @@ pub fn checked() -> Day {
 pub fn ended_by(image: &str, today: Option<Day>) -> Option<&'static str> {
     let name = public_name(image);
     let found = parse_tag_version(tag(image)?);
-    let product = table().product.iter().find(|it| it.images.iter().any(|it| it == name))?;
+    let product =
+        table().product.iter().find(|product| product.images.iter().any(|known| known == name))?;
     // The most specific matching version wins.
     let fits = |row: &str| {
         Some(parse_tag_version(row)).filter(|it| found.starts_with(it)).map(|it| it.len())
@@ -59,7 +60,8 @@ pub fn ended_by(image: &str, today: Option<Day>) -> Option<&'static str> {
 /// Returns the versions of an image that are still supported on `today`, newest first. Empty if the
 /// image is not in the table.
 pub(super) fn supported(name: &str, today: Option<Day>) -> Vec<&'static str> {
-    let product = table().product.iter().find(|it| it.images.iter().any(|it| it == name));
+    let product =
+        table().product.iter().find(|product| product.images.iter().any(|known| known == name));
     let today = today.unwrap_or(table().checked).to_string();
     let rows = product.into_iter().flat_map(|it| &it.ends);
     let mut found: Vec<_> =
@@ -70,7 +72,8 @@ pub(super) fn supported(name: &str, today: Option<Day>) -> Vec<&'static str> {
 
 /// Returns the major number of each version of an image. Empty if the image is not in the table.
 pub(super) fn majors(name: &str) -> Vec<u32> {
-    let products = table().product.iter().filter(|it| it.images.iter().any(|it| it == name));
+    let products =
+        table().product.iter().filter(|product| product.images.iter().any(|known| known == name));
     products
         .flat_map(|it| it.ends.keys())
         .filter_map(|it| parse_tag_version(it).first().copied())

@@ -158,7 +158,8 @@ pub(crate) fn plain_variable(image: &str, file_variable: &str) -> Option<String>
 
 /// Whether a variable takes the name of a file in `/run/secrets`, and not its path.
 pub fn takes_secret_name(image: &str, variable: &str) -> bool {
-    program_for_image(image).is_some_and(|it| it.secret_names.iter().any(|it| it == variable))
+    program_for_image(image)
+        .is_some_and(|program| program.secret_names.iter().any(|name| name == variable))
 }
 
 /// Describes the content of the file that a variable names, if that is not the plain value.

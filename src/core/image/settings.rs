@@ -28,7 +28,9 @@ pub fn unread(image: &str, path: &str) -> Option<Unread> {
         return (!is_read).then(|| Unread::End(&it.suffixes[0]));
     }
 
-    let file = places.into_iter().find(|it| it.names.iter().any(|it| it == name))?;
+    let file = places
+        .into_iter()
+        .find(|config| config.names.iter().any(|known_name| known_name == name))?;
     match file.path.as_str() {
         "" => Some(Unread::Command),
         usual => (usual != path).then_some(Unread::Path(usual)),
@@ -52,7 +54,8 @@ pub fn wants_executable(image: &str, path: &str) -> bool {
 
 /// Whether the command argument `word` starts a program that rewrites its config file.
 pub fn writes_settings(image: &str, word: &str) -> bool {
-    program_for_image(image).is_some_and(|it| it.rewrites_config.iter().any(|it| it == word))
+    program_for_image(image)
+        .is_some_and(|program| program.rewrites_config.iter().any(|command| command == word))
 }
 
 #[cfg(test)]

@@ -5,8 +5,8 @@
 pub fn parse_tag_version(tag: &str) -> Vec<u32> {
     // In tags such as `timescale/timescaledb:2.14.2-pg16`, the PostgreSQL version is the relevant
     // one.
-    let of_server = tag.split('-').find_map(|it| {
-        it.strip_prefix("pg").filter(|it| it.starts_with(|c: char| c.is_ascii_digit()))
+    let of_server = tag.split('-').find_map(|part| {
+        part.strip_prefix("pg").filter(|version| version.starts_with(|c: char| c.is_ascii_digit()))
     });
     let text = of_server.unwrap_or(tag);
     let text = text.strip_prefix(['v', 'V']).unwrap_or(text);

@@ -92,7 +92,9 @@ fn suspect_value(text: &str, Range { start, end }: Range<usize>) -> Option<Range
 /// a message for a default, which can be a secret.
 fn is_error_message(after_name: &str) -> bool {
     let message = after_name.trim_start_matches(':').strip_prefix('?');
-    message.is_some_and(|it| it.chars().find(|it| "-}\n".contains(*it)) != Some('-'))
+    message.is_some_and(|message| {
+        message.chars().find(|character| "-}\n".contains(*character)) != Some('-')
+    })
 }
 
 /// Whether the text `before` a name makes it a part of an image, as in `image: example/reset-password:1.4`.

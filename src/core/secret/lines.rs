@@ -160,7 +160,8 @@ fn is_program(text: &str) -> bool {
 
 /// Returns the command of a crontab line.
 fn scheduled(line: &str) -> Option<&str> {
-    let is_time = |it: &str| it.bytes().all(|it| it.is_ascii_digit() || b"*/,-".contains(&it));
+    let is_time =
+        |field: &str| field.bytes().all(|byte| byte.is_ascii_digit() || b"*/,-".contains(&byte));
     if !is_time(line.get(..1)?) {
         return None;
     }

@@ -213,7 +213,8 @@ pub(super) fn is_only_adjective(name: &str) -> bool {
 
 /// Whether the preceding words make the name a flag, as in `ALLOW_EMPTY_PASSWORD`.
 fn is_switch(before: &[&str]) -> bool {
-    let is_flag = |it: Option<&&str>| it.is_some_and(|it| lists().flags.contains(it));
+    let is_flag =
+        |neighbor: Option<&&str>| neighbor.is_some_and(|word| lists().flags.contains(word));
     is_flag(before.first())
         || is_flag(before.last())
         || before.iter().any(|it| matches!(*it, "random" | "empty" | "passwordless"))

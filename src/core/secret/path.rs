@@ -41,8 +41,9 @@ fn is_relative_path(value: &str) -> bool {
 /// Whether the value is a relative path without an extension, as secret stores use: `kv/shop/db`.
 pub(super) fn is_store_path(value: &str) -> bool {
     let Some((mount, rest)) = value.split_once('/') else { return false };
-    let is_name =
-        |it: &str| it.bytes().all(|it| it.is_ascii_alphanumeric() || b"._-/".contains(&it));
+    let is_name = |text: &str| {
+        text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-/".contains(&byte))
+    };
     mount.starts_with(|it: char| it.is_ascii_lowercase())
         && !mount.contains(|it: char| it.is_ascii_uppercase())
         && !rest.is_empty()

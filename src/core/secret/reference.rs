@@ -161,7 +161,7 @@ fn is_variable(value: &str) -> bool {
     let braced = name.len() < rest.len();
     // An argument of a script or a function: `$1`, `${1:?}`, `$@`.
     let is_argument =
-        |it: &str| it.starts_with(|it: char| it.is_ascii_digit() || "@*".contains(it));
+        |name: &str| name.starts_with(|first: char| first.is_ascii_digit() || "@*".contains(first));
     if is_argument(name) && (braced || name.len() == 1) {
         return true;
     }

@@ -145,8 +145,9 @@ fn starts_with_host(text: &str) -> bool {
     let (address, rest) = text.split_at(end);
     let (host, port) = address.rsplit_once(':').unwrap_or((address, ""));
 
-    let is_word =
-        |it: &str| it.len() > 1 && it.bytes().all(|it| it.is_ascii_lowercase() || it == b'-');
+    let is_word = |label: &str| {
+        label.len() > 1 && label.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-')
+    };
     let is_domain = host.rsplit_once('.').is_some_and(|(_, last)| is_word(last));
     let has_query = rest.contains(['?', ';']) && has_parameter(rest);
     is_domain

@@ -118,7 +118,7 @@ fn is_licence(value: &str) -> bool {
     let lower = value.to_ascii_lowercase();
     ["apache-", "bsd-", "gpl-", "mpl-"].iter().any(|license| {
         let version = lower.split_once(license).map(|(_, rest)| rest);
-        version.is_some_and(|it| it.starts_with(|it: char| it.is_ascii_digit()))
+        version.is_some_and(|version| version.starts_with(|first: char| first.is_ascii_digit()))
     })
 }
 

@@ -148,8 +148,9 @@ fn starts_as_usual(service: &Service) -> bool {
         start.and_then(|it| it.entrypoint.first()).map_or(USUAL_ENTRYPOINT, |it| program_name(it));
 
     let items = service.entrypoint.iter().chain(&service.command).flatten();
-    let pieces =
-        items.flat_map(|it| it.split(|it: char| it.is_whitespace() || "\"';".contains(it)));
+    let pieces = items.flat_map(|argument| {
+        argument.split(|character: char| character.is_whitespace() || "\"';".contains(character))
+    });
     let words: Vec<&str> = pieces.filter(|it| !it.is_empty()).collect();
     let arguments = match words.iter().rposition(|it| program_name(it) == entrypoint) {
         Some(at) => &words[at + 1..],

@@ -74,7 +74,8 @@ impl StackImages {
     /// Returns the check that the Engine runs: that of the stack file, completed by that of the
     /// image. Returns `None` if no check with a command is known.
     pub fn health_check(&self, service: &Named<Service>) -> Option<HealthCheck> {
-        let time = |it: &Option<Spanned<i64>>| it.as_ref().map_or(0, |it| it.value);
+        let time =
+            |field: &Option<Spanned<i64>>| field.as_ref().map_or(0, |duration| duration.value);
         let own = match &service.healthcheck {
             Some(check) if is_true(&check.disable) => return None,
             Some(check) => HealthCheck {

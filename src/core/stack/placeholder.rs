@@ -144,8 +144,9 @@ fn name<'t>(text: &'t str, range: &Range<usize>) -> &'t str {
 /// Whether a tool replaces a value before Docker sees it: SOPS decrypts `ENC[…]`, dotenvx `encrypted:…`, and Komodo fills in
 /// `[[NAME]]`.
 pub(crate) fn is_filled_by_tool(value: &str) -> bool {
-    let is_name =
-        |it: &str| !it.is_empty() && it.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'_');
+    let is_name = |name: &str| {
+        !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_')
+    };
     value.starts_with("ENC[AES256_GCM,")
         || value.starts_with("encrypted:")
         || value

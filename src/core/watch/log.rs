@@ -157,7 +157,7 @@ fn in_command(line: &str) -> Vec<Range<usize>> {
 
 /// Replaces byte ranges with the mask. They may overlap.
 fn masked(text: &str, mut ranges: Vec<Range<usize>>) -> String {
-    ranges.retain(|it| text.get(it.clone()).is_some_and(|it| !it.is_empty()));
+    ranges.retain(|range| text.get(range.clone()).is_some_and(|secret| !secret.is_empty()));
     ranges.sort_unstable_by_key(|it| it.start);
 
     let mut out = String::new();

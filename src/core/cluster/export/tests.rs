@@ -72,7 +72,8 @@ fn cluster(text: &str) -> Cluster {
 /// Formats the properties of a node without their source locations.
 fn facts(node: &Node) -> String {
     let Node { id, hostname, role, availability, state, address, platform, .. } = node;
-    let number = |it: &Option<crate::source::Spanned<i64>>| it.as_ref().map(|it| it.value);
+    let number =
+        |field: &Option<crate::source::Spanned<i64>>| field.as_ref().map(|number| number.value);
     format!(
         "{} {} {:?} {:?} {:?} {} {platform:?} {:?} {:?} {:?} {:?} {:?} {:?} {:?}",
         id.value,

@@ -31,7 +31,7 @@ fn allow(reader: &mut InventoryReader, node: &Node) -> Allow {
         (None, std::slice::from_ref(node))
     } else {
         let record = reader.record("allow", node, &ALLOW);
-        let from = reader.text(record, "from").map(|it| it.map(|it| Peer::read(&it)));
+        let from = reader.text(record, "from").map(|field| field.map(|peer| Peer::read(&peer)));
         (from, reader.items("ports", record.get("ports")))
     };
 

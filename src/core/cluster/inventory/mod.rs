@@ -228,9 +228,9 @@ fn settings(reader: &mut InventoryReader, root: InventoryRecord) -> Settings {
     let mut pools = reader.texts("default_addr_pool", record.get("default_addr_pool"));
     pools.retain(|it| is_network(reader, "default_addr_pool", it));
     Settings {
-        data_path_port: port.map(|it| it.map(|it| it as u16)),
+        data_path_port: port.map(|port| port.map(|number| number as u16)),
         default_addr_pool: pools,
-        subnet_size: size.map(|it| it.map(|it| it as u8)),
+        subnet_size: size.map(|size| size.map(|bits| bits as u8)),
     }
 }
 
@@ -272,7 +272,7 @@ fn arch(reader: &mut InventoryReader, record: InventoryRecord) -> Option<Spanned
 }
 
 fn mtu(reader: &mut InventoryReader, record: InventoryRecord) -> Option<Spanned<u32>> {
-    reader.number(record, "mtu", 68..=65535).map(|it| it.map(|it| it as u32))
+    reader.number(record, "mtu", 68..=65535).map(|mtu| mtu.map(|bytes| bytes as u32))
 }
 
 /// Adds the absolute paths of `shared-paths` to `shared`, and reports the others.

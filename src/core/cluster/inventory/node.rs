@@ -231,7 +231,7 @@ fn address(reader: &mut InventoryReader, record: InventoryRecord) -> Option<Span
 pub(super) fn cpus(reader: &mut InventoryReader, record: InventoryRecord) -> Option<Spanned<i64>> {
     let exact = reader.number(record, "nano_cpus", 0..=i64::MAX as u64);
     let cpus = reader.cpus(record, "cpus");
-    exact.map(|it| it.map(|it| it as i64)).or(cpus)
+    exact.map(|field| field.map(|nano_cpus| nano_cpus as i64)).or(cpus)
 }
 
 /// Reads `memory_bytes` or else `memory`, in bytes.
@@ -241,7 +241,7 @@ pub(super) fn memory(
 ) -> Option<Spanned<i64>> {
     let exact = reader.number(record, "memory_bytes", 0..=i64::MAX as u64);
     let memory = reader.memory(record, "memory");
-    exact.map(|it| it.map(|it| it as i64)).or(memory)
+    exact.map(|field| field.map(|bytes| bytes as i64)).or(memory)
 }
 
 /// Reads `generic_resources`, which maps each kind to a count or a list of names.

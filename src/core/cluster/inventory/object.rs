@@ -68,7 +68,7 @@ pub(super) fn volumes(reader: &mut InventoryReader, node: Option<&Node>) -> Vec<
 /// `sharing` how many tasks can read or write, and `topology` from where it is accessible.
 fn volume(reader: &mut InventoryReader, name: &str, node: &Node) -> Volume {
     let record = reader.record(name, node, &VOLUME);
-    let text = |it: Option<Spanned<String>>| it.map(|it| it.value).unwrap_or_default();
+    let text = |field: Option<Spanned<String>>| field.map(|text| text.value).unwrap_or_default();
     let availability =
         reader.word(record, "availability", &Availability::WORDS, |word| match word {
             "active" => Some(VolumeAvailability::Active),

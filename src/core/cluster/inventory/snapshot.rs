@@ -81,9 +81,9 @@ fn settings(root: &Node) -> Settings {
     let size = number("SubnetSize").filter(|it| it.value <= 32);
 
     Settings {
-        data_path_port: port.map(|it| it.map(|it| it as u16)),
+        data_path_port: port.map(|port| port.map(|number| number as u16)),
         default_addr_pool: pools.iter().map(named).collect(),
-        subnet_size: size.map(|it| it.map(|it| it as u8)),
+        subnet_size: size.map(|size| size.map(|bits| bits as u8)),
     }
 }
 
@@ -116,7 +116,7 @@ fn network(node: &Node) -> Option<Named<Network>> {
 /// Reads a task. Returns `None` if it has no node or its service is unknown.
 fn task(node: &Node, ids: &FxHashMap<&str, &str>, nodes: &FxHashMap<&str, usize>) -> Option<Task> {
     let service = ids.get(text(node, "ServiceID"))?;
-    let on = node.get("NodeID").filter(|it| it.as_text().is_some_and(|it| !it.is_empty()))?;
+    let on = node.get("NodeID").filter(|field| field.as_text().is_some_and(|id| !id.is_empty()))?;
 
     let state = |word: &str| TaskState::read(word).unwrap_or(TaskState::New);
     let status = node.get("Status").map(|it| text(it, "State")).unwrap_or_default();

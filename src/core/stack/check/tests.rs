@@ -11,7 +11,7 @@ use crate::stack::keys::{NEWEST, json_schema};
 use crate::yaml::{Entry, Key, Map, Node, Value};
 
 const FORMATS: Formats = Formats {
-    duration: |it| it.ends_with('s') && it.starts_with(|it: char| it.is_ascii_digit()),
+    duration: |text| text.ends_with('s') && text.starts_with(|first: char| first.is_ascii_digit()),
     port: |it| it.parse::<u16>().is_ok() || it.split_once(':').is_some(),
 };
 

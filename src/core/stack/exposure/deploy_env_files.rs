@@ -128,7 +128,9 @@ fn is_real_key(exposure: &Exposure, secret: &str) -> bool {
 fn only_names_objects(variable: &str, stack: &Stack) -> bool {
     let mut uses = stack.variables.iter().filter(|it| it.name == variable).peekable();
     uses.peek().is_some()
-        && uses.all(|it| it.path.first().is_some_and(|it| it == "secrets" || it == "configs"))
+        && uses.all(|usage| {
+            usage.path.first().is_some_and(|section| section == "secrets" || section == "configs")
+        })
 }
 
 fn script_text(stack: &Stack, disk: &dyn Files) -> Option<String> {

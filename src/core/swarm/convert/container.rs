@@ -303,8 +303,9 @@ fn file_target(reference: &FileReference) -> FileTarget {
 }
 
 fn health(it: &Healthcheck) -> HealthConfig {
-    let nanoseconds =
-        |it: &Option<crate::source::Spanned<i64>>| it.as_ref().map_or(0, |it| it.value);
+    let nanoseconds = |field: &Option<crate::source::Spanned<i64>>| {
+        field.as_ref().map_or(0, |duration| duration.value)
+    };
     HealthConfig {
         test: plain(&it.test),
         interval: nanoseconds(&it.interval),

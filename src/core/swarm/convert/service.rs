@@ -102,12 +102,12 @@ fn order(port: &PortConfig) -> (u32, u32, &str, &str) {
 }
 
 fn endpoint(service: &Service, release: Release) -> EndpointSpec {
-    let port = |it: &crate::stack::model::Port| PortConfig {
+    let port = |port: &crate::stack::model::Port| PortConfig {
         name: String::new(),
-        protocol: owned(it.protocol.as_ref()),
-        target_port: it.target.as_ref().map_or(0, |it| it.value),
-        published_port: it.published.as_ref().map_or(0, |it| it.value),
-        publish_mode: owned(it.mode.as_ref()),
+        protocol: owned(port.protocol.as_ref()),
+        target_port: port.target.as_ref().map_or(0, |target| target.value),
+        published_port: port.published.as_ref().map_or(0, |published| published.value),
+        publish_mode: owned(port.mode.as_ref()),
     };
     let mut ports: Vec<_> = service.ports.iter().map(port).collect();
     match release {

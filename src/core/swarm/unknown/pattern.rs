@@ -138,7 +138,7 @@ fn fill_list(pattern: &mut Vec<Value>, known: &[Value], names: &Placeholders) {
 /// `URL=postgres://shop:${PASSWORD}@db`.
 fn is_hashed_variable(stored: &Value, pattern: &Value) -> bool {
     let [stored, pattern] =
-        [stored, pattern].map(|it| it.as_str().and_then(|it| it.split_once('=')));
+        [stored, pattern].map(|variable| variable.as_str().and_then(|text| text.split_once('=')));
     stored
         .zip(pattern)
         .is_some_and(|((name, value), (own, _))| name == own && digits(value).is_some())

@@ -139,7 +139,7 @@ impl Content {
 
 /// Returns the longest run of spaces before the first character that is neither a space nor a line break.
 fn leading_indentation(mut ahead: InputCursor) -> usize {
-    let spaces = |it: &mut InputCursor| it.take_while(|it| it == b' ').len();
+    let spaces = |cursor: &mut InputCursor| cursor.take_while(|byte| byte == b' ').len();
     let first = spaces(&mut ahead);
     std::iter::from_fn(|| (!ahead.skip_break().is_empty()).then(|| spaces(&mut ahead)))
         .fold(first, usize::max)

@@ -111,7 +111,9 @@ services:
 }
 
 fn keeps_db(document: &Document, whole: &Document) -> bool {
-    let db = |it: &Document| it.root.get("services").and_then(|it| it.get("db").cloned());
+    let db = |parsed: &Document| {
+        parsed.root.get("services").and_then(|services| services.get("db").cloned())
+    };
     db(document) == db(whole) && document.root.get("volumes") == whole.root.get("volumes")
 }
 
