@@ -289,12 +289,12 @@ fn suspicious_word(text: &str, start: usize, end: usize) -> Range<usize> {
 /// Whether the value is a path or a variable reference.
 fn is_reference(value: &str) -> bool {
     let name = value.strip_prefix('$').map(|it| it.trim_matches(['{', '}', '(', ')']));
-    let is_relative_path =
+    let is_absolute_path = value.starts_with('/') && is_path(value);
+    let has_directory =
         (value.contains('/') && is_path(value)) || value.starts_with("run/secrets/");
-    (value.starts_with('/') && is_path(value))
-        || (is_relative_path && !looks_like_password(value))
-        || (value.starts_with('.') && (value.contains('/') || !is_random(value)))
-        || name.is_some_and(is_variable_name)
+    let is_relative_path = || has_directory && !looks_like_password(value);
+    let is_dot_path = || value.starts_with('.') && (value.contains('/') || !is_random(value));
+    is_absolute_path || is_relative_path() || is_dot_path() || name.is_some_and(is_variable_name)
 }
 
 /// Whether the word starts a command substitution that reads a file, as in `$(cat FILE)`.

@@ -137,8 +137,13 @@ impl<'a> Reader<'a> {
     fn only_looks_like_setting(&self, name: &str, value: &Range<usize>) -> bool {
         let text: &str = &self.written.text;
         // The options in a script are checked as parts of their commands.
-        (self.written.is_script && (name.contains(" -") || is_empty_in_script(name, text, value)))
-            || is_switch_in_command(name, &text[value.clone()])
+        let is_shell_syntax = self.written.is_script
+            && (name.contains(" -") || is_empty_in_script(name, text, value));
+        if is_shell_syntax {
+            return true;
+        }
+
+        is_switch_in_command(name, &text[value.clone()])
             || is_upstream(name, text, value)
             || is_test_result(name, text, value)
     }

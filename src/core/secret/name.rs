@@ -136,16 +136,21 @@ impl NamePattern {
     fn fits(&self, words: &[&str]) -> bool {
         let Some(start) = words.len().checked_sub(self.words.len()) else { return false };
         let (before, last) = words.split_at(start);
+        let ends_with_sequence =
+            last.iter().zip(&self.words).all(|(word, known)| known.contains(word));
+        if !ends_with_sequence {
+            return false;
+        }
+
         let is_there = |fits: &dyn Fn(&str) -> bool| before.iter().any(|it| fits(it));
-        last.iter().zip(&self.words).all(|(word, known)| known.contains(word))
-            && match self.before {
-                Anything => true,
-                OneOf(known) => is_there(&|it| known.contains(&it)),
-                Public => is_there(&|it| lists().public_qualifiers.contains(it)),
-                Confidential => is_there(&|it| lists().key_qualifiers.contains(it)),
-                Secretive => (1..=start)
-                    .any(|end| last_word_level(&words[..end]) >= Some(NameSensitivity::Secret)),
-            }
+        match self.before {
+            Anything => true,
+            OneOf(known) => is_there(&|it| known.contains(&it)),
+            Public => is_there(&|it| lists().public_qualifiers.contains(it)),
+            Confidential => is_there(&|it| lists().key_qualifiers.contains(it)),
+            Secretive => (1..=start)
+                .any(|end| last_word_level(&words[..end]) >= Some(NameSensitivity::Secret)),
+        }
     }
 }
 

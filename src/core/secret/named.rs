@@ -186,10 +186,9 @@ fn has_options(value: &str) -> bool {
         let rest = word.trim_start_matches('-');
         word.len() - rest.len() < 3 && rest.starts_with(|it: char| it.is_ascii_alphabetic())
     };
-    (value.starts_with('-') && option(value))
-        || value
-            .match_indices('-')
-            .any(|(at, _)| value[..at].ends_with(' ') && option(&value[at..]))
+    let starts_with_option = value.starts_with('-') && option(value);
+    let is_later_option = |at: usize| value[..at].ends_with(' ') && option(&value[at..]);
+    starts_with_option || value.match_indices('-').any(|(at, _)| is_later_option(at))
 }
 
 /// Whether the label's value is a list of users and their password hashes.

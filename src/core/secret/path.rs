@@ -44,13 +44,12 @@ pub(super) fn is_store_path(value: &str) -> bool {
     let is_name = |text: &str| {
         text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-/".contains(&byte))
     };
-    mount.starts_with(|it: char| it.is_ascii_lowercase())
-        && !mount.contains(|it: char| it.is_ascii_uppercase())
-        && !rest.is_empty()
-        && is_name(value)
-        // A key in base64 can contain a slash too.
-        && !looks_like_base64(value)
-        && !rest.split(['/', '-', '_']).any(looks_random)
+    let has_lowercase_mount = mount.starts_with(|it: char| it.is_ascii_lowercase())
+        && !mount.contains(|it: char| it.is_ascii_uppercase());
+    // A key in base64 can contain a slash too.
+    let looks_like_key =
+        || looks_like_base64(value) || rest.split(['/', '-', '_']).any(looks_random);
+    has_lowercase_mount && !rest.is_empty() && is_name(value) && !looks_like_key()
 }
 
 fn looks_like_base64(value: &str) -> bool {

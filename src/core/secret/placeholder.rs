@@ -49,7 +49,6 @@ fn is_wrapped(value: &str) -> bool {
     let is_upper_snake_case = |it: &str| {
         it.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit() || byte == b'_')
     };
-    let lacks = |it: &str, close: char| !it.contains(close);
 
     // A tag such as `<token>` can stand anywhere in the value. It starts with a letter, and has at least two bytes
     // between its brackets.
@@ -62,14 +61,20 @@ fn is_wrapped(value: &str) -> bool {
     let is_generated =
         looks_like_password(value) && !value.starts_with('<') && !value.ends_with('>');
 
-    (has_angle_tag && !is_generated)
-        || inside("[", "]").is_some_and(|it| lacks(it, ']'))
-        || inside("#{", "}").is_some()
-        || inside("#{", "}#").is_some()
-        || inside("((", "))").is_some()
-        || [("__", "__"), ("%", "%"), ("@", "@")]
+    let is_in_square_brackets = || inside("[", "]").is_some_and(|it| !it.contains(']'));
+    let is_template_variable = || {
+        [("#{", "}"), ("#{", "}#"), ("((", "))")]
+            .iter()
+            .any(|(open, close)| inside(open, close).is_some())
+    };
+    let is_delimited_constant = || {
+        [("__", "__"), ("%", "%"), ("@", "@")]
             .iter()
             .any(|(open, close)| inside(open, close).is_some_and(is_upper_snake_case))
+    };
+
+    let has_tag = has_angle_tag && !is_generated;
+    has_tag || is_in_square_brackets() || is_template_variable() || is_delimited_constant()
 }
 
 /// Whether the value repeats one filler character, as in `xxxxxxxx`, `****` or `xxxx-xxxx`.

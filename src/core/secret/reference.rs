@@ -77,13 +77,11 @@ pub(super) fn is_reference(value: &str) -> bool {
         Within(start, end) => value.starts_with(start) && value.ends_with(end),
     };
 
-    MARKS.iter().any(has)
-        || (value.contains(UNKNOWN) && !is_cut_key(value))
-        || is_command(value)
-        || is_lookup(quoted.trim_start_matches(['"', '\'']))
-        || starts_with_variable(value)
-        || is_tagged(value)
-        || is_format(value)
+    let has_unknown_variable = || value.contains(UNKNOWN) && !is_cut_key(value);
+    let is_computed = || is_command(value) || is_lookup(quoted.trim_start_matches(['"', '\'']));
+    let is_substituted = || starts_with_variable(value) || is_tagged(value) || is_format(value);
+
+    MARKS.iter().any(has) || has_unknown_variable() || is_computed() || is_substituted()
 }
 
 /// Whether a generated password such as `Kx9{{Tq27` opens a template expression that it never closes. The value must
@@ -123,10 +121,11 @@ pub(super) fn has_shell_variable(word: &str) -> bool {
 /// Whether the value has a command substitution, such as `$(cat /run/secrets/x)`. The closing
 /// parenthesis is missing if the value was cut at a nested quote or at the end of a line.
 fn is_command(value: &str) -> bool {
-    value
+    let has_dollar_form = value
         .split_once("$(")
-        .is_some_and(|(before, rest)| before.is_empty() || rest.contains([')', ' ']))
-        || (value.starts_with('`') && value.contains([' ', '/']))
+        .is_some_and(|(before, rest)| before.is_empty() || rest.contains([')', ' ']));
+    let has_backtick_form = || value.starts_with('`') && value.contains([' ', '/']);
+    has_dollar_form || has_backtick_form()
 }
 
 /// Whether the value is a random key with punctuation, such as Django generates. A `$` in such a

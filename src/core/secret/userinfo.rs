@@ -150,12 +150,10 @@ fn starts_with_host(text: &str) -> bool {
     };
     let is_domain = host.rsplit_once('.').is_some_and(|(_, last)| is_word(last));
     let has_query = rest.contains(['?', ';']) && has_parameter(rest);
-    is_domain
-        || host.parse::<Ipv4Addr>().is_ok()
-        || host.contains(UNKNOWN)
-        || port.parse::<u16>().is_ok()
-        || has_query
-        || (is_word(host) && rest.matches('/').count() > 1)
+    let is_host = is_domain || host.parse::<Ipv4Addr>().is_ok() || host.contains(UNKNOWN);
+    let has_port = || port.parse::<u16>().is_ok();
+    let is_word_with_long_path = || is_word(host) && rest.matches('/').count() > 1;
+    is_host || has_port() || has_query || is_word_with_long_path()
 }
 
 /// Whether the text between `:` and `@` is a port and more, as in `8080/packages/` or `1433;user=ann`.

@@ -124,11 +124,10 @@ fn is_licence(value: &str) -> bool {
 
 /// Whether the value is a public key, a certificate, a digest or an Ethereum address.
 fn is_public(value: &str) -> bool {
-    ["ssh-", "ecdsa-sha2-", "sk-ssh-", "sk-ecdsa-", "sha256:", "sha512:"]
-        .iter()
-        .any(|it| value.starts_with(it))
-        || (value.starts_with("-----BEGIN") && !value.contains("PRIVATE KEY"))
-        || is_address(value)
+    let prefixes = ["ssh-", "ecdsa-sha2-", "sk-ssh-", "sk-ecdsa-", "sha256:", "sha512:"];
+    let is_ssh_key_or_digest = prefixes.iter().any(|it| value.starts_with(it));
+    let is_public_pem = || value.starts_with("-----BEGIN") && !value.contains("PRIVATE KEY");
+    is_ssh_key_or_digest || is_public_pem() || is_address(value)
 }
 
 /// Whether the value is an Ethereum address, which has 40 hex digits. A private key has 64.

@@ -112,8 +112,9 @@ fn only_names_objects(name: &str, stack: &Stack, environment: &Environment) -> b
     };
 
     let is_also_password = environment.credentials().iter().filter(|it| *it == value).count() > 1;
-    is_like_name(value)
-        && (sounds_like_object || secret::looks_like_name(value))
+    let is_object_name =
+        is_like_name(value) && (sounds_like_object || secret::looks_like_name(value));
+    is_object_name
         && !is_also_password
         && uses.all(|it| is_in_name(it) || is_in_path_of_secret(it, value, stack))
 }

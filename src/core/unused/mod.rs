@@ -99,11 +99,14 @@ impl<'a> ObjectUsers<'a> {
                 volume["ClusterVolume"]["Spec"]["Secrets"].as_array().into_iter().flatten();
             secrets.any(|it| it["Secret"] == object.id || it["Secret"] == object.name)
         };
+        let volume_may_need_it = || {
+            object.object == Object::Secret
+                && self.volumes.as_ref().is_none_or(|it| it.iter().any(has_secret))
+        };
 
         self.ids.contains(object.id.as_str())
             || self.declared.has(object.object, &object.name)
-            || (object.object == Object::Secret
-                && self.volumes.as_ref().is_none_or(|it| it.iter().any(has_secret)))
+            || volume_may_need_it()
     }
 }
 

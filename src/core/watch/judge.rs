@@ -257,10 +257,9 @@ impl<'a> ServiceView<'a> {
     fn has_succeeded(&self, history: &ServiceObservations) -> bool {
         let is_culprit =
             |it: &&Task| it.id == self.service.culprit && it.state == TaskState::Complete;
-        (self.must_complete() || self.expectation.is_scheduled())
-            && self.desired(history) == 1
-            && history.settled.is_some()
-            && self.tasks.iter().any(is_culprit)
+        let is_meant_to_exit = self.must_complete() || self.expectation.is_scheduled();
+        let is_single_run = is_meant_to_exit && self.desired(history) == 1;
+        is_single_run && history.settled.is_some() && self.tasks.iter().any(is_culprit)
     }
 
     /// The number of tasks of the current version that run, or for a job, that have completed.

@@ -203,10 +203,9 @@ impl<'t> InputCursor<'t> {
     /// Whether the cursor is at a `---` or `...` marker at the start of a line.
     #[inline]
     pub(super) fn is_document_indicator(&self) -> bool {
-        matches!(self.byte(), b'-' | b'.')
-            && self.column() == 0
-            && (self.rest().starts_with(b"---") || self.rest().starts_with(b"..."))
-            && self.is_blank_or_end(3)
+        let may_start_marker = matches!(self.byte(), b'-' | b'.') && self.column() == 0;
+        let is_at_marker = || self.rest().starts_with(b"---") || self.rest().starts_with(b"...");
+        may_start_marker && is_at_marker() && self.is_blank_or_end(3)
     }
 }
 

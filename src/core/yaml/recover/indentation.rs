@@ -81,11 +81,9 @@ impl<'t> Row<'t> {
 
     /// Whether `other` is inside this line's block. A list can have the indentation of its key.
     fn contains(&self, other: &Self) -> bool {
-        other.indent > self.indent
-            || (other.indent == self.indent
-                && other.is_item()
-                && !self.is_item()
-                && self.value == Value::Absent)
+        let is_key_of_block = !self.is_item() && self.value == Value::Absent;
+        let is_unindented_item = other.indent == self.indent && other.is_item();
+        other.indent > self.indent || (is_key_of_block && is_unindented_item)
     }
 }
 
