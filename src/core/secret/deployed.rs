@@ -9,7 +9,7 @@ use crate::secret::{find, find_in_words, login};
 /// Returns the byte ranges of the credentials in a value that Docker has already interpolated.
 #[doc(hidden)]
 pub fn in_deployed(text: &Text) -> Vec<Range<usize>> {
-    let value = &text.value.replace('$', "$$");
+    let value = &escape_dollars(text.value);
     let leaks = find(&Text { value, ..*text });
     if leaks.is_empty() {
         return text.name.and_then(|name| login::in_header(name, text.value)).into_iter().collect();
@@ -20,27 +20,53 @@ pub fn in_deployed(text: &Text) -> Vec<Range<usize>> {
 /// Like [`in_deployed`], for each argument of a command.
 #[doc(hidden)]
 pub fn in_deployed_words(words: &[&str]) -> Vec<Vec<Range<usize>>> {
-    let escaped: Vec<String> = words.iter().map(|it| it.replace('$', "$$")).collect();
-    let escaped: Vec<&str> = escaped.iter().map(String::as_str).collect();
-    let mut found = vec![Vec::new(); words.len()];
-    for (at, leak) in find_in_words(&escaped) {
-        found[at].push(unescaped(words[at], &leak.range));
-    }
-
-    // The password of a directive is in another argument than its keyword.
-    let mut logins = joined(login::in_text(&words.join(" "))).into_iter().peekable();
-    let mut start = 0;
-    for (word, ranges) in words.iter().zip(&mut found) {
-        let end = start + word.len();
-        while let Some(login) = logins.next_if(|it| it.start <= end) {
-            ranges.push(login.start - start..login.end.min(end) - start);
-        }
-        start = end + " ".len();
-    }
-    found.into_iter().map(joined).collect()
+    let mut credentials = leaks_by_word(words);
+    add_logins(words, &mut credentials);
+    credentials.into_iter().map(joined).collect()
 }
 
-/// Converts a range in a copy of `value` with doubled dollar signs to the range in `value`.
+/// Returns the byte ranges of the leaks in each argument of a deployed command.
+fn leaks_by_word(words: &[&str]) -> Vec<Vec<Range<usize>>> {
+    let escaped_words: Vec<String> = words.iter().map(|word| escape_dollars(word)).collect();
+    let escaped_words: Vec<&str> = escaped_words.iter().map(String::as_str).collect();
+
+    let mut ranges = vec![Vec::new(); words.len()];
+    for (index, leak) in find_in_words(&escaped_words) {
+        ranges[index].push(unescaped(words[index], &leak.range));
+    }
+    ranges
+}
+
+/// Adds the logins of a command to `credentials`, which has a list of byte ranges for each argument.
+///
+/// In `sentinel auth-pass mymaster Vq9tLm2Xw4`, only an earlier argument shows that the last one is a password. So the
+/// arguments are searched as one line, and each login is assigned to the argument in which it starts.
+fn add_logins(words: &[&str], credentials: &mut [Vec<Range<usize>>]) {
+    const SEPARATOR: &str = " ";
+    let command_line = words.join(SEPARATOR);
+    let mut logins = joined(login::in_text(&command_line)).into_iter().peekable();
+
+    let mut word_start = 0;
+    for (word, ranges) in words.iter().zip(credentials) {
+        let word_end = word_start + word.len();
+        while let Some(in_line) = logins.next_if(|login| login.start <= word_end) {
+            let clipped_end = in_line.end.min(word_end);
+            let in_word = in_line.start - word_start..clipped_end - word_start;
+            ranges.push(in_word);
+        }
+        word_start = word_end + SEPARATOR.len();
+    }
+}
+
+/// Writes a deployed value as a stack file would, with `$$` for each dollar sign.
+///
+/// The detectors expect the syntax of a stack file. They would take the `$tail` in `--password=k7$tail` for a variable,
+/// although in a deployed service it is a part of the password.
+fn escape_dollars(value: &str) -> String {
+    value.replace('$', "$$")
+}
+
+/// Converts a range in the result of [`escape_dollars`] to the range in the original `value`.
 fn unescaped(value: &str, range: &Range<usize>) -> Range<usize> {
     let offset = |escaped: usize| {
         let dollars = value.match_indices('$').enumerate();
