@@ -108,7 +108,10 @@ fn mounted_file_hashes(stack: &Stack) -> BTreeMap<Span, u64> {
         }
     }
 
-    for option in stack.volumes.iter().flat_map(|it| it.driver_opts.iter().flat_map(|it| it.iter()))
+    for option in stack
+        .volumes
+        .iter()
+        .flat_map(|volume| volume.driver_opts.iter().flat_map(|options| options.iter()))
     {
         hashes.insert(option.value.span(), step(step(0, &option.name.value), &option.value.value));
     }

@@ -47,7 +47,9 @@ fn of_service(service: &Service, stack: &Stack, disk: &dyn Files) -> Vec<String>
     }
 
     // A file that cannot be read just mentions no port.
-    let small =
-        paths.iter().take(MAX_FILES).filter(|it| disk.size(it).is_ok_and(|it| it <= MAX_SIZE));
+    let small = paths
+        .iter()
+        .take(MAX_FILES)
+        .filter(|path| disk.size(path).is_ok_and(|size| size <= MAX_SIZE));
     small.flat_map(|it| disk.read(it)).map(|it| String::from_utf8_lossy(&it).into_owned()).collect()
 }

@@ -182,7 +182,9 @@ impl EarlierProject {
     /// The index of the stack that had most of the files of `new`, if any had one.
     pub(super) fn sharing_a_file(&self, new: &StackDeploy) -> Option<usize> {
         let files = self.old_paths(new);
-        let shared = |it: &StackDefinition| it.files.iter().filter(|it| files.contains(it)).count();
+        let shared = |stack: &StackDefinition| {
+            stack.files.iter().filter(|file| files.contains(file)).count()
+        };
         let counts = self.project.stacks.iter().map(shared).enumerate();
         let (index, count) = counts.max_by_key(|(_, count)| *count)?;
         (count > 0).then_some(index)

@@ -237,8 +237,9 @@ pub(crate) fn is_harmless(key: &str) -> bool {
         deploy.replicas deploy.mode deploy.placement deploy.resources deploy.update_config \
         deploy.rollback_config deploy.restart_policy deploy.endpoint_mode healthcheck.interval \
         healthcheck.timeout healthcheck.retries healthcheck.start_period logging.driver";
-    let is_under =
-        |it: &str| key.strip_prefix(it).is_some_and(|it| it.is_empty() || it.starts_with('.'));
+    let is_under = |parent: &str| {
+        key.strip_prefix(parent).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+    };
     HARMLESS.split_whitespace().any(is_under)
 }
 
@@ -252,7 +253,8 @@ pub(crate) fn edits<'a>(
     new: Option<&'a Setting>,
 ) -> Vec<SettingEdit<'a>> {
     // A key without a value counts as absent.
-    let [old, new] = [old, new].map(|it| it.filter(|it| it.value != SettingValue::Empty));
+    let [old, new] =
+        [old, new].map(|version| version.filter(|setting| setting.value != SettingValue::Empty));
     let edit = |name, old, new| SettingEdit { key: key.to_owned(), name, old, new };
     if old == new {
         return Vec::new();

@@ -261,8 +261,10 @@ impl<'a> OpenProjects<'a> {
     ) -> Result<Option<Result<PathBuf, SkippedInventory>>, Error> {
         let settings = self.settings(folder)?;
         let found = self.inventories.search(folder, settings.as_deref(), &self.disk);
-        Ok(found.map(|it| {
-            it.map(deploy::relativize_path).map_err(|it| it.map(deploy::relativize_path))
+        Ok(found.map(|inventory| {
+            inventory
+                .map(deploy::relativize_path)
+                .map_err(|skipped| skipped.map(deploy::relativize_path))
         }))
     }
 

@@ -320,8 +320,10 @@ impl<'a> Objects<'a> {
 
         let lists = footprint.needed.lists();
         let [networks, secrets, configs] = [0, 1, 2].map(|kind| {
-            let is_created = |it: &&String| {
-                self.creators[kind].get(it.as_str()).is_some_and(|it| it.iter().any(is_earlier))
+            let is_created = |name: &&String| {
+                self.creators[kind]
+                    .get(name.as_str())
+                    .is_some_and(|creators| creators.iter().any(is_earlier))
             };
             lists[kind].iter().filter(is_created).cloned().collect()
         });

@@ -97,14 +97,16 @@ fn check_trees<'a>(
 /// Checks that the fixes give Docker no reason to refuse the stack.
 fn check_refusals(before: &Analysis, after: &Analysis, edited: &Edited) -> Result<(), String> {
     // The fix for a password declares an external secret, and tells the user to create it.
-    let declares =
-        |it: &Analysis, name: &str| it.stack.secrets.iter().any(|it| it.name.value == name);
+    let declares = |analysis: &Analysis, name: &str| {
+        analysis.stack.secrets.iter().any(|secret| secret.name.value == name)
+    };
     let lacks_new_secret = |problem: &Problem| {
         matches!(&problem.fact, StackProblemDetails::ExternalMissing { object: Object::Secret, name, .. }
             if declares(after, name) && !declares(before, name))
     };
-    let accepts = |it: &Analysis| {
-        verdict(it.stack.problems.iter().filter(|it| !lacks_new_secret(it))).is_none()
+    let accepts = |analysis: &Analysis| {
+        verdict(analysis.stack.problems.iter().filter(|problem| !lacks_new_secret(problem)))
+            .is_none()
     };
 
     // A stack that the manager refuses must at least stay loadable.

@@ -120,9 +120,8 @@ fn child_as_written<'a>(
         (None, Ok(_), Some(text)) => items.find(|it| it.as_text() == Some(text)),
         (None, Ok(index), None) => items.nth(index),
         // A mapping that is written as a list of `NAME=VALUE` or of names.
-        (None, Err(_), _) => {
-            items.find(|it| it.as_text().and_then(|it| it.split('=').next()) == Some(segment))
-        }
+        (None, Err(_), _) => items
+            .find(|entry| entry.as_text().and_then(|text| text.split('=').next()) == Some(segment)),
     };
     found.map(|it| (it.place, it))
 }

@@ -251,7 +251,7 @@ impl Reader {
         };
 
         self.known_keys(table, &["level", "allow", "require"]);
-        let names = |it: Vec<Spanned<String>>| it.into_iter().map(|it| it.value).collect();
+        let names = |list: Vec<Spanned<String>>| list.into_iter().map(|name| name.value).collect();
         RuleSetting {
             id,
             level: table.get("level").and_then(|it| self.level(it)),

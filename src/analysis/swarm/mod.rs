@@ -468,7 +468,9 @@ impl StackInSwarm {
             schedule.services.iter().filter(takes_room).map(|it| it.name).collect();
         let possible_rivals = unordered.into_iter().map(|index| &swarm.entries[index].member);
         possible_rivals
-            .filter(|it| it.names().any(|it| competing_services.contains(it)))
+            .filter(|member| {
+                member.names().any(|service_name| competing_services.contains(service_name))
+            })
             .map(|it| it.name.as_str())
             .collect()
     }

@@ -112,9 +112,10 @@ fn committed_values(
         // The value of `${DB_PASSWORD}` comes from elsewhere.
         let is_literal =
             text_at(sources, span).is_some_and(|it| !it.contains('$') && it.contains(&value.value));
-        let is_secret = stack.exposures.iter().any(|it| {
-            span.contains(it.span)
-                || text_at(sources, it.span).is_some_and(|it| value.value.contains(it))
+        let is_secret = stack.exposures.iter().any(|exposure| {
+            span.contains(exposure.span)
+                || text_at(sources, exposure.span)
+                    .is_some_and(|secret| value.value.contains(secret))
         });
         is_literal && !is_secret && is_committed(span)
     };

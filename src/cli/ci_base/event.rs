@@ -31,7 +31,7 @@ fn variable(name: &str) -> Option<String> {
 
 /// Both systems write zeros for no commit.
 fn commit(text: Option<String>) -> Option<String> {
-    text.filter(|it| !it.starts_with('-') && it.bytes().any(|it| it != b'0'))
+    text.filter(|hash| !hash.starts_with('-') && hash.bytes().any(|digit| digit != b'0'))
 }
 
 impl CiEvent {

@@ -34,7 +34,8 @@ pub(super) fn max_fixed_services(cluster: &Cluster, services: &[Service]) -> usi
         return services.len();
     }
 
-    let replaces = |it: &Service| it.change.as_ref().is_some_and(|it| it.replaced > 0);
+    let replaces =
+        |service: &Service| service.change.as_ref().is_some_and(|change| change.replaced > 0);
     let times = if services.iter().any(replaces) { ROLLOUT_FACTOR } else { 1 };
     (FIX_BUDGET / ((size + SERVICE_COST * services.len()) * times)).max(MIN_FIXED_SERVICES)
 }

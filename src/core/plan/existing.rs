@@ -216,12 +216,12 @@ impl OutdatedTasks {
         scenario: &Scenario,
         cluster: &Cluster,
     ) -> Vec<rollout::Older<'s>> {
-        let is_same_task = |own: &RunningTask, it: &rollout::Start| {
-            let node = cluster.nodes.get(it.node as usize).map(|it| it.id.value.as_str());
-            it.service == self.spec.name
-                && own.slot.is_none_or(|slot| slot == it.slot)
+        let is_same_task = |own: &RunningTask, initial: &rollout::Start| {
+            let node = cluster.nodes.get(initial.node as usize).map(|node| node.id.value.as_str());
+            initial.service == self.spec.name
+                && own.slot.is_none_or(|slot| slot == initial.slot)
                 && Some(own.node.as_str()) == node
-                && (own.state, own.desired) == (it.state, it.desired)
+                && (own.state, own.desired) == (initial.state, initial.desired)
         };
 
         let all = scenario.tasks.iter().enumerate();

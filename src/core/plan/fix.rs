@@ -334,8 +334,8 @@ pub(super) fn largest_fitting(now: i64, step: i64, fits: impl Fn(i64) -> bool) -
 
 /// Returns the nodes that reject the task only for reasons that match the predicate.
 fn nodes_that_lack(reasons: &[Reason], is: impl Fn(&UnmetNodeRequirement) -> bool) -> Vec<u32> {
-    let only = |it: &&Reason| {
-        let mut lacks = it.refusals.iter().flat_map(|it| &it.lacks).peekable();
+    let only = |reason: &&Reason| {
+        let mut lacks = reason.refusals.iter().flat_map(|refusal| &refusal.lacks).peekable();
         lacks.peek().is_some() && lacks.all(&is)
     };
     reasons.iter().filter(only).flat_map(|it| it.nodes.iter().copied()).collect()

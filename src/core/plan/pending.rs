@@ -114,7 +114,9 @@ pub(super) fn of_next(schedule: &Schedule, service: &Service) -> Vec<Reason> {
     let own: BTreeSet<u32> = running.filter_map(|it| it.node).collect();
     let mut reasons = reasons(schedule, scheduled, &own.into_iter().collect::<Vec<_>>());
     // List the nodes that are only full first, because the update is waiting for them.
-    reasons.sort_by_key(|it| it.refusals.iter().any(|it| !FILTERS[it.filter].changes));
+    reasons.sort_by_key(|reason| {
+        reason.refusals.iter().any(|refusal| !FILTERS[refusal.filter].changes)
+    });
     reasons
 }
 

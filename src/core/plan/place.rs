@@ -140,10 +140,10 @@ pub(super) fn accepted_specs<'a>(
     conditions: TaskConditions,
 ) -> (Vec<&'a ServiceSpec>, ExistingServices) {
     let existing = deploy::existing_services(wanted, cluster, conditions.facts);
-    let kept = |it: &&'a ServiceSpec| {
-        let is_refused = existing.get(&it.name).is_some_and(|it| it.refused.is_some());
-        let running = if is_refused { cluster.service(&it.name) } else { None };
-        running.map_or(*it, |it| &it.value.spec)
+    let kept = |spec: &&'a ServiceSpec| {
+        let is_refused = existing.get(&spec.name).is_some_and(|service| service.refused.is_some());
+        let running = if is_refused { cluster.service(&spec.name) } else { None };
+        running.map_or(*spec, |service| &service.value.spec)
     };
     (wanted.iter().map(kept).collect(), existing)
 }

@@ -67,7 +67,10 @@ impl Survive {
     /// Parses a keyword, or the name of a node or zone of the cluster.
     pub fn read(text: &str, cluster: &Cluster) -> Option<Self> {
         let is_zone = |text: &str| {
-            cluster.nodes.iter().any(|it| it.zone.as_ref().is_some_and(|it| it.value == text))
+            cluster
+                .nodes
+                .iter()
+                .any(|node| node.zone.as_ref().is_some_and(|zone| zone.value == text))
         };
         match text {
             "any-node" => Some(Self::AnyNode),
@@ -94,9 +97,9 @@ impl Survive {
     }
 
     fn covers(&self, lost: &Lost, cluster: &Cluster) -> bool {
-        let is_manager = |it: u32| {
-            let node = cluster.nodes.get(it as usize);
-            node.is_some_and(|it| it.role.value == crate::value::constraint::Role::Manager)
+        let is_manager = |index: u32| {
+            let node = cluster.nodes.get(index as usize);
+            node.is_some_and(|node| node.role.value == crate::value::constraint::Role::Manager)
         };
         match (self, lost) {
             (Self::AnyNode, Lost::Node(_))

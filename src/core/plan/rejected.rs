@@ -35,7 +35,9 @@ fn cpus(service: &Service, cluster: &Cluster) -> Option<Rejection> {
     let used = || service.tasks.iter().filter(|it| is_running(it)).filter_map(|it| it.node);
     let nodes = service.why.as_ref().map(|it| it.candidates.clone());
     let nodes = nodes.unwrap_or_else(|| used().collect());
-    let cpus = |it: &u32| cluster.nodes.get(*it as usize)?.nano_cpus.as_ref().map(|it| it.value);
+    let cpus = |index: &u32| {
+        cluster.nodes.get(*index as usize)?.nano_cpus.as_ref().map(|nano_cpus| nano_cpus.value)
+    };
     let cpus: Option<Vec<i64>> = nodes.iter().map(cpus).collect();
     let most = cpus?.into_iter().max()?;
     has_too_few_cpus(most, service.spec).then_some(Rejection::Cpus(most / CPU))

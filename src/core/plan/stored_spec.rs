@@ -163,8 +163,9 @@ fn copy_platforms(placement: &mut Placement, wanted: Option<&Placement>) {
 /// Replaces network IDs with the names from the new spec. The Engine stores only IDs, so
 /// attachments are matched by position if their number is the same.
 fn name_networks(own: &mut [NetworkAttachment], wanted: &[NetworkAttachment]) {
-    let is_id = |it: &str| {
-        it.len() == 25 && it.bytes().all(|it| it.is_ascii_digit() || it.is_ascii_lowercase())
+    let is_id = |target: &str| {
+        target.len() == 25
+            && target.bytes().all(|byte| byte.is_ascii_digit() || byte.is_ascii_lowercase())
     };
     if own.len() != wanted.len() || !own.iter().all(|it| is_id(&it.target)) {
         return;
@@ -228,7 +229,7 @@ fn is_same_image(old: &str, new: &str) -> bool {
         (None, Some(_)) => String::new(),
         (None, None) => "latest".to_owned(),
     };
-    let digest = |it: &image::Image| it.digest.as_ref().map(|it| it.text.clone());
+    let digest = |image: &image::Image| image.digest.as_ref().map(|digest| digest.text.clone());
     let is_same_digest = new.digest.is_none() || digest(&old) == digest(&new);
     old.name() == new.name() && tag(&old) == tag(&new) && is_same_digest
 }

@@ -224,7 +224,7 @@ fn worst_order<T>(
     if is_even || usual.min_running == 0 {
         return None;
     }
-    let lowest = |it: &T| course(it).map(|it| it.min_running);
+    let lowest = |order: &T| course(order).map(|summary| summary.min_running);
     let worst = others.into_iter().min_by_key(&lowest)?;
     (lowest(&worst) < Some(usual.min_running)).then_some(worst)
 }

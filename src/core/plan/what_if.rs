@@ -140,12 +140,12 @@ mod tests {
         assert_eq!(add_nodes(&mut cluster, "0.5cpus512m,manager"), Ok(()));
         let names: Vec<_> = cluster.nodes.iter().map(|it| it.name.value.as_str()).collect();
         assert_eq!(names, ["new-1", "new-2", "new-3"]);
-        let amount = |it: usize| {
-            let node = &cluster.nodes[it];
+        let amount = |index: usize| {
+            let node = &cluster.nodes[index];
             node.nano_cpus
                 .as_ref()
                 .zip(node.memory_bytes.as_ref())
-                .map(|it| (it.0.value, it.1.value))
+                .map(|(cpus, memory)| (cpus.value, memory.value))
         };
         assert_eq!(amount(1), Some((4_000_000_000, 8 << 30)));
         assert_eq!(amount(2), Some((500_000_000, 512 << 20)));

@@ -63,8 +63,9 @@ impl NodeSet {
     /// Returns the ranks in ascending order.
     pub(super) fn ranks(&self) -> impl Iterator<Item = u32> {
         self.words.iter().flat_map(|&Word { index, bits }| {
-            let rests =
-                std::iter::successors(Some(bits), |it| Some(it & (it - 1)).filter(|it| *it != 0));
+            let rests = std::iter::successors(Some(bits), |remaining| {
+                Some(remaining & (remaining - 1)).filter(|next| *next != 0)
+            });
             rests.map(move |it| index * u64::BITS + it.trailing_zeros())
         })
     }

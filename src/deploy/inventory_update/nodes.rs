@@ -144,8 +144,8 @@ impl NodeUpdate<'_> {
             return editor.set(&self.holder_of("memory"), "memory", value);
         }
 
-        let [old, new] =
-            [self.listed, self.live].map(|it| it.memory_bytes.as_ref().map_or(0, |it| it.value));
+        let [old, new] = [self.listed, self.live]
+            .map(|node| node.memory_bytes.as_ref().map_or(0, |bytes| bytes.value));
         // An export adds the rounded amount as a comment.
         if let Some(at) = child(&self.settings, "memory_bytes") {
             editor.replace_comment(&at, &format_memory(old), &format_memory(new));

@@ -167,7 +167,9 @@ fn is_plain_for_shell(text: &str) -> bool {
 /// Returns the assignments of a file up to its first here-document, whose lines are no settings.
 fn settings(text: &str) -> impl Iterator<Item = AssignmentLine> {
     lines(text)
-        .take_while(|it| !it.as_ref().is_err_and(|it| text[it.range.clone()].contains("<<")))
+        .take_while(|line| {
+            !line.as_ref().is_err_and(|unparsed| text[unparsed.range.clone()].contains("<<"))
+        })
         .flatten()
         .filter(|it| is_name(text[it.name.clone()].trim_end()))
 }
@@ -183,10 +185,9 @@ fn difference(written: &str, real: &str) -> Option<Misreading> {
     let is_cut = |text: &str| {
         !real.is_empty() && text.split_once([' ', '\t']).is_some_and(|(first, _)| first == real)
     };
-    let has_reference = real
-        .split('$')
-        .skip(1)
-        .any(|it| it.starts_with(|it: char| it == '{' || it.is_ascii_uppercase()));
+    let has_reference = real.split('$').skip(1).any(|after_dollar| {
+        after_dollar.starts_with(|first: char| first == '{' || first.is_ascii_uppercase())
+    });
 
     if is_cut(written) || is_cut(&bare) {
         Some(Misreading::Split)

@@ -31,7 +31,9 @@ impl TlsConnector {
         let mut files: Vec<PathBuf> = entries.flatten().flatten().map(|it| it.path()).collect();
         files.sort();
         let with_extension = |wanted: &'static str| {
-            files.iter().filter(move |it| it.extension().is_some_and(|it| it == wanted))
+            files
+                .iter()
+                .filter(move |file| file.extension().is_some_and(|extension| extension == wanted))
         };
 
         let installed = with_extension("crt").flat_map(|it| certificates(it)).collect();

@@ -123,8 +123,9 @@ impl Statement {
         }
 
         let substituted = ParsedCommand::substituted_in(&self.text);
-        let is_sourced =
-            |it: &ParsedCommand| it.words().iter().any(|it| it == "." || it == "source");
+        let is_sourced = |command: &ParsedCommand| {
+            command.words().iter().any(|word| word == "." || word == "source")
+        };
         self.commands.iter().chain(&substituted).any(|command| {
             [name, "chmod", "test", "[", "[["].contains(&command.program()) && !is_sourced(command)
         })

@@ -278,7 +278,7 @@ mod tests {
 
     /// Formats each difference as its path, old value and new value.
     fn differences(old: &Value, new: &Value) -> Vec<String> {
-        let word = |it: Option<Value>| it.map_or("-".to_owned(), |it| it.to_string());
+        let word = |side: Option<Value>| side.map_or("-".to_owned(), |value| value.to_string());
         let all = compare(old, new, &keyed).into_iter();
         all.map(|it| {
             let order = if it.is_order { "order " } else { "" };

@@ -53,7 +53,9 @@ fn reference(all: &[FileReference], target: &str) -> Option<ValueLocation> {
 }
 
 fn port(service: &Service, key: &str) -> Option<ValueLocation> {
-    let number = |it: &Option<crate::source::Spanned<u32>>| it.as_ref().map_or(0, |it| it.value);
+    let number = |field: &Option<crate::source::Spanned<u32>>| {
+        field.as_ref().map_or(0, |number| number.value)
+    };
     let published: u32 = key.split([':', '/']).next()?.parse().ok()?;
     let own = |it: &&crate::stack::model::Port| {
         number(&it.published) == published || number(&it.target) == published

@@ -55,9 +55,9 @@ pub(super) fn renamed<'a>(
 /// Returns the number of differing fields, or `None` if the services are too different for a
 /// rename.
 fn differences(old: &ServiceSpec, new: &ServiceSpec) -> Option<usize> {
-    let image = |it: &ServiceSpec| {
-        let text = it.task_template.container_spec.image.clone();
-        image::read(&text).map(|it| it.name().clone()).unwrap_or(text)
+    let image = |spec: &ServiceSpec| {
+        let text = spec.task_template.container_spec.image.clone();
+        image::read(&text).map(|parsed| parsed.name().clone()).unwrap_or(text)
     };
     if image(old) != image(new) {
         return None;

@@ -87,7 +87,7 @@ fn is_hashed_form(mut stored: &str, mut text: &str) -> bool {
         let next = &stored[..hash_in(stored).map_or(stored.len(), |it| it.start)];
         let shortest = if stored.is_empty() { rest.len() } else { 1 };
         let lengths = (shortest..=rest.len())
-            .filter(|it| rest.get(*it..).is_some_and(|it| it.starts_with(next)));
+            .filter(|length| rest.get(*length..).is_some_and(|tail| tail.starts_with(next)));
 
         // The text can contain a hash of its own, such as an image digest.
         let after =

@@ -51,7 +51,8 @@ impl ServicePair<'_> {
 
     /// Returns whether the mode changes, which the manager refuses.
     pub(super) fn changes_mode(&self) -> bool {
-        let is_known = |it: &ServiceFacts| it.unknown.as_ref().is_none_or(|it| !it.has(MODE));
+        let is_known =
+            |facts: &ServiceFacts| facts.unknown.as_ref().is_none_or(|unknown| !unknown.has(MODE));
         self.old.spec.mode.kind() != self.new.mode.kind()
             && is_known(self.facts)
             && is_known(self.earlier)
@@ -66,7 +67,7 @@ impl ServicePair<'_> {
     /// Returns whether the known part of an unknown value changes and restarts the tasks. The specs lack such values.
     pub(super) fn restarts_for_any_value(&self) -> bool {
         let [old, new] = [self.earlier, self.facts]
-            .map(|it| it.unknown.as_ref().map_or(&[][..], |it| &it.parts));
+            .map(|facts| facts.unknown.as_ref().map_or(&[][..], |unknown| &unknown.parts));
         if old == new {
             return false;
         }

@@ -59,7 +59,7 @@ pub(super) fn listed(spec: &ServiceSpec, context: &DiffContext) -> Option<u64> {
     let cluster = context.request.cluster;
     let listed = cluster.and_then(|it| in_cluster(&spec.name, it, &context.listed));
     let listed = listed.filter(|it| !it.is_empty());
-    listed.map_or_else(|| wanted(spec), |it| Some(it.iter().map(|it| it.count).sum()))
+    listed.map_or_else(|| wanted(spec), |groups| Some(groups.iter().map(|group| group.count).sum()))
 }
 
 /// Whether no node can match both the old and the new constraints, whatever the nodes are.

@@ -31,7 +31,8 @@ fn missing<'a>(
 ) -> impl Iterator<Item = (&'static str, &'a str)> {
     let plugins = candidate.node.node.plugins.as_deref();
     // A node that lists no log driver at all is too old to report them.
-    let reports_log_drivers = plugins.is_some_and(|it| it.iter().any(|it| it.kind == "Log"));
+    let reports_log_drivers =
+        plugins.is_some_and(|installed| installed.iter().any(|plugin| plugin.kind == "Log"));
     let log = if reports_log_drivers { demand.log_driver } else { None };
 
     let volumes = demand.volume_drivers.iter().map(|it| ("Volume", *it));
