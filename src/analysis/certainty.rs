@@ -227,12 +227,17 @@ impl<'a> Uncertainty<'a> {
             _ => covers(&it.place.span),
         };
 
-        stack.unknown.partial.is_some()
-            || stack.variables.iter().any(may_cause_finding)
-            || stack.unknown_value_spans.iter().any(covers)
-            || stack.unknown_uses().any(is_in_covered_service)
-            || (!stack.files_elsewhere.is_empty()
-                && (names(rules::id::MISSING_FILE) || names(rules::id::ENV_FILE_MISSING)))
+        let covers_uncertain_value = || {
+            stack.variables.iter().any(may_cause_finding)
+                || stack.unknown_value_spans.iter().any(covers)
+                || stack.unknown_uses().any(is_in_covered_service)
+        };
+        let may_be_about_file_elsewhere = || {
+            !stack.files_elsewhere.is_empty()
+                && (names(rules::id::MISSING_FILE) || names(rules::id::ENV_FILE_MISSING))
+        };
+
+        stack.unknown.partial.is_some() || covers_uncertain_value() || may_be_about_file_elsewhere()
     }
 
     /// Returns what a finding of `rule` at `span` assumes about the unknown inputs, or `None` if it holds regardless.

@@ -176,9 +176,9 @@ fn why_unused(id: &str, is_uncertain: bool, prepared: &PreparedDeploy) -> Suppre
 /// was written for is not known.
 fn has_run(rule: &Rule, PreparedDeploy { stack, context, .. }: &PreparedDeploy) -> bool {
     let needs = |subjects| rule.check.subjects().intersects(subjects);
-    let lacks_images = || stack.services.iter().any(|it| stack.images.facts(it).is_none());
-    !(context.request.levels.disables(rule)
-        || needs(Subjects::CHANGES)
-        || (needs(Subjects::CLUSTER) && context.inventory().known().is_none())
-        || (rule.needs_registry && lacks_images()))
+    let lacks_inventory = || needs(Subjects::CLUSTER) && context.inventory().known().is_none();
+    let lacks_images =
+        || rule.needs_registry && stack.services.iter().any(|it| stack.images.facts(it).is_none());
+    let is_disabled = context.request.levels.disables(rule);
+    !(is_disabled || needs(Subjects::CHANGES) || lacks_inventory() || lacks_images())
 }

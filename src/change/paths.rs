@@ -204,11 +204,11 @@ impl ChangedPaths {
     #[expect(clippy::disallowed_methods, reason = "the hook is given paths of the work tree")]
     pub(super) fn may_alter_search(&self) -> bool {
         let Some(base) = &self.base else { return false };
-        let alters = |it: &PathBuf| {
-            !base.later().has(it)
-                || it.is_dir()
-                || !base.is_tracked(it)
-                || (self.searched.has_read(it) && self.differs(it))
+        let alters = |path: &PathBuf| {
+            let is_file_on_both_sides =
+                base.later().has(path) && !path.is_dir() && base.is_tracked(path);
+            let is_edited_search_input = || self.searched.has_read(path) && self.differs(path);
+            !is_file_on_both_sides || is_edited_search_input()
         };
         self.given.as_ref().is_none_or(|given| given.difference(&self.prose).any(alters))
     }

@@ -199,16 +199,23 @@ impl StackDeploy {
             (Some(own), Some(other)) => Arc::ptr_eq(own, other) || own.is_same_as(other),
             (own, other) => own.is_none() && other.is_none(),
         };
-        self.has_same_inputs(other)
-            && has_same_settings
-            && self.source.unknown.candidates.is_some() == other.source.unknown.candidates.is_some()
-            && self.options.levels.object_names() == other.options.levels.object_names()
-            && self.swarm.live.is_some() == other.swarm.live.is_some()
-            && (self.swarm.live.is_none()
-                || self.swarm.replaced_inventory == other.swarm.replaced_inventory)
-            && self.swarm.nodes == other.swarm.nodes
-            && self.source.origin == other.source.origin
-            && self.options.strict == other.options.strict
-            && self.options.is_deployed_elsewhere == other.options.is_deployed_elsewhere
+        let has_same_source = || {
+            self.has_same_inputs(other)
+                && self.source.unknown.candidates.is_some()
+                    == other.source.unknown.candidates.is_some()
+                && self.source.origin == other.source.origin
+        };
+        let has_same_options = || {
+            self.options.levels.object_names() == other.options.levels.object_names()
+                && self.options.strict == other.options.strict
+                && self.options.is_deployed_elsewhere == other.options.is_deployed_elsewhere
+        };
+        let has_same_swarm = || {
+            let is_live = self.swarm.live.is_some();
+            is_live == other.swarm.live.is_some()
+                && (!is_live || self.swarm.replaced_inventory == other.swarm.replaced_inventory)
+                && self.swarm.nodes == other.swarm.nodes
+        };
+        has_same_source() && has_same_settings && has_same_options() && has_same_swarm()
     }
 }

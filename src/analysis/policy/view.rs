@@ -156,10 +156,12 @@ impl PolicyVisibility<'_> {
     fn hides(&self, variable: &Variable) -> bool {
         let name = &variable.name;
         let value = variable.value.as_ref().map_or("", |it| &it.value);
-        self.gap(variable.place, value).is_some()
-            || self.gap(name.place, name).is_some()
-            || (variable.from_shell && self.confidential.has_variable(name))
-            || (variable.env_file.is_some() && !secret::in_variable(name, value).is_empty())
+        let has_gap =
+            self.gap(variable.place, value).is_some() || self.gap(name.place, name).is_some();
+        let is_secret_from_shell = || variable.from_shell && self.confidential.has_variable(name);
+        let is_secret_from_env_file =
+            || variable.env_file.is_some() && !secret::in_variable(name, value).is_empty();
+        has_gap || is_secret_from_shell() || is_secret_from_env_file()
     }
 
     /// Removes the items with a gap from a list whose short syntax Docker expands. One string can become

@@ -180,14 +180,13 @@ fn is_checked(service: &Named<Service>, stack: &Stack) -> Option<bool> {
     }
 
     let mut tests = service.healthcheck.iter().filter_map(|it| it.test.first());
-    let has_none = disables.is(|it| *it)
-        || tests.any(|it| it.value == "NONE")
-        || match stack.images.config(service) {
-            Some(config) => config.is_complete(),
-            // Docker's official images have no health check.
-            None => FieldValue::of(&service.image).is(|it| is_official(image_repository_name(it))),
-        };
-    has_none.then_some(false)
+    let is_disabled = disables.is(|it| *it) || tests.any(|it| it.value == "NONE");
+    let image_has_none = || match stack.images.config(service) {
+        Some(config) => config.is_complete(),
+        // Docker's official images have no health check.
+        None => FieldValue::of(&service.image).is(|it| is_official(image_repository_name(it))),
+    };
+    (is_disabled || image_has_none()).then_some(false)
 }
 
 fn through_ports(spec: &ServiceSpec) -> RequestPath {

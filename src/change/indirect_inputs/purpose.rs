@@ -10,10 +10,12 @@ const APPLICATION_EXTENSIONS: &str = "c cc cjs cpp cs css dart ex exs gif go h h
 /// Whether a file belongs to an application or its image, as `app.js`, `Dockerfile` and `package-lock.json` do.
 pub(super) fn is_application_file(file: &str) -> bool {
     let extension = file.rsplit('.').next();
-    (detect_script_format(file).is_none() && APPLICATION_EXTENSIONS.split(' ').any(|it| Some(it) == extension))
-        // This matches both `Dockerfile` and `web.dockerfile`.
-        || path::name(file).contains("ockerfile")
-        || ["-lock.json", "-lock.yaml"].iter().any(|it| file.ends_with(it))
+    let is_source_or_media = detect_script_format(file).is_none()
+        && APPLICATION_EXTENSIONS.split(' ').any(|it| Some(it) == extension);
+    // This matches both `Dockerfile` and `web.dockerfile`.
+    let is_dockerfile = || path::name(file).contains("ockerfile");
+    let is_lock_file = || ["-lock.json", "-lock.yaml"].iter().any(|it| file.ends_with(it));
+    is_source_or_media || is_dockerfile() || is_lock_file()
 }
 
 /// Whether a file has commands, and not only settings, judging by its path `file` and its content `text`.

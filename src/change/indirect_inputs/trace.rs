@@ -332,12 +332,18 @@ impl<'a> Trace<'a> {
         let DeployUnknowns { deploy_command, stack_files, env_files, service_files, .. } =
             self.unknowns;
         // A script counts only if the deploy command was not found, because it might then contain that command.
-        (!file.is_script || deploy_command.is_none())
-            && !service_files.contains(&file.path)
-            && !self.is_beside_other_stack(&file.path)
-            // `staging.env` does not apply to `stack.prod.yml`.
-            && !EnvironmentSet::named_in([&file.path])
+        if file.is_script && deploy_command.is_some() {
+            return false;
+        }
+
+        // `staging.env` does not apply to `stack.prod.yml`.
+        let is_for_other_environment = || {
+            EnvironmentSet::named_in([&file.path])
                 .differs_from(EnvironmentSet::named_in(stack_files.iter().chain(env_files)))
+        };
+        !service_files.contains(&file.path)
+            && !self.is_beside_other_stack(&file.path)
+            && !is_for_other_environment()
     }
 
     /// Adds to the work list what the deploy depends on besides variables: placeholders such as `__TAG__`, programs

@@ -179,10 +179,10 @@ fn assume_networks(
             // the written name.
             let is_candidate =
                 !written.contains_key(&old.name) && !running.networks.contains_key(&name);
-            old.name == name
-                || (is_candidate
-                    && belongs_to_stack(&old.labels, namespace)
-                    && placeholders.may_equal(&name, &old.name))
+            let may_be_same_network = || {
+                belongs_to_stack(&old.labels, namespace) && placeholders.may_equal(&name, &old.name)
+            };
+            old.name == name || (is_candidate && may_be_same_network())
         });
 
         if let Some(old) = old {

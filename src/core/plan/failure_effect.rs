@@ -216,10 +216,13 @@ impl FailureModel {
             for hit in &failure.hits {
                 let stops =
                     Outage::of(plan, failure, hit).is_some_and(|it| it != Outage::FewerTasks);
+                let is_needed_and_unreachable = || {
+                    concerned.contains(&hit.service)
+                        && (stops || has_only_closed_ports(plan, failure, hit))
+                };
                 if selected.contains(&hit.service)
                     || is_crowded_out(hit.service, &rivals, plan, failure)
-                    || (concerned.contains(&hit.service)
-                        && (stops || has_only_closed_ports(plan, failure, hit)))
+                    || is_needed_and_unreachable()
                 {
                     shown.insert(hit.service);
                 } else if stops || !host_ports(&plan.services[hit.service]).is_empty() {

@@ -105,10 +105,9 @@ impl VolumeState<'_> {
                 || (!multi_node && user.node != index)
         };
 
-        *availability == VolumeAvailability::Active
-            && (wanted.read_only || *sharing != Sharing::ReadOnly)
-            && self.is_reachable(node)
-            && !self.users.iter().any(excludes)
+        let is_active = *availability == VolumeAvailability::Active;
+        let allows_access = wanted.read_only || *sharing != Sharing::ReadOnly;
+        is_active && allows_access && self.is_reachable(node) && !self.users.iter().any(excludes)
     }
 
     fn is_reachable(&self, node: &Node) -> bool {

@@ -87,11 +87,10 @@ fn resolves_to(written: &str, running: &str) -> bool {
     let digest = |image: &image::Image| image.digest.as_ref().map(|it| it.text.clone());
     let is_pinned_by_hand =
         written.digest.is_none() && running.digest.is_some() && running.tag.is_none();
+    let has_same_name_and_tag = written.name() == running.name() && tag(&written) == tag(&running);
+    let digest_fits = || written.digest.is_none() || digest(&written) == digest(&running);
 
-    written.name() == running.name()
-        && tag(&written) == tag(&running)
-        && (written.digest.is_none() || digest(&written) == digest(&running))
-        && !is_pinned_by_hand
+    has_same_name_and_tag && digest_fits() && !is_pinned_by_hand
 }
 
 fn port(port: &PortConfig) -> Item {

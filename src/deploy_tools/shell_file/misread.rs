@@ -242,15 +242,18 @@ fn repair(line: &AssignmentLine, text: &str) -> Vec<(Range<usize>, String)> {
 fn may_be_secret(line: &AssignmentLine, text: &str) -> bool {
     let name = text[line.name.clone()].trim_end();
     let value = unquoted(text[line.value.clone()].trim_start());
-    let mut keys = value
-        .split([';', '&', '?', ' ', ','])
-        .filter_map(|it| it.split_once(['=', ':']))
-        .map(|(key, _)| key);
+    if value.is_empty() {
+        return false;
+    }
 
-    !value.is_empty()
-        && (secret::is_secret_name(name)
-            || keys.any(|it| secret::is_secret_name(it.trim_matches(['{', '"'])))
-            || !secret::shapes(value).is_empty()
-            || (value.contains("://") && value.contains('@'))
-            || super::has_stray_dollar(value))
+    let has_secret_key = || {
+        let pairs =
+            value.split([';', '&', '?', ' ', ',']).filter_map(|it| it.split_once(['=', ':']));
+        pairs.map(|(key, _)| key.trim_matches(['{', '"'])).any(secret::is_secret_name)
+    };
+    let is_url_with_login = || value.contains("://") && value.contains('@');
+    let looks_like_secret = || {
+        !secret::shapes(value).is_empty() || is_url_with_login() || super::has_stray_dollar(value)
+    };
+    secret::is_secret_name(name) || has_secret_key() || looks_like_secret()
 }

@@ -114,11 +114,10 @@ fn is_serving(pair: &ServicePair, versions: ServiceVersions) -> bool {
 fn stops_last_working_task(pair: &ServicePair, versions: ServiceVersions) -> bool {
     let at_once = pair.new.update_config.as_ref().map_or(1, |it| it.parallelism);
     let working = versions.serving().count() as u64;
-    working > 0
-        && (at_once == 0 || working <= at_once)
-        && !waits_for_health(pair)
-        && versions.current() == VersionState::Failed
-        && !is_serving(pair, versions)
+    let fit_in_one_round = working > 0 && (at_once == 0 || working <= at_once);
+    let is_untried_after_failure =
+        || versions.current() == VersionState::Failed && !is_serving(pair, versions);
+    fit_in_one_round && !waits_for_health(pair) && is_untried_after_failure()
 }
 
 /// Whether a new update stops an old task only after its successor has passed a health check.

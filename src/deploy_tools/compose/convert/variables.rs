@@ -121,15 +121,16 @@ impl<'t> Writer<'_, 't> {
     fn joined(&mut self, parts: &[InterpolationPart<'t>], is_nested: bool) -> String {
         let mut written = String::new();
         for (index, part) in parts.iter().enumerate() {
+            let can_omit_braces = |next: &str| {
+                let is_last_part = index + 2 == parts.len();
+                // Docker reads an operator also after a name without braces.
+                let looks_like_operator = next.trim_start_matches(':').starts_with(['-', '?']);
+                !is_nested && (!next.is_empty() || is_last_part) && !looks_like_operator
+            };
             let text = match (part, parts.get(index + 1)) {
                 (InterpolationPart::Text(text), _) => template::escape(text),
-                // Docker reads an operator also after a name without braces.
                 (InterpolationPart::Variable(it), Some(InterpolationPart::Text(next)))
-                    if !it.is_braced
-                        && !is_nested
-                        && it.name != PROJECT
-                        && (!next.is_empty() || index + 2 == parts.len())
-                        && !next.trim_start_matches(':').starts_with(['-', '?']) =>
+                    if !it.is_braced && it.name != PROJECT && can_omit_braces(next) =>
                 {
                     format!("${}", it.name)
                 }
