@@ -50,27 +50,34 @@ impl<'c> CapacityClaims<'c> {
         Self { vacated, total, most, all: Vec::new() }
     }
 
-    /// Records a simulated service that has `waiting` pending tasks.
+    /// Records how much of the freed capacity a simulated service takes with its `waiting` pending
+    /// tasks. `turn` is its position in the scheduling order, and `live` counts its tasks per node.
     pub(super) fn add(&mut self, turn: usize, demand: &'c Demand<'c>, live: &Live, waiting: usize) {
-        // Such a task can be rejected by a node that accepts a larger one, so it proves nothing.
+        // A claim assumes that a node with room for a larger task also accepts this one. That is
+        // false if the service needs a GPU or a host port, which a node can lack despite its room.
         if !demand.generic.is_empty() || !demand.host_ports.is_empty() {
             return;
         }
 
-        let own =
-            self.vacated.nodes.iter().map(|(node, _)| live.on(*node)).max().unwrap_or_default();
-        let part = |tasks: u64, of: Amounts| {
-            [CPU, MEMORY].map(|at| tasks as f64 * amounts(demand)[at] as f64 / of[at].max(1) as f64)
-        };
-        let on_one = demand.max_replicas.saturating_sub(own.into());
-        let is_limited = demand.max_replicas > 0 && on_one < waiting as u64;
+        // With `max_replicas_per_node: 3` and at most one live task on each vacated node, every
+        // such node allows at least two more. A `max_replicas` of 0 means that there is no limit.
+        let live_per_node = self.vacated.nodes.iter().map(|(node, _)| live.on(*node));
+        let most_live_on_node = live_per_node.max().unwrap_or_default();
+        let tasks_until_limit = demand.max_replicas.saturating_sub(most_live_on_node.into());
+        let can_reach_limit = demand.max_replicas > 0 && tasks_until_limit < waiting as u64;
 
+        let per_task = amounts(demand);
+        let fraction_taken = |tasks: u64, free: Amounts| {
+            [CPU, MEMORY].map(|resource| {
+                tasks as f64 * per_task[resource] as f64 / free[resource].max(1) as f64
+            })
+        };
         self.all.push(Claim {
             turn,
             demand,
             is_everywhere: self.vacated.allows(demand),
-            of_total: part(waiting as u64, self.total),
-            of_node: is_limited.then(|| part(on_one, self.most)),
+            of_total: fraction_taken(waiting as u64, self.total),
+            of_node: can_reach_limit.then(|| fraction_taken(tasks_until_limit, self.most)),
         });
     }
 
