@@ -22,13 +22,17 @@ pub(super) fn find(
     reverts: &Reverts,
     sources: &Sources,
 ) -> Vec<LostImageVariable> {
-    let Some(history) = prepared.context.history.filter(|_| diff.running.is_real_swarm()) else {
+    let Some(history) = prepared.context.history else { return Vec::new() };
+    if !diff.running.is_real_swarm() {
         return Vec::new();
-    };
+    }
     let with_defaults = image_variables_without_value(prepared);
+    if with_defaults.is_empty() {
+        return Vec::new();
+    }
 
     let mut lost = Vec::new();
-    for change in diff.changes().filter(|_| !with_defaults.is_empty()) {
+    for change in diff.changes() {
         // The clone of an older commit can lack the one that has raised the default.
         let Some(key) = change.key.as_ref().filter(|it| !reverts.is_stale(it)) else { continue };
         let Some(running) = replaced_release(change, diff) else { continue };

@@ -23,8 +23,8 @@ use crate::rules;
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::rule::Subjects;
 
-/// Finds the texts in which the `running` swarm differs from the `specs` of a stack, and the variables that they came
-/// from. The mask of the stack then covers the secrets among them.
+/// Finds the strings, such as commands and labels, in which the `running` swarm differs from the `specs` of a stack,
+/// and the variables that they came from. The mask of the stack then covers the secrets among them.
 pub(super) fn trace(
     specs: &Specs,
     stack: &Stack,
@@ -57,12 +57,12 @@ pub(super) fn trace(
     texts
 }
 
-/// Whether a variable is in a text whose running value a report prints, and which can have a secret.
+/// Whether a variable is in a field whose running value a report prints, and which can have a secret.
 fn may_be_shown(used: &VariableUse) -> bool {
     used.path.get(2).is_none_or(|key| key != "environment" && key != "image")
 }
 
-/// Returns the texts of a deploy in which further `variables` are unknown, or `None` if they are unknown already.
+/// Returns the strings of a deploy's specs with further `variables` unknown, or `None` if they are unknown already.
 pub(crate) fn texts_with_unknown(
     variables: &BTreeSet<String>,
     sources: &Sources,
@@ -94,7 +94,7 @@ pub(super) fn hide_unknown_variables(
     report.redact(reads_swarm, |text| mask.redact(text));
 }
 
-/// Returns a mask for the values that the unknown variables have in the environments of the `running` services. A text
+/// Returns a mask for the values that the unknown variables have in the environments of the `running` services. A value
 /// stays readable if the stack files have it, or if it runs outside `environment` too, as a tag or a host name can.
 fn mask_of_unknown_variables(
     prepared: &PreparedDeploy,

@@ -51,7 +51,8 @@ impl CommittedVersion {
         Arc::clone(result.or_insert_with(|| compare(self.loaded.clone(), swarm.cluster).into()))
     }
 
-    /// Returns its texts with all variables unknown, because a deploy can override a default or a committed value.
+    /// Returns the strings of this version's specs with all variables unknown, because a deploy can override a default
+    /// or a committed value.
     pub(super) fn texts(&self) -> &WrittenTexts {
         self.texts.get_or_init(|| {
             let LoadedStack { inputs, sources, stack } = &self.loaded;
@@ -175,7 +176,7 @@ impl StackVersions {
         std::iter::once_with(|| self.descendants()).flatten().filter_map(|it| self.later(it))
     }
 
-    /// Whether the clone has the whole history, and no version of today's inputs in it contains a `text`.
+    /// Whether the clone has the whole history, and no version of today's input files contains the string `text`.
     pub(super) fn never_had(&self, text: &str) -> bool {
         let root = self.repository.root();
         !is_shallow(root) && ever_had(root, &self.inputs, text) == Some(false)

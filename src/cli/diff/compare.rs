@@ -421,12 +421,16 @@ fn of_file(
 /// Returns the files of the old side. The `old` file replaces its counterpart among the `new` ones, so that both sides
 /// have the deploy's other files. The files of `-c` are a whole stack, so they have no counterpart.
 fn old_files(old: PathBuf, new: &[PathBuf], args: &Arguments) -> Vec<PathBuf> {
+    if !args.stack.files.is_empty() {
+        return vec![old];
+    }
+
     let named: Vec<_> = args.sides.iter().skip(1).map(|it| full_path(it)).collect();
     let counterpart = new.iter().position(|it| named.contains(&full_path(it)));
     // `diff /tmp/stack.yml shop` names no new file.
     let counterpart =
         counterpart.or_else(|| new.iter().position(|it| it.file_name() == old.file_name()));
-    let Some(index) = counterpart.filter(|_| args.stack.files.is_empty()) else { return vec![old] };
+    let Some(index) = counterpart else { return vec![old] };
 
     let mut files = new.to_vec();
     if new.iter().any(|it| full_path(it) == full_path(&old)) {

@@ -212,8 +212,9 @@ fn add_origins(
     for name in differing {
         let key = Namespace(&stack_name).strip(name);
         // A variable that the last deploy had explains why no commit has the running value.
-        let sentence = origins.get(name).and_then(|it| it.origin.sentence());
-        if let Some(sentence) = sentence.filter(|_| !stack.lacks_input_of(key)) {
+        if let Some(sentence) = origins.get(name).and_then(|it| it.origin.sentence())
+            && !stack.lacks_input_of(key)
+        {
             stack.annotate(key, sentence);
         }
     }

@@ -25,7 +25,8 @@ impl Fields {
     }
 }
 
-/// Returns the texts of a service. Images and the names of objects are left out, because reports always show them.
+/// Returns the strings of a service's spec that can have a secret. Images and the names of objects are left out,
+/// because reports always show them.
 pub(super) fn of_service(spec: &ServiceSpec) -> Vec<TextField> {
     let task = &spec.task_template;
     let container = &task.container_spec;
@@ -80,7 +81,7 @@ pub(super) fn of_service(spec: &ServiceSpec) -> Vec<TextField> {
     fields.0
 }
 
-/// Returns the texts of a network.
+/// Returns the values of a network's labels and options.
 pub(super) fn of_network(spec: &NetworkSpec) -> Vec<TextField> {
     let mut fields = Fields::default();
     fields.add_map("label", &spec.labels);

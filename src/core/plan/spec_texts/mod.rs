@@ -1,4 +1,5 @@
-//! Reads the texts that [`RunningTexts`] and [`WrittenTexts`] compare from the specs of services and networks.
+//! Reads strings such as commands, labels and variables from the specs of services and networks, for [`RunningTexts`]
+//! and [`WrittenTexts`] to compare.
 
 mod fields;
 #[cfg(test)]
@@ -72,7 +73,7 @@ fn compare_service(
     object
 }
 
-/// Returns the texts of a `running` spec. If it has the hash of a value of the `sent` one, the result has that value.
+/// Returns the strings of a `running` spec. If it has the hash of a value of the `sent` one, the result has that value.
 fn revealed_fields(running: &ServiceSpec, sent: &ServiceSpec) -> Vec<TextField> {
     let fields = fields::of_service(running);
     if fields.iter().any(|it| it.text.contains(HASH)) {
@@ -82,7 +83,7 @@ fn revealed_fields(running: &ServiceSpec, sent: &ServiceSpec) -> Vec<TextField> 
 }
 
 impl WrittenTexts {
-    /// Takes the texts of some `specs`, in which these variables are `unknown`.
+    /// Collects the strings of the `specs`, in which these variables are `unknown`.
     pub fn new(specs: &Specs, unknown: &Placeholders) -> Self {
         let mut texts = Self::empty(unknown);
         for spec in specs.services.values() {
@@ -95,7 +96,7 @@ impl WrittenTexts {
         texts
     }
 
-    /// Whether other values of single variables are enough to explain the texts that an update has changed.
+    /// Whether other values of single variables are enough to explain the strings that an update changed in a spec.
     pub fn explains_update(&self, previous: &ServiceSpec, running: &ServiceSpec) -> bool {
         let before = fields::of_service(previous);
         let mut changed = fields::of_service(running);

@@ -1,4 +1,4 @@
-//! Tests of what is hidden in running texts, and of which values count as lost.
+//! Tests of which strings of a running spec are hidden, and which values count as lost.
 
 use std::collections::BTreeSet;
 
