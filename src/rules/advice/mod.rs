@@ -342,9 +342,10 @@ pub(crate) fn force_restart_advice(
 
 /// Returns the further step that a new alias needs if an update keeps a task, and the Engine may be too old for that.
 fn of_alias(service: Option<&Named<Service>>, stack: &Stack) -> Option<ActionCost> {
-    let may_keep_aliases = service.is_none_or(|it| {
-        !may_skip_virtual_ip(it)
-            && (may_start_first(it) || known_replica_count(it).is_none_or(|it| it > 1))
+    let may_keep_aliases = service.is_none_or(|service| {
+        !may_skip_virtual_ip(service)
+            && (may_start_first(service)
+                || known_replica_count(service).is_none_or(|replicas| replicas > 1))
     });
     let may_be_old = stack.context.engine.is_none_or(|it| it < UPDATES_ALIASES_SINCE);
     (may_keep_aliases && may_be_old).then_some(ActionCost::AliasOfRunningService)

@@ -166,7 +166,8 @@ pub(crate) fn misspelled_label<'a>(
     cluster: &'a Cluster,
 ) -> Option<(&'a str, &'a str)> {
     // Words that differ only in digits, such as `db1` and `db2`, are usually not typos of each other.
-    let without_digits = |it: &str| it.replace(|it: char| it.is_ascii_digit(), "");
+    let without_digits =
+        |word: &str| word.replace(|character: char| character.is_ascii_digit(), "");
     let values: Vec<&str> =
         cluster.nodes.iter().filter_map(|it| it.labels.get(name)).map(String::as_str).collect();
     if values.iter().any(|it| it.eq_ignore_ascii_case(value)) {

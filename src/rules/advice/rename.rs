@@ -198,10 +198,9 @@ pub(super) fn of_edit(path: &str, stack: &Stack) -> Option<ActionCost> {
 
 /// Whether the file with this absolute path is a config whose name no variable changes.
 fn is_fixed_config(path: &str, stack: &Stack) -> bool {
-    let fixed = stack
-        .configs
-        .iter()
-        .filter(|it| it.value.name.as_ref().is_none_or(|it| !it.place.is_interpolated()));
+    let fixed = stack.configs.iter().filter(|config| {
+        config.value.name.as_ref().is_none_or(|name| !name.place.is_interpolated())
+    });
     fixed.filter_map(|it| it.file.as_ref()).any(|it| it.value == path)
 }
 

@@ -23,8 +23,10 @@ pub(super) fn of_removed<'a>(
 ) -> Option<ActionCost> {
     let is_lost = |lost: &Route| {
         let host = lost.requests.host.as_ref().unwrap_or(&lost.rule);
-        let heirs =
-            others.services.values().filter(|it| it.labels.values().any(|it| it.contains(host)));
+        let heirs = others
+            .services
+            .values()
+            .filter(|spec| spec.labels.values().any(|label| label.contains(host)));
         !heirs.flat_map(route::of_spec).any(|it| it.address == lost.address)
     };
 
@@ -33,8 +35,10 @@ pub(super) fn of_removed<'a>(
 
 /// Returns the routes that a proxy in `stack` serves on this port alone.
 pub(super) fn of_port(port: &Port, stack: &Stack) -> Option<ActionCost> {
-    let service =
-        stack.services.iter().find(|it| it.ports.iter().any(|it| std::ptr::eq(it, port)))?;
+    let service = stack
+        .services
+        .iter()
+        .find(|service| service.ports.iter().any(|own_port| std::ptr::eq(own_port, port)))?;
     let routes = route::on_port(service, port.target.as_ref()?.value, stack);
     // The secrets of other stacks are not masked either.
     loss(routes.into_iter().map(|it| it.router))

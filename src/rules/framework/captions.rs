@@ -112,8 +112,10 @@ pub(crate) fn captioned_page(source: &str, reports: &[String]) -> String {
     let parts: Vec<_> = source.split("\n```").collect();
     let pairs = parts.iter().step_by(2).zip(parts.iter().skip(1).step_by(2));
     let blocks: Vec<_> = pairs.map(|(prose, code)| ExampleBlock::parse(prose, code)).collect();
-    let first_fix =
-        blocks.iter().take_while(|it| !it.introduction.lines().any(|it| it == "## Fix")).count();
+    let first_fix = blocks
+        .iter()
+        .take_while(|block| !block.introduction.lines().any(|line| line == "## Fix"))
+        .count();
 
     let mut reports = reports.iter();
     let mut paragraphs = Vec::new();

@@ -59,7 +59,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         return;
     }
 
-    let has_digit = |it: &str| it.bytes().any(|it| it.is_ascii_digit());
+    let has_digit = |part: &str| part.bytes().any(|byte| byte.is_ascii_digit());
     let is_distribution = |it: &str| DISTRIBUTIONS.iter().any(|name| it.starts_with(name));
     // Tags without a version include channels (`stable`), variants (`slim`) and branches (`main`).
     let has_version = tag.text.split('-').any(|it| has_digit(it) && !is_distribution(it));

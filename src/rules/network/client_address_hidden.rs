@@ -59,7 +59,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         return;
     }
     let routed =
-        service.ports.iter().find(|it| !FieldValue::of(&it.mode).may_be(|it| it == "host"));
+        service.ports.iter().find(|port| !FieldValue::of(&port.mode).may_be(|mode| mode == "host"));
     if let Some(port) = routed {
         let message = format!(
             "{} will not see the IP addresses of its clients",

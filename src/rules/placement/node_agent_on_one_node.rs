@@ -102,9 +102,9 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 /// those in [`LOGS`], or a path such as `/srv/shop/logs`.
 fn may_read_logs(service: &Service, stack: &Stack) -> bool {
     // The target counts too, because the source can be a variable, or have any name.
-    let binds = service.volumes.iter().filter(|it| {
-        host_path(it, stack).is_some()
-            || it.source.as_ref().is_some_and(|it| it.place.is_interpolated())
+    let binds = service.volumes.iter().filter(|mount| {
+        host_path(mount, stack).is_some()
+            || mount.source.as_ref().is_some_and(|source| source.place.is_interpolated())
     });
     let targets = binds.filter_map(|it| it.target.as_ref());
     let sources = service.volumes.iter().filter_map(|it| host_path(it, stack));

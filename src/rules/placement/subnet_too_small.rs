@@ -237,11 +237,14 @@ fn explain(finding: &mut Finding, needs: &Addresses) {
 fn place(name: &str, deployment: &StackOnCluster) -> Option<ValueLocation> {
     let stack = deployment.stack;
     let network = stack.networks.iter().find(|it| real_name(it, deployment) == name);
-    let subnet = network.and_then(|it| it.subnets.iter().flatten().next().map(|it| it.place));
+    let subnet = network
+        .and_then(|network| network.subnets.iter().flatten().next().map(|subnet| subnet.place));
 
     let joins = |key: &str| {
         let spec = deployment.specs.services.get(key);
-        spec.is_some_and(|it| it.task_template.networks.iter().any(|it| it.target == name))
+        spec.is_some_and(|spec| {
+            spec.task_template.networks.iter().any(|attachment| attachment.target == name)
+        })
     };
     let service = stack.services.iter().find(|it| joins(&it.name.value));
     let service = service.or_else(|| stack.services.iter().find(|it| !it.ports.is_empty()));

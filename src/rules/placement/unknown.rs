@@ -53,5 +53,5 @@ pub(crate) fn disturbs_others(service: &Service) -> bool {
 
 /// Returns the ports that may be in host mode.
 fn host_ports(service: &Service) -> impl Iterator<Item = &Port> {
-    service.ports.iter().filter(|it| FieldValue::of(&it.mode).may_be(|it| it == "host"))
+    service.ports.iter().filter(|port| FieldValue::of(&port.mode).may_be(|mode| mode == "host"))
 }

@@ -18,7 +18,7 @@ pub(super) fn fix(
     // The span may be only a part of the value.
     let text = context.whole_text(span);
     let start = (span.start().saturating_sub(written.len())..=span.start() + 1)
-        .find(|it| text.get(*it..).is_some_and(|it| it.starts_with(written)))?;
+        .find(|offset| text.get(*offset..).is_some_and(|rest| rest.starts_with(written)))?;
 
     let quote = usize::from(text[..start].ends_with(['"', '\'']));
     let site = context.editable_entry_at(Span::new(

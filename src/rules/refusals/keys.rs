@@ -98,11 +98,13 @@ fn instead(key: &str) -> Option<Help> {
 pub(super) fn has_misspelled_source(span: Span, context: &RuleContext) -> bool {
     let is_meant = |key: &str| key == "src" || near(key, ["source"]).is_some();
     let has_key = |site: &YamlCursor| {
-        site.node().as_map().is_some_and(|it| it.entries.iter().any(|it| is_meant(&it.key.text)))
+        site.node()
+            .as_map()
+            .is_some_and(|map| map.entries.iter().any(|entry| is_meant(&entry.key.text)))
     };
     context
         .readonly_entry_at(span)
-        .is_some_and(|it| has_key(&it) || it.up().is_some_and(|it| has_key(&it)))
+        .is_some_and(|site| has_key(&site) || site.up().is_some_and(|parent| has_key(&parent)))
 }
 
 /// Describes a service without an image. Returns `None` if it has a misspelled `image` key or a

@@ -56,7 +56,8 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let logging = service.logging.as_ref();
     let driver = text(logging.and_then(|it| it.driver.as_ref()));
     let options = logging.and_then(|it| it.options.as_ref());
-    let rotates = options.is_some_and(|it| it.iter().any(|it| it.name.value == "max-size"));
+    let rotates =
+        options.is_some_and(|options| options.iter().any(|option| option.name.value == "max-size"));
 
     if matches!(driver, "" | "json-file") && !rotates {
         let at = logging.map_or_else(|| service_report_location(service), |it| it.place);

@@ -143,9 +143,11 @@ pub(super) fn callees_in_other_stacks<'a>(
 
     spec.into_iter().flat_map(move |spec| {
         let all = running.services.values().map(|it| &it.spec);
-        all.filter(move |it| it.labels.get(NAMESPACE_LABEL).is_none_or(|it| it != stack))
-            .filter(move |it| calls(spec, it))
-            .map(|it| it.name.as_str())
+        all.filter(move |callee| {
+            callee.labels.get(NAMESPACE_LABEL).is_none_or(|owner| owner != stack)
+        })
+        .filter(move |it| calls(spec, it))
+        .map(|it| it.name.as_str())
     })
 }
 

@@ -156,7 +156,9 @@ pub(crate) fn before_failed_release(service: &RunningService) -> Option<ServiceS
 /// Returns the `addr` option and the device of a volume whose files are on a server, whatever its name is.
 pub(crate) fn share(mount: &Mount) -> Option<(Option<&str>, &str)> {
     let options = &mount.volume_options.as_ref()?.driver_config.as_ref()?.options;
-    let server = options.get("o").and_then(|it| it.split(',').find(|it| it.starts_with("addr=")));
+    let server = options.get("o").and_then(|mount_options| {
+        mount_options.split(',').find(|option| option.starts_with("addr="))
+    });
     Some((server, options.get("device")?))
 }
 

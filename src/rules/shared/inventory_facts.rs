@@ -21,8 +21,9 @@ pub(crate) fn managers(cluster: &Cluster) -> Vec<&Named<Node>> {
 
 /// The first node with an address in the subnet.
 pub(crate) fn node_in(subnet: Subnet, cluster: &Cluster) -> Option<&Named<Node>> {
-    let is_in =
-        |it: &&Named<Node>| it.address.value.parse::<IpAddr>().is_ok_and(|it| subnet.contains(it));
+    let is_in = |node: &&Named<Node>| {
+        node.address.value.parse::<IpAddr>().is_ok_and(|address| subnet.contains(address))
+    };
     cluster.nodes.iter().find(is_in)
 }
 

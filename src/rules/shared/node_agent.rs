@@ -45,8 +45,9 @@ pub(crate) fn speaks_for_node(service: &Service, port: Option<u32>) -> Option<&T
         || service.ports.iter().flat_map(|it| &it.published).any(|it| matches!(it.value, 80 | 443));
     let mut variables =
         service.environment.iter().filter(|it| OF_SWARM.contains(&it.name.as_str()));
-    let serves_swarm =
-        variables.any(|it| FieldValue::of(&it.value).may_be(|it| it == "1" || it == "true"));
+    let serves_swarm = variables.any(|variable| {
+        FieldValue::of(&variable.value).may_be(|value| value == "1" || value == "true")
+    });
     (!is_proxy && !serves_swarm && !port.is_some_and(|it| INTAKE_PORTS.contains(&it)))
         .then_some(mount)
 }

@@ -291,7 +291,7 @@ fn callees(call: &ServiceCall) -> impl Iterator<Item = &ServiceId> {
 
 /// Returns what the shared env files suggest. A data store reads such a file for its password, and calls nothing in it.
 fn guesses(stack: &Stack, calls: &[ServiceCall]) -> Vec<Guess> {
-    let is_store = |it: &ServiceId| it.find(stack).and_then(|it| store(it)).is_some();
+    let is_store = |id: &ServiceId| id.find(stack).and_then(|service| store(service)).is_some();
     let shared = calls.iter().filter(|it| {
         it.is_guess && it.source == CallSource::EnvFile && it.role == AddressRole::Connect
     });

@@ -157,8 +157,10 @@ fn check_script(stack: &Stack, context: &mut RuleContext) {
 /// Reports an external network that no stack creates, while one creates it with its own prefix.
 fn check_prefixes(stack: &Stack, context: &mut RuleContext) {
     let first = |key: Use| stack.neighborhood().stacks(key).next().map(|(other, _)| other);
-    for network in
-        stack.networks.iter().filter(|it| FieldValue::of(it.external.as_ref()).is(|it| *it))
+    for network in stack
+        .networks
+        .iter()
+        .filter(|network| FieldValue::of(network.external.as_ref()).is(|external| *external))
     {
         let FieldValue::Known(name) = FieldValue::of(network.value.name.as_ref()) else { continue };
         let Some(other) = first(Use::Prefixes(name.value.clone())) else { continue };

@@ -99,8 +99,10 @@ impl NeighborKey for Use {
 /// Reports an external volume `uploads` if another stack, such as `blog`, creates it as `blog_uploads`.
 fn check(stack: &Stack, context: &mut RuleContext) {
     let stack_that = |key: Use| stack.neighborhood().stacks(key).next().map(|(other, _)| other);
-    for volume in
-        stack.volumes.iter().filter(|it| FieldValue::of(it.external.as_ref()).is(|it| *it))
+    for volume in stack
+        .volumes
+        .iter()
+        .filter(|volume| FieldValue::of(volume.external.as_ref()).is(|external| *external))
     {
         let key = volume.name.value.as_str();
         let name = match &volume.value.name {

@@ -106,7 +106,8 @@ fn fix(key: &str, site: &YamlCursor, is_default: bool, is_harmless: bool) -> Opt
 fn for_devices(devices: &Node) -> Help {
     const TUNNEL: &str = "/dev/net/tun";
     let items = devices.as_list().unwrap_or_default().iter();
-    let mut paths = items.map(|it| it.as_text().and_then(|it| it.split(':').next()));
+    let mut paths =
+        items.map(|device| device.as_text().and_then(|mapping| mapping.split(':').next()));
 
     match paths.find(|it| *it != Some(TUNNEL)) {
         Some(path) => device_as_bind::help(path.unwrap_or("/dev/…")),

@@ -211,7 +211,10 @@ impl<'a> StackComparison<'a> {
         let mut files = self.facts.mounted_files.get(&server.name.value).into_iter().flatten();
         let is_mentioned = is_in_settings || files.any(|it| has_number(it, port_use.port));
         let exposes = |port: u32| {
-            self.stack.images.config(server).is_some_and(|it| it.tcp_ports().any(|it| it == port))
+            self.stack
+                .images
+                .config(server)
+                .is_some_and(|image| image.tcp_ports().any(|exposed| exposed == port))
         };
         let is_default_doubtful = listener.source == ListenerSource::Default
             && (is_built(server, self.stack) || has_unknown_variable(server));

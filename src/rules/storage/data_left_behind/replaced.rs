@@ -347,5 +347,5 @@ fn is_other_version(old: &ServiceSpec, new: &ServiceSpec) -> bool {
 /// Whether an option of the volume's driver has a variable whose value is not known.
 fn has_unknown_option(mount: &Mount) -> bool {
     let driver = mount.volume_options.as_ref().and_then(|it| it.driver_config.as_ref());
-    driver.is_some_and(|it| it.options.values().any(|it| it.contains('$')))
+    driver.is_some_and(|driver| driver.options.values().any(|value| value.contains('$')))
 }
