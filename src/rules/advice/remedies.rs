@@ -62,12 +62,15 @@ impl RemedyWriter<'_> {
                         .iter()
                         .any(|(name, _)| nodes_of_swarm[*node as usize].labels.contains_key(name))
                 };
-                (!has_data || nodes_of_swarm.len() == 1)
-                    && !nodes.iter().any(overwrites)
-                    && labels.iter().all(|(name, value)| {
-                        misspelled_label(name, value, self.plan.cluster).is_none()
-                    })
-                    && self.labeling(nodes, labels).losses().is_empty()
+                let may_move_data = has_data && nodes_of_swarm.len() != 1;
+                if may_move_data || nodes.iter().any(overwrites) {
+                    return false;
+                }
+
+                let is_misspelled = labels.iter().any(|(name, value)| {
+                    misspelled_label(name, value, self.plan.cluster).is_some()
+                });
+                !is_misspelled && self.labeling(nodes, labels).losses().is_empty()
             }
             Fix::Nodes { .. } => {
                 let is_tied_to_node = has_data || workload.host_port.is_some();

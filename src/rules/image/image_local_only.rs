@@ -115,10 +115,16 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 /// Whether the deploy builds the image on one node, although the inventory lets the service run on another.
 fn is_never_pushed(service: &Named<Service>, image: &Text, stack: &Stack) -> bool {
     let nodes = &stack.context.nodes;
-    matches!(nodes, SwarmNodes::Known { .. })
-        && stack.context.builds.stays_on_one_node(&placeholder::replace(image, "*"))
-        && (nodes.has_several_nodes_for(service) == HoldsOnNodes::Yes
-            || nodes.confine_to_workers(service))
+    if !matches!(nodes, SwarmNodes::Known { .. }) {
+        return false;
+    }
+
+    let may_run_elsewhere = || {
+        nodes.has_several_nodes_for(service) == HoldsOnNodes::Yes
+            || nodes.confine_to_workers(service)
+    };
+    stack.context.builds.stays_on_one_node(&placeholder::replace(image, "*"))
+        && may_run_elsewhere()
         && !stack.images.facts(service).is_some_and(ImageFacts::exists)
 }
 

@@ -118,10 +118,10 @@ fn is_for_docker(call: &ServiceCall) -> bool {
         return false;
     }
     let letters = call.setting.replace(['-', '.', '_'], "").to_ascii_lowercase();
-    SETTINGS.iter().any(|it| letters.ends_with(it))
-        || (call.scheme == "tcp"
-            && matches!(&*call.setting, "-H" | "--host")
-            && matches!(call.port, Some(2375..=CLUSTER_PORT)))
+    let is_docker_setting = SETTINGS.iter().any(|it| letters.ends_with(it));
+    let is_host_option = call.scheme == "tcp" && matches!(&*call.setting, "-H" | "--host");
+    let has_docker_port = matches!(call.port, Some(2375..=CLUSTER_PORT));
+    is_docker_setting || (is_host_option && has_docker_port)
 }
 
 /// Whether the container may run a Docker daemon, or a tunnel to one.

@@ -160,16 +160,17 @@ fn needs(proxy: &TraefikProxy) -> &'static [&'static str] {
 
 /// Whether only the variables that we see decide what a socket proxy allows.
 fn is_plain_socket_proxy(service: &Service) -> bool {
+    const USUAL_MOUNTS: &[&str] = &["/run", "/var/run", "/tmp", "/etc/localtime", "/etc/timezone"];
+    let is_usual_mount = |target: &str| USUAL_MOUNTS.iter().any(|it| path_contains(it, target));
+    let may_have_own_config = || {
+        command_line(service).next().is_some()
+            || !service.configs.is_empty()
+            || !service.volumes.iter().all(|it| is_usual_mount(text(it.target.as_ref())))
+    };
+
     resolved_image_text(service).is_some_and(|it| is_socket_proxy(it))
         && !has_unknown_variable(service)
-        && command_line(service).next().is_none()
-        && service.configs.is_empty()
-        && service.volumes.iter().all(|mount| {
-            let target = text(mount.target.as_ref());
-            ["/run", "/var/run", "/tmp", "/etc/localtime", "/etc/timezone"]
-                .iter()
-                .any(|it| path_contains(it, target))
-        })
+        && !may_have_own_config()
 }
 
 /// Returns the socket proxy that the `endpoint` of Traefik leads to.

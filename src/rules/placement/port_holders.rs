@@ -7,7 +7,7 @@ use swarm_plan_core::plan::Reason;
 use swarm_plan_core::scheduler::{
     HostPort, Schedule, Scheduled, TaskDisposition, UnmetNodeRequirement,
 };
-use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
+use swarm_plan_core::stack::neighbors::Neighbors;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::models::message_format::{backticked, backticked_short_list};
@@ -64,16 +64,8 @@ pub(super) fn help_with_leftover(
     context: &RuleContext,
 ) -> Option<Help> {
     let spec = holders.first()?.spec;
-    let is_in_files = deployment.all.services.values().any(|it| it.name == spec.name)
-        || (!belongs_to_stack(&spec.labels, deployment.name)
-            && deployment
-                .stack
-                .neighborhood()
-                .all()
-                .0
-                .iter()
-                .any(|it| spec.labels.get(NAMESPACE_LABEL) == Some(&it.stack.name)));
-    if is_in_files || holders.iter().any(|it| it.spec.name != spec.name) {
+    if may_be_in_stack_file(spec, deployment) || holders.iter().any(|it| it.spec.name != spec.name)
+    {
         return None;
     }
 
@@ -90,4 +82,17 @@ pub(super) fn help_with_leftover(
             .provided(&condition)
             .or(Help::from("publish a different port").provided("you need both")),
     )
+}
+
+/// Whether a running service is in the files of this stack, or belongs to another stack whose files are known.
+fn may_be_in_stack_file(spec: &ServiceSpec, deployment: &StackOnCluster) -> bool {
+    if deployment.all.services.values().any(|it| it.name == spec.name) {
+        return true;
+    }
+    if belongs_to_stack(&spec.labels, deployment.name) {
+        return false;
+    }
+
+    let Neighbors(other_stacks) = deployment.stack.neighborhood().all();
+    other_stacks.iter().any(|other| belongs_to_stack(&spec.labels, &other.stack.name))
 }

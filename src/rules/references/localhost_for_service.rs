@@ -120,11 +120,13 @@ fn serves(known: &RecognizedImage, service: &Service, call: &ServiceCall) -> boo
         return takes_telemetry || product.ports.contains(&port.into());
     }
 
+    if !call.scheme.is_empty() || product.ports.is_empty() {
+        return false;
+    }
+
     let is_named = |name: &str| call.setting_has(&[&name.to_ascii_uppercase()]);
     let is_sql = product.kind == Kind::Database && product.speaks.contains("SQL");
-    call.scheme.is_empty()
-        && !product.ports.is_empty()
-        && (is_named(product.speaks)
-            || image_basename(service).is_some_and(is_named)
-            || (is_sql && matches!(&*call.setting, "DB_HOST" | "DATABASE_HOST")))
+    is_named(product.speaks)
+        || image_basename(service).is_some_and(is_named)
+        || (is_sql && matches!(&*call.setting, "DB_HOST" | "DATABASE_HOST"))
 }

@@ -107,10 +107,13 @@ fn is_missing_file(variable: &str, path: &str, service: &Service, stack: &Stack)
     }
 
     let is_one_path = !path.contains([' ', ':', ',', ';', '{', '*']);
-    is_one_path
-        && (is_secret_path(path)
-            || has_wrong_directory(path, service)
-            || is_unmounted(variable, path, service, stack))
+    if !is_one_path {
+        return false;
+    }
+
+    is_secret_path(path)
+        || has_wrong_directory(path, service)
+        || is_unmounted(variable, path, service, stack)
 }
 
 /// Whether a path has the name of one of the service's secrets in a similar directory, as `/run/secret/site.crt` does.
@@ -288,14 +291,18 @@ fn is_optional(path: &str, script: &str) -> bool {
             .trim_matches(['"', '\'', ' ']);
 
         let has = |commands: &[&str]| before.split_whitespace().any(|it| commands.contains(&it));
-        before.trim_end_matches(['"', '\'', ' ']).ends_with('>')
-            || has(&[
-                "[", "[[", "test", "mkdir", "tee", "touch", "rm", "echo", "-out", "-keyout", "-o",
-            ])
-            || (has(&["cp", "install", "ln", "mv"]) && after.is_empty())
-            || after.starts_with("2>")
-            || (after.starts_with("||") && !after.contains("exit"))
-            || after.starts_with('$')
+        let is_tested = || has(&["[", "[[", "test"]);
+        let is_written = || {
+            before.trim_end_matches(['"', '\'', ' ']).ends_with('>')
+                || has(&["mkdir", "tee", "touch", "-out", "-keyout", "-o"])
+                || (has(&["cp", "install", "ln", "mv"]) && after.is_empty())
+        };
+        let is_removed_or_printed = || has(&["rm", "echo"]);
+        let ignores_failure =
+            after.starts_with("2>") || (after.starts_with("||") && !after.contains("exit"));
+        let continues_with_variable = after.starts_with('$');
+        let is_not_read = is_written() || is_tested() || is_removed_or_printed();
+        is_not_read || ignores_failure || continues_with_variable
     })
 }
 

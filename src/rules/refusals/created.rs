@@ -127,10 +127,11 @@ fn is_typo(one: &str, other: &str) -> bool {
         return false;
     }
 
-    one.replace('-', "_").eq_ignore_ascii_case(&other.replace('-', "_"))
-        || ((one.len() != other.len() || letters(one) == letters(other))
-            && one.len() <= LONGEST_NAME
-            && strsim::osa_distance(one, other) == 1)
+    let differs_in_case_or_separator =
+        one.replace('-', "_").eq_ignore_ascii_case(&other.replace('-', "_"));
+    let has_other_letter = || one.len() == other.len() && letters(one) != letters(other);
+    let is_one_edit_away = || one.len() <= LONGEST_NAME && strsim::osa_distance(one, other) == 1;
+    differs_in_case_or_separator || (!has_other_letter() && is_one_edit_away())
 }
 
 /// The longest name of a secret or a config that Swarm accepts.

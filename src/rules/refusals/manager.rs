@@ -188,13 +188,12 @@ fn invalid_stack_name(reporter: &mut ProblemReporter, stack: &Stack) {
 /// Whether a name is refused for a character in the name of its stack.
 fn is_from_stack_name(problem: &Problem, stack: &Stack) -> bool {
     let StackProblemDetails::Refused { reason, .. } = &problem.fact else { return false };
-    matches!(
+    let is_refused_for_character = matches!(
         reason,
         Refused::ServiceName(NameFault::Characters) | Refused::ObjectName(_, NameFault::Characters)
-    ) && stack
-        .context
-        .stack_name
-        .contains(|it: char| !it.is_ascii_alphanumeric() && !"-_".contains(it))
+    );
+    let is_invalid = |it: char| !it.is_ascii_alphanumeric() && !"-_".contains(it);
+    is_refused_for_character && stack.context.stack_name.contains(is_invalid)
 }
 
 fn service_name(problem: &Problem) -> FindingWording {

@@ -236,12 +236,14 @@ pub(super) fn may_be_protected(router: TraefikDefinition, view: &ProxyView) -> b
 fn may_reject_requests(router: TraefikDefinition, view: &ProxyView) -> bool {
     let parts = view.parts(router);
     // TLS options can require client certificates.
-    parts
+    let has_unknown_definition = parts
         .unknown
         .iter()
-        .any(|it| matches!(it.section, TraefikSection::Middlewares | TraefikSection::TlsOptions))
-        || parts.known.iter().any(|it| it.object.is_open || it.object.node.has("clientauth"))
-        || parts
-            .middlewares()
-            .any(|kind| !kind.is("chain") && !HARMLESS.iter().any(|it| kind.is(it)))
+        .any(|it| matches!(it.section, TraefikSection::Middlewares | TraefikSection::TlsOptions));
+    let may_have_client_auth =
+        || parts.known.iter().any(|it| it.object.is_open || it.object.node.has("clientauth"));
+    let has_rejecting_middleware = || {
+        parts.middlewares().any(|kind| !kind.is("chain") && !HARMLESS.iter().any(|it| kind.is(it)))
+    };
+    has_unknown_definition || may_have_client_auth() || has_rejecting_middleware()
 }

@@ -123,11 +123,13 @@ fn is_clustered_program(service: &Service) -> bool {
         let host = text.split_once("://").and_then(|(_, rest)| rest.split('/').next());
         host.is_some_and(|it| it.contains("..."))
     };
+    let is_single_node = || settings(service).any(|it| it == "single-node");
+    let has_erlang_cookie =
+        || service.environment.iter().any(|it| it.name.contains("ERLANG_COOKIE"));
     let has_peers = |product: &Product| {
         product.kind == Kind::Quorum
-            || (has_links(service, product.speaks)
-                && !settings(service).any(|it| it == "single-node"))
-            || service.environment.iter().any(|it| it.name.contains("ERLANG_COOKIE"))
+            || (has_links(service, product.speaks) && !is_single_node())
+            || has_erlang_cookie()
     };
     // Patroni replicates PostgreSQL, and usually runs from an image that its users build themselves.
     let runs_patroni = service.environment.iter().any(|it| it.name.starts_with("PATRONI_"));

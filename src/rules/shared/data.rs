@@ -34,14 +34,13 @@ impl<'a> DataDirectory<'a> {
         let mount = above.or_else(|| lasting(spec).find(|it| path_contains(path, &it.target)));
 
         // An option or a configuration file can name the directory of another mount.
-        let may_be_elsewhere = container
-            .args
-            .iter()
-            .chain(&container.command)
-            .any(|it| it.contains('/') && it != path)
-            || (!container.configs.is_empty() && lasting(spec).next().is_some())
-            || container.mounts.iter().any(|it| it.target.contains('$'))
+        let mut arguments = container.args.iter().chain(&container.command);
+        let may_be_set_elsewhere = arguments.any(|it| it.contains('/') && it != path)
+            || (!container.configs.is_empty() && lasting(spec).next().is_some());
+        let has_unknown_target = || container.mounts.iter().any(|it| it.target.contains('$'));
+        let is_optional =
             || known.program().data.iter().any(|it| it.path == path && it.is_optional);
+        let may_be_elsewhere = may_be_set_elsewhere || has_unknown_target() || is_optional();
         (!path.contains('$') && (mount.is_some() || !may_be_elsewhere))
             .then_some(Self { path, mount })
     }

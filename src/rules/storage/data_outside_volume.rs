@@ -142,14 +142,15 @@ fn declares_other_version(
 fn may_keep_data_elsewhere(service: &Service, known: &RecognizedImage, path: &str) -> bool {
     // The variables that the table lists are followed instead.
     let is_followed = |name: &String| known.program().moved_by.contains(name);
-    let moved = has_unknown_option(service)
-        || has_unknown_variable(service)
-        || service.command.iter().flatten().any(|it| may_move(&it.value, path))
-        || service.entrypoint.as_deref().is_some_and(|it| !ends_as_usual(it))
-        || service
-            .environment
-            .iter()
-            .any(|it| is_about_data(&it.name) && !is_followed(&it.name.value));
+    let has_unknown_setting = has_unknown_option(service) || has_unknown_variable(service);
+    let command_may_move_data = || {
+        service.command.iter().flatten().any(|it| may_move(&it.value, path))
+            || service.entrypoint.as_deref().is_some_and(|it| !ends_as_usual(it))
+    };
+    let variable_may_move_data = || {
+        service.environment.iter().any(|it| is_about_data(&it.name) && !is_followed(&it.name.value))
+    };
+    let moved = has_unknown_setting || command_may_move_data() || variable_may_move_data();
 
     // An application with a database server keeps its data there.
     moved || (known.product.single_writer && !has_one_writer(service, known))

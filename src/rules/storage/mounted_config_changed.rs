@@ -232,10 +232,11 @@ impl MountedFile<'_> {
         let is_enabled = reload.options.is_empty()
             || command_line(self.service).any(|it| it.split_whitespace().any(is_option));
 
-        is_enabled
-            && self.target.ends_with(&reload.suffix)
-            && !reload.except.iter().any(|it| self.target.contains(it))
-            && (!reload.is_list || self.is_yaml_list())
+        let is_watched = || {
+            self.target.ends_with(&reload.suffix)
+                && !reload.except.iter().any(|it| self.target.contains(it))
+        };
+        is_enabled && is_watched() && (!reload.is_list || self.is_yaml_list())
     }
 
     fn is_yaml_list(&self) -> bool {

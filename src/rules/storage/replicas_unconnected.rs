@@ -124,18 +124,24 @@ fn database(product: &Product) -> Option<&'static str> {
 
 /// Returns whether the replicas might form a cluster, or clients can address them individually.
 fn may_be_cluster(service: &Service, speaks: &str) -> bool {
-    let words = service.command.iter().chain(&service.entrypoint).flatten();
-    let targets = service.volumes.iter().filter_map(|it| it.target.as_ref());
-    let mut unseen = words.chain(&service.hostname).chain(targets);
-    may_skip_virtual_ip(service)
-        || has_unknown_option(service)
-        || has_unknown_variable(service)
-        || has_unknown_target(service)
-        || service.hostname.as_ref().is_some_and(could_be_anything)
-        || !service.configs.is_empty()
-        || !service.env_file.is_empty()
-        || unseen.any(|it| contains_any(&it.value, UNSEEN))
-        || has_links(service, speaks)
+    let has_unknown_setting = || {
+        has_unknown_option(service)
+            || has_unknown_variable(service)
+            || has_unknown_target(service)
+            || service.hostname.as_ref().is_some_and(could_be_anything)
+    };
+    let may_have_unseen_settings = || {
+        let words = service.command.iter().chain(&service.entrypoint).flatten();
+        let targets = service.volumes.iter().filter_map(|it| it.target.as_ref());
+        let mut values = words.chain(&service.hostname).chain(targets);
+        !service.configs.is_empty()
+            || !service.env_file.is_empty()
+            || values.any(|it| contains_any(&it.value, UNSEEN))
+    };
+
+    let may_be_linked =
+        || has_unknown_setting() || may_have_unseen_settings() || has_links(service, speaks);
+    may_skip_virtual_ip(service) || may_be_linked()
 }
 
 /// Returns whether an option or a variable configures clustering or replication.

@@ -153,14 +153,13 @@ fn check_readers(
 fn have_opposite_constraints(one: &Named<Service>, other: &Named<Service>) -> bool {
     let exclude_each_other = |one: &Constraint, other: &Constraint| {
         let has_same_value = one.value.text.eq_ignore_ascii_case(&other.value.text);
+        let is_opposite = match (one.operator, other.operator) {
+            (Operator::Equal, Operator::Equal) => !has_same_value,
+            (Operator::NotEqual, Operator::NotEqual) => false,
+            _ => has_same_value,
+        };
         // An address can be in a subnet.
-        one.key == other.key
-            && one.key != Key::Ip
-            && match (one.operator, other.operator) {
-                (Operator::Equal, Operator::Equal) => !has_same_value,
-                (Operator::NotEqual, Operator::NotEqual) => false,
-                _ => has_same_value,
-            }
+        one.key == other.key && one.key != Key::Ip && is_opposite
     };
     let [one, other] = [one, other].map(parsed_constraints);
     one.iter().any(|own| other.iter().any(|it| exclude_each_other(own.constraint, it.constraint)))

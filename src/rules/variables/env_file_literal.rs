@@ -126,11 +126,10 @@ fn has_comment(value: &str) -> bool {
         let is_prose = !before.trim().contains(' ')
             && after.contains(' ')
             && !word.bytes().all(|it| it.is_ascii_hexdigit());
-        before.ends_with([' ', '\t'])
-            && (after.starts_with(' ')
-                || before.ends_with("  ")
-                || before.ends_with('\t')
-                || is_prose)
+        let follows_whitespace = before.ends_with([' ', '\t']);
+        let is_set_apart =
+            after.starts_with(' ') || before.ends_with("  ") || before.ends_with('\t');
+        follows_whitespace && (is_set_apart || is_prose)
     })
 }
 

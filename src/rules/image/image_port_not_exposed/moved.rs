@@ -189,13 +189,10 @@ impl<'a> StackComparison<'a> {
         // A setting that moves closes its old port. Any other port is closed only if all of the image's are known.
         let has_left_port = mismatch.moved_side() == MovedSide::Listener
             && matches!(listener.source, ListenerSource::Setting(_));
-        let are_files_read = update.is_some()
-            && (matches!(listener.source, ListenerSource::Config { .. })
-                || self
-                    .facts
-                    .mounted_files
-                    .get(&server.name.value)
-                    .is_some_and(|it| !it.is_empty()));
+        let is_from_config = matches!(listener.source, ListenerSource::Config { .. });
+        let has_mounted_files =
+            || self.facts.mounted_files.get(&server.name.value).is_some_and(|it| !it.is_empty());
+        let are_files_read = update.is_some() && (is_from_config || has_mounted_files());
         if !has_left_port
             && stock.is_some_and(|it| !it.opens_only_by_name(port_use.port, are_files_read))
         {

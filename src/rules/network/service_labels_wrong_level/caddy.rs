@@ -47,10 +47,11 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
 
 /// Whether Caddy is taken to run on each node of a service.
 fn shares_node(proxy: &Named<Service>, service: &Named<Service>, stack: &Stack) -> bool {
-    let may_be_pinned_together = [proxy, service]
+    let are_both_pinned = [proxy, service]
         .iter()
-        .all(|it| stack.context.nodes.has_several_nodes_for(it) == HoldsOnNodes::No)
-        && (has_unknown_constraint(proxy) || has_unknown_constraint(service));
+        .all(|it| stack.context.nodes.has_several_nodes_for(it) == HoldsOnNodes::No);
+    let may_be_pinned_together =
+        are_both_pinned && (has_unknown_constraint(proxy) || has_unknown_constraint(service));
     let may_run_everywhere =
         proxy.mode().may_be(|it| ServiceMode::parse(it) == Some(ServiceMode::Global))
             && constraints(proxy).is_empty();

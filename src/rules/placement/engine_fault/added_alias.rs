@@ -84,8 +84,10 @@ fn keeps_task(ServiceUpdate { change, new, .. }: ServiceUpdate) -> bool {
     };
     let batch = new.update_config.as_ref().map_or(1, |it| it.parallelism);
 
-    change.outcome == Outcome::Restart
+    let is_rolling_update = change.outcome == Outcome::Restart
         && !change.service_notes.contains(&ServiceNote::RemovedFirst)
-        && !new.mode.is_job()
-        && ((tasks > 0 && new.starts_first()) || (1..tasks).contains(&batch))
+        && !new.mode.is_job();
+    let starts_before_stopping = tasks > 0 && new.starts_first();
+    let has_several_batches = (1..tasks).contains(&batch);
+    is_rolling_update && (starts_before_stopping || has_several_batches)
 }

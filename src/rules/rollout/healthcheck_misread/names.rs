@@ -144,12 +144,15 @@ fn awaited<'a>(
     context: &RuleContext<'a>,
 ) -> impl Iterator<Item = &'a ServiceCall> {
     let is_awaited = |call: &&ServiceCall| {
-        call.source.is_health_check()
-            && call.target().is_some_and(|target| {
+        let reaches_one_service_of_stack = || {
+            call.target().is_some_and(|target| {
                 !target.is_in_other_stack
                     && target.others.is_empty()
                     && target.answer != DnsAnswer::Unknown
             })
+        };
+        call.source.is_health_check()
+            && reaches_one_service_of_stack()
             && HealthCommand::for_service(service, stack).is_some_and(|it| !it.has_alternative())
     };
     context.calls_of(service).iter().filter(is_awaited).collect::<Vec<_>>().into_iter()

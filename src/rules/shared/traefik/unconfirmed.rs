@@ -77,10 +77,11 @@ impl Name {
             // If the deploy commands leave one of the stacks out, another proxy may serve this one.
             let may_be_other = stack.neighborhood().needs_left_out_stack(holder.iter());
             let defined = proxy.options.below(section);
-            defined.iter().any(|it| it.name == self.text)
-                || (!proxy.is_open
-                    && !may_be_other
-                    && !defined.iter().any(|it| has_unknown_part(&it.name)))
+            let is_defined = defined.iter().any(|it| it.name == self.text);
+            let may_have_more_names = || {
+                proxy.is_open || may_be_other || defined.iter().any(|it| has_unknown_part(&it.name))
+            };
+            is_defined || !may_have_more_names()
         })
     }
 }

@@ -177,16 +177,19 @@ fn replaced_service<'a>(new: &ServiceSpec, diff: &Diff<'a>) -> Option<&'a Servic
     let is_still_mounted = |source: &str| {
         specs().flat_map(|it| &it.task_template.container_spec.mounts).any(|it| it.source == source)
     };
+    let has_left_stack = |old: &ServiceSpec| {
+        old.labels.get(NAMESPACE_LABEL) == new.labels.get(NAMESPACE_LABEL)
+            && specs().all(|it| it.name != old.name)
+    };
+    let leaves_data_at_same_path = |old: &ServiceSpec| {
+        data_mounts(old).any(|data| {
+            data_mounts(new).any(|it| it.target == data.target) && !is_still_mounted(&data.source)
+        })
+    };
     let is_replaced = |old: &&ServiceSpec| {
         let [old_program, new_program] =
             [*old, new].map(|it| image_repository_name(&it.task_template.container_spec.image));
-        old_program == new_program
-            && old.labels.get(NAMESPACE_LABEL) == new.labels.get(NAMESPACE_LABEL)
-            && specs().all(|it| it.name != old.name)
-            && data_mounts(old).any(|data| {
-                data_mounts(new).any(|it| it.target == data.target)
-                    && !is_still_mounted(&data.source)
-            })
+        old_program == new_program && has_left_stack(old) && leaves_data_at_same_path(old)
     };
     let candidates = diff.running.services.values().map(|it| &it.spec).filter(is_replaced);
     candidates.min_by_key(|old| strsim::levenshtein(&old.name, &new.name))
@@ -214,10 +217,12 @@ fn in_other_stack<'a>(
                     it.target == before.target && Namespace(diff.name).key_of(&it.source) == key
                 })
         });
-        old.labels.get(NAMESPACE_LABEL).is_some_and(|it| it == owner && owner != diff.name)
-            && (program(old) == program(new) || has_same_volume)
-            && (facts.abandoned_stack.as_deref() == Some(owner)
-                || has_left(key, owner, diff, stack))
+        let is_in_other_stack =
+            old.labels.get(NAMESPACE_LABEL).is_some_and(|it| it == owner && owner != diff.name);
+        let is_same_service = || program(old) == program(new) || has_same_volume;
+        let is_abandoned =
+            || facts.abandoned_stack.as_deref() == Some(owner) || has_left(key, owner, diff, stack);
+        is_in_other_stack && is_same_service() && is_abandoned()
     })
 }
 

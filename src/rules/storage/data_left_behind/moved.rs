@@ -176,11 +176,12 @@ fn is_same(one: &Constraint, other: &Constraint) -> bool {
 
 /// Whether no node can meet both constraints.
 fn contradicts(old: &Constraint, new: &Constraint) -> bool {
-    old.key == new.key
-        && match (old.operator, new.operator) {
-            (Operator::Equal, Operator::Equal) => !has_same_value(old, new),
-            (old_operator, new_operator) => {
-                old_operator != new_operator && has_same_value(old, new)
-            }
-        }
+    if old.key != new.key {
+        return false;
+    }
+
+    match (old.operator, new.operator) {
+        (Operator::Equal, Operator::Equal) => !has_same_value(old, new),
+        (old_operator, new_operator) => old_operator != new_operator && has_same_value(old, new),
+    }
 }

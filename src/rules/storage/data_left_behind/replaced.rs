@@ -232,11 +232,12 @@ fn advise_migration(loss: &mut Loss, old: &ServiceSpec, new: &ServiceSpec) {
 
 fn may_have_same_files(before: &Mount, after: &Mount) -> bool {
     // An existing volume keeps its directory, even if the options name another one.
-    after.source == before.source
-        || storage(after) == storage(before)
-        || share(after).is_some_and(|it| Some(it) == share(before))
-        || repairs_share(before, after)
-        || (after.target == before.target && share(before).is_some() && has_unknown_option(after))
+    let is_same_source = after.source == before.source || storage(after) == storage(before);
+    let is_same_share =
+        || share(after).is_some_and(|it| Some(it) == share(before)) || repairs_share(before, after);
+    let is_share_now_unknown =
+        || after.target == before.target && share(before).is_some() && has_unknown_option(after);
+    is_same_source || is_same_share() || is_share_now_unknown()
 }
 
 fn lost_mount<'a>(before: &Mount, after: Option<&'a Mount>) -> Loss<'a> {
