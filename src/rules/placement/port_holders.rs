@@ -56,32 +56,27 @@ pub(super) fn used_by<'a>(holders: impl Iterator<Item = &'a PortHolder<'a>>) -> 
     if names.is_empty() { String::new() } else { format!(" by {}", backticked_short_list(names)) }
 }
 
-/// Returns the help for a port that one service holds which no stack file has any more, as after a rename. Another node
-/// would not help, because the clients use the address of this one.
+/// Returns the help for a host port that is held by a single leftover service, which is no longer in any stack file.
+///
+/// For example, if `proxy` is renamed to `edge` and deployed without `--prune`, `shop_proxy` keeps running and keeps
+/// its port. Another node would not help, because the clients use the address of this one.
 pub(super) fn help_with_leftover(
     holders: &[PortHolder],
     deployment: &StackOnCluster,
     context: &RuleContext,
 ) -> Option<Help> {
-    let spec = holders.first()?.spec;
-    if may_be_in_stack_file(spec, deployment) || holders.iter().any(|it| it.spec.name != spec.name)
-    {
+    let holder = holders.first()?.spec;
+    let is_only_holder = holders.iter().all(|it| it.spec.name == holder.name);
+    if may_be_in_stack_file(holder, deployment) || !is_only_holder {
         return None;
     }
 
     let swarm = context.swarm_selection();
-    let removal = SuggestedAction::Remove(spec, deployment.all).help_with_caveats(remove_service(
-        &swarm,
-        &spec.name,
-        None,
-        " before the deploy",
-    ));
-    let condition = format!("this service replaces {}", backticked(&spec.name));
-    Some(
-        removal
-            .provided(&condition)
-            .or(Help::from("publish a different port").provided("you need both")),
-    )
+    let remove_holder = SuggestedAction::Remove(holder, deployment.all)
+        .help_with_caveats(remove_service(&swarm, &holder.name, None, " before the deploy"));
+    let change_port = Help::from("publish a different port").provided("you need both");
+    let condition = format!("this service replaces {}", backticked(&holder.name));
+    Some(remove_holder.provided(&condition).or(change_port))
 }
 
 /// Whether a running service is in the files of this stack, or belongs to another stack whose files are known.

@@ -47,6 +47,7 @@
 //! SwarmKit's updater (`manager/orchestrator/update/updater.go`): Swarm stops the old task when the
 //! new one runs. Reported in docker-library/postgres#171.
 
+use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::belongs_to_stack;
 use swarm_plan_core::image;
 use swarm_plan_core::plan::diff::{Diff, Object};
@@ -58,6 +59,7 @@ use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
 use swarm_plan_core::value::constraint::{Key, Operator};
 use swarm_plan_core::value::keyword::UpdateOrder;
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::constraints::parsed_constraints;
 use crate::models::message_format::backticked;
@@ -136,7 +138,7 @@ fn check_renamed(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleCon
     let left = diff.left.iter().filter(|it| it.object == Object::Service);
     let left = left.filter_map(|it| Some(&diff.running.services.get(&it.name)?.spec));
     let left: Vec<_> = left
-        .chain(under_former_name(diff, deployment, context))
+        .chain(services_under_old_stack_name(diff, deployment, context))
         .filter(|spec| !matches!(&spec.mode, Mode::Replicated(spec) if spec.replicas == Some(0)))
         .collect();
     if left.is_empty() {
@@ -151,32 +153,38 @@ fn check_renamed(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleCon
     }
 }
 
-/// Returns the services that keep running under an earlier name of the stack. A swarm does not record renames, so there
-/// it is any service that has the key of a new one, and can share a node with it.
-fn under_former_name<'a>(
+/// Returns the services that keep running under an earlier name of the stack.
+///
+/// Docker cannot rename a stack. If `shop` is now deployed as `store`, it creates `store_db` and leaves `shop_db`
+/// running.
+fn services_under_old_stack_name<'a>(
     diff: &Diff,
     deployment: &StackOnCluster<'a>,
     context: &RuleContext,
 ) -> Vec<&'a ServiceSpec> {
     let cluster = deployment.cluster;
     let Some(running) = &cluster.running else { return Vec::new() };
-    let specs = running.services.values().map(|it| &it.spec);
-    if let Some(former) = &context.change_facts().former_stack {
-        return specs.filter(|it| belongs_to_stack(&it.labels, &former.name)).collect();
-    }
-    if !running.is_real_swarm() {
-        return Vec::new();
-    }
+    let running_specs = running.services.values().map(|it| &it.spec);
 
-    let successor = |old: &ServiceSpec| {
-        let stack = old.labels.get(NAMESPACE_LABEL)?;
-        let key = old.name.strip_prefix(stack.as_str())?.strip_prefix('_')?;
-        diff.specs.services.get(key).filter(|it| !diff.running.services.contains_key(&it.name))
-    };
-    let can_meet = |old: &ServiceSpec, new: &ServiceSpec| {
-        !allowed_nodes(old, cluster).is_disjoint(&allowed_nodes(new, cluster))
-    };
-    specs.filter(|old| successor(old).is_some_and(|new| can_meet(old, new))).collect()
+    if let Some(former) = &context.change_facts().former_stack {
+        running_specs.filter(|it| belongs_to_stack(&it.labels, &former.name)).collect()
+    } else if running.is_real_swarm() {
+        // A swarm does not record the earlier name of a stack, so it has to be guessed.
+        running_specs.filter(|old| may_be_predecessor(old, diff, cluster)).collect()
+    } else {
+        Vec::new()
+    }
+}
+
+/// Whether the deploy creates a service that has the same key as the running service `old`, and can share a node with
+/// it. For example, `shop_db` and a new `store_db` both have the key `db`.
+fn may_be_predecessor(old: &ServiceSpec, diff: &Diff, cluster: &Cluster) -> bool {
+    let Some(old_stack) = old.labels.get(NAMESPACE_LABEL) else { return false };
+    let Some(key) = Namespace(old_stack).key_of(&old.name) else { return false };
+    let Some(new) = diff.specs.services.get(key) else { return false };
+
+    let is_created = !diff.running.services.contains_key(&new.name);
+    is_created && !allowed_nodes(old, cluster).is_disjoint(&allowed_nodes(new, cluster))
 }
 
 /// A mount to which both a service and one that has left the file write.

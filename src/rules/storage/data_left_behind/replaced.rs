@@ -152,9 +152,9 @@ fn span(mount: Option<&Mount>, service: &Named<Service>) -> Span {
 }
 
 /// Returns a loss for each volume or directory with data that the `old` spec mounts and the `new` one doesn't, as when
-/// `db:/data` becomes `db2:/data`. A mount is kept if some value of its variables gives it the same source.
+/// `db:/data` becomes `db2:/data`.
 fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>> {
-    let mounts = &new.task_template.container_spec.mounts;
+    let new_mounts = &new.task_template.container_spec.mounts;
     let old_directory = DataDirectory::of(old);
     let new_directory = directory_after(old, new);
     let keeps_location = old_directory
@@ -167,19 +167,21 @@ fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>>
         // The main mount holds the program's data directory. It may change, as long as the directory stays in the
         // same storage.
         let is_main = old_directory.as_ref().is_some_and(|it| it.mount == Some(before));
-        let is_kept = mounts.iter().any(|it| may_have_same_files(before, it));
-        if is_kept || (is_main && keeps_location) {
+        let is_still_mounted = new_mounts.iter().any(|it| mounts_same_storage(before, it));
+        if is_still_mounted || (is_main && keeps_location) {
             continue;
         }
 
         // A new version can keep its data at another target, so the target alone may not find the replacement.
         let successor = if is_main { new_directory.as_ref().and_then(|it| it.mount) } else { None };
-        let after = mounts.iter().find(|it| it.target == before.target).or(successor);
-        let may_be_same = |it: &Mount| {
-            may_be_same_path(&before.source, &it.source)
-                || may_be_same_path(storage(before), storage(it))
+        let after = new_mounts.iter().find(|it| it.target == before.target).or(successor);
+
+        // Unknown variables may hide that the source is the same. Without a replacement, any mount may have it.
+        let may_be_still_mounted = match after {
+            Some(after) => may_expand_to_same_path(before, after),
+            None => new_mounts.iter().any(|it| may_expand_to_same_path(before, it)),
         };
-        if after.map_or_else(|| mounts.iter().any(may_be_same), may_be_same) {
+        if may_be_still_mounted {
             continue;
         }
 
@@ -230,7 +232,9 @@ fn advise_migration(loss: &mut Loss, old: &ServiceSpec, new: &ServiceSpec) {
     };
 }
 
-fn may_have_same_files(before: &Mount, after: &Mount) -> bool {
+/// Whether two mounts use the same volume, directory or network share. A share is assumed to stay the same if the new
+/// mount has the same target, and an unknown variable in its driver options.
+fn mounts_same_storage(before: &Mount, after: &Mount) -> bool {
     // An existing volume keeps its directory, even if the options name another one.
     let is_same_source = after.source == before.source || storage(after) == storage(before);
     let is_same_share =
@@ -238,6 +242,12 @@ fn may_have_same_files(before: &Mount, after: &Mount) -> bool {
     let is_share_now_unknown =
         || after.target == before.target && share(before).is_some() && has_unknown_option(after);
     is_same_source || is_same_share() || is_share_now_unknown()
+}
+
+/// Whether some values of the unknown variables give two mounts the same source, as with `/srv/db` and `${ROOT}/db`.
+fn may_expand_to_same_path(before: &Mount, after: &Mount) -> bool {
+    may_be_same_path(&before.source, &after.source)
+        || may_be_same_path(storage(before), storage(after))
 }
 
 fn lost_mount<'a>(before: &Mount, after: Option<&'a Mount>) -> Loss<'a> {
