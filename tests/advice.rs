@@ -47,7 +47,9 @@ fn plain_help_is_never_destructive() {
     );
     let mut wrong = Vec::new();
     let sources = [files("src/models"), files("src/rules")].concat();
-    for path in sources.iter().filter(|it| it.extension().is_some_and(|it| it == "rs")) {
+    for path in
+        sources.iter().filter(|path| path.extension().is_some_and(|extension| extension == "rs"))
+    {
         if !path.parent().unwrap().ends_with("rules/advice") {
             wrong.extend(
                 unchecked_advice(&read(path)).iter().map(|it| format!("{}: {it}", path.display())),
@@ -65,7 +67,10 @@ fn reports_ask_for_the_cost_of_destructive_commands() {
         .into_iter()
         .flat_map(files);
     let printing: Vec<_> = sources
-        .filter(|it| it.extension().is_some_and(|it| it == "rs") && command.is_match(&read(it)))
+        .filter(|path| {
+            path.extension().is_some_and(|extension| extension == "rs")
+                && command.is_match(&read(path))
+        })
         .collect();
     assert!(printing.len() > 8, "{printing:?}");
     for path in printing {
@@ -82,7 +87,7 @@ fn destructive_remedies_of_explain_name_their_cost() {
     let mut count = 0;
     for path in files("src/output/explain")
         .iter()
-        .filter(|it| it.extension().is_some_and(|it| it == "toml"))
+        .filter(|path| path.extension().is_some_and(|extension| extension == "toml"))
     {
         let table: toml::Table = read(path).parse().unwrap();
         for entry in table["error"].as_array().unwrap() {

@@ -113,7 +113,10 @@ fn names_the_rule_that_check_reports() {
         let diagnostics = Case::of(&stack).check().analysis.diagnostics;
         let errors = diagnostics.iter().filter(|it| it.severity == Severity::Error);
         let reported: Vec<_> = errors.map(|it| it.rule).collect();
-        if explain(error).iter().any(|it| it.rule.is_some_and(|it| reported.contains(&it))) {
+        if explain(error)
+            .iter()
+            .any(|explanation| explanation.rule.is_some_and(|rule| reported.contains(&rule)))
+        {
             continue;
         }
         let json = run(dir.path(), &["explain", "--format", "json", "--", error]);
@@ -206,8 +209,9 @@ fn knows_each_refusal_of_the_manager() {
     ];
     all.extend(amounts.map(Refused::Negative));
     let answers = all.iter().map(|it| format!("Error response from daemon: {}", it.answer()));
-    let unknown: Vec<_> =
-        answers.filter(|it| explain(it).iter().all(|it| it.rule.is_none())).collect();
+    let unknown: Vec<_> = answers
+        .filter(|answer| explain(answer).iter().all(|explanation| explanation.rule.is_none()))
+        .collect();
     assert!(unknown.is_empty(), "{unknown:#?}");
 }
 

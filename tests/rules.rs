@@ -253,8 +253,8 @@ fn messages_are_one_line_without_a_full_stop() {
 /// The output does not group these findings, because each has a different suggestion.
 #[test]
 fn rules_with_spelling_suggestions_are_listed_in_guessing() {
-    let guesses =
-        all_findings().filter(|it| it.help.as_ref().is_some_and(|it| it.contains("did you mean")));
+    let guesses = all_findings()
+        .filter(|finding| finding.help.as_ref().is_some_and(|help| help.contains("did you mean")));
     let silent: BTreeSet<_> =
         guesses.map(|it| it.rule).filter(|it| !rules::GUESSING.contains(it)).collect();
     assert!(silent.is_empty(), "set `suggests_spelling` in the `RULE` of: {silent:?}");

@@ -98,11 +98,12 @@ impl EditorClient {
             related: is_enabled("textDocument/publishDiagnostics/relatedInformation"),
             pulls: is_declared("textDocument/diagnostic") && pulls_on_request,
             snippets: is_enabled("textDocument/completion/completionItem/snippetSupport"),
-            markdown: formats.is_none_or(|it| it.iter().any(|it| it == "markdown")),
+            markdown: formats
+                .is_none_or(|formats| formats.iter().any(|format| format == "markdown")),
             document_changes: is_enabled("workspace/workspaceEdit/documentChanges"),
             creates_files: capability("workspace/workspaceEdit/resourceOperations")
                 .and_then(Value::as_array)
-                .is_some_and(|it| it.iter().any(|it| it == "create")),
+                .is_some_and(|operations| operations.iter().any(|operation| operation == "create")),
             runs_commands: is_enabled("workspace/applyEdit"),
             shows_disabled_actions: is_enabled("textDocument/codeAction/disabledSupport"),
             hierarchical_symbols: is_enabled(

@@ -71,8 +71,9 @@ impl StacksAroundFile {
     ) -> Option<Range<usize>> {
         let services = self.services_named(key);
         let mut same = own.iter().filter(|it| it.path == host.path && it.range == host.range);
-        let means_it = |it: &HostMention| {
-            it.name == host.name && it.services.iter().any(|it| services.contains(it))
+        let means_it = |mention: &HostMention| {
+            mention.name == host.name
+                && mention.services.iter().any(|service| services.contains(service))
         };
         let name = host.name.clone()?;
         same.all(means_it).then_some(name)

@@ -204,7 +204,8 @@ impl Server {
 
     /// Forgets all that was read, and schedules a check.
     pub(super) fn all_changed(&mut self) {
-        let is_edited = |it: &PathBuf| self.documents.get(it).is_some_and(|it| it.is_edited);
+        let is_edited =
+            |path: &PathBuf| self.documents.get(path).is_some_and(|document| document.is_edited);
         self.last_intact.retain(|key, _| !key.files.iter().any(is_edited));
         self.dependencies_changed |= self.round > 0 || !self.snapshots.is_empty();
         self.mark_all_stale();

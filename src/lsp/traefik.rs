@@ -120,9 +120,9 @@ impl<'t> TraefikSetting<'t> {
 
     /// Whether Traefik gets the setting. Other programs have options of the same names.
     fn is_for_traefik(&self, stack: &Stack) -> bool {
-        self.option_of
-            .as_ref()
-            .is_none_or(|it| stack.service(it).is_some_and(|it| traefik::is_traefik(it)))
+        self.option_of.as_ref().is_none_or(|key| {
+            stack.service(key).is_some_and(|service| traefik::is_traefik(service))
+        })
     }
 
     /// Returns the values that fit at the cursor. `None` if the table of keys does not decide them.

@@ -32,8 +32,12 @@ pub(super) fn hides_part(previous: &CheckSnapshot, now: &CheckSnapshot) -> bool 
 
 /// Returns whether a half-typed entry makes Docker refuse the stack, so that the change cannot be judged.
 pub(super) fn hides_change(previous: &CheckSnapshot, now: &CheckSnapshot) -> bool {
-    let is_refused = |it: &CheckSnapshot| {
-        it.report.findings.iter().any(|it| rules::is_refusal(it.rule, it.severity))
+    let is_refused = |snapshot: &CheckSnapshot| {
+        snapshot
+            .report
+            .findings
+            .iter()
+            .any(|finding| rules::is_refusal(finding.rule, finding.severity))
     };
     is_refused(now) && !is_refused(previous) && is_half_typed(previous, now)
 }

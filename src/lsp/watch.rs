@@ -166,7 +166,7 @@ impl Server {
     /// they were asked for. An empty list means that anything may have changed.
     pub(super) fn watched(&mut self, params: &DidChangeWatchedFilesParams) {
         let paths: FxHashSet<PathBuf> = params.changes.iter().map(|it| path_of(&it.uri)).collect();
-        let is_of_git = |it: &Path| it.iter().any(|it| it == ".git");
+        let is_of_git = |path: &Path| path.iter().any(|component| component == ".git");
         let mut matters = self.watching.must_look
             || paths.is_empty()
             || paths.iter().any(|it| is_of_git(it) || !Disk.is_ignored(it));

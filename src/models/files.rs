@@ -53,7 +53,7 @@ pub(crate) fn is_same_secret(one: &str, other: &str) -> bool {
 
     let is_close = |(one, other): (&String, &String)| {
         let shorter = one.len().min(other.len());
-        let is_numbered = |it: &str| it.ends_with(|it: char| it.is_ascii_digit());
+        let is_numbered = |word: &str| word.ends_with(|character: char| character.is_ascii_digit());
         let is_typo =
             || shorter < 64 && edit_distance_within(one, other, 1 + shorter / 7).is_some();
         one == other
@@ -70,8 +70,9 @@ pub(crate) fn is_same_secret(one: &str, other: &str) -> bool {
 pub(crate) fn mention(file: &str, stack: &Stack) -> Option<Span> {
     let objects = stack.configs.iter().chain(&stack.secrets).flat_map(|it| &it.value.file);
     let services = stack.services.iter();
-    let of_services = services
-        .flat_map(|it| it.env_file.iter().chain(it.volumes.iter().flat_map(|it| &it.source)));
+    let of_services = services.flat_map(|service| {
+        service.env_file.iter().chain(service.volumes.iter().flat_map(|mount| &mount.source))
+    });
     let all = objects.chain(of_services);
 
     let mut paths = Path::new(file).ancestors().filter(|it| it.file_name().is_some());

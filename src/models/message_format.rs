@@ -49,7 +49,7 @@ pub(crate) fn edit_distance_within(one: &str, other: &str, limit: usize) -> Opti
 
 /// Whether two names differ in one letter. Names that differ in a digit are usually both meant.
 pub(crate) fn is_misspelling(one: &str, other: &str) -> bool {
-    let letters = |it: &str| it.replace(|it: char| it.is_ascii_digit(), "");
+    let letters = |name: &str| name.replace(|character: char| character.is_ascii_digit(), "");
     one.len().abs_diff(other.len()) < 2
         && edit_distance_within(one, other, 1) == Some(1)
         && letters(one) != letters(other)

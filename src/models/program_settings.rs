@@ -18,12 +18,12 @@ pub(crate) struct ProgramSetting {
 impl ProgramSetting {
     /// Returns the variables of a service, followed by the arguments of its commands.
     pub(crate) fn all(service: &Service) -> Vec<Self> {
-        let variables = service.environment.iter().map(|it| Self {
-            name: it.name.value.clone(),
+        let variables = service.environment.iter().map(|variable| Self {
+            name: variable.name.value.clone(),
             // A variable without a value gets it from the shell that deploys.
-            value: it.value.as_ref().map_or("${…}", |it| it.as_str()).to_owned(),
-            place: it.value.as_ref().map_or(it.place, |it| it.place),
-            is_from_env_file: it.env_file.is_some(),
+            value: variable.value.as_ref().map_or("${…}", |value| value.as_str()).to_owned(),
+            place: variable.value.as_ref().map_or(variable.place, |value| value.place),
+            is_from_env_file: variable.env_file.is_some(),
         });
         let mut settings: Vec<_> = variables.collect();
 

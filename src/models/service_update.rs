@@ -72,7 +72,7 @@ impl<'a> ServiceUpdate<'a> {
             .any(|it| it.path.contains("Ports") && it.outcome != Outcome::Unknown)
         {
             let is_omitted = |port: &&Port| {
-                let target = |it: &Port| it.target.as_ref().map(|it| it.value);
+                let target = |port: &Port| port.target.as_ref().map(|target| target.value);
                 FieldValue::of(&port.published).is_unknown()
                     && earlier.ports.iter().all(|it| target(it) != target(port))
             };

@@ -167,8 +167,9 @@ impl PlannedSwarm {
     /// share, is left to the first stack that has it.
     pub(crate) fn status_findings(&self) -> Vec<ReportedFinding> {
         let all = self.accepted.iter().enumerate();
-        let all: Vec<_> =
-            all.flat_map(|(at, it)| it.status_findings.iter().map(move |it| (at, it))).collect();
+        let all: Vec<_> = all
+            .flat_map(|(at, stack)| stack.status_findings.iter().map(move |finding| (at, finding)))
+            .collect();
         let holders = first_holders(
             all.iter().map(|(at, it)| (*at, &it.copies, it.origin == FindingOrigin::OtherSide)),
         );

@@ -207,7 +207,10 @@ fn main() -> ExitCode {
         let name = test_name(&case);
         let text = fs::read(script(&case)).unwrap();
         let text = String::from_utf8_lossy(&text);
-        let need = unmet.iter().find(|it| it.1.iter().any(|it| text.contains(it))).map(|it| it.0);
+        let need = unmet
+            .iter()
+            .find(|(_, commands)| commands.iter().any(|command| text.contains(command)))
+            .map(|it| it.0);
         Trial::ignorable_test(name, move || match need {
             Some(need) => Ok(Completion::ignored_with(format!("needs {need}"))),
             None if uses_stub => must_notice_stub(&case).map(|()| Completion::Completed),

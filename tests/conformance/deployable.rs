@@ -21,7 +21,9 @@ fn each_service_alone_has_the_spec_of_the_whole_stack() {
         .into_iter()
         .flat_map(|it| Release::ALL.map(|release| Case::without_recording(it.clone(), release)));
     let mut others = files("fixtures");
-    others.retain(|it| it.extension().is_some_and(|it| it == "yml" || it == "yaml"));
+    others.retain(|path| {
+        path.extension().is_some_and(|extension| extension == "yml" || extension == "yaml")
+    });
     others.retain(|it| !it.starts_with(folder().join("stack")));
     let others = others.into_iter().map(|path| {
         let case = Case::without_recording(path.parent().unwrap().to_owned(), Release::V28)?;
@@ -33,13 +35,14 @@ fn each_service_alone_has_the_spec_of_the_whole_stack() {
         for (key, spec) in &whole.specs.services {
             let text = stack::show_deployable(&whole.stack, &[key]);
             let part = deploy(&text, &case);
-            let is_same = part.as_ref().is_ok_and(|it| {
-                it.services.values().eq([spec])
-                    && (&it.secrets, &it.configs) == (&whole.specs.secrets, &whole.specs.configs)
-                    && it
+            let is_same = part.as_ref().is_ok_and(|part_specs| {
+                part_specs.services.values().eq([spec])
+                    && (&part_specs.secrets, &part_specs.configs)
+                        == (&whole.specs.secrets, &whole.specs.configs)
+                    && part_specs
                         .networks
                         .iter()
-                        .all(|(name, it)| whole.specs.networks.get(name) == Some(it))
+                        .all(|(name, network)| whole.specs.networks.get(name) == Some(network))
             });
             tally.count("config --only", &case.name, is_same, || {
                 format!("{:?}\n{text}", part.as_ref().err())

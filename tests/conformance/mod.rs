@@ -41,7 +41,7 @@ fn stacks() -> Vec<PathBuf> {
 fn judge_all(kind: &str, judge: fn(&str, &Value, &mut Tally)) {
     let entries = fs::read_dir(folder().join(kind)).unwrap();
     let mut files: Vec<_> = entries.map(|it| it.unwrap().path()).collect();
-    files.retain(|it| it.extension().is_some_and(|it| it == "json"));
+    files.retain(|path| path.extension().is_some_and(|extension| extension == "json"));
     files.sort();
     let mut tally = Tally::default();
     for file in files {

@@ -150,8 +150,8 @@ fn play(doc: &Value) -> Timeline {
     let timeline = rollout::play(&scenario);
     assert!(timeline == rollout::play(&scenario), "the simulation is not deterministic");
     assert!(timeline.events.is_sorted_by_key(|it| it.at));
-    let over = |it: &RolloutSummary| {
-        it.update.as_ref().is_some_and(|it| it.state != UpdateState::Updating)
+    let over = |summary: &RolloutSummary| {
+        summary.update.as_ref().is_some_and(|update| update.state != UpdateState::Updating)
     };
     assert!(timeline.services.iter().all(|it| !over(it) || it.stuck.is_empty()));
     timeline
@@ -215,7 +215,7 @@ fn service(doc: &Value) -> ServiceSpec {
     if doc.is_null() {
         return ServiceSpec::default();
     }
-    let nanos = |it: &Value| it.as_str().map(|it| duration::parse(it).unwrap());
+    let nanos = |value: &Value| value.as_str().map(|text| duration::parse(text).unwrap());
     let update = |config: &Value| {
         config.as_object()?;
         Some(json!({

@@ -93,11 +93,10 @@ fn fixing_is_idempotent_and_adds_no_error() {
                 writeln!(wrong, "\n{name}: a new error after {:?}: {error:?}", fixed.applied)
                     .unwrap();
             }
-            for finding in fixed
-                .analysis
-                .diagnostics
-                .iter()
-                .filter(|it| it.notes.iter().any(|it| it.starts_with("not fixed")))
+            for finding in
+                fixed.analysis.diagnostics.iter().filter(|finding| {
+                    finding.notes.iter().any(|note| note.starts_with("not fixed"))
+                })
             {
                 writeln!(wrong, "\n{name}: {}: {:?}", finding.rule, finding.notes).unwrap();
             }

@@ -106,7 +106,7 @@ fn texts() -> Vec<String> {
     });
     let own = files("fixtures/rules")
         .into_iter()
-        .filter(|it| it.extension().is_some_and(|it| it == "yml"));
+        .filter(|path| path.extension().is_some_and(|extension| extension == "yml"));
     let own = own.step_by(9).take(20).map(|it| read(&it));
     own.chain(of_corpus.into_iter().flatten()).filter(|it| it.len() < 20_000).collect()
 }

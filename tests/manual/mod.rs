@@ -22,7 +22,10 @@ use crate::support::{files, read, root};
 
 /// Returns the pages of the manual.
 fn pages() -> Vec<PathBuf> {
-    files("docs").into_iter().filter(|it| it.extension().is_some_and(|it| it == "md")).collect()
+    files("docs")
+        .into_iter()
+        .filter(|path| path.extension().is_some_and(|extension| extension == "md"))
+        .collect()
 }
 
 #[test]

@@ -137,8 +137,9 @@ fn no_docker_command_is_filled_in_by_format() {
         assert!(filled.is_match(text), "{text}");
     }
 
-    for path in
-        printing_files().into_iter().filter(|it| it.extension().is_some_and(|it| it == "rs"))
+    for path in printing_files()
+        .into_iter()
+        .filter(|path| path.extension().is_some_and(|extension| extension == "rs"))
     {
         let source = read(&path);
         let code = source.lines().take_while(|it| *it != "mod tests {");

@@ -198,8 +198,9 @@ impl<'a> Stack<'a> {
     }
 
     fn effect(&self, key: &str, service: &Service) -> Effect {
-        let ids =
-            |it: &Service| it.tasks.iter().map(|it| string(&it["ID"])).collect::<BTreeSet<_>>();
+        let ids = |service: &Service| {
+            service.tasks.iter().map(|task| string(&task["ID"])).collect::<BTreeSet<_>>()
+        };
         let before = self.services.get(key);
         let outcome = match before {
             None => "create",

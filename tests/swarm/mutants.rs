@@ -28,8 +28,9 @@ fn the_manager_refuses_mutated_specs_as_predicted() {
     swarm.set_all("drain");
     let refused = fs::read_dir(root().join("fixtures/swarm/refused")).unwrap();
     let refused = refused.map(|it| it.unwrap().path());
-    let mut mutants =
-        Mutants::new(refused.filter(|it| it.extension().is_some_and(|it| it == "yml")));
+    let mut mutants = Mutants::new(
+        refused.filter(|path| path.extension().is_some_and(|extension| extension == "yml")),
+    );
     let mut tally = Tally::default();
     for _ in 0..Mutants::count(DEFAULT_COUNT) {
         let mutant = mutants.next();

@@ -18,7 +18,7 @@ fn refusal_messages_match_the_manager() {
     let mut tally = Tally::default();
     let files = fs::read_dir(root().join("fixtures/swarm/refused")).unwrap();
     let mut files: Vec<_> = files.map(|it| it.unwrap().path()).collect();
-    files.retain(|it| it.extension().is_some_and(|it| it == "yml"));
+    files.retain(|path| path.extension().is_some_and(|extension| extension == "yml"));
     files.sort();
     for file in files {
         let name = file.file_stem().unwrap().to_str().unwrap();

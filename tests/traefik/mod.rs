@@ -61,10 +61,10 @@ impl Edited {
     /// Whether a finding points at an edited line, or quotes a word of the edit or of Traefik's answer to it.
     fn explains(&self, finding: &Value, edit: &Recording) -> bool {
         let notes = finding["notes"].to_string();
-        let in_config = notes.split_once("This is in line ").and_then(|it| {
-            let (line, rest) = it.1.split_once(" of `")?;
+        let in_config = notes.split_once("This is in line ").and_then(|(_, location)| {
+            let (line, rest) = location.split_once(" of `")?;
             let name = format!("/{}", rest.split_once('`')?.0);
-            Some((self.files.keys().find(|it| it.ends_with(&name))?.clone(), line.parse().ok()))
+            Some((self.files.keys().find(|path| path.ends_with(&name))?.clone(), line.parse().ok()))
         });
         let (path, line) = in_config.unwrap_or_else(|| {
             (
@@ -81,7 +81,7 @@ impl Edited {
             text.contains("its command has options") && self.changed.contains("command:");
         is_at_edit
             || is_of_source
-            || quoted.any(|it| it.split("name.").all(|it| evidence.contains(it)))
+            || quoted.any(|quote| quote.split("name.").all(|part| evidence.contains(part)))
     }
 }
 

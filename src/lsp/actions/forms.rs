@@ -155,7 +155,7 @@ fn text_of(node: &Node) -> Option<String> {
 /// Returns whether `node` is a mapping whose keys are all in `keys`.
 fn has_only(node: &Node, keys: &[&str]) -> bool {
     let map = node.as_map();
-    map.is_some_and(|it| it.entries.iter().all(|it| keys.contains(&it.key.text.as_str())))
+    map.is_some_and(|map| map.entries.iter().all(|entry| keys.contains(&entry.key.text.as_str())))
 }
 
 /// Converts a port to its other syntax: `"8080:80"` to a mapping with `target` and `published`, or the reverse. Returns

@@ -344,9 +344,9 @@ impl ActionContext<'_> {
 /// Returns whether `after` has no more YAML errors than `before`, and Docker still accepts the
 /// stack if it did before.
 pub(super) fn adds_no_errors(before: &Analysis, after: &Analysis) -> bool {
-    let faults = |it: &Analysis| -> usize {
-        let files = it.stack.files.iter().map(|it| &it.document);
-        files.map(|it| it.errors.len() + it.duplicates.len()).sum()
+    let faults = |analysis: &Analysis| -> usize {
+        let files = analysis.stack.files.iter().map(|file| &file.document);
+        files.map(|document| document.errors.len() + document.duplicates.len()).sum()
     };
     let refused = |it: &Analysis| verdict(&it.stack.problems).is_some();
     faults(after) <= faults(before) && (refused(before) || !refused(after))

@@ -47,7 +47,9 @@ impl Server {
     /// Returns the files that are merged before `path` in any stack.
     pub(super) fn base_files(&self, path: &Path, files: &EditorFiles) -> Vec<PathBuf> {
         let stacks = self.projects.stacks_of(path, files).into_iter();
-        stacks.flat_map(|it| it.key.files.into_iter().take_while(|it| it != path)).collect()
+        stacks
+            .flat_map(|stack| stack.key.files.into_iter().take_while(|file| file != path))
+            .collect()
     }
 }
 

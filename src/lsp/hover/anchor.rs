@@ -50,7 +50,9 @@ fn content_bytes(tree: &ParsedStackFile, anchor: &Anchor) -> Option<Range<usize>
 
     // A value that the tree lacks, as in `<<: &base {…}`, leads to the value of a later key.
     let between = tree.text.get(start..node.span().start()).unwrap_or_default();
-    let has_key = between.lines().any(|it| it.split('#').next().is_some_and(|it| it.contains(':')));
+    let has_key = between.lines().any(|line| {
+        line.split('#').next().is_some_and(|before_comment| before_comment.contains(':'))
+    });
     (!has_key).then(|| start..node.span().end())
 }
 

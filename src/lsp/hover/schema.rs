@@ -13,7 +13,7 @@ pub(super) fn inventory(root: &Node, offset: usize) -> Option<(String, Span)> {
     let target = target(root, offset)?;
     let mut path = target.path.clone();
     // List items use the description of their list.
-    while path.last().is_some_and(|it| it.bytes().all(|it| it.is_ascii_digit())) {
+    while path.last().is_some_and(|segment| segment.bytes().all(|byte| byte.is_ascii_digit())) {
         path.pop();
     }
     let description = schema::description(schema::nodes(), &path)?;

@@ -279,9 +279,9 @@ mod tests {
     use super::{ExpectedValue, addresses};
 
     fn found(text: &str, expect: ExpectedValue) -> String {
-        let all = addresses(text, expect).into_iter().map(|it| {
-            let port = it.port.map(|it| format!(":{it}")).unwrap_or_default();
-            format!("{}{port}{}", &text[it.host], if it.is_guess { "?" } else { "" })
+        let all = addresses(text, expect).into_iter().map(|address| {
+            let port = address.port.map(|port| format!(":{port}")).unwrap_or_default();
+            format!("{}{port}{}", &text[address.host], if address.is_guess { "?" } else { "" })
         });
         all.collect::<Vec<_>>().join(" ")
     }

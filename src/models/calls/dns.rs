@@ -193,7 +193,9 @@ impl<'a> DnsMember<'a> {
         let is_name = |it: &str| it.eq_ignore_ascii_case(name);
         let key = self.service.name.as_str();
         let has_alias = || match self.home {
-            Home::Own(_) => self.aliases().any(|it| FieldValue::of(it).is(|it| is_name(it))),
+            Home::Own(_) => {
+                self.aliases().any(|alias| FieldValue::of(alias).is(|text| is_name(text)))
+            }
             Home::Neighbor(_, neighbor) => neighbor.names.iter().any(|(_, alias)| is_name(alias)),
         };
 

@@ -43,8 +43,9 @@ pub(crate) fn swarm_name<'a>(key: &'a str, stack: &'a Stack) -> SwarmName<'a> {
 
 /// Whether the stack creates the network with `internal: true`.
 pub(crate) fn is_internal(key: &str, stack: &Stack) -> bool {
-    declared(key, stack).is_some_and(|it| {
-        FieldValue::of(&it.internal).is(|it| *it) && !FieldValue::of(&it.external).may_be(|it| *it)
+    declared(key, stack).is_some_and(|network| {
+        FieldValue::of(&network.internal).is(|internal| *internal)
+            && !FieldValue::of(&network.external).may_be(|external| *external)
     })
 }
 
@@ -56,8 +57,9 @@ pub(crate) fn has_key(name: &str, key: &str) -> bool {
 /// Whether all networks of a service belong to its stack alone.
 pub(super) fn is_isolated(service: &Service, stack: &Stack) -> bool {
     attached_network_keys(service).iter().all(|key| {
-        let is_attachable =
-            declared(key, stack).is_some_and(|it| FieldValue::of(&it.attachable).may_be(|it| *it));
+        let is_attachable = declared(key, stack).is_some_and(|network| {
+            FieldValue::of(&network.attachable).may_be(|attachable| *attachable)
+        });
         !is_attachable && matches!(swarm_name(key, stack), SwarmName::Prefixed(_))
     })
 }

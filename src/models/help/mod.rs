@@ -284,7 +284,9 @@ impl Help {
 
     /// Whether all options need this `step`.
     fn is_common(&self, step: &str) -> bool {
-        self.options.iter().all(|it| it.further_steps().any(|it| it == step))
+        self.options
+            .iter()
+            .all(|option| option.further_steps().any(|further_step| further_step == step))
     }
 
     /// Whether there are several options, and all need this `step`, so that the help names it only once.

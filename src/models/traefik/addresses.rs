@@ -20,7 +20,8 @@ fn by_address(routes: &[Route]) -> Addresses<'_> {
         all.entry(host.to_ascii_lowercase() + path).or_default().push(route);
     }
 
-    for routes in all.values_mut().filter(|it| !it.iter().all(|it| it.is_redirection)) {
+    for routes in all.values_mut().filter(|routes| !routes.iter().all(|route| route.is_redirection))
+    {
         routes.retain(|it| !it.is_redirection);
     }
     all
@@ -35,7 +36,7 @@ fn fallback<'a, 'r>(address: &str, all: &'a Addresses<'r>) -> Option<&'a Vec<&'r
 
     let lengths = (address.find('/')?..address.len()).rev();
     let mut shorter = lengths.filter_map(|it| all.get(address.get(..it)?));
-    shorter.find(|it| it.iter().any(|it| !it.requests.has_condition))
+    shorter.find(|routes| routes.iter().any(|route| !route.requests.has_condition))
 }
 
 fn targets(routes: &[&Route]) -> BTreeSet<String> {

@@ -86,17 +86,20 @@ fn may_be_default(node: &TraefikNode) -> bool {
 /// Whether two services that share a Traefik service are different programs. Versions of one program have the same
 /// routers, or only one of them has any.
 fn is_mix(one: &ProviderEntry, other: &ProviderEntry, name: &str) -> bool {
-    let routers = |it: &'_ ProviderEntry| {
-        it.labels
+    let routers = |entry: &'_ ProviderEntry| {
+        entry
+            .labels
             .objects(TraefikSection::Routers)
-            .map(|it| it.name().to_owned())
+            .map(|router| router.name().to_owned())
             .collect::<Vec<_>>()
     };
     let own = routers(one);
     let others = routers(other);
     let are_versions =
         own.is_empty() || others.is_empty() || own.iter().any(|it| others.contains(it));
-    [one, other].iter().any(|it| it.labels.balancers().any(|it| it.name() == name))
+    [one, other]
+        .iter()
+        .any(|entry| entry.labels.balancers().any(|balancer| balancer.name() == name))
         && (one.stack != other.stack || !are_versions)
 }
 

@@ -12,7 +12,9 @@ fn unreplaced(node: &TraefikNode) -> Option<&str> {
     if !node.value_at.file()?.is_final || node.is("replacement") || node.is("defaultrule") {
         return None;
     }
-    let starts_name = |it: &str| it.starts_with(|it: char| it.is_ascii_alphabetic() || it == '_');
+    let starts_name = |rest: &str| {
+        rest.starts_with(|character: char| character.is_ascii_alphabetic() || character == '_')
+    };
     node.items().into_iter().find(|text| {
         text.split("${").skip(1).any(starts_name)
             || text.split("{{").skip(1).any(|it| it.trim_start().starts_with("env "))

@@ -93,12 +93,16 @@ impl TraefikProxy {
     /// Returns the entry points on which a router may listen.
     pub(crate) fn entry_points_of(&self, router: TraefikObject) -> Vec<EntryPoint<'_>> {
         let mut all = self.entry_points();
-        all.retain(|it| {
-            it.address.is_none_or(|it| it.is_udp == (router.protocol == TraefikProtocol::Udp))
+        all.retain(|point| {
+            point
+                .address
+                .is_none_or(|address| address.is_udp == (router.protocol == TraefikProtocol::Udp))
         });
 
-        let is_default = |it: &EntryPoint| {
-            it.options.is_some_and(|it| it.boolean_at("asdefault", false) != Some(false))
+        let is_default = |point: &EntryPoint| {
+            point
+                .options
+                .is_some_and(|options| options.boolean_at("asdefault", false) != Some(false))
         };
         match router.node.get_non_empty("entrypoints").map(TraefikNode::items) {
             Some(names) => all.retain(|it| names.iter().any(|name| may_be_equal(name, it.name))),
@@ -130,8 +134,8 @@ impl ProxyView {
             None => (name, is_in_file, !is_in_file),
         };
         let all = self.named(protocol, section, name);
-        all.filter(move |it| {
-            it.entry.map_or(in_files, |it| in_labels && it.selection.may_be_read())
+        all.filter(move |definition| {
+            definition.entry.map_or(in_files, |entry| in_labels && entry.selection.may_be_read())
         })
     }
 

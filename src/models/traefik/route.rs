@@ -441,6 +441,9 @@ pub(crate) fn on_port(service: &Named<Service>, port: u32, stack: &Stack) -> Vec
     let name = &stack.context.stack_name;
     let mut all = RoutingState::of_files(stack, name, &stack.neighborhood().all()).routing().routes;
     let proxy = Some(ServiceId { stack: name.clone(), service: service.name.value.clone() });
-    all.retain(|it| it.proxy == proxy && it.ports.iter().map(|it| u32::from(*it)).eq([port]));
+    all.retain(|route| {
+        route.proxy == proxy
+            && route.ports.iter().map(|route_port| u32::from(*route_port)).eq([port])
+    });
     all
 }

@@ -68,8 +68,9 @@ impl RouteChange {
 
 /// Returns the address of a route without a path that may be a secret.
 pub(crate) fn public_name(route: &Route) -> String {
-    let is_token =
-        |it: &str| it.len() >= TOKEN_LENGTH && it.contains(|it: char| it.is_ascii_digit());
+    let is_token = |word: &str| {
+        word.len() >= TOKEN_LENGTH && word.contains(|character: char| character.is_ascii_digit())
+    };
     match route.address.split_once('/') {
         Some((host, path))
             if path.split(|it: char| !it.is_ascii_alphanumeric()).any(is_token)
@@ -368,8 +369,9 @@ fn left_port(
     };
 
     let before = published(route, old)?;
-    let stays = |it: &&Route| {
-        published(it, new).is_none_or(|it| it.contains(&443) || !it.is_disjoint(&before))
+    let stays = |new_route: &&Route| {
+        published(new_route, new)
+            .is_none_or(|ports| ports.contains(&443) || !ports.is_disjoint(&before))
     };
     if route.is_redirection || after.iter().any(stays) { None } else { before.last().copied() }
 }

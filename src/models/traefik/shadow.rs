@@ -70,10 +70,10 @@ impl<'a> Router<'a> {
         let others = other.definition.object;
         let has = |wanted: &RequestPattern| {
             let path = wanted.path.as_deref().unwrap_or_default();
-            self.requests.iter().any(|it| {
-                !it.has_condition
-                    && it.host == wanted.host
-                    && it.path.as_ref().is_none_or(|it| path.starts_with(it))
+            self.requests.iter().any(|pattern| {
+                !pattern.has_condition
+                    && pattern.host == wanted.host
+                    && pattern.path.as_ref().is_none_or(|prefix| path.starts_with(prefix))
             })
         };
 
@@ -172,8 +172,9 @@ fn takes_all_ports(
     }
 
     let points = view.proxy().filter(|it| !it.is_open)?.entry_points_of(object);
-    let web =
-        points.iter().find(|it| points.len() > 1 && it.address.is_some_and(|it| it.port == 80))?;
+    let web = points.iter().find(|point| {
+        points.len() > 1 && point.address.is_some_and(|address| address.port == 80)
+    })?;
 
     let message = format!(
         "the TCP router {} also takes the connections of Traefik's entry point {}",

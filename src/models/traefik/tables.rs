@@ -192,8 +192,8 @@ pub(super) fn proxies(own: &DerivedCache, stack: &Stack) -> Vec<VisibleProxy> {
             let service = &other.service.service;
             let (stack_index, _) = other.order;
             let kept = neighbors.routing(stack_index).and_then(DerivedCache::get::<Kept>);
-            let cached_proxy = kept.and_then(|it| {
-                it.proxies.iter().find(|it| it.service.name.value == service.name.value)
+            let cached_proxy = kept.and_then(|kept| {
+                kept.proxies.iter().find(|proxy| proxy.service.name.value == service.name.value)
             });
             // If the neighbor has no cached proxy, read what its service alone shows, without files.
             let proxy = cached_proxy.cloned().unwrap_or_else(|| {
@@ -252,11 +252,13 @@ impl Table {
     /// Returns the view of the proxy that a service of the stack runs.
     pub(crate) fn view_from(&self, proxy: &str) -> Option<&ProxyView> {
         let mut own = self.views.iter().chain(&self.other_views).filter(|it| it.has_own_proxy());
-        own.find(|it| it.proxy().is_some_and(|it| it.service.name.value == proxy))
+        own.find(|view| view.proxy().is_some_and(|own_proxy| own_proxy.service.name.value == proxy))
     }
 
     /// Returns the view of the first proxy that may read a service of the stack.
     pub(crate) fn view_of(&self, service: &str) -> Option<&ProxyView> {
-        self.views.iter().find(|it| it.entry(service).is_some_and(|it| it.selection.may_be_read()))
+        self.views
+            .iter()
+            .find(|view| view.entry(service).is_some_and(|entry| entry.selection.may_be_read()))
     }
 }

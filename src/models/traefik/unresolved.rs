@@ -181,11 +181,13 @@ impl ReferenceChecker<'_> {
     /// Returns the full name of a definition that differs from a reference only in its provider.
     fn with_right_provider(&self, reference: TraefikReference) -> Option<String> {
         let mut all = self.view.named(self.protocol(), reference.section, reference.bare_name());
-        let provider =
-            match all.find(|it| it.entry.is_none_or(|it| it.selection.may_be_read()))?.entry {
-                Some(_) => self.view.provider_name()?,
-                None => "file",
-            };
+        let provider = match all
+            .find(|definition| definition.entry.is_none_or(|entry| entry.selection.may_be_read()))?
+            .entry
+        {
+            Some(_) => self.view.provider_name()?,
+            None => "file",
+        };
         Some(format!("{}@{provider}", reference.bare_name()))
     }
 

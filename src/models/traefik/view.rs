@@ -462,7 +462,7 @@ impl ProxyView {
     /// Returns the definitions of the files, and of the services that Traefik may read.
     pub(crate) fn definitions(&self) -> impl Iterator<Item = TraefikDefinition<'_>> {
         let all = self.positions.iter().map(|it| self.at(*it));
-        all.filter(|it| it.entry.is_none_or(|it| it.selection.may_be_read()))
+        all.filter(|definition| definition.entry.is_none_or(|entry| entry.selection.may_be_read()))
     }
 
     /// Like [`Self::definitions`], for the routers.

@@ -73,9 +73,9 @@ impl ReviewedComparison<'_> {
         }
 
         // No setting of the update helps if the address changes.
-        let is_avoidable = |it: UpdateForecast| {
-            it.downtime().is_some_and(|it| {
-                !matches!(it, Downtime::RoutedPortChanges | Downtime::OldAddress(_))
+        let is_avoidable = |forecast: UpdateForecast| {
+            forecast.downtime().is_some_and(|downtime| {
+                !matches!(downtime, Downtime::RoutedPortChanges | Downtime::OldAddress(_))
             })
         };
         let losing = self.diff.changes().filter(|it| self.forecast(it).is_some_and(is_avoidable));

@@ -124,7 +124,8 @@ impl MessagePattern {
         let Some(regex) = compiled else { return Vec::new() };
         let found = regex.captures_iter(text).take(MAX_MATCHES).filter_map(|captures| {
             let whole = captures.get(0)?.range();
-            let words = captures.iter().skip(1).map(|it| it.map_or("", |it| it.as_str()));
+            let words =
+                captures.iter().skip(1).map(|group| group.map_or("", |matched| matched.as_str()));
             Some((whole, self.names.iter().map(String::as_str).zip(words).collect()))
         });
         found.collect()

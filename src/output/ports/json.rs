@@ -126,10 +126,10 @@ struct Closed<'a> {
 /// Writes the nodes and the required ports of one swarm.
 pub(super) fn write(ports: &SwarmPorts, out: &mut dyn WriteColor) -> io::Result<()> {
     let matrix = &ports.matrix;
-    let nodes = matrix.cluster.nodes.iter().map(|it| Node {
-        name: &it.name.value,
-        role: if it.role.value == Role::Manager { "manager" } else { "worker" },
-        address: Some(it.address.value.as_str()).filter(|it| !it.is_empty()),
+    let nodes = matrix.cluster.nodes.iter().map(|node| Node {
+        name: &node.name.value,
+        role: if node.role.value == Role::Manager { "manager" } else { "worker" },
+        address: Some(node.address.value.as_str()).filter(|address| !address.is_empty()),
     });
 
     let document = Document {

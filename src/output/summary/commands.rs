@@ -96,7 +96,8 @@ fn for_fixes(again: &RerunArgs, report: &CheckReport) -> RerunArgs {
         return narrowed;
     }
 
-    let has_fix = |it: &&ReportedStack| it.findings().any(|it| it.unmasked().fix.is_some());
+    let has_fix =
+        |stack: &&ReportedStack| stack.findings().any(|finding| finding.unmasked().fix.is_some());
     let files = report.stacks.iter().filter(has_fix).flat_map(ReportedStack::files);
     narrowed.paths = files.collect::<BTreeSet<_>>().into_iter().collect();
     if equals_plain_check(report) {

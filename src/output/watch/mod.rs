@@ -469,7 +469,9 @@ pub(super) fn with_current_error<'a>(
     evidence: &WatchEvidence,
 ) -> Vec<&'a Progress> {
     let mut failed = end.unconverged();
-    failed.retain(|it| !evidence.details.get(&it.service).is_some_and(|it| it.may_be_forgotten));
+    failed.retain(|progress| {
+        !evidence.details.get(&progress.service).is_some_and(|details| details.may_be_forgotten)
+    });
     failed
 }
 

@@ -107,13 +107,13 @@ fn output(
 /// spans of the input, and do not look like part of a message.
 fn secrets<'a>(sources: &'a Sources, hidden: &[Span]) -> impl Iterator<Item = &'a str> {
     let texts = hidden.iter().map(|it| &sources.get(it.source).text[it.range()]);
-    texts.filter(move |it| {
-        let places = |text: &str| text.matches(*it).count();
+    texts.filter(move |secret| {
+        let places = |text: &str| text.matches(*secret).count();
         let all: usize = sources.all().map(|(_, source)| places(&source.text)).sum();
-        let own = hidden.iter().map(|it| &sources.get(it.source).text[it.range()]);
-        let random = it.contains(|c: char| c.is_ascii_digit()) && !it.contains([' ', '\n']);
+        let own = hidden.iter().map(|span| &sources.get(span.source).text[span.range()]);
+        let random = secret.contains(|c: char| c.is_ascii_digit()) && !secret.contains([' ', '\n']);
         // Rule pages contain example secrets, and the corpus is seeded with such examples.
-        let is_example = || rules::ALL.iter().any(|rule| rule.documentation().contains(*it));
-        it.len() >= 12 && random && all == own.map(places).sum::<usize>() && !is_example()
+        let is_example = || rules::ALL.iter().any(|rule| rule.documentation().contains(*secret));
+        secret.len() >= 12 && random && all == own.map(places).sum::<usize>() && !is_example()
     })
 }

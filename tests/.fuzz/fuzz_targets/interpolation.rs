@@ -20,10 +20,10 @@ fuzz_target!(|text: &str| {
     variables(text);
     refused(text, image::parse(text)).map(|it| image(text, &it));
     refused(text, mount::parse(text)).map(|it| mount(text, &it));
-    refused(text, port::parse(text)).map(|it| {
-        inside(text, &it.target_range);
-        it.published_range.iter().for_each(|it| inside(text, it));
-        it.ignored_address.iter().for_each(|it| part(text, it));
+    refused(text, port::parse(text)).map(|port| {
+        inside(text, &port.target_range);
+        port.published_range.iter().for_each(|range| inside(text, range));
+        port.ignored_address.iter().for_each(|address| part(text, address));
     });
     refused(text, constraint::parse(text)).map(|it: Constraint| {
         part(text, &it.key_part);

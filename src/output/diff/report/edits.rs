@@ -321,7 +321,9 @@ pub(super) fn notes(change: &Change, shown: &JsonChange) -> Vec<String> {
 /// Replaces the `lines` of a new service that have variables with the values of its `spec`. A comparison with a swarm
 /// is about one deploy, whose variables are set, so `web:${TAG}` would hide what it releases.
 pub(super) fn fill_in_variables(lines: &mut [EditLine], spec: &ServiceSpec, mask: &Mask) {
-    for line in lines.iter_mut().filter(|it| it.value.as_ref().is_some_and(|it| it.contains('$'))) {
+    for line in
+        lines.iter_mut().filter(|line| line.value.as_ref().is_some_and(|value| value.contains('$')))
+    {
         let value = match (line.key.as_str(), &spec.mode) {
             ("image", _) => {
                 Some(resolved::without_digest(&spec.task_template.container_spec.image).to_owned())

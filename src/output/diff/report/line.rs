@@ -200,8 +200,9 @@ impl Slot<'_> {
             return vec![line];
         }
 
-        let [old_lines, new_lines] = [&old, &new]
-            .map(|it| it.lines().map(str::trim).filter(|it| !it.is_empty()).collect::<Vec<_>>());
+        let [old_lines, new_lines] = [&old, &new].map(|text| {
+            text.lines().map(str::trim).filter(|line| !line.is_empty()).collect::<Vec<_>>()
+        });
         if old.split_whitespace().eq(new.split_whitespace()) {
             vec![self.line(Mark::Changed, "only whitespace has changed")]
         } else if old_lines.len().max(new_lines.len()) > 1 && !is_short(&old, &new) {

@@ -262,10 +262,16 @@ fn shown_problems<'a>(
         });
     }
 
-    problems.sort_by_key(|(_, it)| {
-        let impact = it.finding.as_ref().map(|it| it.impact);
-        let is_failure = it.weight.effect().is_failure() && it.weight.is_of_change();
-        Reverse((it.is_own(), is_failure, it.weight.severity(), it.weight.effect(), impact))
+    problems.sort_by_key(|(_, problem)| {
+        let impact = problem.finding.as_ref().map(|finding| finding.impact);
+        let is_failure = problem.weight.effect().is_failure() && problem.weight.is_of_change();
+        Reverse((
+            problem.is_own(),
+            is_failure,
+            problem.weight.severity(),
+            problem.weight.effect(),
+            impact,
+        ))
     });
     problems
 }

@@ -80,10 +80,10 @@ impl ComparedChange {
             .problems()
             .map(|(_, it)| it)
             .filter(|it| it.is_own() && it.weight.effect() >= Effect::Risk);
-        own.min_by_key(|it| {
-            let loses_data = it.block.rule == Some(rules::id::DATA_LEFT_BEHIND);
-            let impact = it.finding.as_ref().map(|it| it.impact);
-            Reverse((it.weight.effect(), loses_data, impact, it.weight.severity()))
+        own.min_by_key(|problem| {
+            let loses_data = problem.block.rule == Some(rules::id::DATA_LEFT_BEHIND);
+            let impact = problem.finding.as_ref().map(|finding| finding.impact);
+            Reverse((problem.weight.effect(), loses_data, impact, problem.weight.severity()))
         })
     }
 }

@@ -30,7 +30,8 @@ pub(super) fn key_and_item<'a>(field: &'a FieldChangeJson) -> (&'a str, Option<&
 /// A `Slot` formats the lines for a key, and repeats its `prefix`, such as `DEBUG=`, before each value.
 pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
     let (key, item) = key_and_item(field);
-    let [old, new] = [&field.old, &field.new].map(|it| it.as_ref().map(|it| text(field, it)));
+    let [old, new] =
+        [&field.old, &field.new].map(|side| side.as_ref().map(|value| text(field, value)));
     let without_prefix = Slot { key, prefix: "" };
 
     // The content of a secret or config is never printed.
@@ -69,8 +70,8 @@ pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
     match (&field.old, &field.new, item) {
         // Both values are lists, such as the words of a command.
         (Some(Value::Array(old)), Some(Value::Array(new)), _) => {
-            let [old, new] =
-                [old, new].map(|it| it.iter().map(|it| text(field, it)).collect::<Vec<_>>());
+            let [old, new] = [old, new]
+                .map(|list| list.iter().map(|value| text(field, value)).collect::<Vec<_>>());
             let [old, new] =
                 [&old, &new].map(|it| it.iter().map(String::as_str).collect::<Vec<_>>());
             slot.command(&old, &new)
@@ -84,9 +85,9 @@ pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
         // show the members that were added or changed. Without any, `edit(None, None)` just marks the key as changed.
         (Some(Value::Object(before)), Some(Value::Object(after)), _) if old == new => {
             let changed = after.iter().filter(|(name, it)| before.get(*name) != Some(it));
-            let lines = changed.flat_map(|(name, it)| {
-                let earlier = before.get(name).map(|it| text(field, it));
-                slot.edit(earlier.as_deref(), Some(&text(field, it)))
+            let lines = changed.flat_map(|(name, new_value)| {
+                let earlier = before.get(name).map(|old_value| text(field, old_value));
+                slot.edit(earlier.as_deref(), Some(&text(field, new_value)))
             });
             let lines: Vec<_> = lines.collect();
             if lines.is_empty() { slot.edit(None, None) } else { lines }
@@ -122,7 +123,7 @@ fn whole_item(item: &str, value: &Value, text: &str) -> String {
 }
 
 fn content(field: &FieldChangeJson) -> EditLine {
-    let bytes = |it: &Option<Value>| it.as_ref().and_then(|it| it.get("bytes")?.as_u64());
+    let bytes = |side: &Option<Value>| side.as_ref().and_then(|value| value.get("bytes")?.as_u64());
     match (bytes(&field.old), bytes(&field.new)) {
         (Some(old), Some(new)) if old != new => {
             EditLine::replacement("content", "", &old.to_string(), &format!("{new} bytes"))

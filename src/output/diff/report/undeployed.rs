@@ -99,10 +99,10 @@ pub(super) fn set_aside(stacks: &[ComparedStack]) -> (Vec<&ComparedStack>, Vec<&
 pub(super) fn sentences(mentioned: &[&ComparedStack], shown: &[&ComparedStack]) -> Vec<String> {
     let shown_rows = shown.iter().flat_map(|it| &it.rows);
     let printed: FxHashSet<_> = shown_rows.map(|it| (&it.names, &it.edits)).collect();
-    let (same, other): (Vec<&ComparedStack>, Vec<_>) = mentioned
-        .iter()
-        .filter(|it| !it.rows.is_empty())
-        .partition(|it| it.rows.iter().all(|it| printed.contains(&(&it.names, &it.edits))));
+    let (same, other): (Vec<&ComparedStack>, Vec<_>) =
+        mentioned.iter().filter(|it| !it.rows.is_empty()).partition(|stack| {
+            stack.rows.iter().all(|row| printed.contains(&(&row.names, &row.edits)))
+        });
 
     let describe = |stacks: Vec<&ComparedStack>| {
         let files: Vec<_> = stacks.iter().flat_map(|it| &it.about.files).collect();

@@ -168,8 +168,9 @@ pub(super) fn of_text(edit: &WrittenEdit, keys: &[String], mask: &Mask) -> Vec<E
 }
 
 fn engine_path(key: &str) -> Option<&'static str> {
-    let is_under =
-        |it: &str| key.strip_prefix(it).is_some_and(|it| it.is_empty() || it.starts_with('.'));
+    let is_under = |parent: &str| {
+        key.strip_prefix(parent).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+    };
     MASKED_KEYS.iter().find(|(it, _)| is_under(it)).map(|(_, path)| *path)
 }
 
@@ -266,9 +267,11 @@ fn masked_words(words: &[&str], path: &str, mask: &Mask) -> Vec<String> {
 fn with_variables_restored(text: &str, starred: &str, name: &str, mask: &Mask) -> String {
     let is_name_char = |it: char| it.is_ascii_alphanumeric() || it == '_';
     // Without braces, only an upper-case name counts, because a password can start with `$` too.
-    let is_bare_variable = text.strip_prefix('$').is_some_and(|it| {
-        it.starts_with(|it: char| it.is_ascii_uppercase())
-            && it.chars().all(|it| is_name_char(it) && !it.is_ascii_lowercase())
+    let is_bare_variable = text.strip_prefix('$').is_some_and(|variable| {
+        variable.starts_with(|character: char| character.is_ascii_uppercase())
+            && variable
+                .chars()
+                .all(|character| is_name_char(character) && !character.is_ascii_lowercase())
     });
     if is_bare_variable {
         return text.to_owned();

@@ -130,7 +130,8 @@ fn write_limits(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
 /// Warns about managers that run tasks, unless the swarm has no workers.
 fn write_busy_managers(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
     let managers = &plan.quorum.managers;
-    let busy = |it: &&u32| plan.loads.get(**it as usize).is_some_and(|it| it.tasks > 0);
+    let busy =
+        |manager: &&u32| plan.loads.get(**manager as usize).is_some_and(|load| load.tasks > 0);
     let busy: Vec<&str> = managers.iter().filter(busy).map(|it| plan.node(*it)).collect();
     if busy.is_empty() || managers.len() == plan.cluster.nodes.len() {
         return Ok(());

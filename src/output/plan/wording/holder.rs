@@ -72,7 +72,8 @@ fn tasks(plan: &Plan, reason: &Reason, held: &Held) -> Vec<String> {
     for service in &plan.services {
         let Some(each) = held(service) else { continue };
         let tasks = service.tasks.iter().filter(|it| is_running(it));
-        let here = tasks.filter(|it| it.node.is_some_and(|it| reason.nodes.contains(&it))).count();
+        let here =
+            tasks.filter(|task| task.node.is_some_and(|node| reason.nodes.contains(&node))).count();
         if here > 0 {
             counts.insert(service.name, (here, each));
         }

@@ -190,7 +190,7 @@ impl Reader<'_> {
     fn parse_toml(&self, text: &str) -> ParsedTraefikFile {
         let (table, errors) = DeTable::parse_recoverable(text);
         let table = table.into_inner();
-        let error = errors.first().map(|it| it.span().map_or(0, |it| it.start));
+        let error = errors.first().map(|error| error.span().map_or(0, |span| span.start));
 
         ParsedTraefikFile {
             date: SECTIONS.iter().find_map(|it| date_in_toml(table.get(*it)?, 0)),

@@ -90,7 +90,10 @@ impl TraefikValue {
 /// Whether a text has `${NAME}`. `${1}` is a group of a regular expression.
 pub(crate) fn has_unknown_part(text: &str) -> bool {
     text.contains('$')
-        && text.split("${").skip(1).any(|it| !it.starts_with(|it: char| it.is_ascii_digit()))
+        && text
+            .split("${")
+            .skip(1)
+            .any(|rest| !rest.starts_with(|character: char| character.is_ascii_digit()))
 }
 
 /// Whether two names are equal for some values of their unknown parts.
