@@ -56,11 +56,9 @@ pub(crate) fn is_same_secret(one: &str, other: &str) -> bool {
         let is_numbered = |word: &str| word.ends_with(|character: char| character.is_ascii_digit());
         let is_typo =
             || shorter < 64 && edit_distance_within(one, other, 1 + shorter / 7).is_some();
-        one == other
-            || (shorter >= 3
-                && !is_numbered(one)
-                && !is_numbered(other)
-                && (one.starts_with(other) || other.starts_with(one) || is_typo()))
+        let is_abbreviation = || one.starts_with(other) || other.starts_with(one);
+        let may_vary = shorter >= 3 && !is_numbered(one) && !is_numbered(other);
+        one == other || (may_vary && (is_abbreviation() || is_typo()))
     };
     one.concat() == other.concat()
         || (one.len() == other.len() && one.iter().zip(&other).all(is_close))

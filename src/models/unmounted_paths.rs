@@ -108,11 +108,11 @@ fn needs_mount(setting: &ProgramSetting, service: &Service) -> bool {
     // A database or a broker rebuilds its state from its log.
     let is_log_data =
         || has_word(&LOG_OF_DATA) || recognized_image(service).is_some_and(|it| it.is_stateful());
+    let is_plain_log = || has_word(&LOGS) && !is_log_data();
+    let is_log_file = || file_extension(&setting.value) == Some("log");
+    let is_exempt = EXEMPT_DIRECTORIES.iter().any(|it| path_contains(it, &setting.value));
 
-    !EXEMPT_DIRECTORIES.iter().any(|it| path_contains(it, &setting.value))
-        && file_extension(&setting.value) != Some("log")
-        && !has_word(&DISPOSABLE)
-        && (!has_word(&LOGS) || is_log_data())
+    !is_exempt && !is_log_file() && !has_word(&DISPOSABLE) && !is_plain_log()
 }
 
 /// Whether several services get a variable from env files, which does not say which of them uses it.

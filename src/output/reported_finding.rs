@@ -73,10 +73,11 @@ impl ReportedFinding {
 
     /// Whether it is about placing tasks, which a plan explains in more detail.
     pub(super) fn is_of_placement(&self) -> bool {
-        rules::definition(self.rule).is_in_plan
-            || (rules::has_check(self.rule, |it| {
-                matches!(it, Check::Cluster(_) | Check::Placement(_))
-            }) && !rules::has_check(self.rule, |it| matches!(it, Check::Change(_))))
+        let checks_nodes = || {
+            rules::has_check(self.rule, |it| matches!(it, Check::Cluster(_) | Check::Placement(_)))
+        };
+        let checks_change = || rules::has_check(self.rule, |it| matches!(it, Check::Change(_)));
+        rules::definition(self.rule).is_in_plan || (checks_nodes() && !checks_change())
     }
 
     /// Returns its message, with its service in front unless the message names that.

@@ -154,6 +154,12 @@ fn review(
     let mut reported = status_findings::weighed(&findings, sources, to_mask, !inputs.in_editor);
     status_findings::restore_placeholders(&mut reported, &stand_ins, sources, to_mask);
 
+    let was_rejected = old_specs == OldSpecs::Unavailable
+        || old.fixed_rejection().is_some()
+        || change.fixes_rejection();
+    let has_new_rejection =
+        || outcome.report.findings.iter().any(|it| it.is_new() && it.is_rejection());
+
     DiffReview {
         order: SafeDeployOrder::default(),
         // The changes of routes assume that the whole deploy is applied.
@@ -205,11 +211,7 @@ fn review(
         fixed_error: change.fixed_error(),
         facts: prepared.facts.clone(),
         // Docker rejected the old version, and accepts the new one. Replacing one rejection with another is no fix.
-        fixes_rejection: (old_specs == OldSpecs::Unavailable
-            || old.fixed_rejection().is_some()
-            || change.fixes_rejection())
-            && diff.succeeds()
-            && !outcome.report.findings.iter().any(|it| it.is_new() && it.is_rejection()),
+        fixes_rejection: was_rejected && diff.succeeds() && !has_new_rejection(),
     }
 }
 

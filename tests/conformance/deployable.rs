@@ -36,13 +36,13 @@ fn each_service_alone_has_the_spec_of_the_whole_stack() {
             let text = stack::show_deployable(&whole.stack, &[key]);
             let part = deploy(&text, &case);
             let is_same = part.as_ref().is_ok_and(|part_specs| {
-                part_specs.services.values().eq([spec])
-                    && (&part_specs.secrets, &part_specs.configs)
-                        == (&whole.specs.secrets, &whole.specs.configs)
-                    && part_specs
-                        .networks
-                        .iter()
-                        .all(|(name, network)| whole.specs.networks.get(name) == Some(network))
+                let has_same_files = (&part_specs.secrets, &part_specs.configs)
+                    == (&whole.specs.secrets, &whole.specs.configs);
+                let has_same_networks = part_specs
+                    .networks
+                    .iter()
+                    .all(|(name, network)| whole.specs.networks.get(name) == Some(network));
+                part_specs.services.values().eq([spec]) && has_same_files && has_same_networks
             });
             tally.count("config --only", &case.name, is_same, || {
                 format!("{:?}\n{text}", part.as_ref().err())

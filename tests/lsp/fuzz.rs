@@ -79,10 +79,9 @@ fn position(text: &str, offset: usize) -> Value {
     let mut chars = text[..offset].chars().peekable();
     let follows = |offset: usize| text[offset..].starts_with('\n');
     while let Some(c) = chars.next() {
-        let ends = c == '\n'
-            || (c == '\r'
-                && chars.peek() != Some(&'\n')
-                && !(chars.peek().is_none() && follows(offset)));
+        let next = chars.peek();
+        let is_before_newline = next == Some(&'\n') || (next.is_none() && follows(offset));
+        let ends = c == '\n' || (c == '\r' && !is_before_newline);
         if ends {
             (line, character) = (line + 1, 0);
         } else {

@@ -96,10 +96,9 @@ pub(super) fn actions(server: &mut Server, params: &CodeActionParams) -> Vec<Val
             if is_disabled(action) {
                 return known["title"] == action["title"];
             }
-            (known["edit"] == action["edit"] && known["kind"] == action["kind"])
-                || (known["kind"] != "quickfix"
-                    && known["title"] == action["title"]
-                    && !is_disabled(known))
+            let has_same_edits = known["edit"] == action["edit"] && known["kind"] == action["kind"];
+            let repeats_title = || known["kind"] != "quickfix" && known["title"] == action["title"];
+            has_same_edits || (repeats_title() && !is_disabled(known))
         };
         if !all.iter().any(is_duplicate) {
             all.push(action);

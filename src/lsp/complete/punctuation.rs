@@ -132,10 +132,9 @@ impl Insertion {
     fn needs_quotes(&self, place: &CursorContext) -> bool {
         use CompletionItemKind::{File, Folder, Variable};
 
-        matches!(self.kind, File | Folder | Variable)
-            && (self.text.contains(" #")
-                || self.text.contains(": ")
-                || (place.flow && self.text.contains([',', '[', ']', '{', '}'])))
+        let has_comment_or_key = || self.text.contains(" #") || self.text.contains(": ");
+        let has_flow_syntax = || place.flow && self.text.contains([',', '[', ']', '{', '}']);
+        matches!(self.kind, File | Folder | Variable) && (has_comment_or_key() || has_flow_syntax())
     }
 
     /// Quotes the text, together with the rest of the value that it is a part of.

@@ -166,11 +166,13 @@ fn without_credentials(rest: &str) -> Option<&str> {
 }
 
 fn is_host(name: &str) -> bool {
+    let has_valid_start = name.starts_with(|it: char| it.is_ascii_alphanumeric());
     // MinIO writes a range of hosts as `store{1...4}`.
-    name.starts_with(|it: char| it.is_ascii_alphanumeric())
-        && name.len() <= 253
-        && name.bytes().all(|it| it.is_ascii_alphanumeric() || b"._-{}".contains(&it))
-        && (name.contains(|it: char| it.is_ascii_alphabetic()) || name.parse::<Ipv4Addr>().is_ok())
+    let has_valid_characters =
+        || name.bytes().all(|it| it.is_ascii_alphanumeric() || b"._-{}".contains(&it));
+    let is_name_or_ipv4 =
+        || name.contains(|it: char| it.is_ascii_alphabetic()) || name.parse::<Ipv4Addr>().is_ok();
+    has_valid_start && name.len() <= 253 && has_valid_characters() && is_name_or_ipv4()
 }
 
 struct Scanner<'a> {

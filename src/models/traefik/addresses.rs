@@ -138,10 +138,10 @@ fn may_be_respelled(before: &[&Route], after: &[&Route]) -> bool {
         && old.address.contains("://")
         && old.router == new.router
         && old.rule == new.rule;
-    let may_be_same = lacks_port
-        || old.has_unknown_rule
-        || new.has_unknown_rule
-        || (may_be_equal(&old.address, &new.address) && variables(old) != variables(new));
+    let has_unknown_rule = old.has_unknown_rule || new.has_unknown_rule;
+    let differs_in_variables =
+        || may_be_equal(&old.address, &new.address) && variables(old) != variables(new);
+    let may_be_same = lacks_port || has_unknown_rule || differs_in_variables();
 
     may_be_same && targets(before) == targets(after)
 }

@@ -169,14 +169,14 @@ impl TraefikFault {
 
     /// Whether a router that has it may stop answering at its address.
     pub(crate) fn may_disable(&self) -> bool {
-        !matches!(self.effect, FaultEffect::Other(_))
-            || matches!(
-                self.topic,
-                FaultTopic::Label
-                    | FaultTopic::MixedLabels
-                    | FaultTopic::NoRule
-                    | FaultTopic::NotRead
-                    | FaultTopic::Rule
-            )
+        let is_about_labels_or_rule = matches!(
+            self.topic,
+            FaultTopic::Label
+                | FaultTopic::MixedLabels
+                | FaultTopic::NoRule
+                | FaultTopic::NotRead
+                | FaultTopic::Rule
+        );
+        !matches!(self.effect, FaultEffect::Other(_)) || is_about_labels_or_rule
     }
 }

@@ -97,10 +97,10 @@ fn is_mix(one: &ProviderEntry, other: &ProviderEntry, name: &str) -> bool {
     let others = routers(other);
     let are_versions =
         own.is_empty() || others.is_empty() || own.iter().any(|it| others.contains(it));
-    [one, other]
+    let defines_service = [one, other]
         .iter()
-        .any(|entry| entry.labels.balancers().any(|balancer| balancer.name() == name))
-        && (one.stack != other.stack || !are_versions)
+        .any(|entry| entry.labels.balancers().any(|balancer| balancer.name() == name));
+    defines_service && (one.stack != other.stack || !are_versions)
 }
 
 /// Returns the conflict of the router, middleware or service `own` with another definition of the same name.

@@ -77,14 +77,19 @@ impl<'a> Router<'a> {
             })
         };
 
-        !std::ptr::eq(self.entry, other.entry)
-            && own.name() != others.name()
-            && (self.rule == other.rule || other.requests.iter().all(has))
-            && own.node.has("tls") == others.node.has("tls")
-            && self.entry_points.is_empty() == other.entry_points.is_empty()
-            && other.entry_points.iter().all(|it| self.entry_points.contains(it))
-            && service_of(own, Some(&self.entry.labels))
+        let is_separate = !std::ptr::eq(self.entry, other.entry) && own.name() != others.name();
+        let covers_rule = || self.rule == other.rule || other.requests.iter().all(has);
+        let has_same_tls = || own.node.has("tls") == others.node.has("tls");
+        let covers_entry_points = || {
+            self.entry_points.is_empty() == other.entry_points.is_empty()
+                && other.entry_points.iter().all(|it| self.entry_points.contains(it))
+        };
+        let services_differ = || {
+            service_of(own, Some(&self.entry.labels))
                 .is_none_or(|it| Some(it) != service_of(others, Some(&other.entry.labels)))
+        };
+
+        is_separate && covers_rule() && has_same_tls() && covers_entry_points() && services_differ()
     }
 }
 

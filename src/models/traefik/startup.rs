@@ -151,9 +151,9 @@ fn check_addresses(proxy: &TraefikProxy, faults: &mut Vec<TraefikFault>) {
     let points = proxy.entry_points();
     let mut taken = FxHashMap::default();
     for point in &points {
-        if let Some(address) = point.address
-            && address.port != 0
-            && (point.options.is_some() || point.name == TRAEFIK)
+        let is_default_http = point.options.is_none() && point.name != TRAEFIK;
+        if !is_default_http
+            && let Some(address) = point.address.filter(|it| it.port != 0)
             && let Some(other) = taken.insert(address, point)
         {
             faults.extend(shared_port_fault(point, other, address.port, proxy));

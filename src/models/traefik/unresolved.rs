@@ -119,10 +119,8 @@ impl ReferenceChecker<'_> {
         let is_default = name == "default"
             && matches!(section, TraefikSection::TlsOptions | TraefikSection::Transports);
         // A name in the options has the provider of each router.
-        exists(self.is_in_file())
-            || is_default
-            || has_unknown_part(name)
-            || (self.user.is_none() && exists(true))
+        let exists_for_options = || self.user.is_none() && exists(true);
+        exists(self.is_in_file()) || is_default || has_unknown_part(name) || exists_for_options()
     }
 
     /// Returns the fault of a name that nothing defines, such as `auth` in a router's `middlewares=auth`. Traefik then

@@ -42,11 +42,13 @@ fn is_worth_showing(finding: &ListedFinding) -> bool {
         )
     });
     let is_for_trial = finding.stack.deploy.is_some_and(|it| it.is_for_trial);
+    let is_hypothetical = is_remote || is_for_trial || facts.cause.is_uncalled_name;
+    let is_serious_info = finding.severity == Severity::Info && facts.impact >= Impact::Failure;
+    if is_hypothetical || !is_serious_info {
+        return false;
+    }
 
-    finding.severity == Severity::Info
-        && facts.impact >= Impact::Failure
-        && !facts.typed_help().is_empty()
+    !facts.typed_help().is_empty()
         && rules::definition(finding.rule).group != Group::Secrets
         && !is_doubt(finding.rule, finding.severity)
-        && !(is_remote || is_for_trial || facts.cause.is_uncalled_name)
 }

@@ -156,14 +156,11 @@ impl ReviewedComparison<'_> {
             .stale_calls
             .iter()
             .find(|it| change.key.as_ref().is_some_and(|key| it.concerns(key)));
-        if let Some(call) = stale
-            && matches!(
-                forecast.effect,
-                UpdateEffect::Seamless
-                    | UpdateEffect::Rolling
-                    | UpdateEffect::Loses(Downtime::Unready)
-            )
-        {
+        let has_no_worse_cause = matches!(
+            forecast.effect,
+            UpdateEffect::Seamless | UpdateEffect::Rolling | UpdateEffect::Loses(Downtime::Unready)
+        );
+        if has_no_worse_cause && let Some(call) = stale {
             forecast.effect = UpdateEffect::Loses(Downtime::OldAddress(call.clone()));
         }
         RestartImpact::Proceeds(forecast)

@@ -363,16 +363,16 @@ impl ReviewedComparison<'_> {
         }
 
         let impact = self.restart(change);
-        // A forecast such as "without downtime" assumes that the new tasks run. If a finding says that they might fail
-        // or get no node, `doubtful_update` words that instead.
-        if !matches!(
+        let fails_or_is_removed = matches!(
             impact,
             RestartImpact::Fails
                 | RestartImpact::Stuck
                 | RestartImpact::GoesDown
                 | RestartImpact::RemovedFirst
-        ) && let Some(effect) = self.doubtful_update(change)
-        {
+        );
+        // A forecast such as "without downtime" assumes that the new tasks run. If a finding says that they might fail
+        // or get no node, `doubtful_update` words that instead.
+        if !fails_or_is_removed && let Some(effect) = self.doubtful_update(change) {
             return effect;
         }
         let effect = match impact {

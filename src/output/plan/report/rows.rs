@@ -121,9 +121,9 @@ impl<'a> RowBuilder<'_, 'a> {
         // nodes reject this service's tasks.
         let has_simulated_problem = nodes.problem().or(update.problem()).is_some();
         let adds_information = |it: &&&ReportedFinding| {
-            let is_simulated = ((is_of_placement(it)
-                || self.service.is_rejected(self.planned.facts))
-                && it.stops != FailureScope::Nothing)
+            let is_placement_or_rejection =
+                is_of_placement(it) || self.service.is_rejected(self.planned.facts);
+            let is_simulated = (is_placement_or_rejection && it.stops != FailureScope::Nothing)
                 || it.rule == rules::id::SERVICE_NOT_RUNNING;
             !(has_simulated_problem && is_simulated)
         };

@@ -224,11 +224,12 @@ impl SwarmSummary<'_> {
 
         // A service without clients can be a worker or a scheduler, which must not run twice.
         let dependents = planned.dependents();
+        let has_clients = |service: &Service| {
+            planned.entrances.of(service.spec).way != RequestPath::None
+                || dependents.of(service.name).sentence().is_some()
+        };
         let can_start_first = |ServiceRow { service, .. }: &&ServiceRow| {
-            stops_all_tasks(service.spec)
-                && can_overlap(service.spec)
-                && (planned.entrances.of(service.spec).way != RequestPath::None
-                    || dependents.of(service.name).sentence().is_some())
+            stops_all_tasks(service.spec) && can_overlap(service.spec) && has_clients(service)
         };
         let services: Vec<_> = interrupted().filter(can_start_first).map(|it| it.service).collect();
         let has_health_check = |service: &Service| {
