@@ -16,7 +16,7 @@ use crate::deploy_tools::shell_file::env_assignment;
 use crate::models::subject::FindingSubject;
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
+use crate::rules::framework::diagnostic::{Safety, Severity};
 use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::{Absence, FailureScope, Group, Rule};
 use crate::rules::framework::suppression::Directive;
@@ -352,7 +352,7 @@ impl<'a> Uncertainty<'a> {
         files.any(|it| it.document.errors.is_empty() && !it.document.guessed.is_empty())
     }
 
-    fn is_fix_right(&self, rule: &Rule, finding: &Diagnostic) -> bool {
+    fn is_fix_right(&self, rule: &Rule, finding: &Finding) -> bool {
         let Some(fix) = &finding.fix else { return true };
         let unknown = &self.stack.unknown;
 

@@ -5,7 +5,7 @@ use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::Stack;
 
 use crate::rules;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, JudgedFinding};
 use crate::rules::framework::invisible;
 use crate::rules::framework::rule::Group;
@@ -30,8 +30,7 @@ pub(super) fn limit_syntax_errors(findings: &mut Vec<Finding>, stack: &Stack) {
     }
 
     for (first, count) in stack.files.iter().filter_map(|it| it.document.more_errors) {
-        let mut more =
-            Finding::new(Diagnostic::new(rules::id::YAML_SYNTAX, Severity::Error, first, ""));
+        let mut more = Finding::new(rules::id::YAML_SYNTAX, Severity::Error, first, "");
         more.unlisted = Some(count);
         findings.push(more);
     }
@@ -47,11 +46,11 @@ pub(super) fn explain_merges(findings: &mut Vec<Finding>, stack: &Stack, sources
         if findings.iter().any(is_of_syntax) {
             findings.retain(|it| it.span.source != source);
             let message = "the file has an unresolved merge conflict";
-            let mut found = Diagnostic::new(rules::id::YAML_SYNTAX, Severity::Error, span, message);
+            let mut found = Finding::new(rules::id::YAML_SYNTAX, Severity::Error, span, message);
             found.help(
                 "keep one version, and remove the lines with `<<<<<<<`, `=======` and `>>>>>>>`",
             );
-            findings.push(Finding::new(found));
+            findings.push(found);
         }
     }
 }

@@ -11,7 +11,9 @@ use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::{FindingOrigin, Help, JudgedFinding, TrackedFinding};
+use crate::rules::framework::finding::{
+    Finding, FindingOrigin, Help, JudgedFinding, TrackedFinding,
+};
 use crate::rules::{COVERED, id};
 
 /// The most other effects that a finding lists.
@@ -151,9 +153,17 @@ impl TrackedFinding {
     }
 
     /// Whether another analysis of the same files has `other`, a more specific finding about the same fault.
-    pub(crate) fn is_covered_by(&self, other: &Diagnostic) -> bool {
-        self.span == other.span
-            && other.severity >= self.severity
-            && COVERED.contains(&(other.rule, self.rule))
+    pub(crate) fn is_covered_by(&self, other: &Finding) -> bool {
+        self.span == other.span && self.yields_to(other.rule, other.severity)
+    }
+
+    /// Like [`Self::is_covered_by`], for a finding that a comment has silenced.
+    pub(crate) fn is_covered_by_silenced(&self, other: &Diagnostic) -> bool {
+        self.span == other.span && self.yields_to(other.rule, other.severity)
+    }
+
+    /// Whether a finding of this `rule` and `severity` makes it redundant, if both are at the same place.
+    fn yields_to(&self, rule: &str, severity: Severity) -> bool {
+        severity >= self.severity && COVERED.contains(&(rule, self.rule))
     }
 }

@@ -80,7 +80,6 @@ use swarm_plan_core::swarm::spec::Specs;
 use crate::analysis::outcome::DeployFindings;
 use crate::analysis::settings::Levels;
 use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::framework::found::Unlisted;
 use crate::rules::framework::suppression::Silenced;
 
@@ -213,7 +212,7 @@ impl Analysis {
     #[expect(deprecated, reason = "the field `untold` is part of the released API")]
     pub(crate) fn of(AnalyzedDeploy { stack, specs, report }: AnalyzedDeploy) -> Self {
         let DeployFindings { findings, unlisted, silenced, .. } = report;
-        let diagnostics = findings.into_iter().map(TrackedFinding::into_diagnostic).collect();
+        let diagnostics = findings.iter().map(|it| it.to_diagnostic()).collect();
         Self { stack, specs, diagnostics, untold: unlisted.clone(), unlisted, silenced }
     }
 }

@@ -50,19 +50,19 @@ pub(crate) struct DeployFindings {
 }
 
 impl DeployFindings {
-    /// Masks the texts of each finding for which `chosen` returns true, even if an ignore comment suppresses it.
+    /// Masks the texts of each finding whose rule is `chosen`, even if an ignore comment suppresses it.
     pub(crate) fn redact(
         &mut self,
-        chosen: impl Fn(&Diagnostic) -> bool,
+        chosen: impl Fn(&str) -> bool,
         redact: impl Fn(&str) -> String + Copy,
     ) {
         let Self { findings, silenced, unnamed_impacts, .. } = self;
-        for finding in findings.iter_mut().filter(|it| chosen(it)) {
+        for finding in findings.iter_mut().filter(|it| chosen(it.rule)) {
             finding.redact(redact);
         }
 
         let silenced = silenced.iter_mut().map(|it| &mut it.diagnostic);
-        let others = silenced.chain(unnamed_impacts).filter(|it| chosen(it));
+        let others = silenced.chain(unnamed_impacts).filter(|it| chosen(it.rule));
         for text in others.flat_map(Diagnostic::texts_mut) {
             *text = redact(text);
         }

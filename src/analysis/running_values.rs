@@ -20,7 +20,6 @@ use crate::analysis::vocabulary::VOCABULARY;
 use crate::analysis::{DeployContext, PreparationDepth, PreparedDeploy, Request, emptied_secrets};
 use crate::masking::mask::{Mask, stream};
 use crate::rules;
-use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::rule::Subjects;
 
 /// Finds the strings, such as commands and labels, in which the `running` swarm differs from the `specs` of a stack,
@@ -86,8 +85,8 @@ pub(super) fn hide_unknown_variables(
         return;
     }
 
-    let reads_swarm = |finding: &Diagnostic| {
-        let subjects = rules::lookup(finding.rule).map(|it| it.check.subjects());
+    let reads_swarm = |rule: &str| {
+        let subjects = rules::lookup(rule).map(|it| it.check.subjects());
         subjects.is_some_and(|it| it.intersects(Subjects::CHANGES))
     };
     let mask = LazyCell::new(|| mask_of_unknown_variables(prepared, running, sources));

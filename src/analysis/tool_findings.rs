@@ -77,7 +77,7 @@ fn mention_compose(findings: &mut [Finding]) {
         } else {
             continue;
         };
-        if finding.help.is_some() {
+        if finding.has_help() {
             finding.extend_help(|it| it.then(format!("Compose also runs this file; {advice}")));
         }
     }

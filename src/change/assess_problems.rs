@@ -245,7 +245,7 @@ impl<'o> Scale<'o> {
 
 /// Weighs a finding of the change that belongs to no deploy, or that comes without one.
 pub(crate) fn weigh_alone(finding: &TrackedFinding) -> ProblemAssessment {
-    ProblemAssessment::of_listed(finding, Some(finding))
+    ProblemAssessment::of_tracked(finding)
 }
 
 /// Whether a finding says why Docker might reject a change.

@@ -87,8 +87,10 @@ impl Consequences {
             .retain(|consequence| !stack.findings.iter().any(|it| consequence.is_other_end_of(it)));
 
         // A consequence replaces a more general finding about the same fault, even if a comment accepts it.
-        let replacements = || findings.iter().map(|it| &it.diagnostic).chain(&self.accepted);
-        stack.findings.retain(|reported| !replacements().any(|it| reported.is_covered_by(it)));
+        stack.findings.retain(|reported| {
+            !findings.iter().any(|it| reported.is_covered_by(it))
+                && !self.accepted.iter().any(|it| reported.is_covered_by_silenced(it))
+        });
 
         age::add_consequences(stack, findings);
         stack.unnamed_impacts.append(&mut self.unnamed_impacts);

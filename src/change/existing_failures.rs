@@ -46,10 +46,10 @@ pub(super) fn accepts_new_failure(outcome: &DeployAnalysis, old: &OldStack) -> b
     let analyzed =
         analysis::findings_of(vec![(&mut inputs.sources.clone(), inputs.context())]).pop();
     let old_report = analyzed.unwrap_or_default().report;
-    let listed = old_report.findings.iter().map(|it| &it.diagnostic);
-    let silenced = old_report.silenced.iter().map(|it| &it.diagnostic);
-    let old_problems: FxHashSet<_> =
-        listed.chain(silenced).map(|it| (it.rule, &it.service)).collect();
+    let listed = old_report.findings.iter().map(|it| (it.rule, &it.service));
+    let silenced =
+        old_report.silenced.iter().map(|it| (it.diagnostic.rule, &it.diagnostic.service));
+    let old_problems: FxHashSet<_> = listed.chain(silenced).collect();
     accepted_failures(outcome).any(|it| !old_problems.contains(&(it.rule, &it.service)))
 }
 

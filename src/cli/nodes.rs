@@ -196,7 +196,7 @@ impl CheckedInventory {
         // No stack is loaded, so findings about stacks are meaningless.
         findings.retain(|it| it.span.source == source && is_about_nodes(it.rule));
         let (found, helps) =
-            findings.iter().map(|it| (it.diagnostic.clone(), it.typed_help().clone())).unzip();
+            findings.iter().map(|it| (it.to_diagnostic(), it.typed_help().clone())).unzip();
 
         let hidden = if stream::shows_secrets() {
             Redactions::default()

@@ -26,7 +26,7 @@ use crate::repository::discovery::{
     is_repository,
 };
 use crate::repository::disk::{Checkout, Disk, ReadAhead, Remembered};
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::invisible;
 
@@ -507,7 +507,7 @@ fn report_mistakes(
     );
 
     let findings: Vec<_> = mistakes.iter().map(|it| finding(it, sources)).collect();
-    let diagnostics: Vec<_> = findings.iter().map(|it| it.diagnostic.clone()).collect();
+    let diagnostics: Vec<_> = findings.iter().map(Finding::to_diagnostic).collect();
     let helps = findings.iter().map(|it| it.typed_help().clone());
     let hidden = &crate::output::hidden_in_settings(&sources.get(SourceId::default()).text);
     let file = StackDiagnostics { hidden, ..StackDiagnostics::new(sources, &diagnostics) };
@@ -521,11 +521,10 @@ fn report_mistakes(
 }
 
 fn finding(it: &Mistake, sources: &Sources) -> Finding {
-    let mut found = Diagnostic::new("settings", Severity::Error, it.span, &it.message);
+    let mut found = Finding::new("settings", Severity::Error, it.span, &it.message);
     if let Some(help) = &it.help {
         found.help(help);
     }
-    let mut found = Finding::new(found);
     invisible::explain(&mut found, sources);
     found
 }

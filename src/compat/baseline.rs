@@ -90,11 +90,7 @@ impl Divided {
         let (listed, copies): (Vec<_>, Vec<_>) =
             stack.findings.iter().cloned().partition(|it| it.listing.is_some());
         let (listed, marks) = listed.into_iter().map(FindingMetadata::split).unzip();
-        Self {
-            listed,
-            marks,
-            copies: copies.into_iter().map(|it| it.tracked.into_diagnostic()).collect(),
-        }
+        Self { listed, marks, copies: copies.into_iter().map(|it| it.to_diagnostic()).collect() }
     }
 }
 

@@ -98,8 +98,8 @@ fn as_findings(
     diagnostics: Vec<Diagnostic>,
     work: impl FnOnce(Vec<Finding>) -> Vec<Finding>,
 ) -> Vec<Diagnostic> {
-    let findings = work(diagnostics.into_iter().map(Finding::new).collect());
-    findings.into_iter().map(|it| it.diagnostic).collect()
+    let findings = work(diagnostics.into_iter().map(Finding::from).collect());
+    findings.iter().map(Finding::to_diagnostic).collect()
 }
 
 /// Removes and returns the findings that the directives silence, and marks the rule names that were

@@ -5,7 +5,7 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::analysis::suppressions::directives;
-use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::suppression::Directive;
 
 /// A rule that a comment silences in one part of a stack.
@@ -45,7 +45,7 @@ impl InheritedIgnore {
     }
 
     /// Whether it silences a finding in the `exported` stack.
-    pub(super) fn silences(&self, finding: &Diagnostic, exported: &Stack) -> bool {
+    pub(super) fn silences(&self, finding: &Finding, exported: &Stack) -> bool {
         if finding.rule != self.rule {
             return false;
         }

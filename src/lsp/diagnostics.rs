@@ -95,7 +95,7 @@ fn settled_report(stacks: &[&CheckSnapshot]) -> RepositoryReport {
 /// Returns the diagnostic of a finding, as info if it is listed on the other side of a conflict.
 fn as_shown(mut finding: RepositoryFinding, snapshot: &CheckSnapshot) -> Diagnostic {
     if snapshot.listed_elsewhere.iter().any(|it| it.is_at_place_of(&finding)) {
-        finding.diagnostic.severity = Severity::Info;
+        finding.severity = Severity::Info;
     }
     let (diagnostic, _) = output::FindingMetadata::split(finding);
     diagnostic

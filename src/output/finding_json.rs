@@ -42,7 +42,7 @@ impl From<&ReportedFinding> for StatusFindingJson {
             severity: finding.severity,
             message: finding.message.clone(),
             service: finding.service.clone(),
-            help: finding.help.clone(),
+            help: finding.help_text(),
             path: finding.path.clone(),
             line: finding.line,
             column: finding.column,

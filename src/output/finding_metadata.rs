@@ -24,18 +24,13 @@ impl FindingMetadata {
     pub(crate) fn split(finding: RepositoryFinding) -> (Diagnostic, Self) {
         let listing = finding.listing.unwrap_or_default();
         let mut finding = finding.tracked;
-        debug_assert_eq!(
-            finding.help.clone().unwrap_or_default(),
-            finding.typed_help().to_string(),
-            "a help was set on the diagnostic, so reports for people would miss it"
-        );
         let only_in = listing.is_partial.then(|| join_abbreviated(&listing.labels));
         if let Some(stacks) = &only_in {
             finding.essential_note(format!("This applies to {stacks}."));
         }
 
         let conflict = finding.conflict().map(|it| fingerprint::of_conflict(finding.rule, it));
-        (finding.diagnostic.clone(), Self { facts: finding, listing, conflict, only_in })
+        (finding.to_diagnostic(), Self { facts: finding, listing, conflict, only_in })
     }
 
     /// Returns the facts that follow from the rule of a diagnostic alone.

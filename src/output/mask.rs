@@ -13,7 +13,7 @@ use crate::output::Comparison;
 use crate::output::{ReportedFinding, StackDiagnostics};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Fix};
-use crate::rules::framework::finding::{Help, JudgedFinding};
+use crate::rules::framework::finding::{Finding, Help, JudgedFinding};
 use crate::rules::framework::suppression::Silenced;
 
 /// The findings of a stack with its secrets masked.
@@ -25,13 +25,11 @@ pub(super) struct MaskedFindings {
 
 /// Returns masked copies of a stack's findings, or `None` if there is nothing to mask.
 pub(super) fn findings(stack: &StackDiagnostics) -> Option<MaskedFindings> {
-    if (stack.diagnostics.is_empty() && stack.silenced.is_empty())
-        || (stack.hidden.spans.is_empty() && stack.hidden.values.is_empty())
-    {
+    if stack.diagnostics.is_empty() && stack.silenced.is_empty() {
         return None;
     }
 
-    let mask = Mask::of(Some(&[*stack]));
+    let mask = Mask::of_findings(stack)?;
     let mut masked = MaskedFindings {
         diagnostics: stack.diagnostics.to_vec(),
         silenced: stack.silenced.to_vec(),
@@ -73,6 +71,12 @@ impl Mask {
         })
     }
 
+    /// Returns the mask for the findings of a stack, or `None` if it has no secrets.
+    pub(crate) fn of_findings(stack: &StackDiagnostics) -> Option<Self> {
+        let has_secrets = !stack.hidden.spans.is_empty() || !stack.hidden.values.is_empty();
+        has_secrets.then(|| Self::of(Some(&[*stack])))
+    }
+
     /// Returns the mask for both sides of a comparison. A running service has no files, so its secrets come from its spec.
     pub(super) fn of_comparison(comparison: &Comparison) -> Self {
         let Some([new]) = comparison.hidden else { return Self::of(comparison.hidden) };
@@ -105,15 +109,27 @@ impl Mask {
         help
     }
 
-    /// Masks a finding. Drops a fix that contains a secret, because a masked edit would destroy the value.
+    /// Masks the texts of a finding, and drops a fix that has a secret.
+    pub(crate) fn finding(&self, finding: &mut Finding) {
+        finding.service = finding.service.as_ref().map(|it| self.message(it));
+        for text in finding.printed_texts_mut() {
+            *text = self.message(text);
+        }
+        finding.fix.take_if(|it| self.is_in_fix(it));
+    }
+
+    /// Like [`Self::finding`], for a diagnostic.
     pub(crate) fn diagnostic(&self, finding: &mut Diagnostic) {
         finding.service = finding.service.as_ref().map(|it| self.message(it));
         for text in finding.texts_mut() {
             *text = self.message(text);
         }
-        finding.fix.take_if(|fix: &mut Fix| {
-            let edits = fix.edits.iter().map(|it| it.replacement.clone());
-            edits.chain([fix.title().to_string()]).any(|it| self.message(&it) != it)
-        });
+        finding.fix.take_if(|it| self.is_in_fix(it));
+    }
+
+    /// Whether a fix contains a secret. It cannot be masked, because a masked edit would destroy the value.
+    fn is_in_fix(&self, fix: &Fix) -> bool {
+        let edits = fix.edits.iter().map(|it| it.replacement.clone());
+        edits.chain([fix.title().to_string()]).any(|it| self.message(&it) != it)
     }
 }

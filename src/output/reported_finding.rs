@@ -1,5 +1,6 @@
 //! The findings that keep a deploy from getting `✓`, as `diff` and `plan` show them.
 
+use std::borrow::Cow;
 use std::ops::Deref;
 
 use swarm_plan_core::plan::{Cause, Plan, Problem};
@@ -135,7 +136,7 @@ impl ReportedFinding {
             self.accepted_by.clone().map(|name| IgnoreHint { location: location.clone(), name });
         let effects = self.effects.iter().map(|it| format!("Also, {it}."));
         let errors = self.notes().filter(|it| it.role == NoteRole::DockerError);
-        let error = errors.last().map(|it| it.text.to_owned());
+        let error = errors.last().map(|it| it.text.into_owned());
         // Each stack in a conflict gets the same fingerprint, so that a report can recognize it as one problem.
         let conflict = self.copies.conflict.as_ref();
 
@@ -148,7 +149,7 @@ impl ReportedFinding {
             conflict: conflict.map(|(rule, _, subject)| fingerprint::of_conflict(rule, subject)),
             notes: effects
                 .chain(error.clone())
-                .chain(self.essential_notes().map(str::to_owned))
+                .chain(self.essential_notes().map(Cow::into_owned))
                 .collect(),
             // The error is in `notes` too. Listing it here lets a report drop it without `-v`.
             docker_notes: Vec::from_iter(error),

@@ -14,7 +14,7 @@ use crate::deploy::{DeployInputs, make_names_relative};
 use crate::masking::mask::Mask;
 use crate::models::stand_ins::StandIns;
 use crate::output::finding::{FindingLocation, OwnNames};
-use crate::output::{self, Outlines, ReportedFinding, StackDiagnostics, without_secrets};
+use crate::output::{self, Outlines, ReportedFinding, StackDiagnostics};
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::{JudgedFinding, TrackedFinding};
 
@@ -93,14 +93,9 @@ pub(super) fn weighed(
         return Vec::new();
     }
 
-    let mut findings: Vec<Diagnostic> =
-        status_findings.iter().map(|(it, _)| it.diagnostic.clone()).collect();
-    if let Some(hidden) = hidden {
-        findings = without_secrets(&StackDiagnostics {
-            hidden,
-            ..StackDiagnostics::new(sources, &findings)
-        });
-    }
+    let mask = hidden.and_then(|hidden| {
+        Mask::of_findings(&StackDiagnostics { hidden, ..StackDiagnostics::new(sources, &[]) })
+    });
 
     let mut sources = sources.clone();
     if is_relative {
@@ -110,8 +105,8 @@ pub(super) fn weighed(
     let stack = StackDiagnostics::new(&sources, &[]);
     let stack = StackDiagnostics { hidden: hidden.unwrap_or(stack.hidden), ..stack };
     let mut outlines = Outlines::of(&stack);
-    let described = status_findings.iter().zip(findings).map(|(&(original, weight), finding)| {
-        to_reported_finding(original, weight, finding, outlines.keys(original.span), &stack)
+    let described = status_findings.iter().map(|&(original, weight)| {
+        to_reported_finding(original, weight, mask.as_ref(), outlines.keys(original.span), &stack)
     });
     described.collect()
 }
@@ -141,22 +136,24 @@ pub(super) fn restore_placeholders(
 
 /// Builds the printable form of one finding, which no longer needs the sources of its `stack`.
 ///
-/// Its texts come from the `masked` copy of its diagnostic. The values by which it is looked up in a plan or matched
+/// Its texts pass through the `mask`. The values by which it is looked up in a plan or matched
 /// with its copies in other stacks come from the `original`, because masking can change them. `keys` is its YAML path,
 /// and `weight` says how it counts in the verdict.
 fn to_reported_finding(
     original: &TrackedFinding,
     weight: ProblemAssessment,
-    masked: Diagnostic,
+    mask: Option<&Mask>,
     keys: Vec<String>,
     stack: &StackDiagnostics,
 ) -> ReportedFinding {
     let sources = stack.sources;
     let mut finding = original.clone();
-    finding.diagnostic = masked;
+    if let Some(mask) = mask {
+        mask.finding(&mut finding);
+    }
 
     let FindingLocation { path, line, column } = FindingLocation::of(sources, finding.span);
-    let mut names = OwnNames::of(&finding, original, finding.span, stack);
+    let mut names = OwnNames::of(finding.service.as_deref(), original, finding.span, stack);
     names.keys = keys;
     let joined = original.cause.joined_services.iter().map(|(_, it)| output::masked(stack, it));
     let services: IndexSet<_> = finding.service.iter().cloned().chain(joined).collect();

@@ -236,10 +236,10 @@ pub(crate) fn check(
         let first = found.listed.len();
         for (service, view) in &views {
             let Ok(findings) = policy.check(service, view, stack, &mut budget) else {
-                found.listed.push(Finding::new(policy.too_much_work(service)));
+                found.listed.push(Finding::from(policy.too_much_work(service)));
                 break;
             };
-            found.listed.extend(findings.into_iter().map(Finding::new));
+            found.listed.extend(findings.into_iter().map(Finding::from));
         }
         // As for a built-in rule, only a limited number of the findings are listed, and the rest are counted.
         found.settle(first);

@@ -13,7 +13,6 @@ use swarm_plan_core::yaml::{Document, Map};
 use crate::analysis::unparsed::slipped_values::SlippedValue;
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::Check;
 use crate::rules::framework::rule::{Absence, Group, Rule};
@@ -122,7 +121,7 @@ impl<'a> UnparsedLines<'a> {
     /// Whether a finding might disappear if the parser could read these lines.
     ///
     /// For example, a service seems to lack an image if a syntax error is on the line of its `image`.
-    fn might_explain(&self, rule: &Rule, finding: &Diagnostic, sources: &Sources) -> bool {
+    fn might_explain(&self, rule: &Rule, finding: &Finding, sources: &Sources) -> bool {
         // The syntax errors themselves must stay, and the inventory is another file.
         let is_of_inventory = matches!(rule.check, Check::Inventory(_));
         if rule.group == Group::Yaml || is_of_inventory {

@@ -88,13 +88,21 @@ impl ProblemAssessment {
 
     /// Weighs a finding that `check` lists. `facts` is missing if a user of the library has supplied it.
     pub(crate) fn of_listed(finding: &Diagnostic, facts: Option<&TrackedFinding>) -> Self {
-        let severity = finding.severity;
+        Self::of_rule(finding.rule, finding.severity, facts)
+    }
+
+    /// Like [`Self::of_listed`], for a finding that has not become a diagnostic.
+    pub(crate) fn of_tracked(finding: &TrackedFinding) -> Self {
+        Self::of_rule(finding.rule, finding.severity, Some(finding))
+    }
+
+    fn of_rule(rule: &str, severity: Severity, facts: Option<&TrackedFinding>) -> Self {
         let effect = match facts {
-            _ if rules::is_doubt(finding.rule, severity) => Effect::Unknown,
+            _ if rules::is_doubt(rule, severity) => Effect::Unknown,
             _ if severity < Severity::Warning => Effect::None,
             Some(it) if it.fails_deploy() && it.stops == FailureScope::Deploy => Effect::Rejects,
             Some(it) if it.fails_deploy() => Effect::Breaks,
-            None if rules::is_refusal(finding.rule, severity) => Effect::Rejects,
+            None if rules::is_refusal(rule, severity) => Effect::Rejects,
             _ => Effect::Risk,
         };
         Self { severity, effect, blame: Blame::Change }

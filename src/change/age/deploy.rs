@@ -204,7 +204,7 @@ fn adopt_new_findings(
         let has_more_specific = findings
             .iter()
             .any(|it| it.origin == FindingOrigin::Change && new_finding.is_covered_by(it))
-            || silenced.iter().any(|it| new_finding.is_covered_by(&it.diagnostic));
+            || silenced.iter().any(|it| new_finding.is_covered_by_silenced(&it.diagnostic));
         if has_more_specific {
             continue;
         }

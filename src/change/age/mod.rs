@@ -24,14 +24,13 @@ use crate::deploy::report::{RepositoryFinding, RepositoryReport, StackReport};
 use crate::rules::framework::age::{Age, WhyExisting, WhyNew};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
-use crate::rules::framework::found::place;
 
 impl TrackedFinding {
     /// Records the final age. Some rules are only info for an existing stack, and get their full severity if new.
     fn settle_age(&mut self, age: Age) {
         self.age = age;
         if self.is_new() {
-            self.diagnostic.severity = self.highest_level();
+            self.severity = self.highest_level();
         }
     }
 
@@ -174,7 +173,7 @@ pub(crate) fn add_consequences(stack: &mut StackReport, consequences: Vec<Tracke
     stack.findings.retain(|known| !added.iter().any(|it| it.is_at_place_of(known)));
     // The spans stay valid, because both analyses add the same files to their sources in the same order.
     stack.findings.extend(added);
-    stack.findings.sort_by(|a, b| place(a).cmp(&place(b)));
+    stack.findings.sort_by(|a, b| a.place().cmp(&b.place()));
 }
 
 /// Marks the findings as new that came with a base that Docker rejects, because this change is the first to deploy

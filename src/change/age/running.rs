@@ -26,8 +26,8 @@ use crate::models::constraints::constraints;
 use crate::models::subject::FindingSubject;
 use crate::rules;
 use crate::rules::framework::age::{Age, WhyExisting, WhyNew};
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::{Finding, FindingOrigin, TrackedFinding};
 use crate::rules::framework::rule::{Check, FailureScope, Group};
 
 /// The objects that a deploy creates in a running swarm, and the fields that it edits.
@@ -205,7 +205,7 @@ fn is_down(change: &Change, diff: &Diff) -> bool {
     service.is_some_and(|it| it.shortfall_among(None, Some(diff.running)).is_some())
 }
 
-fn is_about_image(finding: &Diagnostic) -> bool {
+fn is_about_image(finding: &Finding) -> bool {
     rules::lookup(finding.rule).is_some_and(|it| it.group == Group::Image)
 }
 

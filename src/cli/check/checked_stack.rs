@@ -61,7 +61,7 @@ impl CheckedStack {
             } else {
                 // A finding without a `listing` is only a copy of one in another stack, and is not counted.
                 accepted += usize::from(finding.listing.is_some());
-                unshown.push(finding.tracked.into_diagnostic());
+                unshown.push(finding.to_diagnostic());
             }
         }
 

@@ -459,7 +459,7 @@ fn findings_about_change(
     let of_change =
         report.findings.iter().filter(|it| it.origin == FindingOrigin::Change && it.is_listed());
     let fixable = of_change.filter(|it| it.fix.is_some() && it.severity >= least);
-    fixable.map(|it| it.diagnostic.clone()).collect()
+    fixable.map(|it| it.to_diagnostic()).collect()
 }
 
 /// A file that fixes may edit: its path as the user gave it, and its ID.
@@ -519,8 +519,12 @@ fn report_remaining(
 ) -> StackReport {
     let mut analyzed = inputs.findings(&mut sources);
     for (finding, noted) in analyzed.report.findings.iter_mut().zip(fixed.analysis.diagnostics) {
-        // This copy has the note that says why a fix was rejected.
-        finding.diagnostic = noted;
+        // This copy has the severity in the change, the fix as it was judged, and notes that say why that was rejected.
+        finding.severity = noted.severity;
+        finding.fix = noted.fix;
+        for note in noted.notes.into_iter().skip(finding.notes().count()) {
+            finding.note(note);
+        }
     }
     StackReport::new(index, inputs, fixed.sources, &mut analyzed, clues)
 }

@@ -45,7 +45,7 @@ impl<'a> Findings<'a> {
     ///
     /// A finding that points at an unknown value is discarded, because the rule saw only a stand-in.
     pub fn report(&mut self, at: impl Into<Spot>, message: impl Into<String>) -> &mut Diagnostic {
-        let diagnostic = self.inner.report(at, message).diagnostic.clone();
+        let diagnostic = self.inner.report(at, message).to_diagnostic();
         if self.inner.out.listed.pop().is_none() {
             return self.discarded.insert(diagnostic);
         }
@@ -129,7 +129,7 @@ impl<'a> Findings<'a> {
             let (finding, _) = decide(finding, None, |_, level| Some(level));
             match finding.unlisted {
                 Some(_) => self.out.unlisted_mut().push(finding.as_unlisted()),
-                None => self.out.listed_mut().push(finding.stated.diagnostic),
+                None => self.out.listed_mut().push(finding.to_diagnostic()),
             }
         }
         self.apply_limit();

@@ -23,7 +23,7 @@ pub(crate) use secret_swarm::SecretSwarm;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::source::{SourceId, Sources, Span};
 
 use crate::analysis::Analysis;
 use crate::analysis::fix::{self, Fixed, Refusal};
@@ -33,6 +33,7 @@ use crate::deploy::{DeployInputs, StackDeploy, Workspace};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Safety};
 use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::shared::first_start::warning_after_fix;
 
 /// Fixes the stacks of a repository, one after the other.
 pub(crate) struct RepositoryFixer<'a> {
@@ -115,7 +116,9 @@ impl<'a> RepositoryFixer<'a> {
         analysis: &mut Analysis,
     ) {
         for finding in &mut analysis.diagnostics {
-            self.spare_shared_comment(finding, texts);
+            if self.is_shared_comment(finding.rule, finding.span, texts) {
+                finding.fix = None;
+            }
         }
         let mut analyze = |sources: &mut Sources| inputs.analyze(sources);
         let mut review = Review::new(self, inputs);
@@ -129,15 +132,14 @@ impl<'a> RepositoryFixer<'a> {
         SecretSwarm::of_all(std::iter::once(&inputs.deploy).chain(others))
     }
 
-    /// Takes the fix from an unused ignore comment in a shared file, because another stack can need the comment.
-    fn spare_shared_comment(&self, finding: &mut Diagnostic, texts: &Sources) {
+    /// Whether a finding is about an unused ignore comment in a shared file. Another stack can need that comment, so
+    /// the finding must lose its fix.
+    fn is_shared_comment(&self, rule: &str, span: Span, texts: &Sources) -> bool {
         let is_in_shared_file = || {
-            let mut files = texts.all().filter(|(file, _)| *file == finding.span.source);
+            let mut files = texts.all().filter(|(file, _)| *file == span.source);
             files.any(|(_, source)| self.guard.is_shared(Path::new(&source.name)))
         };
-        if finding.rule == rules::id::UNUSED_IGNORE && is_in_shared_file() {
-            finding.fix = None;
-        }
+        rule == rules::id::UNUSED_IGNORE && is_in_shared_file()
     }
 
     /// Applies the chosen fixes to a copy of the files of a stack.
@@ -244,7 +246,9 @@ impl<'a> RepositoryFixer<'a> {
             let mut analyzed = inputs.findings(sources);
             (further.remove_unwanted)(&mut analyzed.report.findings);
             for finding in &mut analyzed.report.findings {
-                self.spare_shared_comment(finding, sources);
+                if self.is_shared_comment(finding.rule, finding.span, sources) {
+                    finding.fix = None;
+                }
                 steps.record(finding);
             }
             Analysis::of(analyzed)
@@ -286,7 +290,9 @@ impl StepsOfFixes {
         let Some(fix) = &finding.fix else { return };
         let of_config =
             (finding.rule == rules::id::RELATIVE_BIND_MOUNT).then(|| RENAME_CONFIGS.to_owned());
-        let steps = finding.further_steps.iter().cloned().chain(of_config);
+        let of_volume = finding.cause.first_start_variable.as_deref().map(warning_after_fix);
+        let steps =
+            finding.typed_help().common_steps().into_iter().chain(of_volume).chain(of_config);
         self.0.entry((finding.rule, fix.title.clone())).or_default().extend(steps);
     }
 

@@ -26,7 +26,7 @@ pub(super) fn of(context: &ActionContext, fixer: &RepositoryFixer) -> Vec<Editor
     let findings = snapshot.all_findings();
     let in_range: Vec<_> =
         findings.filter(|it| context.touches(it.span)).take(MAX_FINDINGS).collect();
-    let mut diagnostics: Vec<_> = in_range.iter().map(|it| it.diagnostic.clone()).collect();
+    let mut diagnostics: Vec<_> = in_range.iter().map(|it| it.to_diagnostic()).collect();
     fixer.guard.mark_unsafe(
         snapshot,
         &snapshot.sources,
@@ -45,7 +45,7 @@ pub(super) fn of(context: &ActionContext, fixer: &RepositoryFixer) -> Vec<Editor
             continue;
         }
 
-        let Some(extra) = try_fix(context, fixer, &finding.diagnostic) else { continue };
+        let Some(extra) = try_fix(context, fixer, &finding.to_diagnostic()) else { continue };
         let is_withheld = matches!(extra, ExtraEffect::Withheld(_));
         actions.push(EditorAction {
             title: title(fix.title()),

@@ -6,7 +6,7 @@ pub(crate) use option::{CostRole, HelpAlternative, with_clause};
 
 use std::fmt;
 
-use option::{HelpAction, HelpOption, command_line};
+use option::{ActionKind, HelpAction, HelpOption, command_line};
 
 /// How to resolve a finding. A string converts to one option without a condition or a cost.
 ///
@@ -57,6 +57,14 @@ impl Help {
         Self::from(write(name)).of_kind(write(""))
     }
 
+    /// Creates a help from the text of a `Diagnostic`, which already has its lines. It is written back unchanged.
+    pub(crate) fn preformatted(text: String) -> Self {
+        Self::of_option(HelpOption {
+            is_preformatted: true,
+            ..HelpOption::new(HelpAction::Words(text))
+        })
+    }
+
     fn of_option(option: HelpOption) -> Self {
         Self { options: vec![option], ..Self::default() }
     }
@@ -66,8 +74,17 @@ impl Help {
     ///
     /// For example, replacing `DB_PASSWORD` with `DB_PASSWORD_FILE` and `TOKEN` with `TOKEN_FILE` are of one kind. An
     /// image that needs `TOKEN__FILE` has another. A kind is never printed.
-    pub(crate) fn of_kind(mut self, kind: impl Into<String>) -> Self {
-        let kind = kind.into();
+    pub(crate) fn of_kind(self, kind: impl Into<String>) -> Self {
+        self.of_kind_with_steps(kind, Vec::new())
+    }
+
+    /// Like [`Self::of_kind`], for findings that share a block only if they also need the same further `steps`.
+    pub(crate) fn of_kind_with_steps(
+        mut self,
+        kind: impl Into<String>,
+        steps: Vec<String>,
+    ) -> Self {
+        let kind = ActionKind { action: kind.into(), steps };
         for option in &mut self.options {
             option.kind = Some(kind.clone());
         }
@@ -76,8 +93,8 @@ impl Help {
 
     /// Whether the kind of its first option starts with these words.
     pub(crate) fn starts_with_kind(&self, words: &str) -> bool {
-        let kind = self.options.first().and_then(|it| it.kind.as_deref());
-        kind.is_some_and(|it| it.starts_with(words))
+        let kind = self.options.first().and_then(|it| it.kind.as_ref());
+        kind.is_some_and(|it| it.action.starts_with(words))
     }
 
     /// Returns the help with kinds instead of actions, for comparing it with that of another finding.
@@ -85,8 +102,8 @@ impl Help {
         let mut help = self.clone();
         for option in &mut help.options {
             if let Some(kind) = option.kind.take() {
-                option.action = HelpAction::Words(kind);
-                option.steps.clear();
+                option.action = HelpAction::Words(kind.action);
+                option.steps = kind.steps;
             }
         }
         help
@@ -187,7 +204,9 @@ impl Help {
             } else {
                 option.steps.push(step.clone());
             }
-            option.kind = option.kind.as_ref().map(|it| with_clause(it, &step));
+            if let Some(kind) = &mut option.kind {
+                kind.action = with_clause(&kind.action, &step);
+            }
         }
         self
     }

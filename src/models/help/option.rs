@@ -11,10 +11,21 @@ pub(super) struct HelpOption {
     pub action: HelpAction,
     pub steps: Vec<String>,
     /// Replaces the action and the steps when helps are compared for grouping. See [`super::Help::of_kind`].
-    pub kind: Option<String>,
+    pub kind: Option<ActionKind>,
     pub costs: Vec<(CostRole, String)>,
     /// The lines to copy, such as a long command or a comment.
     pub snippets: Vec<String>,
+    /// Whether the action already has its lines, so that its third clause is not moved to a line of its own.
+    pub is_preformatted: bool,
+}
+
+/// The parts of an option that must be equal for findings to share a block in a report. They are never printed.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct ActionKind {
+    /// The action without the names of its own finding.
+    pub action: String,
+    /// The steps that only some findings with such an action need.
+    pub steps: Vec<String>,
 }
 
 /// The instruction of an option: plain words, or a command whose arguments a report can extend.
@@ -60,7 +71,7 @@ pub(crate) enum CostRole {
 impl HelpOption {
     pub(super) fn new(action: HelpAction) -> Self {
         let (steps, costs, snippets) = Default::default();
-        Self { condition: None, action, steps, kind: None, costs, snippets }
+        Self { condition: None, action, steps, kind: None, costs, snippets, is_preformatted: false }
     }
 
     pub(super) fn costs(&self, role: CostRole) -> impl Iterator<Item = &str> {
@@ -113,8 +124,11 @@ impl HelpOption {
     }
 
     fn alternative(&self, mut line: String, mut steps: Vec<String>) -> HelpAlternative {
-        let texts = [&mut line].into_iter().chain(&mut steps);
-        let further_clauses = texts.flat_map(take_further_clauses).collect();
+        let mut further_clauses = Vec::new();
+        if !self.is_preformatted {
+            let texts = [&mut line].into_iter().chain(&mut steps);
+            further_clauses.extend(texts.flat_map(take_further_clauses));
+        }
 
         let colon = if steps.is_empty() && self.snippets.is_empty() { "" } else { ":" };
         HelpAlternative {

@@ -33,11 +33,14 @@ impl ListedFinding<'_> {
             block.notes.push("Docker would reject the stack as it is written.".to_owned());
         }
 
-        for (index, note) in finding.notes.iter().enumerate() {
-            match facts.note_role(index) {
+        // The diagnostic has the notes of the `facts` in their order, and any later ones are background.
+        let mut unmasked_notes = facts.notes();
+        for note in &finding.notes {
+            let unmasked = unmasked_notes.next();
+            match unmasked.as_ref().map_or(NoteRole::Background, |it| it.role) {
                 // The hint takes its name from `facts`, which are not masked. If masking has changed the note, that
                 // name could show a secret, so the next two arms treat the masked note as background instead.
-                NoteRole::IgnoreComment if *note == facts.notes[index] => {
+                NoteRole::IgnoreComment if unmasked.is_some_and(|it| it.text == *note) => {
                     if self.needs_ignore_comment(report) {
                         let location = block.locations[0].clone();
                         block
@@ -75,7 +78,7 @@ impl ListedFinding<'_> {
         FindingBlock {
             rule: Some(finding.rule),
             locations: vec![FindingLocation::of(stack.sources, span)],
-            names: OwnNames::of(finding, facts, span, &stack),
+            names: OwnNames::of(finding.service.as_deref(), facts, span, &stack),
             services: Vec::from_iter(finding.service.clone()),
             names_services: facts.names_service,
             ..FindingBlock::new(finding.severity, &finding.message)

@@ -324,7 +324,7 @@ fn add(reported: &ReportedFinding, checked: &mut [Listed]) -> Option<Position> {
             Span::new(id, start, end),
             &reported.message,
         );
-        finding.help.clone_from(&reported.help);
+        finding.help = reported.help_text();
 
         let help = reported.typed_help().clone();
         let mut mark = FindingMetadata::with_impact(&finding, help, reported.impact);

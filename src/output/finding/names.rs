@@ -3,7 +3,6 @@
 use swarm_plan_core::source::Span;
 
 use crate::output::{StackDiagnostics, masked};
-use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::Finding;
 
 /// No message quotes a longer part of a file in full.
@@ -23,19 +22,21 @@ pub(crate) struct OwnNames {
 impl OwnNames {
     /// Returns the names of a finding at a `span`, without the keys.
     pub(crate) fn of(
-        finding: &Diagnostic,
+        masked_service: Option<&str>,
         facts: &Finding,
         span: Span,
         stack: &StackDiagnostics,
     ) -> Self {
         let text = stack.sources.get(span.source).text.get(span.range());
         let text = text.filter(|it| it.len() <= MAX_QUOTED).map(|it| it.trim_matches(['"', '\'']));
-        // Unlike the diagnostic, the facts are not masked.
+        // The facts are not masked.
         let removed_service = || facts.cause.removed_service.as_ref().map(|it| masked(stack, it));
         let joined = facts.cause.joined_services.iter().find(|(at, _)| *at == span);
-        let joined_service = joined.filter(|_| span != finding.span).map(|it| masked(stack, &it.1));
+        let joined_service = joined.filter(|_| span != facts.span).map(|it| masked(stack, &it.1));
         Self {
-            subject: joined_service.or_else(|| finding.service.clone()).or_else(removed_service),
+            subject: joined_service
+                .or_else(|| masked_service.map(str::to_owned))
+                .or_else(removed_service),
             keys: Vec::new(),
             text: text.map(str::to_owned),
         }

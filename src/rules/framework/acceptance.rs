@@ -32,10 +32,7 @@ impl Finding {
     pub(crate) fn remove_acceptance_keys(&mut self) {
         let with_keys = self.name_in_comment();
         self.acceptance_keys.clear();
-        let rule = self.rule;
-        for note in &mut self.diagnostic.notes {
-            *note = note.replace(&with_keys, rule);
-        }
+        self.replace_in_notes(&with_keys, self.rule);
     }
 
     /// Returns its [`Self::name_in_comment`], if a change can have this effect on purpose.
@@ -99,7 +96,7 @@ pub(crate) fn accept(
         let Some(first) = accepting.first() else { return true };
 
         accepted.push(Silenced {
-            diagnostic: finding.diagnostic.clone(),
+            diagnostic: finding.to_diagnostic(),
             reason: directives[first.directive].reason,
         });
         used.extend(accepting);

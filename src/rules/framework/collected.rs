@@ -1,5 +1,7 @@
 //! The findings of a stack while its rules run, and the list that is left of them.
 
+use swarm_plan_core::source::Span;
+
 use std::collections::hash_map::Entry;
 use std::sync::Arc;
 
@@ -10,7 +12,7 @@ use crate::rules::framework::age::Age;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic};
 use crate::rules::framework::finding::{Finding, FindingOrigin, TrackedFinding};
-use crate::rules::framework::found::{self, MOST, Unlisted, place};
+use crate::rules::framework::found::{self, MOST, Unlisted};
 use crate::rules::framework::shared_cause;
 
 /// The maximum number of related locations that a finding collects when duplicates are merged.
@@ -56,17 +58,21 @@ impl Finding {
     pub(crate) fn counted(mut self) -> Self {
         self.unlisted.get_or_insert(1);
         self.related = Vec::new();
-        self.clear_help();
-        self.clear_notes();
+        self.clear_help_and_notes();
         self.fix = None;
         self
     }
 
     /// Returns it as the released type for findings that are only counted.
     pub(crate) fn as_unlisted(&self) -> Unlisted {
-        let mut unlisted = Unlisted::from(&self.diagnostic);
-        unlisted.count = self.unlisted.unwrap_or(1);
-        unlisted
+        let Self { rule, span, severity, .. } = *self;
+        let count = self.unlisted.unwrap_or(1);
+        Unlisted { rule, span, message: found::digest(&self.message), severity, count }
+    }
+
+    /// Returns the key by which findings are sorted and deduplicated, as [`found::place`] does for a diagnostic.
+    pub(crate) fn place(&self) -> (Span, &str, &str) {
+        (self.span, self.rule, &self.message)
     }
 }
 
@@ -148,9 +154,9 @@ fn summary(diagnostic: Diagnostic, unlisted: &[TrackedFinding]) -> Option<Tracke
 
 /// Sorts findings by location and merges exact duplicates, which occur if several services use one anchor.
 pub(crate) fn merged<F: Mergeable>(mut findings: Vec<F>) -> Vec<F> {
-    findings.sort_by(|a, b| place(a.stated()).cmp(&place(b.stated())));
+    findings.sort_by(|a, b| a.stated().place().cmp(&b.stated().place()));
     findings.dedup_by(|other, first| {
-        if place(first.stated()) != place(other.stated()) {
+        if first.stated().place() != other.stated().place() {
             return false;
         }
 
@@ -174,7 +180,7 @@ pub(crate) fn merged<F: Mergeable>(mut findings: Vec<F>) -> Vec<F> {
 }
 
 /// Keeps the fix of a merged finding only if both duplicates propose the same edits.
-fn share_fix(first: &mut Diagnostic, other: &Diagnostic) {
+fn share_fix(first: &mut Finding, other: &Finding) {
     match (&mut first.fix, &other.fix) {
         (Some(fix), Some(other)) if fix.edits == other.edits => {
             fix.services.extend(other.services.iter().cloned());

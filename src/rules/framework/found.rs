@@ -21,7 +21,7 @@ pub struct Unlisted {
     /// The location of the first one.
     pub span: Span,
     /// A hash of the message. Findings with the same location and hash are duplicates.
-    message: u64,
+    pub(super) message: u64,
     pub severity: Severity,
     pub count: usize,
 }

@@ -83,11 +83,11 @@ fn absorb(first: &mut TrackedFinding, others: Vec<TrackedFinding>) {
         let other_service = other.service.clone().filter(|it| first.service.as_ref() != Some(it));
         first.cause.joined_services.extend(other_service.map(|it| (other.span, it)));
         for Note { text, role } in other.notes() {
-            if !first.notes.iter().any(|it| it == text) {
+            if !first.notes().any(|it| it.text == text) {
                 // Even compact reports show an essential note. They only explain the first location, so a note about
                 // another one is demoted.
                 let role = if role.is_essential() { NoteRole::Background } else { role };
-                first.add_note(role, text.to_owned());
+                first.add_note(role, text.into_owned());
             }
         }
 

@@ -227,7 +227,7 @@ pub(crate) fn silence(
     let (counted, listed): (Vec<_>, Vec<_>) =
         taken.into_iter().partition(|(finding, _)| finding.unlisted.is_some());
     let counted = counted.into_iter().map(|(finding, reason)| (finding.as_unlisted(), reason));
-    let listed = listed.into_iter().map(|(finding, reason)| (finding.stated.diagnostic, reason));
+    let listed = listed.into_iter().map(|(finding, reason)| (finding.to_diagnostic(), reason));
     let all = listed.chain(summaries(counted.collect()));
     all.map(|(diagnostic, reason)| Silenced { diagnostic, reason }).collect()
 }

@@ -56,7 +56,7 @@ use crate::models::message_format::backticked;
 use crate::models::services::{
     host_port, may_be_global, may_have_one_per_node, may_start_first, recognized_image,
 };
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Help};
 use crate::rules::framework::rule::{
     CapacityRole, Check, Group, Rule, RuleContext, StackOnCluster,
@@ -123,7 +123,7 @@ fn report(plan: &Plan, deployment: &StackOnCluster, context: &mut RuleContext) {
 pub(crate) fn unmatched_requirement(key: &str, span: Span) -> Finding {
     let message =
         format!("`min-available` names {}, but no stack has that service", backticked(key));
-    let mut finding = Finding::new(Diagnostic::new(RULE.id, Severity::Warning, span, message));
+    let mut finding = Finding::new(RULE.id, Severity::Warning, span, message);
     finding.help("correct the name, or remove the entry");
     finding
 }

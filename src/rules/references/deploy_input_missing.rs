@@ -68,7 +68,7 @@ use crate::models::message_format::{
 use crate::models::services::services_key_span;
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::change::{LostImageVariable, LostInput};
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Help};
 use crate::rules::framework::rule::{
     ChangeRole, Check, FailureScope, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
@@ -217,8 +217,7 @@ pub(crate) fn of_command(script: &str, file: &str, new_name: Option<&str>) -> Fi
         new_name.map_or_else(|| "missing".to_owned(), |it| format!("now {}", backticked_path(it)));
     let message =
         format!("{} deploys {}, which is {fate}", backticked_path(script), backticked_path(file));
-    let mut finding =
-        Finding::new(Diagnostic::new(RULE.id, RULE.severity, Span::default(), message));
+    let mut finding = Finding::new(RULE.id, RULE.severity, Span::default(), message);
     finding.help(Help::from("change or remove the command").or("restore the file"));
     finding
 }

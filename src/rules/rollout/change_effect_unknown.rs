@@ -71,7 +71,7 @@ use crate::models::recreated_objects::refused_removals;
 use crate::models::services::services_key_span;
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::change::{ChangeDoubt, LostInput, ScriptError, UncheckedFile};
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
@@ -388,8 +388,7 @@ pub(crate) fn of_file(unchecked: UncheckedFile, error: Option<ScriptError>) -> F
         ),
     };
 
-    let mut finding =
-        Finding::new(Diagnostic::new(RULE.id, RULE.severity, Span::default(), message));
+    let mut finding = Finding::new(RULE.id, RULE.severity, Span::default(), message);
     finding.help(help);
     finding.cause.doubt = doubt;
     finding

@@ -170,7 +170,9 @@ fn report_stopped_task(
     finding.note(
         "Any deploy of the stack resumes the update, even if it changes only another service.",
     );
-    finding.notes.extend(prospect.map(|it| it.note));
+    if let Some(prospect) = prospect {
+        finding.note(prospect.note);
+    }
 
     finding.help(if is_certain { help } else { format!("{help}; {IF_FIXED}") });
     finding.partial_release = partial_release;
@@ -221,7 +223,9 @@ fn check_previous_spec(
     // The rule's error is for stopping a task that works. Losing the way back is only a warning.
     let finding = context.draft().downgrade_to(Severity::Warning).report(span, message);
     finding.service.clone_from(&change.key);
-    finding.notes.extend(prospect.map(|it| it.note));
+    if let Some(prospect) = prospect {
+        finding.note(prospect.note);
+    }
     finding.help(format!("{}; {IF_FIXED}", help(target.other_image())));
     finding.partial_release = partial_release;
 }

@@ -49,7 +49,7 @@ use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::message_format::backticked;
 use crate::models::services::{services_key_span, unconfirmed_stack_name};
 use crate::rules::advice::{SuggestedAction, remove_service};
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Help};
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
@@ -148,8 +148,7 @@ pub(crate) fn of_stack(
     let doubt = if swarm.is_some() { "" } else { " if it was deployed" };
     let message =
         format!("no file deploys {} any more, but it will keep running{doubt}", backticked(name));
-    let mut finding =
-        Finding::new(Diagnostic::new(RULE.id, RULE.severity, Span::default(), message));
+    let mut finding = Finding::new(RULE.id, RULE.severity, Span::default(), message);
     finding.help(match swarm.map(|it| SuggestedCommand::docker(it, "stack rm").argument(name)) {
         Some(removal) => action.help_with_caveats(format!("run `{removal}`")),
         None => "check which name the stack is running under".into(),

@@ -141,7 +141,9 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             .of_every_restart_if(predates_change)
             .assuming_if(is_likely_fixed && is_retried, Assumption::Possible)
             .report(span, message);
-        finding.notes.extend(prospect.filter(|_| is_retried).map(|it| it.note));
+        if is_retried && let Some(prospect) = prospect {
+            finding.note(prospect.note);
+        }
         finding.help(help).service.clone_from(&change.key);
         finding.partial_release = partial_release.flatten();
     }

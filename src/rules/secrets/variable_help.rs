@@ -111,9 +111,9 @@ fn read_then_remove(
     further: &[&str],
     removal: String,
 ) -> Help {
-    let steps = further.iter().map(|it| (*it).to_owned());
-    use_secret(secret, [reading].into_iter().chain(steps).chain([removal]))
-        .of_kind(format!("{kind} {further:?}"))
+    let further: Vec<_> = further.iter().map(|it| (*it).to_owned()).collect();
+    use_secret(secret, [reading].into_iter().chain(further.clone()).chain([removal]))
+        .of_kind_with_steps(kind, further)
 }
 
 fn secret_path(secret: &str) -> String {
@@ -127,8 +127,8 @@ fn name_the_file(service: Option<&Named<Service>>, name: &str, secret: &str) -> 
     let reader = service.and_then(|it| file_reader(it, name));
     let steps = reader.as_ref().map(secret_steps).unwrap_or_default();
     let set = format!("set {} to {value}; it takes a file", backticked(name));
-    let kind = format!("{} {steps:?}", secret_reference(image, name, ""));
-    use_secret(secret, steps.into_iter().chain([set])).of_kind(kind)
+    let kind = secret_reference(image, name, "");
+    use_secret(secret, steps.iter().cloned().chain([set])).of_kind_with_steps(kind, steps)
 }
 
 /// Returns what stands between the name and the value: `=` in lists and env files, and `: ` in mappings.
@@ -155,8 +155,8 @@ pub(super) fn replace_with_file_variable(
     let steps = secret_steps(reader);
     // Such as `_FILE`, or a whole name that cannot be derived from the other.
     let addition = reader.variable.replacen(name, "", 1);
-    let kind = format!("{addition} {} {steps:?}", reader.reference(""));
-    use_secret(secret, steps.into_iter().chain([replaces])).of_kind(kind)
+    let kind = format!("{addition} {}", reader.reference(""));
+    use_secret(secret, steps.iter().cloned().chain([replaces])).of_kind_with_steps(kind, steps)
 }
 
 /// Says how to give a secret to an image that has no `_FILE` variable for `name`.

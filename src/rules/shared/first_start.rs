@@ -11,8 +11,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::message_format::backticked;
 use crate::models::mounts::{data_mount, innermost_mount};
-use crate::models::services::backticked_name;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, FirstStartVariable};
 use crate::rules::shared::built::known_or_base;
 use crate::rules::{compose, secrets, variables, yaml};
 
@@ -31,6 +30,8 @@ const ABOUT_VALUE: [&str; 11] = [
     yaml::yaml_value_changed::RULE.id,
 ];
 
+const VOLUME_KEEPS_VALUE: &str = "an existing volume keeps the old value";
+
 /// A variable that a service with a volume reads only at its first start.
 struct KeptVariable<'a> {
     service: &'a Named<Service>,
@@ -44,25 +45,30 @@ struct KeptVariable<'a> {
 /// Adds the warning to the help and the fix of each finding that would change such a variable.
 pub(crate) fn warn_about_kept_values(findings: &mut [Finding], stack: &Stack) {
     let mut kept = None;
-    for finding in findings.iter_mut().filter(|it| it.help.is_some() && may_change_value(it)) {
+    for finding in findings.iter_mut().filter(|it| it.has_help() && may_change_value(it)) {
         let kept = kept.get_or_insert_with(|| kept_variables(stack));
         let Some(changed) = kept.iter().find(|it| it.is_changed_by(finding, stack)) else {
             continue;
         };
 
-        finding.add_step_if_deployed(
-            "an existing volume keeps the old value from the first start, so change it in the application too",
-        );
-        finding.further_steps.push(format!(
-            "if {} is already deployed, it keeps the old value of {} from its first start, so change that in the \
-             application too",
-            backticked_name(changed.service),
-            backticked(changed.name)
-        ));
+        finding.add_step_if_deployed(&warning(VOLUME_KEEPS_VALUE));
+        let (service, name) = (changed.service.name.value.clone(), changed.name.to_owned());
+        finding.cause.first_start_variable = Some(Box::new(FirstStartVariable { service, name }));
         if let Some(fix) = &mut finding.fix {
-            fix.title.push_str(" (an existing volume keeps the old value)");
+            fix.title = format!("{} ({VOLUME_KEEPS_VALUE})", fix.title);
         }
     }
+}
+
+/// Returns the warning that remains after a fix. It is printed without its finding, so it names the `variable`.
+pub(crate) fn warning_after_fix(variable: &FirstStartVariable) -> String {
+    let (service, name) = (backticked(&variable.service), backticked(&variable.name));
+    warning(&format!("if {service} is already deployed, it keeps the old value of {name}"))
+}
+
+/// Completes a clause that says what `keeps_value`.
+fn warning(keeps_value: &str) -> String {
+    format!("{keeps_value} from the first start, so change it in the application too")
 }
 
 fn may_change_value(finding: &Finding) -> bool {

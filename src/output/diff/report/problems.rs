@@ -60,7 +60,7 @@ impl Problem {
             && !is_at_edit()
             && let Some(note) = finding.notes().find(|it| it.role == NoteRole::Background)
         {
-            self.block.notes.insert(0, note.text.to_owned());
+            self.block.notes.insert(0, note.text.into_owned());
         }
     }
 

@@ -9,6 +9,7 @@
 //! Two more types carry a finding to the user. `RepositoryFinding` in `deploy/report/` adds the stacks that share
 //! it and whether a baseline accepts it. `FindingBlock` is the form that `output/finding/` prints.
 
+mod conversion;
 mod judged;
 mod password;
 mod text;
@@ -20,8 +21,6 @@ pub(crate) use password::{ExposedPassword, PassedSecret, PasswordKind};
 pub(crate) use text::{Note, NoteRole, step_as_note};
 pub(crate) use tracked::TrackedFinding;
 
-use std::ops::{Deref, DerefMut};
-
 use swarm_plan_core::source::Span;
 
 use crate::deploy_tools::command::SuggestedCommand;
@@ -29,29 +28,39 @@ use crate::models::calls::route::RouteFault;
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeDoubt;
-use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::diagnostic::{Fix, Label, Severity};
 use crate::rules::framework::rule::FailureScope;
 use crate::rules::framework::shared_cause::SharedCause;
 
 /// What a rule states about a problem, before assumptions and settings adjust its severity.
 ///
-/// It dereferences to its [`Diagnostic`], which is for people. The other fields are for later steps, which combine
-/// findings by `cause`, match them across versions by `subjects`, and lower them for their `assumptions`.
+/// Its texts, locations and fix are for people, and [`Self::to_diagnostic`] returns them as the released type. The
+/// other fields are for later steps, which combine findings by `cause`, match them across versions by `subjects`, and
+/// lower them for their `assumptions`.
 ///
 /// For example, a change from `postgres:16` to `postgres:17` has `17` in `acceptance_keys`. The comment
 /// `# swarm-plan: ignore[image-major-jump: 17]` then accepts this upgrade, but not a later one to 18.
 #[derive(Clone, Debug)]
 pub(crate) struct Finding {
-    /// The texts, the locations and the fix.
-    pub diagnostic: Diagnostic,
-    /// The role of each of the diagnostic's notes. Any further notes are background.
-    note_roles: Vec<NoteRole>,
-    /// The help whose text the diagnostic has.
-    typed_help: Help,
+    /// The ID of the rule.
+    pub rule: &'static str,
+    pub severity: Severity,
+    /// A one-line description of the problem, without a final period.
+    pub message: String,
+    pub span: Span,
+    /// The service that it is about.
+    pub service: Option<String>,
+    /// Related locations that explain it.
+    pub related: Vec<Label>,
+    pub fix: Option<Fix>,
+    /// How to resolve it. Its text and the notes with its caveats are made from this when they are needed.
+    help: Help,
     /// The help that replaces it if the service is not deployed yet.
     first_deploy_help: Option<Box<Help>>,
-    /// What its help asks for besides the edit, such as a new name for a volume. That remains to be done after its fix.
-    pub further_steps: Vec<String>,
+    /// The notes that don't come from the help.
+    own_notes: Vec<(NoteRole, String)>,
+    /// How many of `own_notes` come before the caveats of the help.
+    notes_before_caveats: usize,
     /// Whether the message names its service, so that a report need not repeat the name.
     pub names_service: bool,
     /// What it is about. If its rule names no subject, one is derived from the span. A finding that stands for
@@ -108,6 +117,16 @@ pub(crate) struct FindingCause {
     pub password: Option<Box<ExposedPassword>>,
     /// The secret that it reports because a variable passes it.
     pub passed_secret: Option<Box<PassedSecret>>,
+    /// The variable that its help changes, although the service only reads it at its first start.
+    pub first_start_variable: Option<Box<FirstStartVariable>>,
+}
+
+/// A variable whose value a service stores in its volume when it first starts, such as `POSTGRES_USER`.
+#[derive(Clone, Debug)]
+pub(crate) struct FirstStartVariable {
+    /// The key of the service.
+    pub service: String,
+    pub name: String,
 }
 
 /// How a rule has come to a finding.
@@ -125,20 +144,25 @@ pub(crate) enum FindingOrigin {
 }
 
 impl Finding {
-    /// Creates a finding that states nothing but its diagnostic.
-    pub(crate) fn new(diagnostic: Diagnostic) -> Self {
-        let help = diagnostic.help.clone().map(Help::from).unwrap_or_default();
-        Self::with_help(diagnostic, help)
-    }
-
-    /// Like [`Self::new`], for a diagnostic that has the text of this `help`.
-    pub(crate) fn with_help(diagnostic: Diagnostic, help: Help) -> Self {
+    /// Creates a finding with only a message and a location.
+    pub(crate) fn new(
+        rule: &'static str,
+        severity: Severity,
+        span: Span,
+        message: impl Into<String>,
+    ) -> Self {
         Self {
-            typed_help: help,
-            diagnostic,
-            note_roles: Vec::new(),
+            rule,
+            severity,
+            message: message.into(),
+            span,
+            service: None,
+            related: Vec::new(),
+            fix: None,
+            help: Help::default(),
             first_deploy_help: None,
-            further_steps: Vec::new(),
+            own_notes: Vec::new(),
+            notes_before_caveats: 0,
             names_service: false,
             subjects: Vec::new(),
             cause: FindingCause::default(),
@@ -150,6 +174,18 @@ impl Finding {
             unlisted: None,
             partial_release: None,
         }
+    }
+
+    /// Lowers the severity of a finding that is milder than others of its rule.
+    pub(crate) fn at_most(&mut self, severity: Severity) -> &mut Self {
+        self.severity = self.severity.min(severity);
+        self
+    }
+
+    /// Raises the severity of a finding that is worse than others of its rule.
+    pub(crate) fn at_least(&mut self, severity: Severity) -> &mut Self {
+        self.severity = self.severity.max(severity);
+        self
     }
 
     /// Whether it has a fix that corrects a misspelled word.
@@ -165,20 +201,6 @@ impl Finding {
     /// Returns the conflict between stacks that it is about, if any.
     pub(crate) fn conflict(&self) -> Option<&FindingSubject> {
         self.subjects.iter().find(|it| matches!(it, FindingSubject::Shared { .. }))
-    }
-}
-
-impl Deref for Finding {
-    type Target = Diagnostic;
-
-    fn deref(&self) -> &Diagnostic {
-        &self.diagnostic
-    }
-}
-
-impl DerefMut for Finding {
-    fn deref_mut(&mut self) -> &mut Diagnostic {
-        &mut self.diagnostic
     }
 }
 

@@ -1,16 +1,18 @@
 //! Adds a help, notes, related locations and a fix to a finding.
 
+use std::borrow::Cow;
 use std::fmt::Display;
 
+use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::Span;
 
-use crate::rules::framework::diagnostic::{Diagnostic, Fix, docker_note};
+use crate::rules::framework::diagnostic::{Fix, Label, docker_note};
 use crate::rules::framework::finding::{Finding, Help};
 
 /// A note of a finding.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Note<'a> {
-    pub text: &'a str,
+    pub text: Cow<'a, str>,
     pub role: NoteRole,
 }
 
@@ -37,6 +39,11 @@ impl NoteRole {
 }
 
 impl Finding {
+    /// Returns a one-line description of the problem, without a final period.
+    pub(crate) fn message(&self) -> &Sentence {
+        Sentence::of(&self.message)
+    }
+
     /// Sets the advice on how to resolve the finding. It replaces an earlier help and the caveats of that.
     pub(crate) fn help(&mut self, help: impl Into<Help>) -> &mut Self {
         self.first_deploy_help = None;
@@ -53,77 +60,79 @@ impl Finding {
     /// Adds to its help, and to the one for a service that is not deployed yet.
     pub(crate) fn extend_help(&mut self, extend: impl Fn(Help) -> Help) {
         self.first_deploy_help = self.first_deploy_help.take().map(|it| Box::new(extend(*it)));
-        let help = extend(std::mem::take(&mut self.typed_help));
+        let help = extend(std::mem::take(&mut self.help));
         self.set_help(help);
     }
 
     /// Adds a step to the help that only a service which is already deployed needs.
     pub(crate) fn add_step_if_deployed(&mut self, step: &str) {
-        let help = std::mem::take(&mut self.typed_help);
+        let help = std::mem::take(&mut self.help);
         self.set_help(help.then_if_deployed(step));
     }
 
     /// Leaves out the advice that protects the tasks, the data and the clients of a deployed service.
     pub(crate) fn assume_first_deploy(&mut self) {
         let stated = self.first_deploy_help.take().map(|it| *it);
-        if let Some(help) = stated.or_else(|| self.typed_help.before_first_deploy()) {
+        if let Some(help) = stated.or_else(|| self.help.before_first_deploy()) {
             self.set_help(help);
         }
     }
 
-    /// Returns its help, which is empty if it has none. The diagnostic has the same help as text.
+    /// Returns its help, which is empty if it has none.
     pub(crate) fn typed_help(&self) -> &Help {
-        &self.typed_help
+        &self.help
     }
 
-    /// Replaces all its texts and its fix with those of another `diagnostic`.
-    pub(crate) fn replace_diagnostic(&mut self, diagnostic: Diagnostic) {
-        self.first_deploy_help = None;
-        self.note_roles = Vec::new();
-        self.typed_help = diagnostic.help.clone().map(Help::from).unwrap_or_default();
-        self.diagnostic = diagnostic;
+    /// Whether it says how to resolve the problem.
+    pub(crate) fn has_help(&self) -> bool {
+        !self.help.is_empty()
     }
 
-    /// Removes its help.
-    pub(crate) fn clear_help(&mut self) {
-        self.first_deploy_help = None;
-        self.typed_help = Help::default();
-        self.diagnostic.help = None;
+    /// Returns its help as the formats for programs have it.
+    pub(crate) fn help_text(&self) -> Option<String> {
+        self.has_help().then(|| self.help.to_string())
+    }
+
+    /// Removes its help and its notes.
+    pub(crate) fn clear_help_and_notes(&mut self) {
+        self.own_notes = Vec::new();
+        self.help(Help::default());
     }
 
     /// Returns each of its texts that a report can print, so that its secrets can be masked.
     pub(crate) fn printed_texts_mut(&mut self) -> impl Iterator<Item = &mut String> {
-        let helps = self.first_deploy_help.as_deref_mut().into_iter().chain([&mut self.typed_help]);
-        let own = self.diagnostic.texts_mut().chain(&mut self.further_steps);
-        own.chain(helps.flat_map(Help::texts_mut))
+        let helps = self.first_deploy_help.as_deref_mut().into_iter().chain([&mut self.help]);
+        let notes = self.own_notes.iter_mut().map(|(_, text)| text);
+        let labels = self.related.iter_mut().map(|it| &mut it.text);
+        [&mut self.message]
+            .into_iter()
+            .chain(notes)
+            .chain(labels)
+            .chain(helps.flat_map(Help::texts_mut))
     }
 
     fn set_help(&mut self, help: Help) {
-        self.diagnostic.help = Some(help.to_string());
-        self.further_steps = help.common_steps();
-        self.take_caveats();
-        let general_steps = help.general_steps().map(step_as_note);
-        for note in help.caveats().into_iter().map(str::to_owned).chain(general_steps) {
-            self.add_note(NoteRole::Caveat, note);
-        }
-        self.typed_help = help;
+        self.help = help;
+        self.put_caveats_last();
     }
 
     /// Adds a related location.
     pub(crate) fn related(&mut self, span: Span, text: impl Into<String>) -> &mut Self {
-        self.diagnostic.related(span, text);
+        self.related.push(Label::new(span, text));
         self
     }
 
     /// Attaches a fix. Does nothing if `fix` is `None`.
     pub(crate) fn fix(&mut self, fix: impl Into<Option<Fix>>) -> &mut Self {
-        self.diagnostic.fix(fix);
+        if let Some(fix) = fix.into() {
+            self.fix = Some(Fix { services: self.service.iter().cloned().collect(), ..fix });
+        }
         self
     }
 
     /// Adds an explanation that compact reports omit.
     pub(crate) fn note(&mut self, text: impl Into<String>) -> &mut Self {
-        self.diagnostic.note(text);
+        self.add_note(NoteRole::Background, text.into());
         self
     }
 
@@ -139,47 +148,36 @@ impl Finding {
 
     /// Adds a note with any role.
     pub(crate) fn add_note(&mut self, role: NoteRole, text: String) {
-        self.note_roles.resize(self.diagnostic.notes.len(), NoteRole::Background);
-        self.note_roles.push(role);
-        self.diagnostic.notes.push(text);
+        self.own_notes.push((role, text));
     }
 
-    /// Returns the notes with their roles.
+    /// Returns the notes with their roles, including the caveats and the general steps of the help.
     pub(crate) fn notes(&self) -> impl Iterator<Item = Note<'_>> {
-        let notes = self.diagnostic.notes.iter().enumerate();
-        notes.map(|(index, text)| Note { text, role: self.note_role(index) })
+        let caveats = self.help.caveats().into_iter().map(Cow::Borrowed);
+        let general_steps = self.help.general_steps().map(|it| Cow::Owned(step_as_note(it)));
+        let of_help =
+            caveats.chain(general_steps).map(|text| Note { text, role: NoteRole::Caveat });
+
+        let own = self.own_notes.iter().map(|(role, text)| Note { text: text.into(), role: *role });
+        let before = self.notes_before_caveats;
+        own.clone().take(before).chain(of_help).chain(own.skip(before))
     }
 
     /// Returns the notes that every report shows.
-    pub(crate) fn essential_notes(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn essential_notes(&self) -> impl Iterator<Item = Cow<'_, str>> {
         self.notes().filter(|it| it.role.is_essential()).map(|it| it.text)
     }
 
-    /// Returns the role of the note with this index, which is the same in a masked copy of the diagnostic.
-    pub(crate) fn note_role(&self, index: usize) -> NoteRole {
-        self.note_roles.get(index).copied().unwrap_or(NoteRole::Background)
-    }
-
-    /// Removes all notes.
-    pub(crate) fn clear_notes(&mut self) {
-        self.diagnostic.notes = Vec::new();
-        self.note_roles = Vec::new();
+    /// Replaces a `text` in each note that doesn't come from the help.
+    pub(in crate::rules::framework) fn replace_in_notes(&mut self, text: &str, replacement: &str) {
+        for (_, note) in &mut self.own_notes {
+            *note = note.replace(text, replacement);
+        }
     }
 
     /// Moves the caveats after the other notes, so that reports print them next to the help.
     pub(in crate::rules::framework) fn put_caveats_last(&mut self) {
-        for caveat in self.take_caveats() {
-            self.add_note(NoteRole::Caveat, caveat);
-        }
-    }
-
-    fn take_caveats(&mut self) -> Vec<String> {
-        let mut caveats = Vec::new();
-        while let Some(index) = self.note_roles.iter().position(|it| *it == NoteRole::Caveat) {
-            self.note_roles.remove(index);
-            caveats.push(self.diagnostic.notes.remove(index));
-        }
-        caveats
+        self.notes_before_caveats = self.own_notes.len();
     }
 }
 

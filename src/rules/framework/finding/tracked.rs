@@ -7,7 +7,6 @@ use swarm_plan_core::source::Sources;
 
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::age::Age;
-use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::duplicates::{CopyKeys, InFile};
 use crate::rules::framework::finding::JudgedFinding;
 use crate::rules::framework::identity::FindingIdentity;
@@ -44,11 +43,6 @@ impl TrackedFinding {
             age,
             parts: Vec::new(),
         }
-    }
-
-    /// Drops everything but the texts, the locations and the fix.
-    pub(crate) fn into_diagnostic(self) -> Diagnostic {
-        self.judged.stated.diagnostic
     }
 
     /// Whether the change introduces it.

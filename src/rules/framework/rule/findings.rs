@@ -16,7 +16,7 @@ use crate::models::calls::{ServiceCall, ServiceCalls};
 use crate::models::proxy_networks::known_name;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::CollectedFindings;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity, Spot};
+use crate::rules::framework::diagnostic::{Severity, Spot};
 use crate::rules::framework::edit::YamlCursor;
 use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::found::MOST;
@@ -222,8 +222,8 @@ impl<'a> RuleContext<'a> {
     ) -> &mut Finding {
         // The loader keeps only the problems that no value resolves.
         if self.problem.is_none() && self.unknown.is_some_and(|it| it.touches(at.span)) {
-            let discarded = Diagnostic::new(self.rule, self.severity, at.span, message.shortened());
-            return self.discarded.insert(Finding::new(discarded));
+            let discarded = Finding::new(self.rule, self.severity, at.span, message.shortened());
+            return self.discarded.insert(discarded);
         }
         self.add(at, message, facts)
     }
@@ -248,8 +248,7 @@ impl<'a> RuleContext<'a> {
         let Self { rule, severity, .. } = *self;
         // A draft can only lower the rule's level.
         let severity = overrides.level.map_or(severity, |it| it.min(severity));
-        let diagnostic = Diagnostic::new(rule, severity, at.span, message.shortened());
-        let mut finding = Finding::new(diagnostic);
+        let mut finding = Finding::new(rule, severity, at.span, message.shortened());
 
         finding.subjects.extend(overrides.subject);
         finding.assumptions = overrides.assumptions;
@@ -315,7 +314,7 @@ impl<'a> RuleContext<'a> {
         let stack = self.stack().filter(|_| !self.is_full);
         for finding in &mut self.out.listed[self.before..] {
             debug_assert!(
-                finding.help.is_some() || finding.severity < Severity::Warning,
+                finding.has_help() || finding.severity < Severity::Warning,
                 "`{}` reports an error or a warning without a help",
                 finding.rule
             );
