@@ -43,8 +43,9 @@ pub(crate) fn with_base(file: &str, known: Completeness, disk: &dyn Files) -> Ve
             return None;
         }
 
-        let has_images = |it: &String| {
-            text(it).is_some_and(|it| lacking.is_subset(&services_where(&it, has_image)))
+        let has_images = |candidate: &String| {
+            text(candidate)
+                .is_some_and(|content| lacking.is_subset(&services_where(&content, has_image)))
         };
         let mut bases = candidates.iter().map(|it| format!("{folder}{it}")).filter(has_images);
         bases.next().filter(|_| bases.next().is_none())

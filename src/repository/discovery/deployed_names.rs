@@ -22,7 +22,9 @@ impl DeployedNames {
             return Self::default();
         }
 
-        let variable = deployed().filter(|(_, it)| it.routes.iter().any(|it| it.has_variable_name));
+        let variable = deployed().filter(|(_, stack_facts)| {
+            stack_facts.routes.iter().any(|route| route.has_variable_name)
+        });
         let reused_files: BTreeSet<_> = variable.flat_map(|(stack, _)| &stack.files).collect();
         let fixed =
             deployed().filter(|(stack, _)| !stack.files.iter().any(|it| reused_files.contains(it)));

@@ -347,5 +347,7 @@ fn base(world: &DiscoveryFiles, file: &str) -> Option<String> {
         return None;
     }
     let sibling = ["yml", "yaml"].map(|it| path::join(path::folder(file), &format!("{base}.{it}")));
-    sibling.into_iter().find(|it| world.stack_files.get(it).is_some_and(|it| it.has_services))
+    sibling.into_iter().find(|candidate| {
+        world.stack_files.get(candidate).is_some_and(|summary| summary.has_services)
+    })
 }

@@ -18,7 +18,9 @@ impl Tree<'_> {
         let names_file = |script: &String| {
             let text = read_script(self, script).filter(|it| it.contains(name));
             // Stack files have paths too, but only of what they mount or extend.
-            let code = text.filter(|it| !StackFile::read(it).is_some_and(|it| it.has_services));
+            let code = text.filter(|content| {
+                !StackFile::read(content).is_some_and(|summary| summary.has_services)
+            });
             code.is_some_and(|code| {
                 let code = code.replace("\\\n", " ");
                 let words = code.lines().filter(|it| may_lead_to_deploy(it)).flat_map(words);

@@ -264,7 +264,8 @@ impl Project {
         let indexes = stack.files.first().and_then(|it| self.by_file.get(it));
         let mut indexes = indexes.into_iter().flatten().copied();
         // Stacks that differ only in their targets or variables are equal, so the address comes first.
-        let is_same = |it: &usize| self.stacks.get(*it).is_some_and(|it| std::ptr::eq(it, stack));
+        let is_same =
+            |index: &usize| self.stacks.get(*index).is_some_and(|known| std::ptr::eq(known, stack));
         let index = indexes.clone().find(is_same);
         index.or_else(|| indexes.find(|it| self.stacks.get(*it) == Some(stack)))
     }

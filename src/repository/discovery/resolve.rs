@@ -262,7 +262,9 @@ impl Resolver<'_, '_> {
         // A path without a specific part, such as `$NAME.yml`, matches nearly any file. So it is no evidence for one
         // that Swarm could not run, because a service has `build` but no `image`.
         if placeholder::settled(wanted).is_none() && !is_specific(wanted) {
-            found.retain(|it| !self.world.stack_files.get(&it.path).is_some_and(|it| it.builds));
+            found.retain(|file| {
+                !self.world.stack_files.get(&file.path).is_some_and(|summary| summary.builds)
+            });
         }
 
         // Prefer the matches that are likely to be deployed, if there are any. That excludes a file that is only for
@@ -404,8 +406,9 @@ impl Resolver<'_, '_> {
 
     /// Returns whether no service in the files has an image or a build, and they seem to be overrides.
     fn lacks_images(&self, files: &[String]) -> bool {
-        files.iter().all(|it| self.world.stack_files.get(it).is_some_and(|it| it.lacks_images))
-            && files.iter().any(|it| super::services::is_override(self.world, it))
+        files.iter().all(|file| {
+            self.world.stack_files.get(file).is_some_and(|summary| summary.lacks_images)
+        }) && files.iter().any(|it| super::services::is_override(self.world, it))
     }
 
     /// Finds stack files that discovery did not read, such as those with an unusual extension.

@@ -112,7 +112,9 @@ impl DeployRoute {
     /// Returns whether both deploys can reach one swarm. The values of an argument separate them only if they
     /// name different environments.
     pub(crate) fn meets(&self, other: &Self) -> bool {
-        let chosen = |it: &Self| EnvironmentSet::named_in(it.branches.iter().map(|it| &it.arm));
+        let chosen = |route: &Self| {
+            EnvironmentSet::named_in(route.branches.iter().map(|branch| &branch.arm))
+        };
         let is_apart = self.target.differs_from(&other.target)
             || (self.excludes(other) && chosen(self).differs_from(chosen(other)));
         !is_apart

@@ -266,12 +266,12 @@ impl DeployCommand {
 
     /// Returns the paths of the deployed files, or of those that they are generated from, as they are written.
     pub(super) fn paths(&self) -> impl Iterator<Item = &String> {
-        self.files.iter().flat_map(|it| match it {
+        self.files.iter().flat_map(|argument| match argument {
             StackFileArgument::File(ScriptPath { path, .. }) | StackFileArgument::Exact(path) => {
                 vec![path]
             }
             StackFileArgument::Printed(output) => {
-                output.sources.iter().map(|it| &it.path).collect()
+                output.sources.iter().map(|source| &source.path).collect()
             }
         })
     }

@@ -115,8 +115,10 @@ impl SettingsFile {
         named: impl Iterator<Item = &'a Spanned<String>>,
         files: &dyn Files,
     ) -> Vec<&'a Spanned<String>> {
-        let is_absent = |it: &&Spanned<String>| {
-            files.size(&self.path(&it.value)).is_err_and(|it| it.kind() == ErrorKind::NotFound)
+        let is_absent = |path: &&Spanned<String>| {
+            files
+                .size(&self.path(&path.value))
+                .is_err_and(|error| error.kind() == ErrorKind::NotFound)
         };
         named.filter(is_absent).collect()
     }

@@ -80,7 +80,9 @@ pub(super) fn observe(path: &Path, is_regular: bool, content: &[u8]) {
 
 /// Returns whether `path` is `top`, or is below it and not in a Git directory.
 fn contains(top: &Path, path: &Path) -> bool {
-    path.strip_prefix(top).is_ok_and(|it| !it.iter().any(|it| it.eq_ignore_ascii_case(".git")))
+    path.strip_prefix(top).is_ok_and(|relative| {
+        !relative.iter().any(|component| component.eq_ignore_ascii_case(".git"))
+    })
 }
 
 impl Boundary {

@@ -302,7 +302,7 @@ fn ls_files(root: &Path, part: Part, stamp: Stamp) -> Tracked {
     };
     let output = git_process::output(command(root).args(["ls-files", "-z"]).args(args)).ok();
 
-    let lines = output.iter().flat_map(|it| it.stdout.split(|it| *it == 0));
+    let lines = output.iter().flat_map(|listing| listing.stdout.split(|byte| *byte == 0));
     let paths = lines.filter_map(|line| match part {
         Part::All => line.splitn(2, |it| *it == b'\t').nth(1),
         Part::Filtered => Some(line),

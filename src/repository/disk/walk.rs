@@ -150,9 +150,9 @@ fn committed_but_ignored(root: &Path, listed: &[String]) -> Vec<String> {
 pub fn beside(folder: &Path) -> (Vec<String>, Vec<String>) {
     let mut found = Vec::new();
     let mut unreadable = Vec::new();
-    let mut add = |it: io::Result<DirEntry>| match it {
-        Ok(it) if it.file_type().is_ok_and(|it| it.is_file()) => {
-            found.extend(slashed(Path::new(&it.file_name())));
+    let mut add = |entry: io::Result<DirEntry>| match entry {
+        Ok(entry) if entry.file_type().is_ok_and(|kind| kind.is_file()) => {
+            found.extend(slashed(Path::new(&entry.file_name())));
         }
         Ok(_) => {}
         Err(error) => unreadable.push(reason(&format!("{}: {error}", folder.display()))),

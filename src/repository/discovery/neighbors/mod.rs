@@ -197,9 +197,10 @@ pub(crate) fn related_stacks(
 /// Whether a service is attached to more networks than have a name in the swarm, as when one is not declared. Another
 /// stack can then show that the network is shared.
 fn may_lack_network(stack: &NeighborStack) -> bool {
-    stack.services.iter().any(|it| {
-        let named: BTreeSet<_> = it.names.iter().map(|(network, _)| network).collect();
-        it.service.networks.iter().filter(|it| it.name.value != "default").count() > named.len()
+    stack.services.iter().any(|neighbor| {
+        let named: BTreeSet<_> = neighbor.names.iter().map(|(network, _)| network).collect();
+        neighbor.service.networks.iter().filter(|network| network.name.value != "default").count()
+            > named.len()
     })
 }
 

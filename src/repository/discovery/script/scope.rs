@@ -296,8 +296,12 @@ fn unknown_variables(written: &ProgramOutput) -> OverwrittenVariables {
 /// Returns a scalar with a placeholder for each expression, or `None` if one has an operator or a function.
 pub(super) fn exact(node: &Node) -> Option<String> {
     let text = scalar(node)?;
-    let is_name =
-        |it: &str| it.trim().chars().all(|it| it.is_ascii_alphanumeric() || "._-".contains(it));
+    let is_name = |expression: &str| {
+        expression
+            .trim()
+            .chars()
+            .all(|character| character.is_ascii_alphanumeric() || "._-".contains(character))
+    };
     let is_plain = text
         .split("{{")
         .skip(1)

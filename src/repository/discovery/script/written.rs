@@ -51,9 +51,9 @@ impl OverwrittenVariables {
     /// Adds what the lines of a script that mention `file` may write to it. Only `echo NAME=…` shows a name.
     pub(super) fn add_lines(&mut self, script: &str, file: &str) {
         for line in script.lines().filter(|it| it.contains(file) && !it.trim().starts_with('#')) {
-            let echoed = line.split("echo ").skip(1).map(|it| {
-                let name = it.trim_start_matches([' ', '"', '\'']).split(['=', '<']).next();
-                name.filter(|it| is_shell_identifier(it)).map(str::to_owned)
+            let echoed = line.split("echo ").skip(1).map(|arguments| {
+                let name = arguments.trim_start_matches([' ', '"', '\'']).split(['=', '<']).next();
+                name.filter(|word| is_shell_identifier(word)).map(str::to_owned)
             });
             match echoed.collect::<Option<Vec<_>>>().filter(|it| !it.is_empty()) {
                 Some(names) => self.names.extend(names),

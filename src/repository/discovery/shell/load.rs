@@ -328,8 +328,8 @@ impl ShellInterpreter<'_, '_> {
         output: &ProgramOutput,
     ) -> Vec<ShellState> {
         let mut texts = output.sources.iter().filter_map(|it| self.text(&state, &it.path));
-        let is_parsed =
-            self.evals > 0 && texts.any(|it| it.contains(|it| "\"'\\$`&;|<>()".contains(it)));
+        let is_parsed = self.evals > 0
+            && texts.any(|text| text.contains(|character| "\"'\\$`&;|<>()".contains(character)));
         self.load(
             state,
             output,
