@@ -183,11 +183,13 @@ fn is_same(world: &DiscoveryFiles, one: &DiscoveredStack, other: &DiscoveredStac
         other.facts.method.variables.get(name).is_some_and(|it| it != value) && is_used(name)
     };
 
-    a.files == b.files
-        && (a.name == b.name || a.name.is_none() || b.name.is_none())
-        && (is_subset(&a.env_files, &b.env_files) || is_subset(&b.env_files, &a.env_files))
-        && !target(one).differs_from(&target(other))
-        && !one.facts.method.variables.iter().any(differs)
+    let names_agree = || a.name == b.name || a.name.is_none() || b.name.is_none();
+    let env_files_agree =
+        || is_subset(&a.env_files, &b.env_files) || is_subset(&b.env_files, &a.env_files);
+    let targets_agree = || !target(one).differs_from(&target(other));
+    let variables_agree = || !one.facts.method.variables.iter().any(differs);
+
+    a.files == b.files && names_agree() && env_files_agree() && targets_agree() && variables_agree()
 }
 
 /// Merges `other` into `kept`, when both are commands that deploy the same stack, as in `deploy.sh` and in a CI job.

@@ -152,12 +152,17 @@ pub(super) fn is_sample(file: &str, stack_file: &StackFile, context: &Repository
             && (!stack_file.is_for_swarm || part.split(['.', '_', '-']).any(is_sample))
     };
 
+    let is_in_sample_directory =
+        || !is_near && folder.split('/').any(|it| is_sample(&it.to_ascii_lowercase()));
+    let has_sample_name = || {
+        let mut words = name.split(|it: char| !it.is_alphanumeric());
+        words.any(|it| means(it, PathWordMeaning::SampleFile))
+    };
+
     is_vendored(file)
         || file.split('/').any(is_hidden)
-        || (!is_near && folder.split('/').any(|it| is_sample(&it.to_ascii_lowercase())))
-        || name
-            .split(|it: char| !it.is_alphanumeric())
-            .any(|it| means(it, PathWordMeaning::SampleFile))
+        || is_in_sample_directory()
+        || has_sample_name()
 }
 
 /// Returns whether Compose runs the files of a stack too.

@@ -52,13 +52,12 @@ fn is_deployed_version(
     // A pipeline can also build its images from the stack file. Only the name then shows which is for the swarm.
     let is_for_swarm = || is_named_for_swarm(other) || !builds_image(world, other);
     let is_whole = || world.stack_files.get(other).is_some_and(|it| !it.is_partial);
+    let is_sibling = other != file && path::folder(other) == path::folder(file);
+    let has_all_services = || has_all_services_of(world, other, file);
+    let is_deployed =
+        || facts.evidence == DeployEvidence::Deployed || is_named_by_pipeline(scripts, other);
 
-    other != file
-        && path::folder(other) == path::folder(file)
-        && is_whole()
-        && is_for_swarm()
-        && has_all_services_of(world, other, file)
-        && (facts.evidence == DeployEvidence::Deployed || is_named_by_pipeline(scripts, other))
+    is_sibling && is_whole() && is_for_swarm() && has_all_services() && is_deployed()
 }
 
 /// Whether a pipeline or a script names a file, other than in a comment or a command of Compose.

@@ -122,13 +122,20 @@ pub(super) fn marks(text: &str) -> impl Iterator<Item = &str> {
     let all = MARK.iter().flat_map(move |it| it.find_iter(text)).map(|it| it.as_str());
     all.filter(|mark| {
         let inner = mark.strip_prefix("{{").map(|it| it.trim_start_matches(['-', ' ']));
-        !inner.is_some_and(|inner| {
-            SWARM_PLACEHOLDERS.iter().any(|it| inner.starts_with(it))
-                || [" .Service.", " .Node.", " .Task."].iter().any(|it| inner.contains(it))
-                || (inner.starts_with('"') && !inner.contains(['|', '{']))
-                || (inner.starts_with('.') && resembles_swarm(inner))
-        })
+        !inner.is_some_and(is_swarm_template)
     })
+}
+
+/// Whether the text after `{{` is for Swarm to evaluate, as in `{{.Task.Slot}}`.
+fn is_swarm_template(expression: &str) -> bool {
+    let has_swarm_field = || {
+        SWARM_PLACEHOLDERS.iter().any(|it| expression.starts_with(it))
+            || [" .Service.", " .Node.", " .Task."].iter().any(|it| expression.contains(it))
+    };
+    let is_string_literal = || expression.starts_with('"') && !expression.contains(['|', '{']);
+    let resembles_swarm_field = || expression.starts_with('.') && resembles_swarm(expression);
+
+    has_swarm_field() || is_string_literal() || resembles_swarm_field()
 }
 
 /// Whether the text after `{{` is one of Swarm's placeholders, or a misspelling such as `.Nod.ID` or `Task.Slot`.
@@ -187,22 +194,28 @@ pub(super) fn is_meant_as_written(mark: &str, line: &str) -> bool {
     if let Some(inner) = mark.strip_prefix("{{").map(|it| it.trim_start_matches(['-', ' '])) {
         let first = inner.split([' ', '}']).next().unwrap_or_default();
         let is_value = [".Values.", ".Env."].iter().any(|it| inner.starts_with(it));
-        let is_go = inner.starts_with(['.', '$'])
-            || inner.contains(" .")
-            || (matches!(
-                first,
-                "end" | "else" | "upstreams" | "if" | "range" | "secret" | "config" | "env"
-            ) && !inner.starts_with("env }"));
+        let has_go_operand = inner.starts_with(['.', '$']) || inner.contains(" .");
+        let starts_with_go_word = matches!(
+            first,
+            "end" | "else" | "upstreams" | "if" | "range" | "secret" | "config" | "env"
+        );
+        let is_go = has_go_operand || (starts_with_go_word && !inner.starts_with("env }"));
         return (!is_value && is_go) || resembles_swarm(inner);
     }
 
-    // These are the keys of .NET, messages, the groups of a regular expression, HTML, dates, and Prometheus labels.
-    is_inside_word(mark, line)
-        || is_in_error_message(mark, line)
-        || line.split_once(mark).is_some_and(|(before, _)| before.ends_with(['?', 'P']))
-        || line.contains("</")
-        || (mark.starts_with('%') && mark.len() == "%FT%".len())
-        || matches!(mark, "__name__" | "__address__" | "__main__" | "__path__" | "<br>")
+    // A key of .NET, such as `APP__DATABASE__HOST`, has a mark inside a word.
+    if is_inside_word(mark, line) || is_in_error_message(mark, line) {
+        return true;
+    }
+
+    let is_regex_group =
+        || line.split_once(mark).is_some_and(|(before, _)| before.ends_with(['?', 'P']));
+    let is_html = || line.contains("</") || mark == "<br>";
+    let is_date_format = mark.starts_with('%') && mark.len() == "%FT%".len();
+    // These belong to Prometheus and Python.
+    let is_reserved_name = matches!(mark, "__name__" | "__address__" | "__main__" | "__path__");
+
+    is_regex_group() || is_html() || is_date_format || is_reserved_name
 }
 
 /// Returns the placeholders of a stack file that no command of the repository deploys.
@@ -288,8 +301,8 @@ pub(super) fn variable_keys(text: &str) -> impl Iterator<Item = &str> {
 /// Returns whether a string has one of the usual spellings of a mark, or is a word in upper case.
 pub(crate) fn looks_like_mark(pattern: &str) -> bool {
     let is_upper = |it: char| it.is_ascii_uppercase() || it.is_ascii_digit() || it == '_';
-    marks(pattern).next().is_some()
-        || (pattern.len() > 3
-            && pattern.chars().all(is_upper)
-            && pattern.contains(char::is_alphabetic))
+    let is_upper_case_word = || {
+        pattern.len() > 3 && pattern.chars().all(is_upper) && pattern.contains(char::is_alphabetic)
+    };
+    marks(pattern).next().is_some() || is_upper_case_word()
 }

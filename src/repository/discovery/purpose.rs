@@ -185,13 +185,12 @@ impl PathPurposes {
 
     /// Whether a file is a manual, a sample, a test or a retired copy, and so gives no value to a deploy.
     pub(crate) fn is_illustration(&self, file: &str) -> bool {
-        detect_script_format(file) == Some(ScriptFormat::Document)
-            || is_vendored(file)
-            || is_retired(file)
-            || file.contains("env.template")
-            || split_lowercase_words(file)
-                .iter()
-                .any(|it| self.shows(it, PathWordMeaning::Illustration))
+        let is_manual = detect_script_format(file) == Some(ScriptFormat::Document);
+        let is_sample_or_test = || {
+            let is_sign = |word: &String| self.shows(word, PathWordMeaning::Illustration);
+            file.contains("env.template") || split_lowercase_words(file).iter().any(is_sign)
+        };
+        is_manual || is_vendored(file) || is_retired(file) || is_sample_or_test()
     }
 }
 

@@ -191,13 +191,15 @@ fn as_stack_file(tree: &Tree, path: &str, text: &str, has_usual_name: bool) -> O
 /// A file that Compose starts is not a stack, but one that it renders might be.
 fn has_relevant_command(ScriptFile { path, kind, text }: &ScriptFile) -> bool {
     let has = |word: &str| memmem::find(text.as_bytes(), word.as_bytes()).is_some();
+    let can_build = matches!(kind, ScriptFormat::Shell | ScriptFormat::Make | ScriptFormat::Yaml);
 
-    script::mentions_deploy(text)
-        || script::lists(path, *kind, text)
-        || (matches!(kind, ScriptFormat::Shell | ScriptFormat::Make | ScriptFormat::Yaml)
-            && mentions_build(text))
-        || (*kind != ScriptFormat::Document && has("swarm join"))
-        || (!matches!(kind, ScriptFormat::Document | ScriptFormat::Data) && has("compose"))
+    let deploys = || script::mentions_deploy(text) || script::lists(path, *kind, text);
+    let builds = || can_build && mentions_build(text);
+    let joins_node = || *kind != ScriptFormat::Document && has("swarm join");
+    let runs_compose =
+        || !matches!(kind, ScriptFormat::Document | ScriptFormat::Data) && has("compose");
+
+    deploys() || builds() || joins_node() || runs_compose()
 }
 
 /// Whether a file might call a script that deploys, or write one of its files.

@@ -137,16 +137,17 @@ fn is_for_compose(
         && summary.comments.is_empty()
         && !is_named_for_swarm(file);
     let started = context.started.get(file);
-    let has_sign = || {
+    let is_started_by_script = started == Some(&DeployEvidence::Deployed);
+    let suggests_swarm = || summary.is_for_swarm || (is_named_for_swarm(file) && summary.signs > 1);
+    let suggests_compose = || {
         started.is_some()
             || context.instructed.contains(file)
             || reserves_gpu(&world.stack_text(file))
     };
 
-    started == Some(&DeployEvidence::Deployed)
-        || is_private
-        || (is_local && !summary.is_for_swarm && !(is_named_for_swarm(file) && summary.signs > 1))
-        || (!needs_swarm(file, summary) && has_sign())
+    let is_only_local = || is_local && !suggests_swarm();
+    let suits_compose = || !needs_swarm(file, summary) && suggests_compose();
+    is_started_by_script || is_private || is_only_local() || suits_compose()
 }
 
 /// Whether a service asks for a GPU in one of the ways that only Compose has.
@@ -184,10 +185,10 @@ impl NodesByEnvironment {
     ) -> Self {
         let has_production = context.has_production;
         let stacks = world.stack_files.iter().filter(|(file, summary)| {
-            summary.shows_second_node
-                && !is_sample(file, summary, context)
-                && (!is_retired(file) || context.folders.contains(path::folder(file)))
-                && FileRole::of_path(file, has_production) == FileRole::Deployed
+            let is_in_use = || !is_retired(file) || context.folders.contains(path::folder(file));
+            let is_deployed = || FileRole::of_path(file, has_production) == FileRole::Deployed;
+            let is_real = || !is_sample(file, summary, context);
+            summary.shows_second_node && is_real() && is_in_use() && is_deployed()
         });
         let joining = scripts.iter().filter(|script| {
             script.kind != ScriptFormat::Document

@@ -162,10 +162,13 @@ impl<'a> DeploySite<'a> {
     /// Whether the stacks have different inventories or targets, or only one runs on a developer's machine.
     pub(crate) fn is_apart_from(self, other: Self) -> bool {
         let has_routes = !self.routes.is_empty() && !other.routes.is_empty();
-        self.nodes.zip(other.nodes).is_some_and(|(own, other)| own != other)
-            || (has_routes && self.meetings(other).next().is_none())
-            || (self.is_for_development != other.is_for_development
-                && self.nodes.is_none()
-                && !self.is_in_run_of(other))
+        let inventories_differ =
+            self.nodes.zip(other.nodes).is_some_and(|(own, other)| own != other);
+        let targets_differ = || has_routes && self.meetings(other).next().is_none();
+        let purposes_differ = self.is_for_development != other.is_for_development;
+        let only_one_is_local =
+            || purposes_differ && self.nodes.is_none() && !self.is_in_run_of(other);
+
+        inventories_differ || targets_differ() || only_one_is_local()
     }
 }

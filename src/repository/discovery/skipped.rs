@@ -193,10 +193,12 @@ impl DiscoveryResults<'_, '_> {
             Some(summary) if !summary.is_template && !summary.is_unreadable => summary.has_deploy,
             _ => self.world.stack_text(file).contains(" deploy:"),
         };
+        let has_stack_path = || is_named_for_swarm(file) || self.is_placed_like_stacks(file);
+        let is_only_for_devices = || only_reserves_devices(&self.world.stack_text(file));
         has_deploy_key
             && !self.is_local_or_unused(file)
-            && (is_named_for_swarm(file) || self.is_placed_like_stacks(file))
-            && !only_reserves_devices(&self.world.stack_text(file))
+            && has_stack_path()
+            && !is_only_for_devices()
     }
 
     /// Whether a file is placed like the stacks, and neither its path nor a command suggests Compose.

@@ -363,10 +363,13 @@ fn is_template(text: &str) -> bool {
     let has = |sign: &str| memmem::find(text.as_bytes(), sign.as_bytes()).is_some();
     let is_directive =
         |line: &str| line.starts_with("{{") && line.ends_with("}}") && marks(line).next().is_some();
-    (has("{%") && !has_only_statements_in_values(text))
-        || (has("{# ") && has(" #}"))
-        || has("<%")
-        || (has("{{") && text.lines().map(str::trim).any(is_directive))
+
+    let has_jinja_block = || has("{%") && !has_only_statements_in_values(text);
+    let has_jinja_comment = || has("{# ") && has(" #}");
+    let has_erb_tag = || has("<%");
+    let has_directive = || has("{{") && text.lines().map(str::trim).any(is_directive);
+
+    has_jinja_block() || has_jinja_comment() || has_erb_tag() || has_directive()
 }
 
 /// Whether a placeholder stands where it is not valid YAML, or might stand for whole keys.

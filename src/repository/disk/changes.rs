@@ -34,10 +34,8 @@ struct AddedFiles<'a> {
 
 impl AddedFiles<'_> {
     fn skips(&self, path: &Path) -> bool {
-        self.committed.contains(path)
-            || path.ends_with(".git")
-            || path.is_symlink()
-            || (!self.has_committed_file_below(path) && self.tree.is_ignored(path))
+        let is_ignored = || !self.has_committed_file_below(path) && self.tree.is_ignored(path);
+        self.committed.contains(path) || path.ends_with(".git") || path.is_symlink() || is_ignored()
     }
 
     /// Whether a path is a directory of the commit. Git seldom ignores one, so only its new entries are worth asking about.

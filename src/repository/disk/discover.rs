@@ -128,13 +128,13 @@ pub fn reason_to_pass(text: &str, kind: Kind) -> Option<&'static str> {
 /// Recognizes a typical stack file by scanning its lines, which is faster than parsing YAML.
 fn is_obvious_stack(text: &str, kind: Kind) -> bool {
     let mut lines = text.lines().skip_while(|it| !it.starts_with("services:"));
-    lines.next().is_some()
-        && match kind {
-            Kind::Stack => true,
-            Kind::Compose => {
-                lines.any(|it| it.starts_with(' ') && it.trim_start().starts_with("deploy:"))
-            }
-        }
+    let has_services_key = lines.next().is_some();
+    let is_deploy_key =
+        |line: &str| line.starts_with(' ') && line.trim_start().starts_with("deploy:");
+    match kind {
+        Kind::Stack => has_services_key,
+        Kind::Compose => has_services_key && lines.any(is_deploy_key),
+    }
 }
 
 fn has_services(document: &Document) -> bool {

@@ -179,25 +179,28 @@ impl StackTraits {
         let can_be_copy = tie != SameSwarmEvidence::Nodes
             || self.services.len().min(other.services.len()) > 1
             || (self.folder == other.folder && self.is_guessed);
-        (self.name.is_some() && self.name == other.name)
-            || self.files.iter().any(|it| other.files.contains(it))
-            || self.environments.differs_from(other.environments)
-            || self.is_part_of(other)
-            || other.is_part_of(self)
-            || is_same_path
-            || (can_be_copy
-                && (self.is_draft_of(other)
-                    || self.is_like(other)
-                    || self.namesakes.iter().any(|it| other.namesakes.contains(it))))
+
+        let has_same_name = self.name.is_some() && self.name == other.name;
+        let shares_file = || self.files.iter().any(|it| other.files.contains(it));
+        if has_same_name || shares_file() || self.environments.differs_from(other.environments) {
+            return true;
+        }
+
+        let one_contains_other = || self.is_part_of(other) || other.is_part_of(self);
+        let shares_namesake = || self.namesakes.iter().any(|it| other.namesakes.contains(it));
+        let looks_like_copy =
+            || self.is_draft_of(other) || self.is_like(other) || shares_namesake();
+        one_contains_other() || is_same_path || (can_be_copy && looks_like_copy())
     }
 
     /// Returns whether nothing deploys either stack and they have the same services, as a draft and its original do.
     fn is_draft_of(&self, other: &Self) -> bool {
-        self.is_guessed
-            && other.is_guessed
+        let are_guessed = self.is_guessed && other.is_guessed;
+        let has_same_labels =
+            || self.main_labels.is_some() && self.main_labels == other.main_labels;
+        are_guessed
             && !self.services.is_empty()
-            && (self.services == other.services
-                || (self.main_labels.is_some() && self.main_labels == other.main_labels))
+            && (self.services == other.services || has_same_labels())
     }
 
     /// Returns whether the other stack has a copy of each service, as a file has that is put together from others.
@@ -208,10 +211,10 @@ impl StackTraits {
                 || (self.with_unknown_image.contains(name)
                     && other.services.iter().any(|(other_name, _)| other_name == name))
         };
-        (self.by.is_none() || other.by.is_none())
-            && self.services.len() < other.services.len()
-            && self.services.iter().all(has_copy)
-            && self.claims.iter().any(|it| other.claims.contains(it))
+        let are_both_deployed = self.by.is_some() && other.by.is_some();
+        let is_smaller = self.services.len() < other.services.len();
+        let shares_claim = || self.claims.iter().any(|it| other.claims.contains(it));
+        !are_both_deployed && is_smaller && self.services.iter().all(has_copy) && shares_claim()
     }
 
     /// Returns whether two variants are for different environments: their names say so, or they share a file.

@@ -438,12 +438,16 @@ impl<'r, 't> Reader<'r, 't> {
 
     /// Returns whether `text` can be a command that deploys, or prepares a deploy.
     fn matters(&self, text: &str) -> bool {
-        mentions_deploy(text)
-            || prepares_deploy(text)
-            || starts(self.world, text)
-            || (text.contains(' ') && (may_write(self.world, text) || self.may_get_stack(text)))
-            // The path can be in a variable.
-            || (self.mentions_missing && text.contains(['>', '|']) && text.contains('$'))
+        if mentions_deploy(text) || prepares_deploy(text) || starts(self.world, text) {
+            return true;
+        }
+
+        let may_handle_stack_file =
+            text.contains(' ') && (may_write(self.world, text) || self.may_get_stack(text));
+        // The path can be in a variable.
+        let may_write_missing_file =
+            || self.mentions_missing && text.contains(['>', '|']) && text.contains('$');
+        may_handle_stack_file || may_write_missing_file()
     }
 
     /// Whether a command names the copy of a stack file, or ends in the directory of one.
@@ -819,7 +823,7 @@ fn deploys_unnamed_file(action: &str, inputs: Option<&Node>) -> bool {
 /// Returns whether a command can log in, set a variable, choose a context, remove a stack, or render or edit a stack file, for
 /// a deploy in a later step.
 fn prepares_deploy(text: &str) -> bool {
-    [
+    const SETUP_COMMANDS: [&str; 9] = [
         "docker login",
         "ecr get-login",
         "acr login",
@@ -829,15 +833,15 @@ fn prepares_deploy(text: &str) -> bool {
         "network create",
         "secret create",
         "config create",
-    ]
-    .iter()
-    .any(|it| text.contains(it))
-        || mentions_renderer(text)
-        || mentions_removal(text)
-        || mentions_build(text)
-        || text.contains("service update")
-        || (text.contains("compose ")
-            && (text.contains(" config") || text.contains(" build") || text.contains(" push")))
+    ];
+    const COMPOSE_COMMANDS: [&str; 3] = [" config", " build", " push"];
+
+    let has_any = |commands: &[&str]| commands.iter().any(|it| text.contains(it));
+    let renders_or_builds = || mentions_renderer(text) || mentions_build(text);
+    let changes_services = || mentions_removal(text) || text.contains("service update");
+    let prepares_with_compose = || text.contains("compose ") && has_any(&COMPOSE_COMMANDS);
+
+    has_any(&SETUP_COMMANDS) || renders_or_builds() || changes_services() || prepares_with_compose()
 }
 
 /// Collects the strings of a list, including those of nested lists, which aliases often create.

@@ -134,10 +134,9 @@ impl ShellInterpreter<'_, '_> {
             self.repository_files
                 .has_folder(&path::join(state.folders.first().map_or("", |it| it), target))
         };
-        let is_folder = target.ends_with('/')
-            || sources.len() > 1
-            || matches!(target, "" | "." | "~")
-            || (is_local && is_repository_folder());
+        let is_written_as_folder = target.ends_with('/') || matches!(target, "" | "." | "~");
+        let is_folder =
+            is_written_as_folder || sources.len() > 1 || (is_local && is_repository_folder());
 
         for source in sources {
             let from =
@@ -297,10 +296,10 @@ fn input_files<'w>(program: &str, words: &'w [String], targets: &[String]) -> Ve
     }
 
     let is_file = |word: &&String| {
-        !word.starts_with('-')
-            && !word.contains([' ', '\n'])
-            && (word.contains(['.', '/']) || program == "cat")
-            && !word.starts_with("s/")
+        let is_option = word.starts_with('-');
+        let is_text_or_script = || word.contains([' ', '\n']) || word.starts_with("s/");
+        let may_be_path = || word.contains(['.', '/']) || program == "cat";
+        !is_option && !is_text_or_script() && may_be_path()
     };
     let mut inputs: Vec<&String> = words.iter().filter(is_file).collect();
 
