@@ -182,7 +182,7 @@ impl<'r, 't> Reader<'r, 't> {
     }
 
     /// Returns a state for each combination of the scope's choices, after the earlier steps of the run.
-    fn turns(&self, scope: &CommandScope) -> Vec<ShellState> {
+    fn iteration_states(&self, scope: &CommandScope) -> Vec<ShellState> {
         let mut states = turns(scope, &self.facts.budget);
         for state in &mut states {
             state.run_state.resume(&self.trail);
@@ -193,7 +193,7 @@ impl<'r, 't> Reader<'r, 't> {
     /// Interprets one step of the run.
     fn run(&mut self, place: &ScriptSource, scope: &CommandScope) {
         self.steps += 1;
-        for (turn, state) in self.turns(scope).into_iter().enumerate() {
+        for (turn, state) in self.iteration_states(scope).into_iter().enumerate() {
             let after =
                 ShellInterpreter::new(self.world, place, self.facts).script(state, &place.text);
             match ShellState::common_trail(&after) {
@@ -327,7 +327,7 @@ impl<'r, 't> Reader<'r, 't> {
     /// Records the network, secret or config that an Ansible module creates.
     fn record_module_object(&mut self, arguments: &Map, module: &str, scope: &CommandScope) {
         let Some((object, name)) = ansible::created_object(module, arguments) else { return };
-        for state in self.turns(scope) {
+        for state in self.iteration_states(scope) {
             let name = state.resolve(&name, &self.facts.budget);
             self.facts.create(&state, object, &name);
         }
@@ -337,7 +337,7 @@ impl<'r, 't> Reader<'r, 't> {
     fn record_module_writes(&mut self, map: &Map, name: &str, scope: &CommandScope) {
         let mut record_write = |module: &str, argument: &dyn Fn(&str) -> Option<String>| {
             let place = ScriptSource::line_of(self.path, 1);
-            for state in self.turns(scope) {
+            for state in self.iteration_states(scope) {
                 ansible::record_write(self.world, module, argument, &place, &state, self.facts);
             }
         };
@@ -486,7 +486,7 @@ impl<'r, 't> Reader<'r, 't> {
         let place = ScriptSource::line_of(self.path, self.line(arguments));
         self.steps += 1;
 
-        for state in self.turns(scope) {
+        for state in self.iteration_states(scope) {
             if let Some((name, waits)) = ansible::removal(arguments, &state, &self.facts.budget) {
                 self.trail.remove(&name, state.run_state.target(), place.removal(0, waits));
             }
@@ -559,7 +559,7 @@ impl<'r, 't> Reader<'r, 't> {
     /// Records the images that an action builds or computes the tags of.
     fn record_builds(&mut self, action: &str, inputs: &Node, scope: &CommandScope) {
         if let Some(action) = build_action::DockerBuildAction::named(action) {
-            action.record(inputs, &self.turns(scope), self.world, self.facts);
+            action.record(inputs, &self.iteration_states(scope), self.world, self.facts);
         }
     }
 
@@ -729,26 +729,37 @@ impl<'r, 't> Reader<'r, 't> {
         }
     }
 
-    /// Records a deploy of `files`, which are separated by commas, whitespace or `-c`.
+    /// Records a deploy that a YAML `node` describes without a shell command, such as the inputs of an action.
+    ///
+    /// `file_list` is one string, as in `base.yml,prod.yml`. It and the `name` can depend on a matrix or a loop, as in
+    /// `${{ matrix.stack }}.yml`, so each iteration is recorded as a deploy of its own.
     fn record_deploy(
         &mut self,
         node: &Node,
         scope: &CommandScope,
         name: Option<&str>,
-        files: &str,
+        file_list: &str,
         method: &DeployMethod,
     ) {
         let place = ScriptSource::line_of(self.path, self.line(node));
-        for state in self.turns(scope) {
-            let files = state.resolve(files, &self.facts.budget);
-            let files =
-                files.split([',', '\n', ' ']).map(|it| it.trim_start_matches("--compose-file="));
-            let files = files.filter(|it| !matches!(*it, "" | "-c" | "--compose-file"));
-            let files = files.map(|it| StackFileArgument::File(state.source(it))).collect();
-            let name = name.map(|it| state.resolve(it, &self.facts.budget));
-            self.facts.deploy(&place, 0, &state, name, files, method.clone());
+        // The place has only one line and no script text, so the deploy is at its start.
+        let byte_offset = 0;
+
+        for state in self.iteration_states(scope) {
+            let resolved_list = state.resolve(file_list, &self.facts.budget);
+            let paths = split_file_list(&resolved_list);
+            let files = paths.map(|it| StackFileArgument::File(state.source(it))).collect();
+            let stack_name = name.map(|it| state.resolve(it, &self.facts.budget));
+            self.facts.deploy(&place, byte_offset, &state, stack_name, files, method.clone());
         }
     }
+}
+
+/// Returns the paths in a list of stack files. They are separated by commas, spaces or line breaks, and can have
+/// Docker's options between them, as in `base.yml -c prod.yml`.
+fn split_file_list(list: &str) -> impl Iterator<Item = &str> {
+    let words = list.split([',', '\n', ' ']).map(|it| it.trim_start_matches("--compose-file="));
+    words.filter(|it| !matches!(*it, "" | "-c" | "--compose-file"))
 }
 
 /// Returns an argument of a module whose arguments are one string, as in `template: src=a dest=b`.

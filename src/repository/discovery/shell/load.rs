@@ -178,7 +178,7 @@ impl ShellInterpreter<'_, '_> {
         let mut states = vec![state];
         let mut unread_at = None;
         for command in commands {
-            states = self.list(states, std::slice::from_ref(command));
+            states = self.run_commands(states, std::slice::from_ref(command));
             if let ShellCommand::Simple(simple) = command
                 && states.iter().any(|it| it.may_have_unknown_variables)
             {

@@ -62,7 +62,7 @@ impl ShellInterpreter<'_, '_> {
             // the real list may not include every file that their paths match.
             let is_unread = placeholder::settled(path::name(value)).is_none() && !has_glob(value);
             self.facts.unread_loops += usize::from(is_unread);
-            states = self.list(states, body);
+            states = self.run_commands(states, body);
             self.facts.unread_loops -= usize::from(is_unread);
 
             states = after_iteration(states);
@@ -141,8 +141,8 @@ impl ShellInterpreter<'_, '_> {
         body: &[ShellCommand],
     ) -> Vec<ShellState> {
         let Some(name) = head.iter().find_map(variable_of_read) else {
-            let states = self.list(vec![state.clone()], head);
-            let after = after_iteration(self.list(states, body));
+            let states = self.run_commands(vec![state.clone()], head);
+            let after = after_iteration(self.run_commands(states, body));
             return self.after_option_loop(&state, after);
         };
 

@@ -122,7 +122,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
 
         let first_new_deploy = self.facts.deploys.len();
         let initial_run_state = state.run_state.clone();
-        let states = self.list(vec![state], &parsed.commands);
+        let states = self.run_commands(vec![state], &parsed.commands);
         self.run_uncalled_functions(&states, &initial_run_state);
 
         // A variable that the script reads but never sets must come from its caller, so Docker gets it too. Only now
@@ -138,28 +138,48 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         states
     }
 
-    /// Runs each function that was never called, with the variables of the final `states` and the initial `trail`.
-    fn run_uncalled_functions(&mut self, states: &[ShellState], trail: &CopyOnWrite<RunState>) {
+    /// Interprets each function that the script never called, as a run of its own.
+    ///
+    /// A script that defines `deploy() { … }` and ends with `"$@"` deploys if a user runs `./stack.sh deploy`. The
+    /// function sees the variables of the script, so it starts from the `final_states`. It doesn't depend on the
+    /// branches that the script took or the stacks that it removed, so it gets the `initial_run_state`.
+    fn run_uncalled_functions(
+        &mut self,
+        final_states: &[ShellState],
+        initial_run_state: &CopyOnWrite<RunState>,
+    ) {
+        /// The number of paths through the script from which each function starts. It limits the work, since a script
+        /// can have many functions, and each is interpreted once for each path.
+        const MAX_START_STATES: usize = 2;
+
+        // If another script or a Make target called this one, the caller has chosen which functions run.
+        if !self.facts.calls.is_empty() {
+            return;
+        }
+
         let uncalled = self.functions.iter().filter(|(name, _)| !self.called.contains(*name));
         let uncalled: BTreeMap<_, _> =
             uncalled.map(|(name, body)| (name.clone(), Rc::clone(body))).collect();
 
         for (name, body) in uncalled {
-            // One of these functions can call another.
-            if !self.facts.calls.is_empty() || !self.called.insert(name.clone()) {
+            // An earlier function of this loop may have called this one.
+            let is_first_call = self.called.insert(name.clone());
+            if !is_first_call {
                 continue;
             }
 
-            let mut ways: Vec<_> = states.iter().take(2).cloned().collect();
-            for way in &mut ways {
-                way.flow = ShellFlow::On;
-                way.run_state.clone_from(trail);
+            let mut start_states: Vec<_> =
+                final_states.iter().take(MAX_START_STATES).cloned().collect();
+            for state in &mut start_states {
+                // The path may have ended with `exit`, as after printing the usage.
+                state.flow = ShellFlow::On;
+                state.run_state.clone_from(initial_run_state);
             }
 
-            let run = self.facts.run.clone();
-            self.facts.run = format!("{run} {name}");
-            self.list(ways, &body);
-            self.facts.run = run;
+            let script_run = self.facts.run.clone();
+            self.facts.run = format!("{script_run} {name}");
+            self.run_commands(start_states, &body);
+            self.facts.run = script_run;
         }
     }
 
@@ -173,14 +193,14 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         self.inner += 1;
         let parsed = self.facts.parsed.get(text);
         parsed.mentions.add_to(&mut self.relevant);
-        let states = self.list(states, &parsed.commands);
+        let states = self.run_commands(states, &parsed.commands);
         self.inner -= 1;
         self.depth -= 1;
         states
     }
 
     /// Runs commands one after the other, each in all states that the previous one leaves.
-    pub(super) fn list(
+    pub(super) fn run_commands(
         &mut self,
         mut states: Vec<ShellState>,
         commands: &[ShellCommand],
@@ -268,11 +288,13 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
                 self.functions.insert(name.clone(), body.clone());
                 vec![state]
             }
-            ShellCommand::Group { body, is_subshell: false } => self.list(vec![state], body),
+            ShellCommand::Group { body, is_subshell: false } => {
+                self.run_commands(vec![state], body)
+            }
             ShellCommand::Group { body, is_subshell: true } => {
                 // The variables and the directory of `( … )` do not outlive it. Its output does, and so do effects such
                 // as `docker stack rm`, which `resume` takes over.
-                let after = self.list(vec![state.clone()], body);
+                let after = self.run_commands(vec![state.clone()], body);
                 state.resume(&after);
                 let output = after.into_iter().next().map(|it| it.output).unwrap_or_default();
                 vec![ShellState { output, ..state }]
@@ -395,7 +417,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
             // While `captures` is positive, output is kept instead of going to the terminal.
             let is_piped = index + 1 < stages.len();
             self.captures += usize::from(is_piped);
-            stage_states = self.list(stage_states, std::slice::from_ref(stage));
+            stage_states = self.run_commands(stage_states, std::slice::from_ref(stage));
             self.captures -= usize::from(is_piped);
         }
 
@@ -432,15 +454,16 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
                 .spend(remaining.iter().map(|it| it.copied_size(it.addresses())).sum());
             let (taken, not_taken) = self.split_by_condition(remaining, condition);
             // The condition is a list of commands too, and can itself be a deploy.
-            let taken = if condition.is_empty() { taken } else { self.list(taken, condition) };
-            end_states_by_arm.push(self.list(taken, body));
+            let taken =
+                if condition.is_empty() { taken } else { self.run_commands(taken, condition) };
+            end_states_by_arm.push(self.run_commands(taken, body));
 
             remaining = not_taken;
             if remaining.is_empty() {
                 break;
             }
         }
-        end_states_by_arm.push(self.list(remaining, otherwise));
+        end_states_by_arm.push(self.run_commands(remaining, otherwise));
 
         // After `if docker stack ls | grep shop; then docker stack rm shop; fi`, the stack is gone on both paths.
         let removes_stack =
@@ -519,7 +542,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
                 if !has_certain_match {
                     arm_state.run_state.take(condition, &pattern);
                 }
-                end_states.extend(self.list(vec![arm_state], body));
+                end_states.extend(self.run_commands(vec![arm_state], body));
             }
             if has_certain_match {
                 return distinct(end_states);
@@ -604,7 +627,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
 
         let mut inner = state;
         inner.variables.copy_arguments_from(&argument_variables(arguments));
-        let mut states = self.list(vec![inner], body);
+        let mut states = self.run_commands(vec![inner], body);
 
         for state in &mut states {
             state.variables.copy_arguments_from(&outer);
