@@ -9,9 +9,10 @@ use swarm_plan_core::stack::neighborhood::Neighborhood;
 
 use crate::change::read;
 use crate::deploy::{InputError, SharedFileSource, StackDeploy, Workspace, neighbors};
+use crate::repository::discovery::reading::path;
 use crate::repository::discovery::{
     DeployEvidence, Inventories, Project, SettingsCache, StackDefinition, Tree, deployed_by,
-    name_of, path,
+    name_of,
 };
 use crate::repository::discovery::{Origin, Reason};
 use crate::repository::disk::remove_hidden;

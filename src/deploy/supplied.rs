@@ -10,8 +10,9 @@ use swarm_plan_core::stack::unknown::Doubt;
 use crate::deploy::StackDeploy;
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::message_format::is_misspelling;
+use crate::repository::discovery::reading::path;
 use crate::repository::discovery::{
-    Completeness, DeployEvidence, Origin, looks_like_mark, path, suspected_marks, with_base,
+    Completeness, DeployEvidence, Origin, looks_like_mark, suspected_marks, with_base,
 };
 use crate::repository::disk::Disk;
 use crate::rules::framework::assumption::Assumption;

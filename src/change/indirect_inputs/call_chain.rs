@@ -15,9 +15,10 @@ use crate::change::indirect_inputs::outline::{FileUse, ScriptOutline, Statement}
 use crate::change::indirect_inputs::purpose::is_application_file;
 use crate::change::indirect_inputs::versions::FileVersions;
 use crate::change::indirect_inputs::{ChangeReach, DeployUnknowns, cached};
-use crate::repository::discovery::programs::ProgramAction;
-use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
-use crate::repository::discovery::{is_specific, path, path_matcher};
+use crate::repository::discovery::interpreting::programs::ProgramAction;
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
+use crate::repository::discovery::{is_specific, path_matcher};
 
 /// The maximum number of files that one path can match. Changed files are kept beyond this limit.
 const MAX_MATCHES: usize = 256;

@@ -51,9 +51,10 @@ use crate::change::indirect_inputs::versions::FileVersions;
 use crate::change::read;
 use crate::deploy::StackDeploy;
 use crate::repository::discovery::SkippedFile;
-use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::{
-    DeployGap, Project, Reason, RepositoryOverview, deployed_by, is_stack_template, path,
+    DeployGap, Project, Reason, RepositoryOverview, deployed_by, is_stack_template,
 };
 use crate::repository::disk::revision::Revision;
 use crate::rules::framework::unchecked_reason::UncheckedReason;

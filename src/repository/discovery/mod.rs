@@ -3,119 +3,68 @@
 //! The evidence comes from deploy scripts, which are read but never run, and from the configuration
 //! of deploy tools. Files that neither of them names are judged by their names and contents.
 //!
-//! [`find`] runs six stages:
+//! Each step has a directory. [`find`] runs the first five:
 //!
-//! 1. **Read** the relevant files and classify them as stack files or scripts (`read`).
-//! 2. **Interpret** the scripts to find their deploy commands (`script`, `shell`).
-//! 3. **Resolve** the paths in those commands to stacks (`resolve`).
-//! 4. **Choose** among those, and the files that resemble stacks (`evidence`, `role`, `heuristics`, `parts`).
-//! 5. **Complete** each stack with its env files, variables and generated files (`gather`).
-//! 6. **Record** which inputs of each deploy remain unknown (`unknown`, `doubt`), and what was not read (`skipped`).
-//!
-//! [`Project`] combines the result with the settings (`declared`, `listed`).
+//! 1. `reading` classifies the relevant files as stack files or scripts.
+//! 2. `interpreting` finds the deploy commands in the scripts, with `script`, `shell` and `builds`.
+//! 3. `resolving` matches the paths in those commands with files, which gives candidates for stacks.
+//! 4. `choosing` picks the stacks among those candidates, and the files that resemble stacks.
+//! 5. `completing` adds env files, variables and generated files, and records what remains unknown, with `env_templates`.
+//! 6. `assembling` combines the result with the settings into a [`Project`]. `label` gives each deploy its identity,
+//!    and `neighbors` decides which share a swarm.
 //!
 //! Start with `discover` in this file. On the way, a `DeployCommand` becomes a `DiscoveredStack` for each
 //! combination of files that it can mean. Throughout, `world` is the searchable view of the repository,
 //! `DiscoveryFiles`. A *run* is one execution of a script, CI job or Make target, and a `placeholder` is an unknown
 //! part of a string.
 
-mod bases;
+mod assembling;
 mod builds;
-mod command_names;
-mod compose_only_files;
-mod conflicts;
-mod created_objects;
-mod debug_log;
-mod declared;
-mod default_name;
-mod deployed_names;
-mod deployment;
-mod doubt;
-mod earlier;
+mod choosing;
+mod completing;
 mod env_templates;
-mod evidence;
-mod facts;
-mod file_matching;
-mod forgotten_variables;
-mod gather;
-mod heuristics;
-mod instructions;
-mod inventory;
+pub(crate) mod interpreting;
 mod label;
-mod listed;
-mod listed_commands;
-mod local_twins;
-mod locate;
-mod marks;
-mod mentions;
-mod missing_files;
 mod neighbors;
-mod optional_files;
-mod overview;
-mod parts;
-pub(crate) mod path;
-mod pattern;
-mod placeholder;
-pub(crate) mod programs;
 mod project;
-mod purpose;
-mod read;
-mod refused;
-mod resolve;
-mod reuse;
-mod role;
-mod route;
-mod scan;
+pub(crate) mod reading;
+mod resolving;
 mod script;
-mod script_facts;
-pub(crate) mod script_format;
-mod script_results;
-mod services;
-mod settings;
 mod shell;
-mod siblings;
-mod skipped;
-mod stack_file;
-mod steps;
-mod tree;
-mod unknown;
-mod words;
-mod writes;
-mod written_dotenv;
 
 pub use crate::compat::WithMade;
-pub(crate) use bases::{Completeness, UNKNOWN_BASE, with_base};
-pub(crate) use declared::StackDeclarations;
-pub(crate) use default_name::default_stack_name;
-pub(crate) use deployed_names::DeployedNames;
-pub use deployment::{ExcludedStackFile, Found, Origin, Reason, StackDefinition};
-pub use earlier::name_of;
-pub(crate) use env_templates::env_files_in;
-pub(crate) use evidence::DeployEvidence;
-pub(crate) use facts::DeployFacts;
-pub(crate) use file_matching::{is_specific, path_matcher};
-pub use inventory::{Inventories, is_named_inventory};
-pub(crate) use inventory::{
+pub(crate) use assembling::default_name::default_stack_name;
+pub(crate) use assembling::deployed_names::DeployedNames;
+pub use assembling::earlier_revision::name_of;
+pub use assembling::inventory::{Inventories, is_named_inventory};
+pub(crate) use assembling::inventory::{
     SkippedInventory, has_assumed_nodes, mark_as_assumed, without_assumed_mark,
 };
+pub(crate) use assembling::settings::ProjectSettings;
+pub use assembling::settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
+pub(crate) use assembling::stack_declarations::StackDeclarations;
+pub(crate) use choosing::evidence::DeployEvidence;
+pub(crate) use choosing::name_words::EnvironmentSet;
+pub(crate) use choosing::override_bases::{Completeness, UNKNOWN_BASE, with_base};
+pub(crate) use choosing::purpose::{is_retired, is_spare, mentions_swarm};
+pub(crate) use completing::deploy_facts::DeployFacts;
+pub(crate) use completing::overview::{DeployGap, RepositoryOverview};
+pub(crate) use completing::skipped::{SkippedFile, is_stack_template};
+pub use completing::stack_definition::{ExcludedStackFile, Found, Origin, Reason, StackDefinition};
+pub(crate) use env_templates::env_files_in;
+pub(crate) use interpreting::replaced_marks::{looks_like_mark, suspected_marks, template_marks};
+pub(crate) use interpreting::route::{DeployRoute, DeploySite};
 pub(crate) use label::{DeployId, Qualifier, is_in_label, label};
-pub(crate) use marks::{looks_like_mark, suspected_marks, template_marks};
-pub(crate) use missing_files::AbsentFile;
 pub use neighbors::{Home, deployed_by, neighbors};
 pub(crate) use neighbors::{NeighborCandidate, ingress_ports, related_stacks};
-pub(crate) use overview::{DeployGap, RepositoryOverview};
 pub use project::{Failure, Project, root_of};
-pub(crate) use purpose::{is_retired, is_spare, mentions_swarm};
-pub(crate) use resolve::is_template;
-pub(crate) use route::{DeployRoute, DeploySite};
+pub(crate) use reading::stack_file::{has_merge_tags, resembles_stack};
+pub use reading::tree::Tree;
+pub(crate) use resolving::file_matching::{is_specific, path_matcher};
+pub(crate) use resolving::missing_files::AbsentFile;
+pub(crate) use resolving::resolve::is_template;
 pub(crate) use script::make::MakeRule;
 pub(crate) use script::{mentions_deploy, mentions_rollout, recipes};
-pub(crate) use settings::ProjectSettings;
-pub use settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
-pub(crate) use skipped::{SkippedFile, is_stack_template};
-pub(crate) use stack_file::{has_merge_tags, resembles_stack};
-pub use tree::Tree;
-pub(crate) use words::EnvironmentSet;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -124,16 +73,30 @@ use rustc_hash::FxHashSet;
 
 use crate::analysis::not_checked::{Gap, GapWeight, UnreadFilePart};
 use crate::deploy_tools::{SourceCode, Tool};
-use crate::repository::discovery::command_names::CommandNames;
-use crate::repository::discovery::doubt::UnfollowedCommands;
-use crate::repository::discovery::facts::DiscoveredStack;
-use crate::repository::discovery::file_matching::{DiscoveryFiles, SearchAmong};
-use crate::repository::discovery::heuristics::RepositoryContext;
-use crate::repository::discovery::listed_commands::KnownCommands;
-use crate::repository::discovery::read::ClassifiedFiles;
+use crate::repository::discovery::assembling::reused_files;
+use crate::repository::discovery::choosing::heuristics::RepositoryContext;
+use crate::repository::discovery::choosing::{
+    compose_includes, compose_instructions, compose_only_files, entry_matching, evidence,
+    heuristics, local_twins, purpose, role, siblings,
+};
+use crate::repository::discovery::completing::deploy_facts::DiscoveredStack;
+use crate::repository::discovery::completing::uncertain_deploys::UnfollowedCommands;
+use crate::repository::discovery::completing::{
+    forgotten_variables, merge_conflicts, refused_commands, skipped, stack_inputs,
+    uncertain_deploys, unknown_inputs,
+};
+use crate::repository::discovery::interpreting::command_names::CommandNames;
+use crate::repository::discovery::interpreting::script_facts::{DeployCommand, ScriptFacts};
+use crate::repository::discovery::interpreting::{placeholder, programs, result_cache};
+use crate::repository::discovery::reading::classify::ClassifiedFiles;
+use crate::repository::discovery::reading::script_format::ScriptFormat;
+use crate::repository::discovery::reading::{classify, path};
+use crate::repository::discovery::resolving::file_matching::{DiscoveryFiles, SearchAmong};
+use crate::repository::discovery::resolving::misread_commands::KnownCommands;
+use crate::repository::discovery::resolving::{
+    missing_files, resolve, unread_steps, written_files,
+};
 use crate::repository::discovery::script::ScriptFile;
-use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts};
-use crate::repository::discovery::script_format::ScriptFormat;
 use crate::repository::disk::walk::link_target;
 
 // The released API also has these names.
@@ -164,7 +127,7 @@ struct Discovery {
     /// The scripts and deploy commands that are not followed.
     given_up: Vec<UnreadFilePart>,
     absent: Vec<AbsentFile>,
-    named_files: reuse::NamedFiles,
+    named_files: reused_files::NamedFiles,
     overview: RepositoryOverview,
 }
 
@@ -182,7 +145,7 @@ fn discover(
 ) -> Discovery {
     let needs_scripts = !declarations.are_complete_at("");
     let ClassifiedFiles { stack_files, stack_texts, scripts, possible_callers, set_aside, tools } =
-        read::read(tree, needs_scripts);
+        classify::read(tree, needs_scripts);
     let all_scripts: Vec<&ScriptFile> = scripts.iter().chain(&possible_callers).collect();
     let mut world =
         DiscoveryFiles::new(tree, stack_files, callable_scripts(&scripts, &possible_callers));
@@ -191,13 +154,13 @@ fn discover(
     let facts = interpret_scripts(&world, &scripts, &possible_callers);
 
     // Steps are commands of unknown effect that may edit a stack file before it is deployed.
-    let steps = steps::UnreadSteps::of(&world, &facts);
+    let steps = unread_steps::UnreadSteps::of(&world, &facts);
     let Resolution { candidates, missing_bases, mut given_up, unresolved } =
         resolve_deploys(&world, &facts, &steps, declarations);
 
     // Parts are files that Compose pulls into another stack with `include` or `extends`, and so are no stacks
     // themselves. They are collected before the choice, which drops the stacks outside the requested directories.
-    let mut parts = parts::of_commands(&world, declarations, &candidates);
+    let mut parts = compose_includes::of_commands(&world, declarations, &candidates);
 
     // Choose among the commands' candidates, and guess stacks from the files that no command names.
     let Choice { mut stacks, mut left_out, context } =
@@ -212,9 +175,9 @@ fn discover(
     if !tree.asked.is_empty() {
         world.read_all(declared.iter().chain(entries).flat_map(|it| &it.stack.files));
     }
-    listed::replace_discovered(declarations, declared, &mut stacks, &mut left_out);
-    parts.extend(parts::of_guesses(&world, declarations, &stacks));
-    parts::remove(&parts, &mut stacks, &mut left_out);
+    entry_matching::replace_discovered(declarations, declared, &mut stacks, &mut left_out);
+    parts.extend(compose_includes::of_guesses(&world, declarations, &stacks));
+    compose_includes::remove(&parts, &mut stacks, &mut left_out);
     left_out.sort_by(|a, b| a.path.cmp(&b.path));
 
     let gaps = DeployGap::of_all(&world, &facts, &unresolved);
@@ -229,13 +192,13 @@ fn discover(
     complete_stacks(&world, &facts, &tools, &context, &mut stacks);
 
     // The list of stacks is final. Record what is wrong with their deploy commands, and what remains unknown.
-    conflicts::record(tree, &all_scripts, &mut stacks);
-    refused::record(tree, &facts, &mut stacks);
+    merge_conflicts::record(tree, &all_scripts, &mut stacks);
+    refused_commands::record(tree, &facts, &mut stacks);
     forgotten_variables::record_commands(&world, &mut stacks);
-    unknown::record(&world, &all_scripts, &facts, &left_out, &mut stacks);
+    unknown_inputs::record(&world, &all_scripts, &facts, &left_out, &mut stacks);
     env_templates::record(&world, &all_scripts, &mut stacks);
-    doubt::record(&unfollowed, &gaps, &given_up, &mut stacks);
-    doubt::weigh_lost_commands(&unresolved, &gaps, &stacks, entries, &mut given_up);
+    uncertain_deploys::record(&unfollowed, &gaps, &given_up, &mut stacks);
+    uncertain_deploys::weigh_lost_commands(&unresolved, &gaps, &stacks, entries, &mut given_up);
 
     // Reports must tell the skipped files that might be deployed from those that don't matter.
     let unreadable = facts.unreadable.iter().cloned();
@@ -355,7 +318,7 @@ fn interpret_scripts(
             || commands.are_called_in(&script.text)
     };
 
-    script_results::follow(world, &relevant.collect::<Vec<_>>(), may_deploy)
+    result_cache::follow(world, &relevant.collect::<Vec<_>>(), may_deploy)
 }
 
 /// Maps each file that cannot be checked to the missing or generated file that it is deployed with.
@@ -379,7 +342,7 @@ struct Resolution<'f> {
 fn resolve_deploys<'f>(
     world: &DiscoveryFiles,
     facts: &'f ScriptFacts,
-    steps: &steps::UnreadSteps,
+    steps: &unread_steps::UnreadSteps,
     declarations: &StackDeclarations,
 ) -> Resolution<'f> {
     let mut candidates = Vec::new();
@@ -440,7 +403,7 @@ fn choose_stacks(
     set_aside: Vec<ExcludedStackFile>,
 ) -> Choice {
     let mut stacks = evidence::choose(world, candidates);
-    parts::record(world, &mut stacks);
+    compose_includes::record(world, &mut stacks);
 
     // The context covers the whole repository, so that the guess for a file does not depend on
     // which directories were requested.
@@ -469,7 +432,7 @@ fn repository_context(
         folders: files.map(|it| path::folder(it).to_owned()).collect(),
         among_stacks: siblings::among_stacks(world),
         started: started_files(world, facts),
-        instructed: instructions::started_with_compose(world, scripts, deployed.is_empty()),
+        instructed: compose_instructions::started_with_compose(world, scripts, deployed.is_empty()),
         has_production: world.stack_files.keys().any(|it| role::is_for_production(it)),
         purposes: purpose::PathPurposes::of(deployed, scripts),
         nothing_deployed: deployed.is_empty(),
@@ -484,7 +447,8 @@ fn started_files(world: &DiscoveryFiles, facts: &ScriptFacts) -> BTreeMap<String
         let paths: Vec<_> = source.folders.iter().map(|it| path::join(it, &written)).collect();
         let mut found = world.find(&source.folders, &source.path, SearchAmong::StackFiles);
         // A path on a server can only be matched by its end.
-        let is_copy = found.len() == 1 && paths.first().is_some_and(|it| writes::is_outside(it));
+        let is_copy =
+            found.len() == 1 && paths.first().is_some_and(|it| written_files::is_outside(it));
         found.retain(|it| is_copy || paths.contains(&it.path));
         for file in found {
             let strongest = started.entry(file.path).or_insert(*evidence);
@@ -602,15 +566,15 @@ fn complete_stacks(
     context: &RepositoryContext,
     stacks: &mut [DiscoveredStack],
 ) {
-    let with_examples = gather::with_examples(world.tree);
-    let writes = writes::by_file(world, facts.made.iter());
+    let with_examples = stack_inputs::with_examples(world.tree);
+    let writes = written_files::by_file(world, facts.made.iter());
     let source_code = (!facts.builds.is_empty())
         .then(|| Arc::new(SourceCode::among(&world.tree.root, &world.tree.files)));
 
     for DiscoveredStack { stack, facts: own, .. } in stacks {
         own.method.source_code.clone_from(&source_code);
         own.method.builds = facts.builds.of_stack(own);
-        gather::complete(world, &writes, &own.method, &with_examples, stack);
+        stack_inputs::complete(world, &writes, &own.method, &with_examples, stack);
         own.method.compose_use = heuristics::compose_use(stack, context);
 
         let from_contents = || stack.files.iter().find_map(|file| tools.get(file).copied());

@@ -12,18 +12,20 @@ use swarm_plan_core::stack::nodes::NodeSigns;
 
 use crate::analysis::not_checked::{GapWeight, UnreadFilePart};
 use crate::deploy_tools::shell_file::misread::MisreadFile;
-use crate::repository::discovery::declared::StackDeclarations;
-use crate::repository::discovery::default_name::name_siblings;
-use crate::repository::discovery::facts::DiscoveredStack;
-use crate::repository::discovery::missing_files::AbsentFile;
-use crate::repository::discovery::role::NodesByEnvironment;
-use crate::repository::discovery::settings::{
+use crate::repository::discovery::assembling::default_name::name_siblings;
+use crate::repository::discovery::assembling::settings::{
     ProjectSettings, SettingsCache, SettingsFile, Unreadable, is_repository,
 };
+use crate::repository::discovery::assembling::stack_declarations::StackDeclarations;
+use crate::repository::discovery::assembling::{debug_log, reused_files};
+use crate::repository::discovery::choosing::entry_matching;
+use crate::repository::discovery::choosing::role::NodesByEnvironment;
+use crate::repository::discovery::completing::deploy_facts::DiscoveredStack;
+use crate::repository::discovery::completing::forgotten_variables;
+use crate::repository::discovery::resolving::missing_files::AbsentFile;
 use crate::repository::discovery::{
     DeployEvidence, DeployFacts, DeployId, DeployRoute, DeployedNames, ExcludedStackFile, Origin,
-    Reason, RepositoryOverview, StackDefinition, Tree, debug_log, discover, forgotten_variables,
-    label, listed, name_of, reuse,
+    Reason, RepositoryOverview, StackDefinition, Tree, discover, label, name_of,
 };
 use crate::repository::disk::{base, below, is_tidy, normalize_path};
 use crate::repository::phase::Phase;
@@ -128,7 +130,7 @@ impl Project {
         let (declared, entries): (Vec<_>, Vec<_>) = declarations
             .entries(tree)
             .into_iter()
-            .partition(|it| listed::is_in_complete_list(&declarations, it));
+            .partition(|it| entry_matching::is_in_complete_list(&declarations, it));
 
         let discovery = discover(tree, &declarations, declared, &entries);
         let (declared, found): (Vec<_>, Vec<_>) =
@@ -150,14 +152,15 @@ impl Project {
         };
 
         // Merge each entry with the deploy that it describes, and then add the deploys that no entry covers.
-        let (mut listed_stacks, unmatched_indexes) = listed::describe(tree, &entries, &found);
+        let (mut listed_stacks, unmatched_indexes) =
+            entry_matching::describe(tree, &entries, &found);
         listed_stacks.extend(declared);
         project.add_discovered(found, &listed_stacks, &unmatched_indexes);
         project.prepend_listed(listed_stacks);
         project.add_included(tree);
 
         name_siblings(&mut project.stacks);
-        reuse::record(&discovery.named_files, &project.stacks, &mut project.facts);
+        reused_files::record(&discovery.named_files, &project.stacks, &mut project.facts);
         forgotten_variables::record_environments(tree, &project.stacks, &mut project.facts);
         label::identify(&project.root, &project.stacks, &mut project.facts);
         project.index_by_file();

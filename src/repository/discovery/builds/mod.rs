@@ -15,18 +15,20 @@ use swarm_plan_core::plan::subnet_size;
 use swarm_plan_core::source::normalize_path;
 
 use crate::deploy_tools::Tool;
+use crate::repository::discovery::DeployRoute;
 use crate::repository::discovery::builds::recreated_objects::{ObjectAction, ObjectCommand};
 use crate::repository::discovery::builds::undistributed::UndistributedImages;
-use crate::repository::discovery::facts::DeployFacts;
-use crate::repository::discovery::file_matching::DiscoveryFiles;
-use crate::repository::discovery::{DeployRoute, path, placeholder};
+use crate::repository::discovery::completing::deploy_facts::DeployFacts;
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
 
 /// The most builds, pushes and updates that are kept of each.
 const MOST: usize = 2_000;
 
 /// What all scripts do with images. Names have `*` for each unknown part.
 #[derive(Debug, Default)]
-pub(super) struct BuildFacts {
+pub(crate) struct BuildFacts {
     all: Arc<Vec<ImageBuild>>,
     /// The runs that build an image under a fixed tag without pushing it, each with that image.
     local: Vec<(String, String)>,

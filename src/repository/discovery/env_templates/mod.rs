@@ -13,11 +13,13 @@ use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::env_placeholders::EnvTemplate;
 use swarm_plan_core::yaml::{self, Node};
 
-use crate::repository::discovery::facts::DiscoveredStack;
-use crate::repository::discovery::file_matching::DiscoveryFiles;
+use crate::repository::discovery::choosing::purpose;
+use crate::repository::discovery::completing::deploy_facts::DiscoveredStack;
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
 use crate::repository::discovery::script::fill_steps::FillStep;
 use crate::repository::discovery::script::{self, ScriptFile};
-use crate::repository::discovery::{Tree, deployed_by, path, path_matcher, purpose};
+use crate::repository::discovery::{Tree, deployed_by, path_matcher};
 
 /// Records the placeholders in the env files of each stack.
 pub(super) fn record(

@@ -1,8 +1,10 @@
 //! Decides whether a step processes an env file.
 
-use crate::repository::discovery::file_matching::{has_glob, is_match};
+use crate::repository::discovery::Tree;
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::{has_glob, is_match};
 use crate::repository::discovery::script::fill_steps::FillStep;
-use crate::repository::discovery::{Tree, path, placeholder};
 
 /// How well the path in a step fits a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

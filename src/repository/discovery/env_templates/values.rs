@@ -7,9 +7,9 @@ use swarm_plan_core::stack::env_placeholders::{EnvTemplate, TemplateValue};
 
 use crate::deploy_tools::shell_file::env_assignment;
 use crate::repository::discovery::env_templates::targets::Target;
+use crate::repository::discovery::interpreting::{placeholder, replaced_marks};
 use crate::repository::discovery::script::fill_steps::{FillStep, Filler};
 use crate::repository::discovery::shell::{SedSubstitution, substitutions, used};
-use crate::repository::discovery::{marks, placeholder};
 
 /// The most lines of an env file that are searched.
 const MAX_LINES: usize = 2_000;
@@ -99,9 +99,9 @@ fn replaced<'t>(lines: &[&'t str], filler: &Filler, target: Target) -> Vec<(&'t 
 fn jinja_expressions(value: &str, target: Target) -> Vec<&str> {
     let is_jinja = |mark: &&str| {
         mark.starts_with("{{")
-            && (target == Target::Resolved || !marks::is_meant_as_written(mark, value))
+            && (target == Target::Resolved || !replaced_marks::is_meant_as_written(mark, value))
     };
-    let found: Vec<_> = marks::marks(value).filter(is_jinja).collect();
+    let found: Vec<_> = replaced_marks::marks(value).filter(is_jinja).collect();
     let explains_all = found.len() == value.matches("{{").count();
     if target == Target::Resolved || explains_all { found } else { Vec::new() }
 }
@@ -129,9 +129,9 @@ fn matches_in_value<'t>(command: &SedSubstitution, line: &'t str, value: &str) -
 /// also maintain the file, whose values are then real.
 fn is_placeholder(text: &str, script: &[String], target: Target) -> bool {
     let mut naming = script.iter().filter(|it| it.contains(text));
-    if marks::looks_like_mark(text) {
-        let is_delimited = marks::marks(text).next() == Some(text);
-        let is_name = text.contains('_') && marks::marks(text).next().is_none();
+    if replaced_marks::looks_like_mark(text) {
+        let is_delimited = replaced_marks::marks(text).next() == Some(text);
+        let is_name = text.contains('_') && replaced_marks::marks(text).next().is_none();
         return is_delimited || naming.next().is_some() || (is_name && target == Target::Resolved);
     }
 

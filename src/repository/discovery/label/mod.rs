@@ -13,9 +13,12 @@ use std::path::Path;
 
 use rustc_hash::FxHashMap;
 
-use crate::repository::discovery::words::{GENERIC, spelled_out, split_lowercase_words};
+use crate::repository::discovery::choosing::name_words::{
+    GENERIC, spelled_out, split_lowercase_words,
+};
+use crate::repository::discovery::reading::path;
 use crate::repository::discovery::{
-    DeployEvidence, DeployFacts, DeployRoute, Origin, StackDefinition, name_of, path,
+    DeployEvidence, DeployFacts, DeployRoute, Origin, StackDefinition, name_of,
 };
 
 /// Identifies a deploy in its repository, whichever part of that was searched.

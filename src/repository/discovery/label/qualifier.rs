@@ -4,9 +4,10 @@ use std::collections::BTreeSet;
 
 use rustc_hash::FxHashMap;
 
+use crate::repository::discovery::choosing::name_words::{environment, spelled_out};
 use crate::repository::discovery::label::{run_words, telling_words};
-use crate::repository::discovery::words::{environment, spelled_out};
-use crate::repository::discovery::{DeployFacts, DeployRoute, Origin, StackDefinition, path};
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::{DeployFacts, DeployRoute, Origin, StackDefinition};
 
 /// What a label adds to the name of a stack, as in `shop (production)`.
 #[derive(Clone, Debug, PartialEq, Eq)]

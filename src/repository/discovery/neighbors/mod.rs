@@ -26,10 +26,10 @@ use swarm_plan_core::stack::neighborhood::{
 };
 use swarm_plan_core::stack::neighbors::{NeighborStack, Neighbors, SameSwarmEvidence};
 
-use crate::repository::discovery::deployment::Origin;
+use crate::repository::discovery::completing::stack_definition::Origin;
+use crate::repository::discovery::interpreting::route::{DeployRoute, DeploySite, DeployTarget};
 use crate::repository::discovery::neighbors::variants::{Numbering, StackTraits, common_folder};
-use crate::repository::discovery::route::{DeployRoute, DeploySite, DeployTarget};
-use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
+use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::{DeployEvidence, EnvironmentSet};
 
 /// The facts that determine which swarm a stack runs in.

@@ -11,8 +11,10 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, SameSwarmEvidence};
 use swarm_plan_core::value::namespace::Namespace;
 
+use crate::repository::discovery::choosing::name_words::{
+    EnvironmentSet, environment, split_lowercase_words,
+};
 use crate::repository::discovery::neighbors::Home;
-use crate::repository::discovery::words::{EnvironmentSet, environment, split_lowercase_words};
 
 /// Returns the deepest directory that contains all of the files.
 pub(super) fn common_folder<'a>(files: impl Iterator<Item = &'a PathBuf>) -> PathBuf {

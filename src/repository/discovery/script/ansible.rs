@@ -6,15 +6,17 @@ use swarm_plan_core::yaml::{Map, Node, Value};
 use crate::deploy_tools::{
     DeployFlags, DeployMethod, InlineMapping, InlineMappings, ResolveImage, Tool,
 };
-use crate::repository::discovery::file_matching::DiscoveryFiles;
-use crate::repository::discovery::marks::without_template_ending;
-use crate::repository::discovery::path;
-use crate::repository::discovery::placeholder;
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::interpreting::replaced_marks::without_template_ending;
+use crate::repository::discovery::interpreting::script_facts::{
+    ScriptFacts, ScriptSource, StackFileArgument,
+};
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::scope::replace_template_expressions;
 use crate::repository::discovery::script::{calls, read_script};
 use crate::repository::discovery::script::{flag, scalar};
-use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, StackFileArgument};
 use crate::repository::discovery::shell::{FileEdit, ProgramOutput, ScriptPath, ShellState};
 
 /// The stack that one task deploys.

@@ -33,7 +33,7 @@ pub(in crate::repository::discovery) const SEARCH: usize = 16 * COMMAND;
 
 /// The work that is left for the script that is being read.
 #[derive(Debug)]
-pub(in crate::repository::discovery) struct ScriptBudget {
+pub(crate) struct ScriptBudget {
     /// `None` once the budget is exceeded.
     left: Cell<Option<usize>>,
     spent_in_total: Cell<usize>,

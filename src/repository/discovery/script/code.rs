@@ -1,10 +1,10 @@
 //! Finds deploy commands in the strings and lists of programs in other languages.
 
-use crate::repository::discovery::file_matching::DiscoveryFiles;
-use crate::repository::discovery::placeholder;
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::interpreting::script_facts::{ScriptFacts, ScriptSource};
+use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::{ScriptFile, mentions_deploy, start};
-use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
 use crate::repository::discovery::shell::{ShellInterpreter, ShellState, is_shell_identifier};
 
 /// The maximum length of a line in bytes. Longer lines are machine-generated.

@@ -8,12 +8,14 @@ use swarm_plan_core::yaml::{self, Node};
 use crate::deploy_tools::compose::DEFAULT_FILES;
 use crate::deploy_tools::loaded_env_files::EnvFileSyntax;
 use crate::deploy_tools::{DeployMethod, Tool};
-use crate::repository::discovery::compose_only_files::needs_compose;
-use crate::repository::discovery::file_matching::DiscoveryFiles;
-use crate::repository::discovery::path;
+use crate::repository::discovery::choosing::compose_only_files::needs_compose;
+use crate::repository::discovery::interpreting::script_facts::{
+    ScriptFacts, ScriptSource, StackFileArgument,
+};
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
 use crate::repository::discovery::script::budget::{COMMAND, ScriptBudget};
 use crate::repository::discovery::script::{ScriptFile, ToolReader, flag, read_script, scalar};
-use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, StackFileArgument};
 use crate::repository::discovery::shell::{ScriptPath, ShellState};
 
 /// `.doco-cd.TARGET.yml` is the configuration for another machine.

@@ -1,10 +1,10 @@
 //! Finds deploy commands in the code blocks of documentation.
 
-use crate::repository::discovery::file_matching::DiscoveryFiles;
-use crate::repository::discovery::placeholder;
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::interpreting::script_facts::{ScriptFacts, ScriptSource};
+use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
 use crate::repository::discovery::script::text::Dialect;
 use crate::repository::discovery::script::{ScriptFile, may_write, mentions_deploy, start, starts};
-use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
 use crate::repository::discovery::shell::{ShellInterpreter, ShellState};
 
 /// Records the deploy commands in the code blocks of a document, such as a README.

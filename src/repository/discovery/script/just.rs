@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 
 use crate::deploy_tools::loaded_env_files::EnvFileSyntax;
-use crate::repository::discovery::file_matching::DiscoveryFiles;
-use crate::repository::discovery::path;
-use crate::repository::discovery::placeholder;
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::interpreting::script_facts::{ScriptFacts, ScriptSource};
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::make::MakeRule;
 use crate::repository::discovery::script::{ScriptFile, start};
-use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
 use crate::repository::discovery::shell::{ShellInterpreter, ShellState};
 
 /// The maximum depth of variables that refer to each other.

@@ -6,11 +6,13 @@ use toml::Spanned;
 
 use crate::deploy_tools::loaded_env_files::EnvFileSyntax;
 use crate::deploy_tools::{DeployFlags, DeployMethod, StackRemoval, Tool};
-use crate::repository::discovery::file_matching::DiscoveryFiles;
-use crate::repository::discovery::path;
+use crate::repository::discovery::interpreting::script_facts::{
+    ScriptFacts, ScriptSource, StackFileArgument,
+};
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::{ScriptFile, ToolReader};
-use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, StackFileArgument};
 use crate::repository::discovery::shell::{ScriptPath, ShellState, deploy_flags};
 
 pub(super) const READER: ToolReader = ToolReader {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::yaml::Node;
 
-use crate::repository::discovery::placeholder;
+use crate::repository::discovery::interpreting::placeholder;
 use crate::repository::discovery::script::scope::{TURNS, replace_template_expressions};
 use crate::repository::discovery::script::{entries, scalar};
 

@@ -38,15 +38,17 @@ pub(super) use text::read_script;
 use swarm_plan_core::yaml::{Entry, Node, Value};
 
 use crate::analysis::not_checked::{Gap, GapWeight, UnreadFilePart};
-use crate::repository::discovery::file_matching::DiscoveryFiles;
-use crate::repository::discovery::path;
-use crate::repository::discovery::script_facts::{DeployCommand, ScriptFacts, ScriptSource};
-use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
+use crate::repository::discovery::interpreting::script_facts::{
+    DeployCommand, ScriptFacts, ScriptSource,
+};
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
+use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
 use crate::repository::discovery::shell::{ShellInterpreter, ShellState, run_with_all_options};
 
 /// A file that can contain deploys.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct ScriptFile {
+pub(crate) struct ScriptFile {
     pub(super) path: String,
     pub(super) kind: ScriptFormat,
     pub(super) text: String,

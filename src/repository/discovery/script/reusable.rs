@@ -3,14 +3,15 @@
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Node};
 
-use crate::repository::discovery::file_matching::DiscoveryFiles;
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::scope::{
     CommandScope, exact, replace_template_expressions, turns,
 };
 use crate::repository::discovery::script::{entries, read_script, scalar};
 use crate::repository::discovery::shell::ShellState;
-use crate::repository::discovery::{path, placeholder};
 
 /// The maximum number of calls for which a reusable workflow is read.
 const MAX_CALLS: usize = 64;

@@ -5,11 +5,11 @@ use std::rc::Rc;
 use swarm_plan_core::yaml::{Entry, Map, Node, Value};
 
 use crate::deploy_tools::loaded_env_files::EnvFileSyntax;
-use crate::repository::discovery::file_matching::DiscoveryFiles;
-use crate::repository::discovery::file_matching::SearchAmong;
-use crate::repository::discovery::path;
-use crate::repository::discovery::placeholder;
-use crate::repository::discovery::programs::only_reads;
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::interpreting::programs::only_reads;
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::resolving::file_matching::SearchAmong;
 use crate::repository::discovery::script::ansible;
 use crate::repository::discovery::script::budget::{SEARCH, ScriptBudget};
 use crate::repository::discovery::script::matrix::{self, MatrixRow};

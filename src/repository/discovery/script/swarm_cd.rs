@@ -4,10 +4,12 @@ use swarm_plan_core::source::{self, SourceId};
 use swarm_plan_core::yaml::{self, Entry, Node};
 
 use crate::deploy_tools::{DeployMethod, Tool, template};
-use crate::repository::discovery::file_matching::{DiscoveryFiles, SearchAmong};
-use crate::repository::discovery::path;
+use crate::repository::discovery::interpreting::script_facts::{
+    ScriptFacts, ScriptSource, StackFileArgument,
+};
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::{DiscoveryFiles, SearchAmong};
 use crate::repository::discovery::script::{ScriptFile, ToolReader, read_script, start};
-use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, StackFileArgument};
 
 pub(super) const READER: ToolReader = ToolReader { recognizes, find_deploys };
 

@@ -3,12 +3,14 @@
 use std::collections::BTreeMap;
 
 use crate::deploy_tools::{DeployMethod, Tool};
-use crate::repository::discovery::file_matching::DiscoveryFiles;
-use crate::repository::discovery::path;
-use crate::repository::discovery::placeholder;
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::interpreting::script_facts::{
+    ScriptFacts, ScriptSource, StackFileArgument,
+};
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::{ScriptFile, code, flag, portainer, read_script, start};
-use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, StackFileArgument};
 use crate::repository::discovery::shell::ProgramOutput;
 
 /// The start of a stack in Portainer's provider.

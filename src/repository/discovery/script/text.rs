@@ -2,9 +2,9 @@
 
 use swarm_plan_core::source;
 
-use crate::repository::discovery::debug_log;
+use crate::repository::discovery::assembling::debug_log;
+use crate::repository::discovery::reading::tree::Tree;
 use crate::repository::discovery::script::{batch, powershell};
-use crate::repository::discovery::tree::Tree;
 
 /// The characters of Windows-1252 from 0x80 to 0x9F. All others are those of Unicode.
 const WINDOWS_1252: [char; 32] = [

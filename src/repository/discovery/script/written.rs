@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::yaml::Node;
 
-use crate::repository::discovery::file_matching::DiscoveryFiles;
-use crate::repository::discovery::path;
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::read_script;
 use crate::repository::discovery::script::reusable::own_path;

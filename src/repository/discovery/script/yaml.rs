@@ -9,10 +9,14 @@ use swarm_plan_core::yaml::{self, Map, Node, Value};
 use crate::deploy_tools::{DeployFlags, DeployMethod, DockerLogin, ResolveImage, Tool};
 use crate::repository::discovery::DeployEvidence;
 use crate::repository::discovery::builds::mentions_build;
-use crate::repository::discovery::file_matching::DiscoveryFiles;
-use crate::repository::discovery::path;
-use crate::repository::discovery::placeholder;
-use crate::repository::discovery::programs::{mentions_renderer, only_reads};
+use crate::repository::discovery::choosing::name_words::split_lowercase_words;
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::interpreting::programs::{mentions_renderer, only_reads};
+use crate::repository::discovery::interpreting::script_facts::{
+    ScriptFacts, ScriptSource, StackFileArgument,
+};
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
 use crate::repository::discovery::script::deploy_actions::DeployAction;
 use crate::repository::discovery::script::gitlab::{self, GitLabPipeline};
 use crate::repository::discovery::script::reusable::with_inputs;
@@ -24,11 +28,9 @@ use crate::repository::discovery::script::{
     ScriptFile, ansible, build_action, flag, may_write, mentions_deploy, mentions_removal,
     portainer, scalar, start, starts,
 };
-use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource, StackFileArgument};
 use crate::repository::discovery::shell::{
     FileEdit, ProgramOutput, RunState, ShellInterpreter, ShellState,
 };
-use crate::repository::discovery::words::split_lowercase_words;
 
 /// Parts of the names of actions that deploy a stack or build an image.
 pub(super) const ACTIONS: [&str; 9] = [

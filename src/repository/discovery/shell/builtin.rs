@@ -1,9 +1,9 @@
 //! Commands of the shell itself, and small programs whose output is known.
 
-use crate::repository::discovery::file_matching::has_glob;
-use crate::repository::discovery::path;
-use crate::repository::discovery::placeholder::{self, StringPart};
-use crate::repository::discovery::programs::only_reads;
+use crate::repository::discovery::interpreting::placeholder::{self, StringPart};
+use crate::repository::discovery::interpreting::programs::only_reads;
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::has_glob;
 use crate::repository::discovery::shell::environment::MAX_PATH;
 use crate::repository::discovery::shell::output::ProgramOutput;
 use crate::repository::discovery::shell::run::{NESTING, ShellInterpreter};

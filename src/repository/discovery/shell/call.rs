@@ -4,13 +4,13 @@ use swarm_plan_core::shell::{
     UnwrappedCommand, WrapperEnvironment, WrapperTarget, is_shell_identifier,
 };
 
-use crate::repository::discovery::debug_log;
-use crate::repository::discovery::path;
-use crate::repository::discovery::placeholder;
-use crate::repository::discovery::programs::{ProgramAction, mentions_renderer};
+use crate::repository::discovery::assembling::debug_log;
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::interpreting::programs::{ProgramAction, mentions_renderer};
+use crate::repository::discovery::interpreting::script_facts::ScriptSource;
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::script::{make, mentions_deploy};
-use crate::repository::discovery::script_facts::ScriptSource;
-use crate::repository::discovery::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::shell::docker::{options, positionals};
 use crate::repository::discovery::shell::output::StandardStream;
 use crate::repository::discovery::shell::run::ShellInterpreter;

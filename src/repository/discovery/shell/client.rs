@@ -4,12 +4,13 @@ use swarm_plan_core::shell::deploy::GLOBAL_OPTIONS_WITH_VALUE;
 
 use crate::deploy_tools::DockerLogin;
 use crate::deploy_tools::command::SwarmSelection;
-use crate::repository::discovery::programs::ProgramAction;
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::interpreting::programs::ProgramAction;
+use crate::repository::discovery::reading::path;
 use crate::repository::discovery::shell::docker::{options, ssh_destination};
 use crate::repository::discovery::shell::run_state::{CiRunner, host_name};
 use crate::repository::discovery::shell::ssh_address;
 use crate::repository::discovery::shell::state::ShellState;
-use crate::repository::discovery::{path, placeholder};
 
 /// One call of the Docker client. Its strings can have unknown parts.
 pub(super) struct DockerCall<'a> {

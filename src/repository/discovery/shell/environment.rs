@@ -4,7 +4,9 @@ use swarm_plan_core::memo::Memo;
 use swarm_plan_core::shell::{is_shell_identifier, quote};
 
 use crate::deploy_tools::shell_file::UnexpandedValue;
-use crate::repository::discovery::file_matching::{PathMatch, SearchAmong};
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::{PathMatch, SearchAmong};
 use crate::repository::discovery::script::budget::{SEARCH, ScriptBudget};
 use crate::repository::discovery::script::gitlab;
 use crate::repository::discovery::shell::load::LoadedTextUse;
@@ -12,7 +14,6 @@ use crate::repository::discovery::shell::merge::distinct;
 use crate::repository::discovery::shell::relevant::used;
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::ShellState;
-use crate::repository::discovery::{path, placeholder};
 
 /// The longest path that is looked up, in bytes.
 pub(super) const MAX_PATH: usize = 1024;

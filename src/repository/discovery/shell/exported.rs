@@ -11,7 +11,7 @@ use crate::repository::discovery::shell::{ShellState, used};
 
 /// The environment of one command.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(in crate::repository::discovery) struct ExportedEnvironment {
+pub(crate) struct ExportedEnvironment {
     /// The exact values that scripts set.
     pub(in crate::repository::discovery) values: BTreeMap<String, String>,
     pub(in crate::repository::discovery) loaded: Arc<LoadedEnvFiles>,

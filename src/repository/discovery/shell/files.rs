@@ -1,10 +1,11 @@
 //! Interprets the programs that copy, write, edit or filter files.
 
-use crate::repository::discovery::path::{self, is_yaml};
-use crate::repository::discovery::placeholder;
-use crate::repository::discovery::programs::{
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::interpreting::programs::{
     ProgramAction, asks_to_write, is_own_program, only_reads,
 };
+use crate::repository::discovery::reading::path::{self, is_yaml};
+use crate::repository::discovery::resolving::unread_steps::is_understood;
 use crate::repository::discovery::script::budget::SEARCH;
 use crate::repository::discovery::shell::EditorArguments;
 use crate::repository::discovery::shell::FileEdit;
@@ -15,7 +16,6 @@ use crate::repository::discovery::shell::output::ProgramOutput;
 use crate::repository::discovery::shell::relevant::used;
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::ShellState;
-use crate::repository::discovery::steps::is_understood;
 
 impl ShellInterpreter<'_, '_> {
     /// Interprets a program as one that copies files, or transforms its input into its output.

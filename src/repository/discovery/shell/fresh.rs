@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::deploy_tools::fresh_value::FreshValue;
-use crate::repository::discovery::placeholder::{self, StringPart};
+use crate::repository::discovery::interpreting::placeholder::{self, StringPart};
 use crate::repository::discovery::shell::{ShellState, used};
 
 impl ShellState {

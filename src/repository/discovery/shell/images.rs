@@ -4,11 +4,13 @@ use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Entry, Node};
 
 use crate::repository::discovery::builds::BuildCommand;
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::script;
 use crate::repository::discovery::shell::client::DockerCall;
 use crate::repository::discovery::shell::docker::{options, positionals, subcommand};
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::ShellState;
-use crate::repository::discovery::{path, placeholder, script};
 
 /// The options of `docker build` that take no value.
 const SWITCHES: &[&str] = &[

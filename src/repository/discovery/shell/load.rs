@@ -7,10 +7,11 @@ use swarm_plan_core::stack::loader::Misreading;
 use crate::deploy_tools::env_file;
 use crate::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
 use crate::deploy_tools::shell_file::{self, UnexpandedValue};
-use crate::repository::discovery::file_matching::{DiscoveryFiles, PathMatch, has_glob};
-use crate::repository::discovery::path;
-use crate::repository::discovery::placeholder::{self, StringPart};
-use crate::repository::discovery::programs::ProgramAction;
+use crate::repository::discovery::choosing::name_words::{environment, split_lowercase_words};
+use crate::repository::discovery::interpreting::placeholder::{self, StringPart};
+use crate::repository::discovery::interpreting::programs::ProgramAction;
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::{DiscoveryFiles, PathMatch, has_glob};
 use crate::repository::discovery::script::budget::{COMMAND, ScriptBudget};
 use crate::repository::discovery::script::read_script;
 use crate::repository::discovery::shell::environment::MAX_PATH;
@@ -19,7 +20,6 @@ use crate::repository::discovery::shell::merge::distinct;
 use crate::repository::discovery::shell::output::ProgramOutput;
 use crate::repository::discovery::shell::run::{DEPTH, ShellInterpreter};
 use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
-use crate::repository::discovery::words::{environment, split_lowercase_words};
 
 /// The most files that one path stands for, and the most absent files that a state remembers.
 const MAX_FILES: usize = 16;

@@ -2,9 +2,9 @@
 
 use swarm_plan_core::shell::command::{ShellCommand, SimpleCommand};
 
-use crate::repository::discovery::file_matching::{PathMatch, SearchAmong, has_glob};
-use crate::repository::discovery::path;
-use crate::repository::discovery::placeholder;
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::{PathMatch, SearchAmong, has_glob};
 use crate::repository::discovery::script::budget::SEARCH;
 use crate::repository::discovery::script::read_script;
 use crate::repository::discovery::shell::environment::MAX_PATH;

@@ -3,7 +3,7 @@
 //! Each condition that cannot be decided doubles the paths. Beyond a limit, similar paths are joined, and the variables
 //! in which they differ become unknown. Paths that choose different stack files are never joined.
 
-use crate::repository::discovery::placeholder;
+use crate::repository::discovery::interpreting::placeholder;
 use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
 
 /// The maximum number of paths that are followed at once.

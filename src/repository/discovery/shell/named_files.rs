@@ -6,7 +6,7 @@
 use swarm_plan_core::shell::command::{ShellCommand, SimpleCommand};
 use swarm_plan_core::shell::{is_assignment, without_wrappers};
 
-use crate::repository::discovery::path;
+use crate::repository::discovery::reading::path;
 use crate::repository::discovery::script::mentions_deploy;
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::ShellState;

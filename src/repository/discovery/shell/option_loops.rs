@@ -5,16 +5,16 @@
 
 use std::rc::Rc;
 
-use crate::repository::discovery::file_matching::DiscoveryFiles;
-use crate::repository::discovery::placeholder;
-use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::interpreting::script_facts::{ScriptFacts, ScriptSource};
+use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
 use crate::repository::discovery::shell::merge::{differing_variables, join};
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
 
 /// How an interpretation of a script treats its loops over options.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(in crate::repository::discovery) enum OptionLoops {
+pub(crate) enum OptionLoops {
     /// Each option has its own path.
     #[default]
     Separate,

@@ -10,7 +10,7 @@ use crate::repository::discovery::shell::table::ENTRY;
 
 /// The output of a program.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(in crate::repository::discovery) struct ProgramOutput {
+pub(crate) struct ProgramOutput {
     /// The text, if it is known.
     pub(in crate::repository::discovery) text: Option<String>,
     /// Whether a program has filtered or changed the content of the sources.
@@ -29,7 +29,7 @@ pub(in crate::repository::discovery) struct ProgramOutput {
 
 /// A path as a script writes it, with the working directories that it may be relative to.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(in crate::repository::discovery) struct ScriptPath {
+pub(crate) struct ScriptPath {
     pub(in crate::repository::discovery) path: String,
     pub(in crate::repository::discovery) folders: CopyOnWrite<Vec<String>>,
 }

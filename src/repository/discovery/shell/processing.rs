@@ -2,14 +2,14 @@
 
 use crate::deploy_tools::compose::ComposePipeline;
 use crate::deploy_tools::{DeployMethod, Tool};
-use crate::repository::discovery::path;
-use crate::repository::discovery::programs::ProgramAction;
+use crate::repository::discovery::interpreting::programs::ProgramAction;
+use crate::repository::discovery::reading::path;
 use crate::repository::discovery::shell::ScriptPath;
 use crate::repository::discovery::shell::filter::filtered;
 
 /// How an output was produced from its sources.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(in crate::repository::discovery) struct OutputProcessing {
+pub(crate) struct OutputProcessing {
     /// The Compose command that printed it.
     pub(in crate::repository::discovery) compose: Option<Box<ComposePipeline>>,
     /// Whether `docker stack config` printed it, with its variables replaced.
@@ -22,7 +22,7 @@ pub(in crate::repository::discovery) struct OutputProcessing {
 
 /// A command that can edit a file in place.
 #[derive(Clone, Debug)]
-pub(in crate::repository::discovery) struct FileEdit {
+pub(crate) struct FileEdit {
     /// The run that has the command.
     pub(in crate::repository::discovery) run: String,
     pub(in crate::repository::discovery) file: ScriptPath,

@@ -5,9 +5,11 @@ use swarm_plan_core::shell::{
     UnwrappedCommand, WrapperEnvironment, WrapperTarget, is_assignment, without_wrappers,
 };
 
-use crate::repository::discovery::path;
-use crate::repository::discovery::placeholder;
-use crate::repository::discovery::programs::{ProgramAction, is_instant, mentions_renderer};
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::interpreting::programs::{
+    ProgramAction, is_instant, mentions_renderer,
+};
+use crate::repository::discovery::reading::path;
 use crate::repository::discovery::script::budget::COMMAND;
 use crate::repository::discovery::shell::docker::options;
 use crate::repository::discovery::shell::docker::ssh_destination;

@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 use aho_corasick::AhoCorasick;
 use rustc_hash::FxHashSet;
 
-use crate::repository::discovery::programs::renderers;
+use crate::repository::discovery::interpreting::programs::renderers;
 
 /// Substrings that mark a line whose variables are relevant.
 const MARKS: [&str; 16] = [

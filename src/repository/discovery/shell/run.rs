@@ -8,17 +8,18 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use swarm_plan_core::shell::command::{Redirect, ShellCommand};
 
-use crate::repository::discovery::file_matching::{DiscoveryFiles, has_glob};
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::interpreting::script_facts::{ScriptFacts, ScriptSource};
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::{DiscoveryFiles, has_glob};
+use crate::repository::discovery::resolving::unread_steps::is_understood;
 use crate::repository::discovery::script::budget::{COMMAND, FOR_ALL_PATHS, FOR_ONE_PATH};
-use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
 use crate::repository::discovery::shell::RunState;
 use crate::repository::discovery::shell::condition::asks_for_stack;
 use crate::repository::discovery::shell::merge::{distinct, merged};
 use crate::repository::discovery::shell::output::{ProgramOutput, StandardStream};
 use crate::repository::discovery::shell::state::{CopyOnWrite, ShellFlow, ShellState};
 use crate::repository::discovery::shell::table::VariableTable;
-use crate::repository::discovery::steps::is_understood;
-use crate::repository::discovery::{path, placeholder};
 
 /// The maximum depth of function calls and nested scripts.
 pub(super) const DEPTH: usize = 24;

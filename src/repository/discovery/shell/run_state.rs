@@ -4,8 +4,8 @@ use std::fmt::Display;
 use std::rc::Rc;
 
 use crate::deploy_tools::StackRemoval;
-use crate::repository::discovery::placeholder::{self, StringPart};
-use crate::repository::discovery::route::{ConditionBranch, DeployTarget};
+use crate::repository::discovery::interpreting::placeholder::{self, StringPart};
+use crate::repository::discovery::interpreting::route::{ConditionBranch, DeployTarget};
 use crate::repository::discovery::shell::ssh_address;
 
 /// The maximum number of branches, and of removed stacks, that a `RunState` keeps.
@@ -13,7 +13,7 @@ const MAX_ENTRIES: usize = 64;
 
 /// The part of a state that outlives a shell, and passes from one step or command of a run to the next.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(in crate::repository::discovery) struct RunState {
+pub(crate) struct RunState {
     pub(in crate::repository::discovery) branches: Vec<Rc<ConditionBranch>>,
     /// The `environment` of the CI job.
     pub(in crate::repository::discovery) environment: Option<String>,

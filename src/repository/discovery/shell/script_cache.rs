@@ -23,7 +23,7 @@ pub(super) struct Parsed {
 
 /// The scripts that were parsed recently, by their text.
 #[derive(Debug, Default)]
-pub(in crate::repository::discovery) struct ParsedScripts {
+pub(crate) struct ParsedScripts {
     by_text: FxHashMap<String, Rc<Parsed>>,
     bytes: usize,
 }

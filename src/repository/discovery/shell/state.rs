@@ -6,8 +6,8 @@ use std::rc::Rc;
 
 use crate::deploy_tools::loaded_env_files::LoadedFile;
 use crate::deploy_tools::shell_file::UnexpandedValue;
-use crate::repository::discovery::path;
-use crate::repository::discovery::placeholder;
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::reading::path;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::shell::output::{ScriptPath, StandardStream, list_size};
 use crate::repository::discovery::shell::run_state::RunState;
@@ -24,7 +24,7 @@ const MAX_UNEXPORTED: usize = 100;
 
 /// One path through a script. If a condition cannot be decided, there is a state for each branch.
 #[derive(Clone, Debug, Default)]
-pub(in crate::repository::discovery) struct ShellState {
+pub(crate) struct ShellState {
     /// The variables that can affect a deploy command. Their values can contain placeholders.
     pub(in crate::repository::discovery) variables: VariableTable,
     /// The variables that programs see, because they are exported or come from outside.

@@ -6,8 +6,8 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::yaml::{Map, Node, Value};
 
-use crate::repository::discovery::file_matching::{DiscoveryFiles, SearchAmong};
-use crate::repository::discovery::path;
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::{DiscoveryFiles, SearchAmong};
 use crate::repository::discovery::script::budget::{SEARCH, ScriptBudget};
 use crate::repository::discovery::script::gitlab::{inputs, one_or_more, size};
 use crate::repository::discovery::script::read_script;

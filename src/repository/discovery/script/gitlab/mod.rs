@@ -11,8 +11,8 @@ mod variables;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::yaml::{Map, Node, Value};
 
-use crate::repository::discovery::file_matching::DiscoveryFiles;
-use crate::repository::discovery::path;
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::gitlab::files::{PipelineFiles, merge};
 use crate::repository::discovery::script::gitlab::variables::{JobVariables, VariableOverrides};

@@ -6,13 +6,14 @@ use std::sync::LazyLock;
 use regex::{Captures, Regex};
 use swarm_plan_core::yaml::{Entry, Map, Node};
 
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::reading::path;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::gitlab::files::PipelineFiles;
 use crate::repository::discovery::script::gitlab::{flattened, inherits, lines, one_or_more};
 use crate::repository::discovery::script::written::OverwrittenVariables;
 use crate::repository::discovery::script::{entries, scalar};
 use crate::repository::discovery::shell::ShellState;
-use crate::repository::discovery::{path, placeholder};
 
 /// The most sets of variables with which one job is read.
 const MAX_VARIANTS: usize = 64;

@@ -6,13 +6,13 @@ use std::rc::Rc;
 use rustc_hash::FxHashMap;
 
 use super::parse::{Makefile, read};
-use crate::repository::discovery::file_matching::DiscoveryFiles;
+use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
 use crate::repository::discovery::script::budget::ScriptBudget;
 
 /// The Makefiles that one script has called, by their paths. Scripts do not share them, because each must record
 /// which files a Makefile includes.
 #[derive(Default)]
-pub(in crate::repository::discovery) struct ParsedMakefiles(FxHashMap<String, ParsedMakefile>);
+pub(crate) struct ParsedMakefiles(FxHashMap<String, ParsedMakefile>);
 
 struct ParsedMakefile {
     content: Rc<Makefile>,

@@ -1,11 +1,12 @@
 //! Expands the variables and functions of Make.
 
-use crate::repository::discovery::file_matching::SearchAmong;
+use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::interpreting::script_facts::{ScriptFacts, ScriptSource};
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::SearchAmong;
 use crate::repository::discovery::script::budget::{MAX_VALUE, SEARCH, ScriptBudget};
 use crate::repository::discovery::script::make::{DEPTH, IncludedAssignment, MakeScope, TARGETS};
-use crate::repository::discovery::script_facts::{ScriptFacts, ScriptSource};
 use crate::repository::discovery::shell::{ShellInterpreter, is_shell_identifier};
-use crate::repository::discovery::{path, placeholder};
 
 impl MakeScope<'_, '_> {
     /// Expands Make's references in `text`, such as `$(STACK)`, `$@` and `$(addprefix -c ,$(FILES))`. `$$` becomes `$`.

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::repository::discovery::file_matching::DiscoveryFiles;
-use crate::repository::discovery::path;
+use crate::repository::discovery::reading::path;
+use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
 use crate::repository::discovery::script::budget::{COMMAND, SEARCH, ScriptBudget};
 use crate::repository::discovery::script::read_script;
 

@@ -1,0 +1,122 @@
+//! Explains the decisions of discovery in the debug log.
+//!
+//! The log names only files that the tree lists. Any other path is text from a script or from the
+//! settings, and can contain the value of a variable.
+
+use log::{Level, debug, log_enabled};
+
+use crate::repository::discovery::reading::script_format::detect_script_format;
+use crate::repository::discovery::{
+    DeployEvidence, DeployFacts, ExcludedStackFile, Origin, Project, Reason, StackDefinition, Tree,
+};
+
+/// Logs a file that discovery reads because of its name.
+pub(crate) fn reads(file: &str) {
+    debug!("discovery reads {}", file.escape_debug());
+}
+
+/// Logs a file that is read only when it is needed, such as an env file.
+pub(crate) fn reads_on_demand(tree: &Tree, file: &str) {
+    // A file of a known kind was logged when it was classified.
+    if log_enabled!(Level::Debug) && detect_script_format(file).is_none() && tree.has(file) {
+        reads(file);
+    }
+}
+
+/// Logs why each stack was chosen, and why each other file was left out. `facts` belong to the stacks.
+pub(crate) fn decisions(tree: &Tree, project: &Project, facts: &[DeployFacts]) {
+    if !log_enabled!(Level::Debug) {
+        return;
+    }
+
+    for (stack, facts) in project.stacks.iter().zip(facts) {
+        let files: Vec<_> = stack.files.iter().map(|it| shown(tree, it)).collect();
+        let reason = why_chosen(tree, project, stack, facts);
+        debug!("discovery chooses {}, because {reason}", files.join(" + "));
+    }
+
+    for ExcludedStackFile { path, reason } in &project.left_out {
+        let reason = why_left_out(project, path, reason);
+        debug!("discovery leaves out {}, because {reason}", shown(tree, path));
+    }
+    unfollowed_commands(tree, project);
+}
+
+/// Logs the deploy commands and scripts that discovery could not follow to a stack.
+fn unfollowed_commands(tree: &Tree, project: &Project) {
+    for part in &project.given_up {
+        let line = part.line.map(|line| format!(":{line}")).unwrap_or_default();
+        debug!("discovery cannot follow {}{line}: {}", shown(tree, &part.path), part.reason);
+    }
+    for command in project.overview.gaps.iter().filter(|it| !it.reads.is_empty()) {
+        debug!(
+            "discovery cannot follow {}:{}: what it deploys is not a readable stack file",
+            shown(tree, &command.script),
+            command.line
+        );
+    }
+}
+
+/// Logs why a call in the script `script` is not followed. `callee` is the called file, if the repository has it.
+pub(crate) fn skips_call(tree: &Tree, script: &str, callee: Option<&str>, reason: &str) {
+    if log_enabled!(Level::Debug) {
+        let callee = callee.map_or_else(|| "a script".to_owned(), |file| shown(tree, file));
+        debug!(
+            "discovery does not follow the call of {callee} in {}, because {reason}",
+            shown(tree, script)
+        );
+    }
+}
+
+fn shown(tree: &Tree, file: &str) -> String {
+    if tree.has(file) { file.escape_debug().to_string() } else { "an unlisted file".to_owned() }
+}
+
+/// Says why some files count as a stack, such as "deploy.sh:3 deploys it".
+fn why_chosen(
+    tree: &Tree,
+    project: &Project,
+    stack: &StackDefinition,
+    facts: &DeployFacts,
+) -> String {
+    match &stack.from {
+        Origin::Settings { path, line } => {
+            format!("the settings list it in {}:{line}", shown(tree, path))
+        }
+        Origin::Deployed { path, line } => {
+            let claim = match facts.evidence {
+                DeployEvidence::Deployed => "deploys it",
+                DeployEvidence::Described => "describes its deploy",
+                DeployEvidence::Resembles => "might deploy it",
+            };
+            format!("{}:{line} {claim}", shown(tree, path))
+        }
+        // No command or entry names these files, so the stack was guessed.
+        Origin::Look => {
+            if let Some(line) = facts.comment {
+                format!("the comment in line {line} describes its deploy")
+            } else if stack.files.iter().any(|it| project.declarations.include(it)) {
+                "the settings include it".to_owned()
+            } else {
+                "it looks like a stack".to_owned()
+            }
+        }
+    }
+}
+
+fn why_left_out(project: &Project, file: &str, reason: &Reason) -> &'static str {
+    match reason {
+        Reason::Development => "it is for Compose or for local use",
+        Reason::NoServices => "it has no services",
+        Reason::NoSign if project.declarations.are_complete_at(file) => {
+            "the settings do not list it"
+        }
+        Reason::NoSign => "nothing deploys it, and it has too few signs of Swarm",
+        Reason::Sample => "it is a sample, a test or a retired copy",
+        Reason::Template => "it is a template",
+        Reason::Override => "it extends an unknown file",
+        Reason::MadeBase(_) => "it needs a file that exists only during the deploy",
+        Reason::Excluded => "the settings exclude it",
+        Reason::Unreadable => "it cannot be parsed",
+    }
+}

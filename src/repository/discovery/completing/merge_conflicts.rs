@@ -1,0 +1,33 @@
+//! Finds the scripts of each deploy that have the markers of an unfinished merge.
+
+use std::collections::BTreeMap;
+
+use swarm_plan_core::source::conflict::first_line;
+
+use crate::repository::discovery::completing::deploy_facts::DiscoveredStack;
+use crate::repository::discovery::script::ScriptFile;
+use crate::repository::discovery::{DeployEvidence, Tree, deployed_by};
+
+/// Gives each stack the conflicts in the scripts that deploy it, and in the files that those load.
+pub(crate) fn record(tree: &Tree, scripts: &[&ScriptFile], stacks: &mut [DiscoveredStack]) {
+    let mut lines: BTreeMap<String, Option<usize>> =
+        scripts.iter().map(|it| (it.path.clone(), first_line(&it.text))).collect();
+
+    for DiscoveredStack { stack, facts, .. } in stacks {
+        if facts.evidence != DeployEvidence::Deployed {
+            continue;
+        }
+
+        for file in &facts.method.loaded_env_files.files {
+            lines.entry(file.path.clone()).or_insert_with(|| first_line(&tree.text(&file.path)?));
+        }
+
+        let callers = facts.routes.iter().filter_map(|it| it.run.split([' ', ':']).next());
+        let loaded = facts.method.loaded_env_files.files.iter().map(|it| it.path.as_str());
+        for path in callers.chain(deployed_by(&stack.from)).chain(loaded) {
+            if let Some(Some(line)) = lines.get(path) {
+                facts.method.conflicts.insert(tree.path(path), *line);
+            }
+        }
+    }
+}
