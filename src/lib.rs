@@ -124,7 +124,7 @@
 #![cfg_attr(test, expect(clippy::disallowed_methods, reason = "tests read recorded answers"))]
 
 // Each folder uses only those above it. The re-exports are for users of the library: our own code names
-// the folder or the crate that has a module. `tests/conventions.rs` enforces both.
+// the folder or the crate that has a module. `tests/conventions/` enforces both.
 #[doc(inline)]
 pub use swarm_plan_core::{
     cluster, hidden, image, plan, ports, rollout, scheduler, secret, sentence, source, stack,

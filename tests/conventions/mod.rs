@@ -1,5 +1,7 @@
 //! Checks the conventions of the project. A failure says how to fix it.
 
+mod plain_code;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::fs;
@@ -143,7 +145,7 @@ fn no_commands_import_each_other() {
     };
     let texts: BTreeMap<String, String> = files("src/cli")
         .iter()
-        .filter(|it| it.extension().is_some_and(|it| it == "rs"))
+        .filter(|file| file.extension().is_some_and(|extension| extension == "rs"))
         .map(|it| (name(it), read(it)))
         .collect();
     // `crate::cli::a::b::c` and `crate::cli::a::{b, c}` import the longest prefix that is a file,
@@ -297,7 +299,10 @@ fn reports_and_commands_decide_no_verdict() {
 
 #[test]
 fn every_source_file_has_a_module_comment() {
-    for file in files("src").iter().filter(|it| it.extension().is_some_and(|it| it == "rs")) {
+    for file in files("src")
+        .iter()
+        .filter(|file| file.extension().is_some_and(|extension| extension == "rs"))
+    {
         let text = read(file);
         assert!(text.starts_with("//! "), "{}: begin with a `//!` sentence", file.display());
     }
