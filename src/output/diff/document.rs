@@ -189,7 +189,7 @@ enum OutcomeJson {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct FieldChangeJson<'a> {
     /// The path in the Engine API, such as `TaskTemplate.ContainerSpec.Env[LOG_LEVEL]`.
-    pub(super) path: &'a str,
+    pub(super) path: String,
     /// The keys of the stack file, such as `environment LOG_LEVEL`.
     pub(super) name: String,
     /// Null if there was no value, or if it is unknown.
@@ -473,8 +473,13 @@ impl<'a> StepBuilder<'_, 'a> {
         };
 
         let note = words::field(field, change.outcome);
+        // The key of a label can have a secret too.
+        let path = match field.path.split_once('[') {
+            Some((list, rest)) => format!("{list}[{}", self.mask.redact(rest)),
+            None => field.path.clone(),
+        };
         FieldChangeJson {
-            path: &field.path,
+            path,
             name: self.mask.redact(&field.name),
             hidden,
             order: field.is_order,

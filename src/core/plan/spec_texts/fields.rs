@@ -19,7 +19,9 @@ impl Fields {
     fn add_map(&mut self, name: &str, map: &Map) {
         for (key, value) in map {
             if !ADDED_BY_DOCKER.iter().any(|it| key.starts_with(it)) {
-                self.add(FieldKind::Other, format!("{name} {key}"), value);
+                // An entry without a value counts too, because its key can have a secret.
+                let place = format!("{name} {key}");
+                self.0.push(TextField { kind: FieldKind::Other, place, text: value.clone() });
             }
         }
     }

@@ -4,10 +4,11 @@
 //! `${TUNNEL_TOKEN}` in that place.
 //!
 //! [`RunningTexts`] collects the `fields` in which a swarm differs from today's files. The caller then adds `written`
-//! versions until one matches each field as a `pattern`. From that, `secrets` decides what to hide, and `values` whether
-//! a variable has a value in the swarm. The module `plan::spec_texts` reads the texts from specs.
+//! versions until one matches each field as a `pattern`. From that, `secrets` and `keys` decide what to hide, and
+//! `values` whether a variable has a value in the swarm. The module `plan::spec_texts` reads the fields from specs.
 
 mod fields;
+mod keys;
 mod pattern;
 mod secrets;
 mod values;
@@ -186,6 +187,12 @@ impl RunningTexts {
                 object.running.iter_mut().filter(|it| it.difference != Difference::Unseen)
             {
                 let RunningField { field, explanation, origins, values, .. } = running;
+                let of_key = version.key_secrets(&object.name, field);
+                self.committed_secrets.extend(of_key.in_key.into_iter().map(str::to_owned));
+                if !of_key.whole_entry.is_empty() {
+                    explanation.add_loose_match(of_key.whole_entry.into_iter());
+                }
+
                 for pattern in version.patterns(&object.name, field) {
                     let has_secret =
                         pattern.variables().any(|it| version.secret_variables.contains(it));

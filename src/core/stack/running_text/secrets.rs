@@ -30,7 +30,14 @@ impl RunningTexts {
             today.keep_those_with_secrets();
 
             for running in &object.running {
-                let secrets = today.in_same_place(running);
+                let mut secrets = today.in_same_place(running);
+                let of_key = self.today.key_secrets(&object.name, &running.field);
+                secrets.extend(of_key.in_key);
+                // Any label that a deploy removes fits a whole entry, so leave out those that a commit explains.
+                if running.difference != Difference::Certain || !running.is_explained() {
+                    secrets.extend(of_key.whole_entry);
+                }
+
                 let suspects = if running.is_explained() {
                     behind_other_variable(running, object, &today)
                 } else {
@@ -48,8 +55,14 @@ impl RunningTexts {
 
 /// Returns a field with a variable in the place of each of the `masked` values.
 fn with_masked_values(field: &TextField, masked: &BTreeSet<&str>) -> TextField {
+    // A variable can supply a whole entry, such as `auth.users=s3cret`, of which the field has only the value.
+    let entries = masked.iter().filter_map(|it| it.split_once('='));
+    let of_entry =
+        entries.filter(|(key, value)| field.place.ends_with(key) && field.text == *value);
+    let values = masked.iter().copied().chain(of_entry.map(|(_, value)| value));
+
     let mut result = field.clone();
-    for value in masked.iter().filter(|it| field.text.contains(*it)) {
+    for value in values.filter(|it| !it.is_empty() && field.text.contains(it)) {
         result.text = result.text.replace(value, &format!("${{{MASKED}}}"));
     }
     result

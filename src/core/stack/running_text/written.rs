@@ -38,8 +38,11 @@ impl WrittenTexts {
         fields: Vec<TextField>,
         used_as_secrets: impl FnOnce(&BTreeSet<&str>) -> Vec<String>,
     ) {
-        let names: BTreeSet<&str> =
-            fields.iter().flat_map(|it| self.unknown.names_in(&it.text)).collect();
+        let names: BTreeSet<&str> = fields
+            .iter()
+            .flat_map(|it| [&it.place, &it.text])
+            .flat_map(|it| self.unknown.names_in(it))
+            .collect();
         if !names.iter().all(|it| is_secret_name(it)) {
             self.secret_variables.extend(used_as_secrets(&names));
         }
