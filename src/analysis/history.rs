@@ -31,7 +31,7 @@ pub(crate) trait RevisionHistory: Debug + Sync {
     fn add_commits(&self, texts: &mut RunningTexts);
 }
 
-/// A running service that a deploy changes.
+/// A running service that a deploy changes, or that its files lack.
 pub(crate) struct UpdatedService<'a> {
     /// Its name in the swarm.
     pub name: &'a str,
@@ -53,6 +53,11 @@ pub(super) fn reverts(prepared: &PreparedDeploy, diff: &Diff) -> Reverts {
         let restored = revert.as_ref().map(Revert::restored).unwrap_or_default();
         updated.push(UpdatedService { name: &change.name, restored });
         undone.extend(revert.map(|it| (key.clone(), it)));
+    }
+    // A later commit can also have added a service, which the files of a stale job then lack.
+    let sent: BTreeSet<&str> = diff.specs.services.values().map(|it| it.name.as_str()).collect();
+    for (name, _) in diff.running.services_of(diff.name).filter(|(name, _)| !sent.contains(name)) {
+        updated.push(UpdatedService { name, restored: BTreeSet::new() });
     }
 
     let context = &prepared.context;

@@ -12,6 +12,7 @@ use swarm_plan_core::plan::diff::{Diff, changed_paths};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::models::manual_change::IMAGE_PATH;
 
@@ -97,8 +98,8 @@ impl Reverts {
         let is_broken = |service: &RunningService| service.is_down() || has_failed_update(service);
         newer.retain(|name, _| !diff.running.services.get(name).is_some_and(is_broken));
 
-        let services = diff.specs.services.iter();
-        let stale = services.filter_map(|(key, it)| Some((key.clone(), newer.remove(&it.name)?)));
+        let key_of = |name: &str| Namespace(diff.name).strip(name).to_owned();
+        let stale = newer.into_iter().map(|(name, evidence)| (key_of(&name), evidence));
         Self { undone, stale: stale.collect() }
     }
 
@@ -136,13 +137,11 @@ impl Reverts {
     ) -> Option<DeployedState> {
         self.all().next()?;
 
-        let stale: BTreeSet<&str> =
-            self.stale.keys().map(|key| diff.specs.services[key].name.as_str()).collect();
         let mut swarm = diff.running.clone();
         for (name, service) in diff.running.services_of(diff.name) {
             if let Some((previous, age)) = before_last_update(service, stack)
                 && age <= RECENT
-                && !stale.contains(name)
+                && !self.is_stale(Namespace(diff.name).strip(name))
             {
                 swarm.services.get_mut(name)?.spec = previous.clone();
             }

@@ -1,0 +1,26 @@
+"""The job of an older commit lacks a service that a later one added. The report says that the swarm is newer, unless the service was removed on purpose."""
+
+from mocks import run
+from past import HOUR, JOB, deploy_in_turn, git, new_repository, release
+
+SITE = """
+services:
+  site:
+    image: example/site:1.4
+"""
+WITH_WORKER = SITE + """\
+  worker:
+    image: example/worker:1.4
+"""
+
+new_repository()
+older, newer = release(SITE, 5 * HOUR), release(WITH_WORKER, 4 * HOUR)
+deploy_in_turn(SITE, WITH_WORKER)
+git("update-ref", "refs/remotes/origin/main", newer)
+git("reset", "-q", "--hard", older)
+for options in ("", "--prune"):
+    run(f"{JOB} {options}").says(f"The swarm is newer than this commit: commit {newer} has changed worker")
+
+git("reset", "-q", "--hard", newer)
+release(SITE)
+run(f"{JOB} --prune").says("worker").lacks("is newer")
