@@ -25,6 +25,7 @@ use crate::cli::{refusal, terminal};
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::{DeployInputs, Workspace, full_path};
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::stand_ins::shown_mark;
 use crate::output::{
     ComparedStack, DeployLikelihood, PlanFormat, ReportOptions, ReviewedComparison, StackState,
@@ -449,12 +450,13 @@ fn report_shared_overrides(old: &Path, old_side: &[PathBuf], new: &[PathBuf]) {
     let is_merged = old_side.len() > 1 && new.iter().all(|it| full_path(it) != full_path(old));
     if is_merged {
         let shared = old_side.iter().filter(|it| *it != old).map(|it| path_for_display(it));
-        let options = new.iter().map(|it| format!("-c {}", path_for_display(it)));
+        let new: Vec<PathBuf> = new.iter().map(|it| path_for_display(it).into()).collect();
+        let options = SuggestedCommand::local("").stack_files(&new).to_string();
         terminal::complain(&format!(
             "both stacks are merged with {}, as in the deploy; if {} is a whole stack, compare it with `{}`",
             shared.collect::<Vec<_>>().join(" and "),
             path_for_display(old),
-            options.collect::<Vec<_>>().join(" ")
+            options.trim_start()
         ));
     }
 }
