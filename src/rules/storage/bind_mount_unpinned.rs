@@ -163,6 +163,7 @@ fn label_nodes(service: &Named<Service>) -> Help {
             format!("require that label with a constraint such as {constraint}"),
         ],
     )
+    .of_kind("label the nodes")
 }
 
 /// Returns the source of a bind mount under an unset variable, such as `${DATA}/shop`, as it is written. It is
