@@ -86,13 +86,23 @@ impl StandIns {
         Self { marks, by_name, services }
     }
 
-    /// Returns the key or the full name of a service with its placeholders.
-    pub(crate) fn service_name(&self, name: &str) -> String {
-        let restored = self.services.iter().find_map(|(key, written)| {
-            let prefix = name.strip_suffix(key).filter(|it| it.is_empty() || it.ends_with('_'))?;
-            Some(format!("{prefix}{written}"))
-        });
-        restored.unwrap_or_else(|| name.to_owned())
+    /// Gives the keys and the full names of the services in a `text` their placeholders.
+    pub(crate) fn in_service_names(&self, text: &str) -> String {
+        let continues_name = |it: char| it.is_alphanumeric() || it == '-';
+        let mut restored = text.to_owned();
+        for (key, written) in &self.services {
+            let starts: Vec<_> = restored.rmatch_indices(key).map(|(start, _)| start).collect();
+            for start in starts {
+                let end = start + key.len();
+                // The prefix of a full name ends with `_`.
+                let is_whole_key = !restored[..start].ends_with(continues_name)
+                    && !restored[end..].starts_with(|it| continues_name(it) || it == '_');
+                if is_whole_key {
+                    restored.replace_range(start..end, written);
+                }
+            }
+        }
+        restored
     }
 
     /// Adds the placeholders of another stack.

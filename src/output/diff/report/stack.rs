@@ -358,7 +358,7 @@ impl ComparedStack {
         let services_of_rows =
             self.rows.iter_mut().flat_map(|it| it.names.iter_mut().chain(&mut it.affected));
         for name in services_of_problems.chain(services_of_rows) {
-            *name = mask.message(&stand_ins.service_name(name));
+            *name = mask.message(&stand_ins.in_service_names(name));
         }
         for Row { effect, affected, edits, notes, .. } in &mut self.rows {
             texts.push(effect.template_mut());

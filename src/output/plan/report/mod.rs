@@ -165,13 +165,16 @@ impl<'a> SwarmSummary<'a> {
             && planned.plan.loads.iter().any(|it| it.tasks > 0);
         let risks = NodeRisks::new(planned);
         let (nodes, node_notes) = has_nodes.then(|| nodes::table(planned, &risks)).unzip();
+        let as_written = |sentences: Vec<String>| {
+            sentences.iter().map(|it| planned.stand_ins.in_service_names(it)).collect()
+        };
         Self {
             planned: *planned,
-            service_notes: sentences::about_services(planned, &services),
-            nodes,
-            node_notes: node_notes.unwrap_or_default(),
+            service_notes: as_written(sentences::about_services(planned, &services)),
+            nodes: nodes.map(|it| it.with_written_names(planned.stand_ins)),
+            node_notes: as_written(node_notes.unwrap_or_default()),
             single_points: risks.single_points(),
-            remarks: sentences::about_swarm(planned),
+            remarks: as_written(sentences::about_swarm(planned)),
             services,
         }
     }

@@ -145,7 +145,7 @@ impl<'a> ServiceTable<'a> {
             ]));
         }
         (
-            table,
+            table.with_written_names(self.planned.stand_ins),
             first_shrunk.map(|it| {
                 format!("To see each service of a stack, name it, as in `swarm-plan plan {it}`.")
             }),
