@@ -12,6 +12,7 @@ services:
     deploy:
       labels:
         - team=checkout
+        - backup.nightly
 """
 STACK = PLAIN + """\
         - hook.${HOOK_TOKEN}.path=/deploy
@@ -23,11 +24,17 @@ LIVE = "diff --live --images=false shop -v"
 SECRETS = ("pebblewarbler", "reedbunting", "heronbrook", "sedgewren")
 
 new_repository()
+# An older commit that has the key with another value doesn't make the running value public.
+release(PLAIN + "        - auth.users=nobody\n")
 release(STACK)
 running = STACK.replace("${HOOK_TOKEN}", SECRETS[0]).replace("${FLAG_TOKEN}", SECRETS[1])
 running = running.replace("${BARE_TOKEN}", SECRETS[3])
 Engine().deploy(running.replace("${AUTH_SECRET}", f"auth.users={SECRETS[2]}"))
 run(LIVE, HOOK_TOKEN="rotated-hook", FLAG_TOKEN="rotated-flag", AUTH_SECRET="auth.users=rotated-user").hides(*SECRETS)
+
+# Any label fits a variable that supplies a whole one, but the commit shows that this one is ordinary.
+release(STACK.replace("        - backup.nightly\n", ""))
+run(LIVE).says("backup.nightly").hides(*SECRETS)
 
 release(PLAIN.replace("team=checkout", "owner=sales"))
 for form in ("human", "json", "markdown", "html"):

@@ -2,44 +2,70 @@
 
 use crate::stack::running_text::fields::TextField;
 use crate::stack::running_text::pattern::Pattern;
-use crate::stack::running_text::written::{ObjectName, WrittenTexts};
+use crate::stack::running_text::written::{ObjectName, WrittenTexts, is_same_place};
 
-/// The running text that the secret variables in the keys of one version can have supplied.
-#[derive(Default)]
-pub(super) struct KeySecrets<'a> {
-    /// The parts of a key that is otherwise known, as in `hook.${TOKEN}.path=/deploy`.
-    pub in_key: Vec<&'a str>,
-    /// The key and the value, if an entry such as `- ${SECRET_LABEL}` can be both. Any other label fits that too.
-    pub whole_entry: Vec<&'a str>,
+/// What one version of a stack has for the key of a running field.
+pub(super) enum KeyMatch<'a> {
+    /// It has the key, at least in part.
+    Written {
+        /// The text of the secret variables in the key, as in `hook.${TOKEN}.path`.
+        secrets: Vec<&'a str>,
+        /// Whether it has the running value too.
+        has_value: bool,
+    },
+    /// It lacks the key. Holds the text that an entry such as `- ${SECRET_LABEL}` can have supplied. Any label fits such
+    /// an entry, so this counts only if no commit has both the key and the value.
+    Suspected(Vec<&'a str>),
 }
 
 impl WrittenTexts {
-    /// Matches the key of a `running` field with those keys of an `object` that have variables.
-    pub(super) fn key_secrets<'a>(
+    /// Matches the key of a `running` field with the keys of an `object`.
+    pub(super) fn match_key<'a>(
         &'a self,
         object: &ObjectName,
         running: &'a TextField,
-    ) -> KeySecrets<'a> {
-        let mut found = KeySecrets::default();
-        let fields = self.objects.get(object).map_or(&[][..], Vec::as_slice);
-        if fields.iter().any(|it| it.place == running.place) {
-            return found;
+    ) -> KeyMatch<'a> {
+        let fields = self.objects.get(object).into_iter().flatten();
+        let in_place = fields.filter(|it| is_same_place(it, running, &self.unknown));
+        let (mut known, open): (Vec<_>, Vec<_>) = in_place.partition(|it| self.has_known_key(it));
+        if known.iter().any(|it| it.place == running.place) {
+            known.retain(|it| it.place == running.place);
         }
 
-        for written in fields.iter().filter(|it| it.place.contains("${")) {
-            let key = Pattern { text: &written.place, unknown: &self.unknown };
-            let Some(captures) = key.match_loosely(&running.place) else { continue };
-
-            // Docker splits an entry at its `=` after replacing the variables, so a last one can supply the value too.
-            let ends_with_secret = written.place.ends_with('}')
-                && captures.last().is_some_and(|it| self.secret_variables.contains(it.variable));
-            let secrets = self.secrets_among(captures);
-            if ends_with_secret && written.text.is_empty() && !running.text.is_empty() {
-                found.whole_entry.extend(secrets.chain([running.text.as_str()]));
-            } else {
-                found.in_key.extend(secrets);
-            }
+        let secrets = |written: &'a TextField| self.secrets_of_key(written, running);
+        let fits_value = |written: &TextField| {
+            self.pattern(&written.text).match_loosely(&running.text).is_some()
+        };
+        if known.is_empty() {
+            let possible = open.into_iter().filter(|it| it.text.is_empty() || fits_value(it));
+            return KeyMatch::Suspected(possible.flat_map(secrets).collect());
         }
-        found
+        let has_value = known.iter().any(|it| fits_value(it));
+        KeyMatch::Written { secrets: known.into_iter().flat_map(secrets).collect(), has_value }
+    }
+
+    /// Whether the key of a field has any text besides its variables.
+    fn has_known_key(&self, field: &TextField) -> bool {
+        field.place.rsplit(' ').next().is_some_and(|key| self.pattern(key).has_known_text())
+    }
+
+    /// Returns the `running` text of the secret variables in the key of a `written` field.
+    fn secrets_of_key<'a>(
+        &'a self,
+        written: &'a TextField,
+        running: &'a TextField,
+    ) -> Vec<&'a str> {
+        let captures =
+            self.pattern(&written.place).match_loosely(&running.place).unwrap_or_default();
+        // Docker splits an entry at its `=` after replacing the variables, so the last one can supply the value too.
+        let has_secret_value = written.text.is_empty()
+            && written.place.ends_with('}')
+            && captures.last().is_some_and(|it| self.secret_variables.contains(it.variable));
+        let value = has_secret_value.then_some(running.text.as_str());
+        self.secrets_among(captures).chain(value).collect()
+    }
+
+    fn pattern<'a>(&'a self, text: &'a str) -> Pattern<'a> {
+        Pattern { text, unknown: &self.unknown }
     }
 }

@@ -23,6 +23,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use crate::stack::placeholder::Placeholders;
+use crate::stack::running_text::keys::KeyMatch;
 use crate::stack::running_text::pattern::{Pattern, is_certain_option};
 use crate::stack::running_text::values::RunningValue;
 use crate::stack::running_text::written::is_same_place;
@@ -75,6 +76,10 @@ struct Origins {
     has_matched_secret: bool,
     /// Whether one that doesn't match has.
     has_unmatched_secret: bool,
+    /// Whether a commit has its value under a key that is at least partly known.
+    has_written_entry: bool,
+    /// See [`KeyMatch::Suspected`].
+    suspects_in_key: BTreeSet<String>,
 }
 
 /// How a running text relates to what the deploy sends. This decides how far the history is searched.
@@ -145,8 +150,16 @@ impl RunningTexts {
                 let has_only_secrets = |pattern: &Pattern| {
                     pattern.variables().all(|it| today.secret_variables.contains(it))
                 };
-                let is_covered =
-                    running.difference == Difference::Open && patterns.iter().all(has_only_secrets);
+                // A commit may show that a label which fits `- ${SECRET_LABEL}` is an ordinary one.
+                let has_written_key = || {
+                    matches!(
+                        today.match_key(&object.name, &running.field),
+                        KeyMatch::Written { .. }
+                    )
+                };
+                let is_covered = running.difference == Difference::Open
+                    && patterns.iter().all(has_only_secrets)
+                    && has_written_key();
                 if may_lose_value && !running.is_previous {
                     for pattern in patterns {
                         values::record(&mut running.values, pattern, &running.field, &emptied);
@@ -187,10 +200,14 @@ impl RunningTexts {
                 object.running.iter_mut().filter(|it| it.difference != Difference::Unseen)
             {
                 let RunningField { field, explanation, origins, values, .. } = running;
-                let of_key = version.key_secrets(&object.name, field);
-                self.committed_secrets.extend(of_key.in_key.into_iter().map(str::to_owned));
-                if !of_key.whole_entry.is_empty() {
-                    explanation.add_loose_match(of_key.whole_entry.into_iter());
+                match version.match_key(&object.name, field) {
+                    KeyMatch::Written { secrets, has_value } => {
+                        origins.has_written_entry |= has_value;
+                        self.committed_secrets.extend(secrets.into_iter().map(str::to_owned));
+                    }
+                    KeyMatch::Suspected(secrets) => {
+                        origins.suspects_in_key.extend(secrets.into_iter().map(str::to_owned));
+                    }
                 }
 
                 for pattern in version.patterns(&object.name, field) {

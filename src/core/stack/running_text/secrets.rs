@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::stack::placeholder::Placeholders;
 use crate::stack::running_text::fields::{FieldKind, TextField};
+use crate::stack::running_text::keys::KeyMatch;
 use crate::stack::running_text::pattern::{Capture, Pattern, is_certain_option, is_option};
 use crate::stack::running_text::written::is_same_place;
 use crate::stack::running_text::{
@@ -31,13 +32,7 @@ impl RunningTexts {
 
             for running in &object.running {
                 let mut secrets = today.in_same_place(running);
-                let of_key = self.today.key_secrets(&object.name, &running.field);
-                secrets.extend(of_key.in_key);
-                // Any label that a deploy removes fits a whole entry, so leave out those that a commit explains.
-                if running.difference != Difference::Certain || !running.is_explained() {
-                    secrets.extend(of_key.whole_entry);
-                }
-
+                secrets.extend(self.in_key(running, object));
                 let suspects = if running.is_explained() {
                     behind_other_variable(running, object, &today)
                 } else {
@@ -50,6 +45,20 @@ impl RunningTexts {
         // A snapshot has hashed what it took for secrets.
         found.retain(|it| !it.is_empty() && !it.contains(HASH));
         found
+    }
+
+    /// Returns the secrets that a `running` field has in its key, or because a variable supplied its key and its value.
+    fn in_key<'a>(&'a self, running: &'a RunningField, object: &DifferingObject) -> Vec<&'a str> {
+        let RunningField { field, origins, .. } = running;
+        let mut secrets = match self.today.match_key(&object.name, field) {
+            KeyMatch::Suspected(_) if origins.has_written_entry => Vec::new(),
+            KeyMatch::Written { secrets, .. } | KeyMatch::Suspected(secrets) => secrets,
+        };
+        // Today's files don't clear a suspect, because they can have the key from the variable's new value.
+        if !origins.has_written_entry {
+            secrets.extend(origins.suspects_in_key.iter().map(String::as_str));
+        }
+        secrets
     }
 }
 
