@@ -102,11 +102,12 @@ impl<'a> ServiceTimeline<'a> {
     pub(super) fn later_versions(&self) -> impl DoubleEndedIterator<Item = Arc<CommittedVersion>> {
         let descendants = self.versions.map_or(&[][..], StackVersions::descendants);
         // A rebase gives new dates to commits that are deployed already. If `HEAD` seems to be later than the update,
-        // but neither it nor an ancestor explains what runs, the dates therefore rule nothing out.
-        let are_dates_doubtful =
-            !descendants.is_empty() && self.is_head_after_update() && !self.matches_ancestor();
+        // but neither it nor an ancestor explains what runs, the dates therefore rule nothing out. Neither do they for
+        // a service that was never updated, and so has no date.
+        let lacks_order = self.updated_at.is_none() || self.is_head_after_update();
+        let are_dates_doubtful = !descendants.is_empty() && lacks_order && !self.matches_ancestor();
         let precedes_update = move |commit: &&LaterCommit| {
-            are_dates_doubtful || self.updated_at.is_none_or(|it| commit.time <= it)
+            are_dates_doubtful || self.updated_at.is_some_and(|it| commit.time <= it)
         };
         descendants.iter().filter(precedes_update).filter_map(|it| self.versions?.later(it))
     }

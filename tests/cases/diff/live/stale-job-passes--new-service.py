@@ -22,5 +22,9 @@ for options in ("", "--prune"):
     run(f"{JOB} {options}").says(f"The swarm is newer than this commit: commit {newer} has changed worker")
 
 git("reset", "-q", "--hard", newer)
-release(SITE)
+removal = release(SITE, 2 * HOUR)
+run(f"{JOB} --prune").says("worker").lacks("is newer")
+# A branch that would bring the service back has not been deployed.
+git("update-ref", "refs/remotes/origin/undo", release(WITH_WORKER, HOUR))
+git("reset", "-q", "--hard", removal)
 run(f"{JOB} --prune").says("worker").lacks("is newer")
