@@ -88,19 +88,27 @@ impl StandIns {
 
     /// Gives the keys and the full names of the services in a `text` their placeholders.
     pub(crate) fn in_service_names(&self, text: &str) -> String {
-        let continues_name = |it: char| it.is_alphanumeric() || it == '-';
-        let mut restored = text.to_owned();
-        for (key, written) in &self.services {
-            let starts: Vec<_> = restored.rmatch_indices(key).map(|(start, _)| start).collect();
-            for start in starts {
-                let end = start + key.len();
-                // The prefix of a full name ends with `_`.
-                let is_whole_key = !restored[..start].ends_with(continues_name)
-                    && !restored[end..].starts_with(|it| continues_name(it) || it == '_');
-                if is_whole_key {
-                    restored.replace_range(start..end, written);
+        let is_of_name = |it: char| it.is_alphanumeric() || it == '-';
+        let mut restored = String::new();
+        let mut rest = text;
+        while let Some(next) = rest.chars().next() {
+            // The prefix of a full name ends with `_`, so a key can follow that, but not precede it.
+            let starts_key = |key: &str| {
+                let ends_name = |after: &str| !after.starts_with(|it| is_of_name(it) || it == '_');
+                !key.is_empty() && rest.strip_prefix(key).is_some_and(ends_name)
+            };
+            // A name that has its placeholders is skipped, because `{{ NAME }}` contains the key `NAME`.
+            let skipped = self.services.values().find(|it| rest.starts_with(*it));
+            let found = self.services.iter().find(|(key, _)| starts_key(key));
+            let (length, shown) = match (skipped, found) {
+                (Some(written), _) => (written.len(), written.as_str()),
+                (None, Some((key, written))) if !restored.ends_with(is_of_name) => {
+                    (key.len(), written.as_str())
                 }
-            }
+                _ => (next.len_utf8(), &rest[..next.len_utf8()]),
+            };
+            restored.push_str(shown);
+            rest = &rest[length..];
         }
         restored
     }

@@ -21,3 +21,5 @@ for format in human markdown; do
     out=${out%%<details>*}
     says 'cannot run \(shop.?_web-\{\{ zone \}\}\)'; says 'web-ZONES'; lacks 'web-ZONE\b'
 done
+sed -i 's/web-{{ zone }}:/"{{ NAME }}":/; s/web-ZONES:/"{{ ENV }}-{{ NAME }}":/' stack.yml.j2
+run plan; says '\{\{ ENV \}\}-\{\{ NAME \}\}'; lacks '\{\{ \{\{'
