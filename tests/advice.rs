@@ -63,7 +63,7 @@ fn plain_help_is_never_destructive() {
 fn reports_ask_for_the_cost_of_destructive_commands() {
     let command = Regex::new(r#"Command::((remove|restart)_service|docker\([^"]*"(\w+ rm|service (rollback|scale|update)|node update))"#).unwrap();
     let asks = Regex::new(r"\.(sentence_with_caveats|if_harmless|losses)\(").unwrap();
-    let sources = ["src/analysis", "src/cli", "src/deploy", "src/lsp", "src/output"]
+    let sources = ["src/analysis", "src/cli", "src/deploy", "src/lsp", "src/output", "src/review"]
         .into_iter()
         .flat_map(files);
     let printing: Vec<_> = sources
