@@ -39,6 +39,18 @@ fn kinds(finding: &Diagnostic) -> impl Iterator<Item = ProblemKind> {
     levels.filter(|it| finding.severity >= *it).map(|it| (it, finding.rule))
 }
 
+/// Whether the fixes of a `trial` say themselves that they lead to findings of this `rule`. `changes_secrets` is whether
+/// they declare other external secrets.
+pub(super) fn is_announced(rule: &str, trial: &FixTrial, changes_secrets: bool) -> bool {
+    match rule {
+        id::MISSING_EXTERNAL_SECRET => changes_secrets,
+        id::CONFIG_NOT_VERSIONED => trial.rules.contains(id::RELATIVE_BIND_MOUNT),
+        // With `--live`, this reports the corrected password of a running database, as the fix itself does.
+        id::FIRST_START_VARIABLE_CHANGED => true,
+        _ => false,
+    }
+}
+
 /// What the trial of a fix compares between two versions of a stack.
 pub(super) struct Health {
     pub problems: ProblemCounts,
@@ -76,17 +88,13 @@ impl Health {
         if trial.are_repairs && self.is_rejected {
             return Vec::new();
         }
-        let is_announced = |rule: &str| match rule {
-            id::MISSING_EXTERNAL_SECRET => after.external_secrets != self.external_secrets,
-            id::CONFIG_NOT_VERSIONED => trial.rules.contains(id::RELATIVE_BIND_MOUNT),
-            // With `--live`, this reports the corrected password of a running database, as the fix itself does.
-            id::FIRST_START_VARIABLE_CHANGED => true,
-            _ => false,
-        };
+        let changes_secrets = after.external_secrets != self.external_secrets;
 
         let mut objections = Vec::new();
         let added = after.problems.grown_since(&self.problems);
-        for kind @ (severity, rule) in added.filter(|(_, rule)| !is_announced(rule)) {
+        for kind @ (severity, rule) in
+            added.filter(|(_, rule)| !is_announced(rule, trial, changes_secrets))
+        {
             let reason = format!(
                 "it would give the stack {} a new {} ({rule})",
                 backticked(label),

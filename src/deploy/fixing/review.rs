@@ -11,7 +11,7 @@ use crate::analysis::Analysis;
 use crate::analysis::fix::{FixReview, FixTrial, Objection, Refusal};
 use crate::deploy::DeployInputs;
 use crate::deploy::fixing::RepositoryFixer;
-use crate::deploy::fixing::health::{Health, ProblemCounts};
+use crate::deploy::fixing::health::{Health, ProblemCounts, is_announced};
 use crate::deploy::fixing::other_readers::OtherReaders;
 use crate::deploy::fixing::passwords::{RemovedPassword, Version, external_secrets};
 use crate::deploy::fixing::safety::AffectedStack;
@@ -121,7 +121,11 @@ impl<'a> Review<'a> {
     fn harms_to_own_stack(&mut self, trial: &FixTrial) -> Vec<Objection> {
         let fuller = self.fuller_analysis(&trial.after.texts);
         let after = Health::of(fuller.as_ref().unwrap_or(&trial.after.analysis));
-        if after.problems.grown_since(&self.own_problems).next().is_none() {
+        // With `--live`, the secret that replaces a password is always missing. That needs no further analysis.
+        let changes_secrets = external_secrets(&trial.before.analysis.stack)
+            != external_secrets(&trial.after.analysis.stack);
+        let is_expected = |(_, rule)| is_announced(rule, trial, changes_secrets);
+        if after.problems.grown_since(&self.own_problems).all(is_expected) {
             return Vec::new();
         }
 
