@@ -49,6 +49,9 @@ pub(super) fn result(
     if all_work && !asks_about_failure {
         result.text += &accepted_risk(swarms, sections);
     }
+    for planned in all {
+        result.text = planned.stand_ins.in_service_names(&result.text);
+    }
     Some(result)
 }
 
@@ -92,11 +95,10 @@ pub(in crate::output::plan) fn swarm_result(planned: &SwarmPlan) -> String {
     // The stacks that Docker rejects are mentioned separately.
     let planned = &SwarmPlan { rejected: &[], ..*planned };
     let text = outcome(planned);
-    let result = match answer(planned).filter(|it| !text.contains(it)) {
+    match answer(planned).filter(|it| !text.contains(it)) {
         Some(answer) => format!("{text}; apart from that, {answer}"),
         None => text,
-    };
-    planned.stand_ins.in_service_names(&result)
+    }
 }
 
 /// Returns the worst problem of a swarm and a count of the others, or else what works.
