@@ -117,6 +117,7 @@ const ANNOUNCEMENTS: &[(&str, &[&str])] = &[
     ("volume-options-frozen", &["new name"]),
     ("secret-content-changed", &["new name"]),
     ("secret-file-tracked", &["out of Git"]),
+    ("first-start-variable-changed", &["keeps the old value"]),
     ("route-removed", &["remove the router"]),
     ("stack-removed-before-deploy", &["stops all its services"]),
     ("traefik-name-unconfirmed", &["check its name"]),
