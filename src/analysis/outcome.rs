@@ -50,7 +50,7 @@ pub(crate) struct DeployFindings {
 }
 
 impl DeployFindings {
-    /// Masks the texts of each finding whose rule is `chosen`, even if an ignore comment suppresses it.
+    /// Masks the findings of the `chosen` rules, including those that an ignore comment suppresses.
     pub(crate) fn redact(
         &mut self,
         chosen: impl Fn(&str) -> bool,

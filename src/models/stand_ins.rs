@@ -25,7 +25,7 @@ pub(crate) struct StandIns {
 /// One placeholder.
 #[derive(Clone, Debug)]
 struct StandIn {
-    /// What a report shows for it.
+    /// The form in which reports print it, such as `{{ site.domain }}`.
     shown: String,
     /// Whether its name means nothing else, so that it can be replaced even without `${}` around it.
     is_invented: bool,
@@ -74,7 +74,10 @@ impl StandIns {
         }
 
         let mut services = BTreeMap::new();
-        for key in stack.services.iter().map(|it| &it.name).filter(|_| !marks.is_empty()) {
+        if marks.is_empty() {
+            return Self { marks, by_name, services };
+        }
+        for key in stack.services.iter().map(|it| &it.name) {
             let span = key.span();
             let file = versions.first().and_then(|it| it.all().find(|(id, _)| *id == span.source));
             let written = file.and_then(|(_, it)| it.text.get(span.range())).unwrap_or_default();
@@ -86,7 +89,7 @@ impl StandIns {
         Self { marks, by_name, services }
     }
 
-    /// Gives the keys and the full names of the services in a `text` their placeholders.
+    /// Writes the names of services in a `text` as the stack file has them: `shop_web-{{ zone }}` for `shop_web-ZONE`.
     pub(crate) fn in_service_names(&self, text: &str) -> String {
         let is_of_name = |it: char| it.is_alphanumeric() || it == '-';
         let mut restored = String::new();
@@ -174,7 +177,7 @@ fn by_first_word(marks: &[String]) -> BTreeMap<&str, String> {
     found
 }
 
-/// Applies [`shown_mark`] to each of the `marks` in a text.
+/// Shortens each of the `marks` in a `text` to its variable, as [`shown_mark`] does.
 fn with_short_marks(text: &str, marks: &[String]) -> String {
     let present = marks.iter().filter(|it| text.contains(*it));
     present.fold(text.to_owned(), |text, mark| text.replace(mark, &shown_mark(mark)))

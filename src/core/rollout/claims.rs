@@ -59,8 +59,8 @@ impl<'c> CapacityClaims<'c> {
             return;
         }
 
-        // With `max_replicas_per_node: 3` and at most one live task on each vacated node, every
-        // such node allows at least two more. A `max_replicas` of 0 means that there is no limit.
+        // With `max_replicas_per_node: 3` and at most one live task on each vacated node, each of those nodes can take
+        // at least two more tasks. A `max_replicas` of 0 means that there is no limit.
         let live_per_node = self.vacated.nodes.iter().map(|(node, _)| live.on(*node));
         let most_live_on_node = live_per_node.max().unwrap_or_default();
         let tasks_until_limit = demand.max_replicas.saturating_sub(most_live_on_node.into());

@@ -1,4 +1,4 @@
-//! What the report of `diff` knows about the networks, secrets and configs of a stack.
+//! Describes, for `diff`, which networks, secrets and configs a deploy starts to use or replaces.
 
 /// A network, secret or config that the stack file declares.
 #[derive(Clone, Debug)]

@@ -31,8 +31,10 @@ impl OwnNames {
         let text = text.filter(|it| it.len() <= MAX_QUOTED).map(|it| it.trim_matches(['"', '\'']));
         // The facts are not masked.
         let removed_service = || facts.cause.removed_service.as_ref().map(|it| masked(stack, it));
-        let joined = facts.cause.joined_services.iter().find(|(at, _)| *at == span);
-        let joined_service = joined.filter(|_| span != facts.span).map(|it| masked(stack, &it.1));
+        // At its own location, a finding is about its own service, even if another was joined with it there.
+        let mut joined = facts.cause.joined_services.iter().filter(|(at, _)| *at != facts.span);
+        let joined_service =
+            joined.find(|(at, _)| *at == span).map(|(_, service)| masked(stack, service));
         Self {
             subject: joined_service
                 .or_else(|| masked_service.map(str::to_owned))

@@ -131,7 +131,10 @@ fn kind(exposure: &Exposure, names: &PasswordNames, rule: &'static str) -> Passw
 /// Returns the variable with which the service can read the password from a file.
 fn file_variable(exposure: &Exposure, names: &PasswordNames, stack: &Stack) -> Option<String> {
     let service = stack.service(names.service.as_ref()?)?;
-    let name = names.replaceable(exposure).filter(|_| is_in_variable(exposure))?;
+    if !is_in_variable(exposure) {
+        return None;
+    }
+    let name = names.replaceable(exposure)?;
     let reader = file_support(service, name).reader()?;
     // Some images take a path in the variable that also takes the value.
     Some(reader.variable).filter(|it| it != name)

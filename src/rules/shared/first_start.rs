@@ -52,8 +52,10 @@ pub(crate) fn warn_about_kept_values(findings: &mut [Finding], stack: &Stack) {
         };
 
         finding.add_step_if_deployed(&warning(VOLUME_KEEPS_VALUE));
-        let (service, name) = (changed.service.name.value.clone(), changed.name.to_owned());
-        finding.cause.first_start_variable = Some(Box::new(FirstStartVariable { service, name }));
+        finding.cause.first_start_variable = Some(Box::new(FirstStartVariable {
+            service: changed.service.name.value.clone(),
+            name: changed.name.to_owned(),
+        }));
         if let Some(fix) = &mut finding.fix {
             fix.title = format!("{} ({VOLUME_KEEPS_VALUE})", fix.title);
         }
@@ -62,7 +64,8 @@ pub(crate) fn warn_about_kept_values(findings: &mut [Finding], stack: &Stack) {
 
 /// Returns the warning that remains after a fix. It is printed without its finding, so it names the `variable`.
 pub(crate) fn warning_after_fix(variable: &FirstStartVariable) -> String {
-    let (service, name) = (backticked(&variable.service), backticked(&variable.name));
+    let service = backticked(&variable.service);
+    let name = backticked(&variable.name);
     warning(&format!("if {service} is already deployed, it keeps the old value of {name}"))
 }
 

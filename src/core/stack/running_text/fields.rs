@@ -1,4 +1,4 @@
-//! The free texts of a service or network.
+//! The strings of a service or network that can contain a secret, such as commands and labels.
 
 /// How a field is read.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -4,7 +4,7 @@ use crate::stack::running_text::fields::TextField;
 use crate::stack::running_text::pattern::Pattern;
 use crate::stack::running_text::written::{ObjectName, WrittenTexts, is_same_place};
 
-/// What one version of a stack has for the key of a running field.
+/// The result of looking up the key of a running label or option in one version of the stack files.
 pub(super) enum KeyMatch<'a> {
     /// It has the key, at least in part.
     Written {

@@ -260,7 +260,7 @@ impl RunningTexts {
 }
 
 impl DifferingObject {
-    /// Compares the texts that are `sent` by a deploy with the `running` ones.
+    /// Compares the fields that a deploy would send (`sent`) with the `running` ones, and keeps those that differ.
     pub(crate) fn new(
         name: ObjectName,
         sent: Vec<TextField>,
@@ -294,7 +294,7 @@ impl DifferingObject {
         }
     }
 
-    /// Takes the `running` texts of a service that the files no longer have.
+    /// Collects the `running` fields of a service that is no longer in the stack files.
     pub(crate) fn of_orphan(name: ObjectName, running: Vec<TextField>) -> Self {
         let mut object = Self::new(name, Vec::new(), running, &Placeholders::NONE);
         object.running.retain(|it| !it.is_variable());

@@ -73,7 +73,7 @@ impl WrittenTexts {
             .map(|it| it.text)
     }
 
-    /// Whether other values of single variables are enough to explain the `changed` texts of an `object`.
+    /// Whether this version can have produced the `changed` fields of an `object`, given other values for its variables.
     ///
     /// Any rule matches ``Host(`${DOMAIN}`)`` if it starts and ends alike. But if it has gained a second host name, it
     /// hardly comes from this version.
