@@ -1,5 +1,7 @@
 //! A Git repository that releases one service, `app`, with the deploy job of the manual.
 
+use std::collections::BTreeSet;
+
 use serde_json::Value;
 
 use crate::support::{CommandOutput, Repository, read, root};
@@ -111,15 +113,34 @@ impl<'a> Pipeline<'a> {
     }
 
     /// Whether no update is under way, and each replica has a healthy task of the current spec.
+    ///
+    /// A replica can have several. If a crashing task is restarted while a `start-first` update replaces it, the
+    /// restarted task gets the new spec too, and Swarm sometimes keeps both until the next update of the service.
     pub fn works(&self) -> bool {
         let service = self.inspect();
         let container = &service["Spec"]["TaskTemplate"]["ContainerSpec"];
         let mut wanted = self.tasks();
         wanted.retain(|it| it["DesiredState"] == "running" || it["DesiredState"] == "ready");
+        let slots: BTreeSet<_> = wanted.iter().map(|it| it["Slot"].as_u64()).collect();
 
         !matches!(text(&service["UpdateStatus"]["State"]).as_str(), "updating" | "rollback_started")
-            && service["Spec"]["Mode"]["Replicated"]["Replicas"] == wanted.len()
+            && service["Spec"]["Mode"]["Replicated"]["Replicas"] == slots.len()
             && wanted.iter().all(|it| is_healthy(it) && it["Spec"]["ContainerSpec"] == *container)
+    }
+}
+
+impl Drop for Pipeline<'_> {
+    /// Adds the state of the service to the log of a failed test, because the lab is gone when someone reads it.
+    fn drop(&mut self) {
+        if !std::thread::panicking() {
+            return;
+        }
+        let update = ["service", "inspect", "--format", "{{json .UpdateStatus}}", &self.service];
+        let tasks = ["service", "ps", "--no-trunc", &self.service];
+        for arguments in [&update[..], &tasks[..]] {
+            let (Ok(output) | Err(output)) = self.swarm.docker(arguments);
+            eprintln!("$ docker {}\n{output}", arguments.join(" "));
+        }
     }
 }
 

@@ -50,6 +50,8 @@ fn the_undo_of_two_bad_releases_keeps_a_healthy_task() {
             pipeline.shell(undo).exits(0);
             eventually("the good version is back", || pipeline.works());
         }
+        // The second run removes the extra tasks that Swarm can leave after the first.
+        eventually("exactly one task serves", || pipeline.healthy_tasks() == 1);
     });
 
     let image = text(&pipeline.inspect()["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"]);
