@@ -139,7 +139,7 @@ impl Drop for Pipeline<'_> {
         let tasks = ["service", "ps", "--no-trunc", &self.service];
         for arguments in [&update[..], &tasks[..]] {
             let (Ok(output) | Err(output)) = self.swarm.docker(arguments);
-            eprintln!("$ docker {}\n{output}", arguments.join(" "));
+            println!("$ docker {}\n{output}", arguments.join(" "));
         }
     }
 }
