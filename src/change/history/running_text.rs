@@ -29,9 +29,10 @@ pub(super) fn add_commits(deploy: &StackDeploy, texts: &mut RunningTexts) {
         add(&version, texts);
     }
 
-    // Older commits can match too, as after `${JOIN_TOKEN}` was renamed to `${INVITE}`. Hiding wins, so they count.
+    // Other commits can match too, as after `${JOIN_TOKEN}` was renamed to `${INVITE}`. Hiding wins, so they count. A
+    // stale job has the renaming ahead of it.
     if texts.has_visible_text() {
-        for version in versions.before_edits(may_retire_secret) {
+        for version in versions.before_edits(may_retire_secret).chain(versions.all_later()) {
             add(&version, texts);
         }
     }

@@ -41,6 +41,23 @@ release(WITH_TOKEN)
 git("checkout", "-q", older)
 hides_token(WITH_TOKEN, "agent")
 
+# The same, although the commit of the job, or an earlier one, matches with a variable that is no secret.
+for last in ('"${INVITE}"', "now"):
+    new_repository()
+    release(AGENT % '"${INVITE}"')
+    older = release(AGENT % last)
+    release(WITH_TOKEN)
+    git("checkout", "-q", older)
+    hides_token(WITH_TOKEN, "agent")
+
+# A later commit doesn't hide what it has in plain text.
+new_repository()
+older = release(AGENT % "now")
+release(AGENT % '"${JOIN_TOKEN}", later')
+release(AGENT % "north")
+git("checkout", "-q", older)
+hides_token(AGENT % "north", "north")
+
 # The commit has the token in plain text, but today's files have a secret in that place.
 new_repository()
 release(AGENT % f"--level, debug, --key, {TOKEN}")
