@@ -99,7 +99,8 @@ impl<'a> Comparer<'a> {
         if impact.is_none()
             && matches!(old, OldSideSource::File(_) | OldSideSource::Revision { .. })
         {
-            assumed.add(GapKind::EarlierValues, inputs.outside_values(&inputs.clone().load()));
+            let names = inputs.outside_values(&inputs.clone().load());
+            assumed.add(GapKind::EarlierValues, names.iter().map(|it| shown_mark(it)));
         }
 
         let new = NewSide { inputs: &inputs, workspace: &workspace, assumed: &assumed };
@@ -115,7 +116,8 @@ impl<'a> Comparer<'a> {
         // new value would restart a service.
         if has_caveat && stack.rows.is_empty() && assumed.iter().next().is_some() {
             let (sources, loaded) = workspace.parse_cache.load(&inputs);
-            let is_assumed = |name: &String| assumed.has(GapKind::EarlierValues, &name.into());
+            let is_assumed =
+                |name: &String| assumed.has(GapKind::EarlierValues, &shown_mark(name).into());
             let variables = inputs.release_variables(&loaded, &sources, is_assumed);
             stack.assumed_variables = variables.iter().map(|it| shown_mark(&it.name)).collect();
         }

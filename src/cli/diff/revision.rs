@@ -16,6 +16,7 @@ use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{check, choose, terminal};
 use crate::deploy::report::{ReportOptions, StacksToCheck};
 use crate::deploy::{StackDeploy, Workspace};
+use crate::models::stand_ins::shown_mark;
 use crate::output::DeployLikelihood;
 use crate::repository::discovery::{Reason, SkippedFile, root_of};
 use crate::repository::disk::revision::{Revision, TreeSource};
@@ -181,7 +182,8 @@ fn judge_and_pair(
         // same.
         let mut assumed = NotChecked::default();
         if let Some((stack, old_deploy)) = stack.as_ref().zip(old_deploy.as_ref()) {
-            assumed.add(GapKind::EarlierValues, stack.assumed_values(&new, old_deploy, &*files));
+            let names = stack.assumed_values(&new, old_deploy, &*files);
+            assumed.add(GapKind::EarlierValues, names.iter().map(|it| shown_mark(it)));
         }
 
         let impact = stack.map(|stack| StackImpact {

@@ -25,5 +25,10 @@ says 'keep `\{\{ data.root \}\}/db`'
 says 'If \{\{ web.tag \}\} has changed'
 says 'needs the network \{\{ net.new \}\}'
 lacks 'data_root|net_old|net_new'
+# The list of assumed values has no defaults either.
+for format in human markdown json html; do
+    run diff HEAD -v --format "$format"
+    says '(deployed values of|earlier-values)[^{]*\{\{ data.root \}\}'; lacks 'web.tag [^}]*default'
+done
 run plan; says 'depends on \{\{ web.host \}\}'; lacks 'web_host'
 run ports; says 'depend on \{\{ web.port \}\}'
