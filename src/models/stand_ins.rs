@@ -91,6 +91,9 @@ impl StandIns {
 
     /// Writes the names of services in a `text` as the stack file has them: `shop_web-{{ zone }}` for `shop_web-ZONE`.
     pub(crate) fn in_service_names(&self, text: &str) -> String {
+        if self.services.is_empty() {
+            return text.to_owned();
+        }
         let is_of_name = |it: char| it.is_alphanumeric() || it == '-';
         let mut restored = String::new();
         let mut rest = text;

@@ -177,7 +177,8 @@ impl<T> Swarms<T> {
         out: &mut dyn WriteColor,
         write: impl Fn(&T, &mut TerminalPage) -> io::Result<()>,
     ) -> io::Result<()> {
-        let page = &mut TerminalPage { out: &mut SingleSpaced::new(out), width };
+        let mut out = SingleSpaced::new(out);
+        let page = &mut TerminalPage::new(&mut out, width);
         for (heading, content) in self.headed() {
             if let Some(heading) = heading {
                 page.blank()?;

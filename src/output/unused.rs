@@ -161,7 +161,7 @@ impl UnusedReport<'_> {
         width: usize,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        let page = &mut TerminalPage { out, width };
+        let page = &mut TerminalPage::new(out, width);
         let status =
             StatusSymbol::from(DeployStatus::of_survey(!self.unused.is_empty() || kept.is_some()));
         if self.unused.is_empty() {

@@ -152,7 +152,7 @@ impl<'a> Printer<'a> {
     fn details(&mut self, stack: &ComparedStack, is_one_of_several: bool) -> io::Result<()> {
         let details = &stack.details;
         if let Some(chart) = &details.timeline {
-            chart.write(self.width, self.out)?;
+            chart.write(&mut TerminalPage::new(self.out, self.width))?;
             self.is_empty = false;
         }
 
@@ -166,7 +166,7 @@ impl<'a> Printer<'a> {
         if let Some(table) = &details.placement {
             let of = if is_one_of_several { format!(" of {}", stack.label) } else { String::new() };
             self.sentences(&[format!("After the deploy{of}:")])?;
-            TerminalPage { out: self.out, width: self.width }.table(table)?;
+            TerminalPage::new(self.out, self.width).table(table)?;
         }
         Ok(())
     }

@@ -30,7 +30,7 @@ pub fn write_nodes(
     width: usize,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let page = &mut TerminalPage { out, width };
+    let page = &mut TerminalPage::new(out, width);
     page.verdict(
         StatusSymbol::from(DeployStatus::of_survey(false)),
         &format!("{name}: no problems found"),

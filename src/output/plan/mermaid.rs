@@ -6,6 +6,7 @@ use std::io::{self, Write};
 use swarm_plan_core::amount::{format_cpus, memory_next_to};
 use swarm_plan_core::plan::{Load, Plan, Share, Track, Update, is_running};
 
+use crate::models::stand_ins::StandIns;
 use crate::output::escape_control_chars;
 use crate::output::plan::chart::{in_order_of_update, ordinal};
 use crate::output::plan::wording::updates_server;
@@ -14,14 +15,14 @@ use crate::output::plan::wording::updates_server;
 const MOST: usize = 60;
 
 /// Writes a flowchart of the zones, their nodes, and the services on each node.
-pub(super) fn nodes(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
+pub(super) fn nodes(plan: &Plan, stand_ins: &StandIns, out: &mut dyn Write) -> io::Result<()> {
     if plan.cluster.nodes.len() > MOST {
         return Ok(());
     }
 
     writeln!(out, "```mermaid\nflowchart TB")?;
     let full = zones(plan, out)?;
-    services(plan, out)?;
+    services(plan, stand_ins, out)?;
 
     writeln!(out, "  classDef bad fill:#fdd,stroke:#c00,color:#600")?;
     if !full.is_empty() {
@@ -79,8 +80,9 @@ fn node_label(name: &str, load: &Load) -> String {
 }
 
 /// Writes a box for each service on each node, and one for its pending tasks.
-fn services(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
+fn services(plan: &Plan, stand_ins: &StandIns, out: &mut dyn Write) -> io::Result<()> {
     for (number, service) in plan.services.iter().enumerate() {
+        let name = text(&stand_ins.in_service_names(service.name));
         let mut counts: BTreeMap<u32, usize> = BTreeMap::new();
         for node in service.tasks.iter().filter(|it| is_running(it)).filter_map(|it| it.node) {
             *counts.entry(node).or_default() += 1;
@@ -88,10 +90,9 @@ fn services(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
 
         for (node, count) in counts {
             let times = if count == 1 { String::new() } else { format!(" ×{count}") };
-            writeln!(out, "  N{node} --- S{number}_{node}([\"{}{times}\"])", text(service.name))?;
+            writeln!(out, "  N{node} --- S{number}_{node}([\"{name}{times}\"])")?;
         }
         if service.waiting() > 0 {
-            let name = text(service.name);
             writeln!(out, "  P{number}([\"{name} ×{} pending\"]):::bad", service.waiting())?;
         }
     }
@@ -99,7 +100,7 @@ fn services(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// Writes a Gantt chart of when the old and the new tasks run.
-pub(super) fn updates(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
+pub(super) fn updates(plan: &Plan, stand_ins: &StandIns, out: &mut dyn Write) -> io::Result<()> {
     let drawn = plan.updates.iter().filter(|it| it.course.done_at.is_some());
     let drawn: Vec<_> = drawn.filter(|it| updates_server(plan, it)).collect();
     if drawn.is_empty() {
@@ -115,7 +116,8 @@ pub(super) fn updates(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
 
     let mut room = MOST;
     for update in drawn {
-        writeln!(out, "  section {}", label(plan.services[update.service].name))?;
+        let name = stand_ins.in_service_names(plan.services[update.service].name);
+        writeln!(out, "  section {}", label(&name))?;
         for (position, track) in in_order_of_update(update).into_iter().take(room).enumerate() {
             bars(&ordinal(position), update, track, out)?;
         }

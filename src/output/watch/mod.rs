@@ -459,7 +459,7 @@ impl WatchView {
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         WatchVerdict { view: self, end, evidence, notes, now }
-            .write(&mut TerminalPage { out, width })
+            .write(&mut TerminalPage::new(out, width))
     }
 }
 

@@ -105,6 +105,16 @@ pub(crate) struct Details {
     pub plan: Option<PlanData>,
 }
 
+impl Details {
+    /// Returns the texts of the chart and of the listings that can name services.
+    fn texts_mut(&mut self) -> impl Iterator<Item = &mut String> {
+        let in_chart = self.timeline.iter_mut().flat_map(UpdateChart::names_mut);
+        let in_listings =
+            self.listings.iter_mut().flat_map(|it| it.lines.iter_mut().chain([&mut it.text]));
+        in_chart.chain(in_listings)
+    }
+}
+
 /// The effect of the change on a stack.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
@@ -353,13 +363,20 @@ impl ComparedStack {
             return;
         }
         let mut texts: Vec<&mut String> = self.notes.iter_mut().collect();
-        texts.extend(self.possible_releases.iter_mut().map(|it| &mut it.name));
+        let mut service_names: Vec<_> = self.details.texts_mut().collect();
+        for ReleaseVariable { name, service, .. } in &mut self.possible_releases {
+            texts.push(name);
+            service_names.push(service);
+        }
         let services_of_problems = self.problems.iter_mut().flat_map(|it| &mut it.block.services);
         let services_of_rows =
             self.rows.iter_mut().flat_map(|it| it.names.iter_mut().chain(&mut it.affected));
-        for name in services_of_problems.chain(services_of_rows) {
+        for name in services_of_problems.chain(services_of_rows).chain(service_names) {
             *name = mask.message(&stand_ins.in_service_names(name));
         }
+        let placement = &mut self.details.placement;
+        *placement = placement.take().map(|it| it.with_written_names(stand_ins));
+
         for Row { effect, affected, edits, notes, .. } in &mut self.rows {
             texts.push(effect.template_mut());
             texts.extend(affected.iter_mut().chain(notes));

@@ -19,13 +19,8 @@ const MAX_BAR_WIDTH: usize = 52;
 const MAX_NAMES_WIDTH: usize = 36;
 
 impl UpdateChart {
-    /// Writes a blank line and the chart, in at most `width` columns.
-    pub(in crate::output) fn write(
-        &self,
-        width: usize,
-        out: &mut dyn WriteColor,
-    ) -> io::Result<()> {
-        let page = &mut TerminalPage { out, width };
+    /// Writes a blank line and the chart.
+    pub(in crate::output) fn write(&self, page: &mut TerminalPage) -> io::Result<()> {
         let mut states = BTreeSet::new();
         for timeline in &self.timelines {
             page.blank()?;
@@ -60,7 +55,7 @@ impl UpdateChart {
     pub(in crate::output) fn markdown(&self) -> String {
         let mut text = NoColor::new(Vec::new());
         // Writing to memory cannot fail.
-        let _ = self.write(WIDTH, &mut text);
+        let _ = self.write(&mut TerminalPage::new(&mut text, WIDTH));
         format!("\n{}", fenced_code_block(String::from_utf8_lossy(text.get_ref()).trim()))
     }
 }

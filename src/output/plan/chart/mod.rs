@@ -90,6 +90,14 @@ impl UpdateChart {
             ],
         })
     }
+
+    /// Returns the texts that name services.
+    pub(in crate::output) fn names_mut(&mut self) -> impl Iterator<Item = &mut String> {
+        let services = self.timelines.iter_mut().flat_map(|it| &mut it.services);
+        let outcomes =
+            self.staying_up.iter_mut().chain(&mut self.crashes).chain(&mut self.unhealthy);
+        services.map(|it| &mut it.title).chain(outcomes.map(|(names, _)| names))
+    }
 }
 
 /// Divides updates among time axes by their lengths.

@@ -34,6 +34,7 @@ pub(super) fn write_swarm(
     sections: ShownSections,
     page: &mut TerminalPage,
 ) -> io::Result<()> {
+    let page = &mut page.with_written_names(swarm.planned.stand_ins);
     write_tables(swarm, sections.shows_all_sections(), page)?;
     optional_sections(&swarm.planned, sections, page)?;
     // The remarks continue the paragraph below the table of nodes, unless a section stands between them.

@@ -22,7 +22,7 @@ pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<
         working.into_iter().partition(|it| it.is_deploy == is_deploy);
 
     if let Some(chart) = UpdateChart::new(plan, planned.entrances, &drawn) {
-        chart.write(page.width, page.out)?;
+        chart.write(page)?;
     }
 
     let changes = drawn.iter().filter(|it| it.is_deploy).filter_map(|update| {

@@ -141,7 +141,7 @@ impl<'a> PlanReport<'a> {
             PlanFormat::Human => human::write_swarm(
                 swarm,
                 self.sections,
-                &mut TerminalPage { out: &mut out, width: self.width },
+                &mut TerminalPage::new(&mut out, self.width),
             ),
             PlanFormat::Markdown => {
                 markdown::write_swarm(swarm, self.sections.shows_all_sections(), &mut out)
@@ -220,6 +220,9 @@ fn findings(planned: &SwarmPlan) -> Vec<FindingBlock> {
         let mut block = finding.block();
         block.stacks =
             planned.deploys_with(finding).map(|it| planned.labels[it].to_owned()).collect();
+        for service in &mut block.services {
+            *service = planned.stand_ins.in_service_names(service);
+        }
         // A node of `--add` is in no file, so its values have no span.
         if finding.span.end() == 0 && has_added_node() {
             block.locations.clear();
