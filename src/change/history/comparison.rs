@@ -5,17 +5,16 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::Path;
 use std::sync::Mutex;
 
-use serde_json::Value;
 use swarm_plan_core::cluster::Cluster;
-use swarm_plan_core::plan::diff::{Change, Diff, Field, Object, Outcome};
+use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
 use swarm_plan_core::source::{Sources, Span, normalize_path};
 use swarm_plan_core::stack::model::Text;
-use swarm_plan_core::stack::placeholder::Placeholders;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 use swarm_plan_core::value::sha256::hashed;
 
 use crate::analysis::{DeployContext, PreparationDepth, PreparedDeploy, prepare};
+use crate::change::history::filled_keys;
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::outside_values::text_at;
 use crate::deploy::{DeployInputs, drift};
@@ -139,11 +138,11 @@ fn compare_object(
     sources: &Sources,
 ) -> CommitComparison {
     // Collect the API paths of the settings that a deploy of the commit would certainly change.
-    let differing_settings = drift::certain_fields(change).filter(|it| is_setting(it));
-    let differing_settings =
-        without_filled_keys(differing_settings.collect(), &prepared.stack.unknown_values.names);
-    let mut differing_fields: BTreeSet<_> =
-        differing_settings.iter().map(|it| it.path.clone()).collect();
+    let settings: Vec<_> = drift::certain_fields(change).filter(|it| is_setting(it)).collect();
+    let explained = filled_keys::explained_paths(&settings, &prepared.stack.unknown_values.names);
+    let differing_paths =
+        settings.iter().map(|it| it.path.as_str()).filter(|it| !explained.contains(it));
+    let mut differing_fields: BTreeSet<_> = differing_paths.map(str::to_owned).collect();
     // The image and the values from outside Git are recorded apart from the other fields. A variable from the shell
     // can differ even if the service was deployed from exactly this commit.
     let would_change_image = differing_fields.remove(IMAGE_PATH);
@@ -171,30 +170,6 @@ fn compare_object(
         may_be_last_deploy: image.is_none_or(|it| it.was_last_deployed),
         differs_outside_git: !fields_outside_git.is_empty(),
     }
-}
-
-/// Leaves out the entries that only differ because a variable in their key is `unknown`.
-///
-/// A deploy of the label `routers.${NAME}.tls=true` seems to add that key, and to remove the running
-/// `routers.shop.tls=true`. The commit can still be what runs. Each written entry explains only one running entry.
-fn without_filled_keys<'a>(fields: Vec<&'a Field>, unknown: &Placeholders) -> Vec<&'a Field> {
-    let can_become = |written: &Field, running: &Field| {
-        let has_value = match (&written.new, &running.old) {
-            (Some(Value::String(new)), Some(Value::String(old))) => unknown.may_equal(new, old),
-            _ => false,
-        };
-        running.new.is_none() && has_value && unknown.may_equal(&written.path, &running.path)
-    };
-
-    let (with_unknown_key, mut differing): (Vec<_>, Vec<_>) =
-        fields.into_iter().partition(|it| it.old.is_none() && unknown.occur_in(&it.path));
-    for written in with_unknown_key {
-        match differing.iter().position(|running| can_become(written, running)) {
-            Some(index) => _ = differing.swap_remove(index),
-            None => differing.push(written),
-        }
-    }
-    differing
 }
 
 /// How the image in a commit relates to the running service.

@@ -15,6 +15,7 @@
 mod commits;
 mod comparison;
 mod failed_gate;
+mod filled_keys;
 mod head;
 pub(crate) mod provenance;
 mod recent;

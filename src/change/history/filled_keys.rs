@@ -1,0 +1,57 @@
+//! Matches running labels with those of a commit whose keys have an unknown variable.
+//!
+//! A deploy of `routers.${NAME}.tls=true` seems to add that key, and to remove the running `routers.shop.tls=true`. The
+//! commit can still be what runs.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::Value;
+use swarm_plan_core::plan::diff::Field;
+use swarm_plan_core::stack::placeholder::Placeholders;
+
+/// Returns the paths of those differing `fields` that some values of the `unknown` variables in keys would make equal.
+///
+/// One value must explain all entries that have the variable in their key. Otherwise, someone has changed one of them.
+pub(super) fn explained_paths<'a>(
+    fields: &[&'a Field],
+    unknown: &Placeholders,
+) -> BTreeSet<&'a str> {
+    let mut written_by_part: BTreeMap<&str, Vec<&Field>> = BTreeMap::new();
+    for field in fields.iter().filter(|it| it.old.is_none()) {
+        if let Some(part) = variable_part(&field.path).filter(|it| unknown.occur_in(it)) {
+            written_by_part.entry(part).or_default().push(field);
+        }
+    }
+    let removed = fields.iter().filter(|it| it.new.is_none());
+    let removed: BTreeMap<&str, &Field> = removed.map(|it| (it.path.as_str(), *it)).collect();
+
+    let mut explained = BTreeSet::new();
+    for (part, written) in written_by_part {
+        // Any label would fit a key that is only a variable, as in `Labels[${FEATURE}]`.
+        let mut surroundings = written.iter().filter_map(|it| it.path.split_once(part));
+        let with_known_text =
+            surroundings.find(|(before, after)| !before.ends_with('[') || *after != "]");
+        let Some((before, after)) = with_known_text else { continue };
+
+        let running_twins = |value: &str| -> Option<Vec<&Field>> {
+            let twin = |field: &&'a Field| {
+                let running = *removed.get(field.path.replace(part, value).as_str())?;
+                let filled = field.new.as_ref().and_then(Value::as_str)?.replace(part, value);
+                let running_value = running.old.as_ref().and_then(Value::as_str)?;
+                unknown.may_equal(&filled, running_value).then_some(running)
+            };
+            written.iter().map(twin).collect()
+        };
+        let values = removed.keys().filter_map(|it| it.strip_prefix(before)?.strip_suffix(after));
+        let mut values = values.filter(|it| unknown.may_equal(part, it));
+        if let Some(running) = values.find_map(running_twins) {
+            explained.extend(written.iter().chain(&running).map(|it| it.path.as_str()));
+        }
+    }
+    explained
+}
+
+/// Returns the text from the first variable of a `path` to the last, such as `${APP}-${ENV}`.
+fn variable_part(path: &str) -> Option<&str> {
+    path.get(path.find("${")?..=path.rfind('}')?)
+}
