@@ -191,11 +191,8 @@ impl ColumnTable {
         Self { has_wide_last_column: true, ..self }
     }
 
-    /// Gives the services that its headings and cells name their placeholders.
+    /// Gives the services that its cells name their placeholders.
     pub(in crate::output) fn with_written_names(mut self, stand_ins: &StandIns) -> Self {
-        for head in &mut self.heads {
-            *head = escape_control_chars(&stand_ins.in_service_names(head)).into_owned();
-        }
         for TableCell { text, detail, facts, mark, .. } in self.rows.iter_mut().flatten() {
             let facts = facts.iter_mut().map(|(_, fact)| fact);
             let problem = mark.iter_mut().map(|(_, problem)| problem);

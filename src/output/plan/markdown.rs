@@ -87,7 +87,7 @@ fn what_if(planned: &SwarmPlan, failure: &Failure, out: &mut dyn Write) -> io::R
 fn node_sections(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
     let (plan, fault) = (planned.plan, planned.fault());
     let written = |it: ColumnTable| it.with_written_names(planned.stand_ins);
-    if let Some(failures) = human::failures(plan, fault) {
+    if let Some(failures) = human::failures(planned) {
         details(out, "Failures", |out| table(&written(failures), out))?;
     }
 

@@ -15,7 +15,6 @@ use crate::output::plan::SwarmPlan;
 use crate::output::plan::maintenance::fallback::SpreadFallback;
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::wording::{self, FailureRow};
-use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, PIPED_WIDTH, TableCell};
 use crate::output::text::{join_abbreviated, join_abbreviated_with_or};
 use crate::rules::advice::SuggestedAction;
@@ -110,23 +109,17 @@ fn write_rebalance_advice(
 
 /// Writes the section of `--show failures`: a table of how many tasks of each service survive each simulated failure,
 /// followed by a legend, the reasons and advice.
-///
-/// `fault` is the symbol for a bad result. It is only a risk if the simulation rests on a guess.
-pub(super) fn write(
-    plan: &Plan,
-    swarm: &SwarmSelection,
-    fault: StatusSymbol,
-    page: &mut TerminalPage,
-) -> io::Result<()> {
+pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<()> {
+    let plan = planned.plan;
     let listed_failures = listed_failures(plan);
     if listed_failures.is_empty() || plan.services.is_empty() {
         return Ok(());
     }
 
-    let matrix = wording::matrix(plan, &listed_failures, fault);
+    let matrix = wording::matrix(plan, &listed_failures, planned.fault());
     let rows = rows(plan, &listed_failures, &matrix.lines);
     let services = &matrix.services[..matrix.services.len().min(MOST)];
-    let wide = wide_table(plan, &rows, services);
+    let wide = wide_table(planned, &rows, services);
     page.blank()?;
     let width = if page.width == usize::MAX { PIPED_WIDTH } else { page.width };
     page.table(&if wide.width() <= width { wide } else { narrow_table(plan, &rows, services) })?;
@@ -148,7 +141,7 @@ pub(super) fn write(
 
     explain(&listed_failures, page)?;
     write_reasons(plan, &listed_failures, page)?;
-    write_rebalance_advice(plan, swarm, &listed_failures, page)?;
+    write_rebalance_advice(plan, planned.selection, &listed_failures, page)?;
     zone_hint(plan).map_or(Ok(()), |hint| page.line(0, &hint))
 }
 
@@ -218,12 +211,13 @@ fn listed_failures<'p>(plan: &'p Plan) -> Vec<&'p Failure> {
 }
 
 /// Returns the failures as one table of unlimited width, or `None` if it would have no rows.
-pub(in crate::output::plan) fn failures(plan: &Plan, fault: StatusSymbol) -> Option<ColumnTable> {
+pub(in crate::output::plan) fn failures(planned: &SwarmPlan) -> Option<ColumnTable> {
+    let plan = planned.plan;
     let listed_failures = listed_failures(plan);
-    let matrix = wording::matrix(plan, &listed_failures, fault);
+    let matrix = wording::matrix(plan, &listed_failures, planned.fault());
     let rows = rows(plan, &listed_failures, &matrix.lines);
     let services = &matrix.services[..matrix.services.len().min(MOST)];
-    (!rows.is_empty()).then(|| wide_table(plan, &rows, services))
+    (!rows.is_empty()).then(|| wide_table(planned, &rows, services))
 }
 
 /// Explains the arrows in the table, using one of its cells as the example.
@@ -271,10 +265,18 @@ fn rows<'l>(
 }
 
 /// Returns the table of failures with a column for each of these `services`, which are indexes into the plan.
-fn wide_table(plan: &Plan, rows: &[(String, &FailureRow)], services: &[usize]) -> ColumnTable {
+fn wide_table(
+    planned: &SwarmPlan,
+    rows: &[(String, &FailureRow)],
+    services: &[usize],
+) -> ColumnTable {
+    let plan = planned.plan;
+    let names =
+        services.iter().map(|it| planned.stand_ins.in_service_names(plan.services[*it].name));
+    let names: Vec<_> = names.collect();
     let has_managers = !plan.quorum.managers.is_empty();
     let mut heads = vec!["IF THIS FAILS"];
-    heads.extend(services.iter().map(|it| plan.services[*it].name));
+    heads.extend(names.iter().map(String::as_str));
     heads.extend(has_managers.then_some("MANAGERS"));
     let mut table = ColumnTable::new(&heads, &[]);
 

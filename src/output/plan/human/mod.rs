@@ -90,7 +90,7 @@ fn optional_sections(
     sections: ShownSections,
     page: &mut TerminalPage,
 ) -> io::Result<()> {
-    let SwarmPlan { plan, selection, .. } = *planned;
+    let plan = planned.plan;
     for section in PlanSection::ALL.into_iter().filter(|it| sections.shows(*it)) {
         match section {
             _ if planned.hides_nodes() && ShownSections(&[section]).are_about_nodes() => {}
@@ -98,7 +98,7 @@ fn optional_sections(
                 Some(remaining) => update::write(&remaining, page)?,
                 None => page.line(0, "Without a quorum, no update can be deployed.")?,
             },
-            PlanSection::Failures => failure::write(plan, selection, planned.fault(), page)?,
+            PlanSection::Failures => failure::write(planned, page)?,
             PlanSection::Nodes => match &plan.what_if {
                 Some(failure) => node::write_after(plan, planned.facts, failure, page)?,
                 None => node::write(plan, planned.facts, page)?,
