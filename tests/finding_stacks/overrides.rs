@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::os::unix::fs::{MetadataExt, PermissionsExt};
 use std::os::unix::process::CommandExt;
+use std::process::Command;
 
 use crate::command_line::{BAD, GOOD, code, command, err, folder, out, run};
 
@@ -96,8 +97,11 @@ fn an_unreadable_directory_is_an_error() {
     allow(dir.path().join("closed"), 0o000);
     let mut check = command(dir.path(), &["check"]);
     if fs::metadata(dir.path()).unwrap().uid() == 0 {
-        // Permissions do not apply to root, so run as the user `nobody`.
-        check.uid(65534);
+        // Permissions do not apply to root, so run as the user `nobody`. That user cannot reach the program by its
+        // path if the clone is in `/root`, so pass the open file instead.
+        let program = fs::File::open(check.get_program()).unwrap();
+        check = Command::new("/dev/fd/0");
+        check.arg("check").current_dir(dir.path()).env_clear().stdin(program).uid(65534);
     }
     let output = check.output().unwrap();
     allow(dir.path().join("closed"), 0o755);
