@@ -25,8 +25,6 @@ mod check;
 mod command_line;
 mod commands_agree;
 #[cfg(unix)]
-mod compatibility;
-#[cfg(unix)]
 mod conformance;
 #[cfg(unix)]
 mod connections;

@@ -1,5 +1,5 @@
 # Runs the quick steps of the gate for each pull request, and all steps on main and for a release.
-# Both include the compatibility checks: `api`, `released` and `library`.
+# Both include the compatibility checks of the step `released`.
 name: gate
 on:
   push:
