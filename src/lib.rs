@@ -172,4 +172,7 @@ pub mod cli;
 
 mod compat;
 #[doc(inline)]
-pub use compat::{rule, side};
+pub use compat::side;
+
+#[doc(hidden)]
+pub use compat::testing;

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 use serde_json::Value;
-use swarm_plan::rules;
+use swarm_plan::testing;
 
 use crate::support::{Case, Sweep, examples, files, read, repository};
 
@@ -196,8 +196,8 @@ fn new_findings(report: &Value) -> Vec<Value> {
 fn a_repair_adds_only_what_its_help_announces() {
     let (mut wrong, mut announced) = (Vec::new(), 0);
     let sweep = Sweep::one_in(8);
-    for entry in sweep.of(rules::ALL) {
-        let (id, examples) = (entry.rule.id, examples(&entry.documentation()));
+    for entry in sweep.of(testing::BUILT_IN) {
+        let (id, examples) = (entry.id, examples(&entry.documentation()));
         let (good, bad): (Vec<_>, Vec<_>) = examples.iter().partition(|it| it.is_good);
         for good in good {
             // A page can show several faults before their repairs.

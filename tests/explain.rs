@@ -6,14 +6,15 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 use swarm_plan::diagnostic::Severity;
 use swarm_plan::explain::{ENTRIES, Explanation, explain};
-use swarm_plan::rules;
 use swarm_plan::stack::Object;
 use swarm_plan::stack::refused::{Amount, Choice, HealthTime, NameFault, Refused};
+use swarm_plan::testing;
+use swarm_plan::testing::findings_of_problem;
 
 use crate::command_line::{code, err, folder, out, run, with_input};
 use crate::conformance;
 use crate::support::Sweep;
-use crate::support::{Case, rule_fixtures, wording};
+use crate::support::{Case, rule_fixtures};
 
 #[test]
 fn every_recorded_example_is_explained_by_its_entry() {
@@ -46,7 +47,7 @@ fn every_explanation_has_a_meaning_a_cause_and_advice() {
             }
         }
         if let Some(rule) = &entry.rule {
-            assert!(rules::find(rule).is_some(), "no rule is named `{rule}`");
+            assert!(testing::lookup(rule).is_some(), "no rule is named `{rule}`");
         }
     }
 }
@@ -57,7 +58,7 @@ fn the_other_rules_exist() {
         let text = crate::support::read(&file);
         let lists = text.lines().filter(|it| it.starts_with("other_rules"));
         for rule in lists.flat_map(|it| it.split('"').skip(1).step_by(2)) {
-            assert!(rules::find(rule).is_some(), "no rule is named `{rule}`");
+            assert!(testing::lookup(rule).is_some(), "no rule is named `{rule}`");
         }
     }
 }
@@ -139,8 +140,10 @@ fn knows_each_refusal_in_the_fixtures_of_rules() {
             let Some(answer) = problem.answer().map(|it| it.to_string()) else { continue };
             count += 1;
             if !answer.is_empty() && explain(&answer).iter().all(|it| it.rule.is_none()) {
-                let rules: Vec<_> =
-                    wording(problem, &findings.sources).iter().map(|it| it.rule).collect();
+                let rules: Vec<_> = findings_of_problem(problem, &findings.sources)
+                    .iter()
+                    .map(|it| it.rule)
+                    .collect();
                 unknown.insert(format!("{rules:?} {answer}"));
             }
         }

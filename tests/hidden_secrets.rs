@@ -9,8 +9,8 @@ use std::sync::LazyLock;
 use swarm_plan::diagnostic::Diagnostic;
 use swarm_plan::hidden::hidden;
 use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
-use swarm_plan::rules;
 use swarm_plan::stack::environment::Environment;
+use swarm_plan::testing;
 use termcolor::NoColor;
 
 use crate::support::Sweep;
@@ -51,7 +51,8 @@ fn formats(findings: &Findings) -> String {
 /// Removes rule pages from the output, because their examples have the same values as the fixtures.
 fn without_pages(output: &str) -> String {
     static PAGES: LazyLock<Vec<String>> = LazyLock::new(|| {
-        let pages = rules::ALL.iter().map(|it| serde_json::to_string(&it.page_with_reports(&[])));
+        let pages =
+            testing::BUILT_IN.iter().map(|it| serde_json::to_string(&it.page_with_reports(&[])));
         pages.collect::<Result<_, _>>().unwrap()
     });
     let mut printed = output.to_owned();

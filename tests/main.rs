@@ -10,9 +10,8 @@
     clippy::unwrap_used,
     clippy::disallowed_methods,
     clippy::print_stdout,
-    deprecated,
     unreachable_pub,
-    reason = "tests read files, panic, print, and use the deprecated API"
+    reason = "tests read files, panic and print"
 )]
 #![cfg_attr(not(unix), expect(dead_code, unused_imports, reason = "only Unix uses all helpers"))]
 

@@ -7,15 +7,14 @@ use std::sync::{Arc, LazyLock};
 
 use swarm_plan::analysis::{self, Request, Subject};
 use swarm_plan::diagnostic::{Diagnostic, Severity};
-use swarm_plan::rule::Preset;
-use swarm_plan::rules;
 use swarm_plan::source::{NoFiles, SourceId, Sources};
 use swarm_plan::stack::StackProblemDetails;
 use swarm_plan::stack::environment::Environment;
+use swarm_plan::testing::Preset;
+use swarm_plan::testing::findings_of_problem;
+use swarm_plan::{rules, testing};
 
-use crate::support::{
-    Case, Example, Findings, Repository, examples, read, root, rule_fixtures, wording,
-};
+use crate::support::{Case, Example, Findings, Repository, examples, read, root, rule_fixtures};
 
 /// Each fixture with the findings of all rules. Several tests read them.
 static CHECKED: LazyLock<BTreeMap<PathBuf, Findings>> = LazyLock::new(|| {
@@ -29,7 +28,7 @@ pub static CHECKED_EXAMPLES: LazyLock<BTreeMap<&str, Vec<(Example, Findings)>>> 
             let findings = example.case.clone().all_rules().check();
             (example, findings)
         };
-        let pages = rules::ALL.iter().map(|it| (it.rule.id, examples(&it.documentation())));
+        let pages = testing::BUILT_IN.iter().map(|it| (it.id, examples(&it.documentation())));
         pages.map(|(id, examples)| (id, examples.into_iter().map(check).collect())).collect()
     });
 
@@ -53,8 +52,8 @@ fn fixture(path: &Path) -> Case {
 /// Returns whether a rule is checked in every fixture. Rules outside the default preset, and rules
 /// that report something missing, are checked only in fixtures that mark one of their findings.
 fn is_checked_everywhere(rule: &str) -> bool {
-    let rule = rules::find(rule).unwrap().rule;
-    rule.preset == Preset::Default && !rule.is_of_absence
+    let rule = testing::lookup(rule).unwrap();
+    rule.preset == Preset::Default && rule.absence != testing::Absence::Common
 }
 
 #[test]
@@ -134,7 +133,7 @@ fn batch_analysis_matches_separate_analysis() {
 #[test]
 fn every_rule_has_a_fixture_that_triggers_it() {
     let mut silent = Vec::new();
-    for rule in rules::ALL.iter().map(|it| it.rule) {
+    for rule in testing::BUILT_IN {
         let name = rule.id.replace('-', "_");
         let folder = root().join("fixtures/rules");
         let path = [folder.join(format!("{name}.yml")), folder.join(&name)];
@@ -151,7 +150,7 @@ fn every_rule_has_a_fixture_that_triggers_it() {
 fn each_problem_is_reported_by_exactly_one_rule() {
     for (path, findings) in &*CHECKED {
         for problem in &findings.analysis.stack.problems {
-            let rules = words(&wording(problem, &findings.sources));
+            let rules = words(&findings_of_problem(problem, &findings.sources));
             // The loader also records normal file sizes and numbers that wrap around. No rule
             // reports them.
             let usual = matches!(
@@ -175,8 +174,8 @@ fn each_problem_is_reported_by_exactly_one_rule() {
 #[test]
 fn documented_examples_trigger_the_expected_rules() {
     let mut wrong = String::new();
-    for entry in rules::ALL {
-        let id = entry.rule.id;
+    for entry in testing::BUILT_IN {
+        let id = entry.id;
         let examples = &CHECKED_EXAMPLES[id];
         for is_good in [false, true] {
             if !examples.iter().any(|(it, _)| it.is_good == is_good) {
@@ -210,21 +209,21 @@ fn documented_examples_trigger_the_expected_rules() {
 
 #[test]
 fn documentation_has_all_sections_and_a_short_summary() {
-    for entry in rules::ALL {
+    for entry in testing::BUILT_IN {
         let text = entry.documentation();
         for heading in ["## Why\n", "## Example\n", "## Fix\n", "## Source\n"] {
-            assert!(text.contains(heading), "{}: no {heading:?} section", entry.rule.id);
+            assert!(text.contains(heading), "{}: no {heading:?} section", entry.id);
         }
         let (introduction, _) = text.split_once("\n\n").unwrap();
-        assert!(introduction.ends_with('.'), "{}: start with a summary sentence", entry.rule.id);
-        let summary = entry.rule.summary;
+        assert!(introduction.ends_with('.'), "{}: start with a summary sentence", entry.id);
+        let summary = entry.summary;
         let fits = !summary.ends_with('.')
             && summary.chars().count() <= 60
             && starts_in_lowercase(summary);
         assert!(
             fits,
             "{}: {summary:?} is one short line in lower case, without a full stop",
-            entry.rule.id
+            entry.id
         );
     }
 }
@@ -324,15 +323,15 @@ fn former_rule_ids_keep_working() {
     for id in ["command-comment", "command-in-one-word"] {
         let silenced = format!("# swarm-plan: ignore-file[{id}] it counts from one\n{text}");
         assert_eq!(Case::of(&silenced).check().rules(), Vec::<&str>::new(), "{id}");
-        assert_eq!(rules::find(id).unwrap().rule.id, "command-in-one-word");
+        assert_eq!(testing::lookup(id).unwrap().id, "command-in-one-word");
     }
     for id in rules::GONE {
         let silenced = format!("# swarm-plan: ignore-file[{id}] as agreed\n{text}");
         assert_eq!(Case::of(&silenced).check().rules(), ["command-in-one-word"], "{id}");
-        assert!(rules::find(id).is_none(), "{id} is gone");
+        assert!(testing::lookup(id).is_none(), "{id} is gone");
     }
-    let mut ids: Vec<_> = rules::ALL.iter().map(|it| it.rule.id).collect();
-    ids.extend(rules::ALL.iter().flat_map(|it| it.rule.formerly).chain(rules::GONE));
+    let mut ids: Vec<_> = testing::BUILT_IN.iter().map(|it| it.id).collect();
+    ids.extend(testing::BUILT_IN.iter().flat_map(|it| it.formerly).chain(rules::GONE));
     let all = ids.len();
     ids.sort_unstable();
     ids.dedup();

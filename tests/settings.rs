@@ -2,9 +2,9 @@
 
 use serde_json::Value;
 use swarm_plan::diagnostic::Severity::{Error, Hint, Warning};
-use swarm_plan::rule::{Check, Group, Preset, Rule};
 use swarm_plan::settings::{self, Settings};
 use swarm_plan::source::{Columns, Sources};
+use swarm_plan::testing::{Preset, Rule, lookup};
 use swarm_plan::value::release::Release;
 
 use crate::support::{read, root};
@@ -75,32 +75,24 @@ fn levels_come_from_rules_and_later_overrides() {
 
 #[test]
 fn a_rule_runs_if_it_is_in_the_preset_or_has_a_level() {
-    let rule = |id, preset| Rule {
-        id,
-        summary: "example",
-        group: Group::Style,
-        severity: Hint,
-        preset,
-        check: Check::Stack(|_, _| {}),
-        ..Rule::USUAL
-    };
-    let pedantic = rule("key-ignored", Preset::Pedantic);
-    let all = rule("secret-in-label", Preset::All);
+    let pedantic = lookup("no-pids-limit").unwrap();
+    let all = lookup("shell-as-first-process").unwrap();
+    assert_eq!([pedantic.preset, all.preset], [Preset::Pedantic, Preset::All]);
     let run = |text: &str, preset, rule: &Rule| {
         let mut levels = parse(text).unwrap().levels(&["stack.yml"]);
         levels.preset = preset;
-        !levels.is_off(rule)
+        !levels.disables(rule)
     };
     for (preset, expected) in [
         (Preset::Default, [false, false]),
         (Preset::Pedantic, [true, false]),
         (Preset::All, [true; 2]),
     ] {
-        assert_eq!([run("", preset, &pedantic), run("", preset, &all)], expected, "{preset:?}");
+        assert_eq!([run("", preset, pedantic), run("", preset, all)], expected, "{preset:?}");
     }
-    assert!(run("rules = { key-ignored = \"info\" }", Preset::Default, &pedantic));
-    assert!(!run("rules = { key-ignored = \"off\" }", Preset::All, &pedantic));
-    assert!(!run("rules = { key-ignored = { allow = [\"a\"] } }", Preset::Default, &pedantic));
+    assert!(run("rules = { no-pids-limit = \"info\" }", Preset::Default, pedantic));
+    assert!(!run("rules = { no-pids-limit = \"off\" }", Preset::All, pedantic));
+    assert!(!run("rules = { no-pids-limit = { allow = [\"a\"] } }", Preset::Default, pedantic));
 }
 
 #[test]

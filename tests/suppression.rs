@@ -1,10 +1,8 @@
 //! Tests for suppression comments.
 
-use swarm_plan::diagnostic::Diagnostic;
 use swarm_plan::diagnostic::Severity;
-use swarm_plan::found::Found;
 use swarm_plan::source::{SourceId, Sources, Span};
-use swarm_plan::suppression::{self, SuppressionUsage};
+use swarm_plan::suppression;
 use swarm_plan::yaml::Comment;
 
 use crate::command_line::{BAD, code, err, folder, out, run};
@@ -65,37 +63,22 @@ fn a_malformed_directive_silences_nothing() {
 }
 
 #[test]
-fn rule_names_record_whether_they_were_used() {
+fn a_rule_that_silences_nothing_is_reported_as_unused() {
     let text = "\
-# swarm-plan: ignore[a, b] both
-x:
-  y: 1 # swarm-plan: ignore[a]
-  z: 1
-# swarm-plan: ignore[a]
-v: 1
-w: 1
+services:
+  # swarm-plan: ignore[image-latest-tag, host-network] both
+  one:
+    image: one:latest
+  # swarm-plan: ignore[image-latest-tag] pinned since
+  two:
+    image: two:1.4
+  three:
+    image: three:latest
 ";
-    let mut sources = Sources::default();
-    let id = sources.add("stack.yml", text);
-    let source = sources.get(id);
-    let mut directives = suppression::directives(id, source, &comments(id, text));
-    let at = |line: usize, rule: &'static str| {
-        let start = source.line_range(line - 1).start;
-        finding(rule, Span::new(id, start, start + 1))
-    };
-    let listed = vec![at(7, "a"), at(4, "c"), at(4, "a"), at(3, "a")];
-    let mut found = Found::new(listed, Vec::new());
-    let line_of = |span: Span| source.line_of(span.start());
-    suppression::apply(&mut directives, line_of, &mut found);
-
-    let left: Vec<_> = found.listed().iter().map(|it| (line_of(it.span) + 1, it.rule)).collect();
-    assert_eq!(left, [(4, "c"), (7, "a")]);
-    let standing: Vec<_> = directives
-        .iter()
-        .flat_map(|it| &it.names)
-        .map(|it| (it.id.as_str(), it.standing == SuppressionUsage::Used))
-        .collect();
-    assert_eq!(standing, [("a", true), ("b", false), ("a", true), ("a", false)]);
+    let mut places = Case::of(text).check().places();
+    places.retain(|it| ["image-latest-tag", "unused-ignore"].contains(&it.2.as_str()));
+    let left: Vec<_> = places.iter().map(|it| (it.1, it.2.as_str())).collect();
+    assert_eq!(left, [(2, "unused-ignore"), (5, "unused-ignore"), (9, "image-latest-tag")]);
 }
 
 /// Docker ignores comments, so a comment cannot make a refused file deployable.
@@ -133,19 +116,5 @@ fn settings_options_and_baselines_do_not_silence_a_refusal() {
         assert_eq!(code(&output), 1, "{option:?}");
         assert!(out(&output).contains("[unknown-key]"), "{}", out(&output));
         assert!(err(&output).contains(words), "{}", err(&output));
-    }
-}
-
-fn finding(rule: &'static str, span: Span) -> Diagnostic {
-    Diagnostic {
-        rule,
-        severity: Severity::Error,
-        message: "x".into(),
-        span,
-        service: None,
-        related: Vec::new(),
-        help: None,
-        notes: Vec::new(),
-        fix: None,
     }
 }

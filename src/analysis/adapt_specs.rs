@@ -65,7 +65,7 @@ pub(super) fn adapt(
 
 /// Keeps the running image of each service whose image in the file is unchanged. Docker does this
 /// unless `--resolve-image` is `always`, even if the image was changed by hand.
-pub fn keep_images(specs: &mut Specs, running: &DeployedState) {
+pub(crate) fn keep_images(specs: &mut Specs, running: &DeployedState) {
     for service in specs.services.values_mut() {
         let Some(old) = running.services.get(&service.name) else { continue };
         let image = &mut service.task_template.container_spec.image;

@@ -20,7 +20,7 @@ use swarm_plan_core::value::namespace::Namespace;
 use crate::analysis::judge::ChangeObserver;
 use crate::analysis::problems::lacks_file_object;
 use crate::analysis::simulation::Simulation;
-use crate::analysis::swarm::{StackInSwarm, SwarmMember};
+use crate::analysis::swarm::StackInSwarm;
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{JudgmentScope, PreparedDeploy, manual_changes};
 use crate::models::message_format::backticked_short_list;
@@ -410,36 +410,4 @@ impl SimulationView for View<'_> {
     fn search(&self) -> &PlacementSearch {
         self.simulation.search()
     }
-}
-
-/// Simulates a `deployment` on its own, and passes the result to `work`. There is none if it has no schedule.
-///
-/// This serves the public `Rule::run_on`, whose caller has a `StackOnCluster` but no prepared deploy or model of the
-/// swarm.
-pub(crate) fn with_simulation(
-    deployment: &StackOnCluster,
-    work: impl FnOnce(Option<&dyn SimulationView>),
-) {
-    let StackOnCluster { name, specs, stack, policy, cluster, .. } = *deployment;
-    let in_swarm = deployment.schedule.map(|_| {
-        // Services of unknown size, as with `replicas: ${COUNT}`, must not cause errors in the others.
-        let uncertain = stack.services.iter().filter(|it| rules::disturbs_others(it));
-        let member = SwarmMember {
-            name: name.to_owned(),
-            specs: specs.clone(),
-            uncertain: uncertain.map(|it| it.name.value.clone()).collect(),
-            survive: policy.survive.iter().map(|it| it.word().to_owned()).collect(),
-            min_available: policy.min_available.clone(),
-            ..SwarmMember::default()
-        };
-        // There is no earlier simulation to reuse.
-        let is_same_state = false;
-        StackInSwarm::of(member, cluster, None, is_same_state)
-    });
-
-    let view = in_swarm
-        .as_ref()
-        .map(|in_swarm| View::new(in_swarm, in_swarm.certain_simulation(), *deployment));
-    let view = view.as_ref().map(|it| it as &dyn SimulationView);
-    work(view);
 }

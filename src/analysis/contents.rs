@@ -60,7 +60,7 @@ fn is_known(data: &Data) -> bool {
 
 /// The files of an earlier deploy. A file whose earlier content is unknown reads as a marker that
 /// matches no real content.
-pub struct Remembered<'a> {
+pub(crate) struct Remembered<'a> {
     pub disk: &'a dyn Files,
     /// The absolute paths that the new deploy reads too, so that the disk has their new content.
     pub shared: &'a BTreeSet<PathBuf>,

@@ -155,7 +155,7 @@ fn start<'a, 's>(
 
 /// Returns whether the nodes and their tasks are known. Placement cannot be predicted if the
 /// manager forbids either list.
-pub fn knows_tasks(cluster: &Cluster, running: &DeployedState) -> bool {
+pub(crate) fn knows_tasks(cluster: &Cluster, running: &DeployedState) -> bool {
     !cluster.nodes.is_empty()
         && (cluster.tasks.is_some() || running.services.is_empty() || !running.is_real_swarm())
 }

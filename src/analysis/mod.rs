@@ -114,9 +114,6 @@ pub struct Analysis {
     pub diagnostics: Vec<Diagnostic>,
     /// The findings beyond each rule's limit. `diagnostics` has only a summary that counts them.
     pub unlisted: Vec<Unlisted>,
-    /// The former name of `unlisted`.
-    #[deprecated(note = "use `unlisted`")]
-    pub untold: Vec<Unlisted>,
     /// The findings that suppression comments silence, sorted like `diagnostics`.
     pub silenced: Vec<Silenced>,
 }
@@ -209,10 +206,9 @@ pub(crate) fn findings_of(deploys: Vec<(&mut Sources, DeployContext)>) -> Vec<An
 }
 
 impl Analysis {
-    #[expect(deprecated, reason = "the field `untold` is part of the released API")]
     pub(crate) fn of(AnalyzedDeploy { stack, specs, report }: AnalyzedDeploy) -> Self {
         let DeployFindings { findings, unlisted, silenced, .. } = report;
         let diagnostics = findings.iter().map(|it| it.to_diagnostic()).collect();
-        Self { stack, specs, diagnostics, untold: unlisted.clone(), unlisted, silenced }
+        Self { stack, specs, diagnostics, unlisted, silenced }
     }
 }

@@ -1,9 +1,5 @@
 //! Judges a change for which no stack is at hand.
 
-use swarm_plan_core::cluster::Cluster;
-use swarm_plan_core::plan::Policy;
-use swarm_plan_core::plan::diff::Diff;
-use swarm_plan_core::scheduler::NetworkDrivers;
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::Stack;
 
@@ -12,12 +8,10 @@ use crate::analysis::settings::Levels;
 use crate::analysis::suppressions::directives;
 use crate::models::subject::FindingSubject;
 use crate::rules;
-use crate::rules::framework::change::ChangeFacts;
-use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, FindingOrigin, TrackedFinding};
 use crate::rules::framework::identity::{FindingIdentity, MarkedText};
-use crate::rules::framework::rule::{FailureScope, Options, StackOnCluster, Subjects};
+use crate::rules::framework::rule::FailureScope;
 use crate::rules::framework::suppression;
 
 /// Gives the finding of a change to a script or a template its level. Returns `None` if the settings or a comment in
@@ -45,29 +39,4 @@ pub(crate) fn finding_in_file(
     let line_of = |span: Span| sources.get(span.source).line_of(span.start());
     suppression::silence(&mut directives(sources, &Stack::default()), line_of, &mut findings);
     Some(TrackedFinding::new(findings.pop()?, vec![identity]))
-}
-
-/// Returns the findings that follow from a diff alone, as a program has it that uses the library.
-pub(crate) fn findings_of_diff(diff: &Diff, sources: &Sources) -> Vec<TrackedFinding> {
-    let deployment = StackOnCluster {
-        cluster: &Cluster::default(),
-        stack: &Stack::default(),
-        name: diff.name,
-        specs: diff.specs,
-        all: diff.specs,
-        networks: &NetworkDrivers::default(),
-        policy: &Policy::default(),
-        schedule: None,
-        diff: Some(diff),
-    };
-
-    let mut found = CollectedFindings::default();
-    found.change = Some(ChangeFacts { is_asked: true, ..ChangeFacts::default() }.into());
-    let calls = std::sync::OnceLock::new();
-    for rule in rules::checking(Subjects::CHANGES) {
-        rule.check_deployment(&deployment, None, &calls, sources, &Options::default(), &mut found);
-    }
-
-    let findings = decide_all(found.into_vec(), sources, &Levels::default());
-    findings.into_iter().map(|it| TrackedFinding::new(it, Vec::new())).collect()
 }

@@ -594,7 +594,7 @@ impl PreparedDeploy<'_> {
 }
 
 /// Returns Docker's error if it refuses the stack before it changes anything in the swarm.
-pub fn refusal(stack: &Stack) -> Option<Verdict> {
+pub(crate) fn refusal(stack: &Stack) -> Option<Verdict> {
     stack::verdict(&stack.problems).filter(|it| it.step < Step::Networks)
 }
 

@@ -21,7 +21,7 @@ pub(super) fn compare(
 
     let (mut diff, global) = match parsed.command {
         CliCommand::Diff(own) if !words.is_empty() => (own, &parsed.global),
-        _ => (diff::Arguments::from(args.clone()), global),
+        _ => (diff::Arguments::of_gate(args.clone()), global),
     };
 
     diff.git = Some(args.job.gate_base.clone());

@@ -111,9 +111,6 @@ fn run(arguments: Arguments) -> ExitCode {
 fn dispatch(arguments: Arguments, terminal: &mut Terminal) -> Result<Outcome, Error> {
     let global = &arguments.global;
     match arguments.command {
-        CliCommand::Check(args) if args.changes_since.is_some() => {
-            diff::run(args.with_new_since().into(), global, terminal)
-        }
         CliCommand::Check(args) => {
             let args = args.with_new_since().with_revision(global)?;
             let Some(args) = check::hook::enter(args)? else { return Ok(Outcome::Clean) };

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use crate::deploy::full_path;
 use crate::deploy::report::{SavedFinding, StackReport};
-use crate::output::{self, CheckView, FindingMetadata, StackDiagnostics, place};
+use crate::output::{CheckReport, CheckView, FindingMetadata, StackDiagnostics, place};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
@@ -110,7 +110,7 @@ fn in_saved_form(stacks: &[StackReport], folder: &Path) -> Vec<SavedFinding> {
         ..StackDiagnostics::new(&stack.sources, &part.listed)
     });
     let views: Vec<_> = views.collect();
-    let prints = output::fingerprints(CheckView { folder, ..CheckView::of(&views) });
+    let prints = CheckReport::from(CheckView { folder, ..CheckView::of(&views) }).fingerprints();
 
     let mut saved_findings = Vec::new();
     for ((stack, Divided { listed, marks, .. }), prints) in stacks.iter().zip(&parts).zip(prints) {

@@ -6,7 +6,7 @@ use std::path::Path;
 use termcolor::WriteColor;
 
 use crate::output::{
-    CheckOptions, CheckReport, Prints, ReportFormat, ReportedStack, RerunArgs, StackDescription,
+    CheckOptions, CheckReport, ReportFormat, ReportedStack, RerunArgs, StackDescription,
     StackDiagnostics, WIDTH,
 };
 use crate::rules::framework::diagnostic::Severity;
@@ -139,10 +139,4 @@ impl From<CheckFormat> for ReportFormat {
             CheckFormat::Markdown => Self::Markdown,
         }
     }
-}
-
-/// Returns the fingerprints of a report's findings, by stack. They are unique, even for identical
-/// findings.
-pub fn fingerprints<'a>(report: impl Into<CheckView<'a>>) -> Vec<Prints> {
-    CheckReport::from(report.into()).fingerprints()
 }

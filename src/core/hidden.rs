@@ -22,12 +22,6 @@ use crate::yaml::{Document, Node, Value};
 pub use crate::secret::unmistakable::is_unmistakable;
 pub use crate::secret::unmistakable::looks_like_password;
 
-// The released API also has these names.
-#[doc(hidden)]
-pub use self::Redactions as Hidden;
-#[doc(hidden)]
-pub use self::looks_like_password as is_odd;
-
 /// The locations and values to mask in output.
 #[derive(Clone, Debug, Default)]
 pub struct Redactions {

@@ -73,6 +73,3 @@ pub mod plan;
 
 /// The ports that must be open between nodes and to clients.
 pub mod ports;
-
-/// Deprecated items of earlier releases.
-mod compat;

@@ -54,7 +54,13 @@ fn by_pattern(pattern: &str, object: &Object) -> String {
 /// Renames each config and secret that has a `file`, using a pattern such as
 /// `{stack}_{name}_{sha256}`. An object whose file cannot be read keeps its name; Docker refuses it
 /// anyway.
-pub fn give(stack: &mut Stack, pattern: &str, namespace: &str, folder: &Path, files: &dyn Files) {
+pub(crate) fn give(
+    stack: &mut Stack,
+    pattern: &str,
+    namespace: &str,
+    folder: &Path,
+    files: &dyn Files,
+) {
     rename(stack, namespace, |it| by_pattern(pattern, it), folder, files);
 }
 

@@ -63,12 +63,7 @@ use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::suppression::Silenced;
 
 pub use crate::change::history::Origin;
-pub use crate::compat::check::{CheckFormat, CheckView, Show, fingerprints};
-pub use crate::compat::diff::{Overview, StackChange};
-pub use crate::compat::drift::{Drift, Drifted, ServiceDrift, StackDrift};
-pub use crate::compat::plan::{PlanView, PortsView};
-#[expect(deprecated, reason = "part of the released API")]
-pub use crate::compat::{Format, Report};
+pub use crate::compat::check::{CheckFormat, CheckView, Show};
 pub use crate::masking::escape::escape_control_chars;
 pub(crate) use check::{
     CheckOptions, CheckReport, CheckScope, ReportFormat, ReportedDeploy, ReportedStack, Secrets,
@@ -113,18 +108,6 @@ pub(crate) use watch::release::WatchedRelease;
 pub(crate) use watch::undo::SwarmState;
 pub(crate) use watch::without_secrets as masked_task_error;
 pub use watch::{WatchEnd, WatchView};
-
-// The released API also has these names.
-#[doc(hidden)]
-pub use self::RerunArgs as Again;
-#[doc(hidden)]
-pub use self::StackDescription as About;
-#[doc(hidden)]
-pub use self::StackDiagnostics as Checked;
-#[doc(hidden)]
-pub use self::StatusSymbol as Sign;
-#[doc(hidden)]
-pub use self::escape_control_chars as escaped;
 
 /// Returns a path with `/` as separator, relative to `folder` if it is inside that directory.
 pub(crate) fn from_folder<'a>(folder: &Path, name: &'a str) -> Cow<'a, str> {

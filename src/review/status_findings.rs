@@ -59,16 +59,6 @@ pub(crate) fn located(finding: &Diagnostic, sources: &Sources) -> String {
     format!("{} ({}:{line})", finding.message(), sources.get(finding.span.source).name)
 }
 
-/// Describes findings that come without a diff. Their secrets are not masked.
-pub(crate) fn of_findings(
-    findings: Vec<TrackedFinding>,
-    sources: &Sources,
-) -> Vec<ReportedFinding> {
-    let mut outcome = DeployAnalysis::default();
-    outcome.report.findings = findings;
-    shown(&outcome.status_findings(), sources, None, false)
-}
-
 /// Describes findings. If it `is_relative`, their paths start at the working directory.
 pub(super) fn shown(
     status_findings: &[StatusFinding],

@@ -39,7 +39,7 @@ macro_rules! refusal {
 }
 
 /// Every rule, by id.
-pub(crate) static BUILT_IN: &[Rule] = &[
+pub static BUILT_IN: &[Rule] = &[
     folder!(network::address_filter_behind_mesh),
     entry!(inventory::address_pools_overlap),
     entry!(network::alias_conflict),

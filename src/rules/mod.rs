@@ -64,12 +64,11 @@ use rustc_hash::FxHashMap;
 
 use crate::rules::framework::rule::{Rule, Subjects};
 
-pub use crate::compat::rule::list::{ALL, Entry, about, find, is_of_absence};
 pub(crate) use crate::rules::shared::lifetime::ended_server;
 pub use causes::{GUESSING, ONE_CAUSE};
 pub use covered::COVERED;
 pub use former_ids::{GONE, current, is_gone};
-pub(crate) use list::BUILT_IN;
+pub use list::BUILT_IN;
 pub(crate) use network::traefik_network_unshared::cut_off_from_traefik;
 pub use override_file::is_part;
 pub(crate) use placement::min_available_policy::unmatched_requirement;
@@ -234,7 +233,7 @@ pub(crate) fn checking(there: Subjects) -> impl Iterator<Item = &'static Rule> {
 }
 
 /// Returns the rule that has `id` as its current or former ID.
-pub(crate) fn lookup(id: &str) -> Option<&'static Rule> {
+pub fn lookup(id: &str) -> Option<&'static Rule> {
     static BY_ID: LazyLock<FxHashMap<&str, &Rule>> = LazyLock::new(|| {
         let former = BUILT_IN.iter().flat_map(|it| it.formerly.iter().map(move |id| (*id, it)));
         // The first entry for an ID counts.

@@ -5,7 +5,7 @@ use crate::rules::framework::rule::{Rule, RulePageSource};
 
 impl Rule {
     /// The rule's documentation in Markdown.
-    pub(crate) fn documentation(&self) -> String {
+    pub fn documentation(&self) -> String {
         let file = match self.page {
             RulePageSource::Header(file) => file,
             RulePageSource::Section(file) => return section(file, self.id),
@@ -24,12 +24,12 @@ impl Rule {
     ///
     /// Only the generator of the manual needs this. Reports must stay out of `documentation`,
     /// whose words are treated as public when secrets are redacted.
-    pub(crate) fn page_with_reports(&self, reports: &[String]) -> String {
+    pub fn page_with_reports(&self, reports: &[String]) -> String {
         captioned_page(&self.documentation(), reports)
     }
 
     /// Returns the URL of the rule's documentation.
-    pub(crate) fn address(&self) -> String {
+    pub fn address(&self) -> String {
         let repository = env!("CARGO_PKG_REPOSITORY");
         format!("{repository}/blob/main/src/rules/README.md#{}", self.id)
     }

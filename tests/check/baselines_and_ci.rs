@@ -3,7 +3,7 @@
 use std::fs;
 
 use serde_json::Value;
-use swarm_plan::rules;
+use swarm_plan::testing;
 
 use crate::command_line::{BAD, GOOD, WARNED, code, command, err, folder, out, run};
 
@@ -49,7 +49,7 @@ fn a_baseline_from_an_earlier_release_still_matches() {
         fields.insert("message".to_owned(), "in other words".into());
         fields.insert("fingerprint".to_owned(), "0".into());
         if let Some(former) =
-            rules::find(fields["rule"].as_str().unwrap()).unwrap().rule.formerly.first()
+            testing::lookup(fields["rule"].as_str().unwrap()).unwrap().formerly.first()
         {
             fields.insert("rule".to_owned(), (*former).into());
         }

@@ -9,8 +9,8 @@ use std::path::Path;
 use std::process::{Command, Output, Stdio};
 
 use serde_json::Value;
-use swarm_plan::rule::Preset;
-use swarm_plan::rules;
+use swarm_plan::testing;
+use swarm_plan::testing::Preset;
 use tempfile::TempDir;
 
 pub(crate) const GOOD: &str = "services:\n  web:\n    image: nginx:1.27\n";
@@ -433,8 +433,8 @@ fn each_rule_is_listed_and_has_its_page() {
     let list = run(dir.path(), &["rules"]);
     let json = run(dir.path(), &["rules", "--format", "json"]);
     let json: Value = serde_json::from_slice(&json.stdout).unwrap();
-    for (entry, row) in rules::ALL.iter().zip(json["rules"].as_array().unwrap()) {
-        let (rule, page) = (entry.rule, entry.documentation());
+    for (entry, row) in testing::BUILT_IN.iter().zip(json["rules"].as_array().unwrap()) {
+        let (rule, page) = (entry, entry.documentation());
         let words = out(&list).split_whitespace().skip_while(|it| *it != rule.id).take(20);
         assert!(words.collect::<Vec<_>>().join(" ").contains(rule.summary), "{}", rule.id);
         assert_eq!(row["id"], rule.id);
@@ -442,13 +442,13 @@ fn each_rule_is_listed_and_has_its_page() {
         assert_eq!(row["documentation"], page);
     }
     for id in ["single-manager", "stop-first-gap"] {
-        let rule = rules::find(id).unwrap();
+        let rule = testing::lookup(id).unwrap();
         let output = run(dir.path(), &["rules", id]);
         let page = rule.documentation();
         let unwrapped = out(&output).replace('\n', " ");
         assert!(unwrapped.contains(page.lines().next().unwrap()), "{}", out(&output));
         let mentions_preset = out(&output).contains("with the preset pedantic");
-        assert_eq!(mentions_preset, rule.rule.preset == Preset::Pedantic, "{}", out(&output));
+        assert_eq!(mentions_preset, rule.preset == Preset::Pedantic, "{}", out(&output));
     }
 }
 

@@ -27,7 +27,7 @@ fn fixtures_with_nodes() -> Vec<(String, String, String)> {
 
 /// Whether a finding of `check` stops its deploy or its tasks. Only those of a few groups do not.
 fn stops(finding: &Value) -> bool {
-    let rule = swarm_plan::rules::find(finding["rule"].as_str().unwrap()).unwrap().rule;
+    let rule = swarm_plan::testing::lookup(finding["rule"].as_str().unwrap()).unwrap();
     let is_harmless = ["security", "secrets", "inventory"].contains(&rule.group.word());
     finding["severity"] == "error" && !is_harmless && !rule.id.ends_with("-policy")
 }

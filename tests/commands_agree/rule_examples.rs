@@ -4,7 +4,7 @@
 use std::fmt::Write;
 
 use serde_json::Value;
-use swarm_plan::rules;
+use swarm_plan::testing;
 
 use crate::support::{Case, Repository, Sweep, examples, repository, rule_fixtures, verdict};
 
@@ -45,9 +45,9 @@ fn sign(folder: &Repository, command: &str) -> Option<char> {
 fn signs_agree_with_what_each_rule_stops() {
     let (mut wrong, mut stopping) = (String::new(), 0);
     let sweep = Sweep::one_in(24);
-    let of_pages = sweep.of(rules::ALL).map(|entry| {
+    let of_pages = sweep.of(testing::BUILT_IN).map(|entry| {
         let example = examples(&entry.documentation()).into_iter().find(|it| !it.is_good).unwrap();
-        (entry.rule.id.to_owned(), example.case)
+        (entry.id.to_owned(), example.case)
     });
     let of_fixtures =
         sweep.of(rule_fixtures()).map(|it| (it.display().to_string(), Case::fixture(&it)));

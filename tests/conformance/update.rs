@@ -176,7 +176,7 @@ fn node_name(doc: &Value) -> &str {
 }
 
 fn millis(doc: &Value) -> Option<u64> {
-    Some(duration::parse(doc.as_str()?).unwrap() as u64 / 1_000_000)
+    Some(duration::read(doc.as_str()?).unwrap() as u64 / 1_000_000)
 }
 
 fn containers(doc: &Value) -> Containers {
@@ -215,7 +215,7 @@ fn service(doc: &Value) -> ServiceSpec {
     if doc.is_null() {
         return ServiceSpec::default();
     }
-    let nanos = |value: &Value| value.as_str().map(|text| duration::parse(text).unwrap());
+    let nanos = |value: &Value| value.as_str().map(|text| duration::read(text).unwrap());
     let update = |config: &Value| {
         config.as_object()?;
         Some(json!({

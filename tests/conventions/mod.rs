@@ -8,7 +8,7 @@ use std::fs;
 use std::path::Path;
 use std::time::SystemTime;
 
-use swarm_plan::rules;
+use swarm_plan::testing;
 use swarm_plan::value::day::Day;
 
 use crate::support::{expect_file, files, read, root};
@@ -58,7 +58,7 @@ fn modules_use_only_modules_above_them() {
                     !is_below_rules || used != "rules" || is_shared,
                     "{place}: this is below the rules"
                 );
-                // A module re-exports its deprecated items from `compat`.
+                // The library's types are re-exported from `compat`.
                 if used == "compat" {
                     continue;
                 }
@@ -115,15 +115,15 @@ fn rules_are_listed_by_their_files() {
     list += "];\n";
     let is_compiled = list == read(&folder.join("list.rs"));
     expect_file("src/rules/list.rs", &list);
-    // `UPDATE=1` has just rewritten the list, so `rules::ALL` is out of date until the next build.
+    // `UPDATE=1` has just rewritten the list, so `testing::BUILT_IN` is out of date until the next build.
     if !is_compiled {
         return;
     }
 
-    let listed: Vec<_> = rules::ALL.iter().map(|it| it.rule.id).collect();
+    let listed: Vec<_> = testing::BUILT_IN.iter().map(|it| it.id).collect();
     let named: Vec<_> = lines.iter().map(|it| it.0.as_str()).collect();
     assert_eq!(listed, named, "a rule's id is the name of its file");
-    for it in rules::ALL.iter().map(|it| it.rule) {
+    for it in testing::BUILT_IN {
         let group = groups.get(it.id).map_or(it.group.word(), String::as_str);
         assert_eq!(
             group,

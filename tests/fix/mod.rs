@@ -12,8 +12,8 @@ use std::path::PathBuf;
 use swarm_plan::diagnostic::{Safety, Severity};
 use swarm_plan::fix::Fixed;
 use swarm_plan::output::write_diff;
-use swarm_plan::rule::Preset;
-use swarm_plan::rules;
+use swarm_plan::testing;
+use swarm_plan::testing::Preset;
 
 use crate::rules::checked_cases;
 use crate::support::{Case, Sweep, examples, expect_file, root, rule_fixtures};
@@ -24,9 +24,9 @@ fn cases() -> Vec<(String, Case)> {
     let fixture =
         |it: &PathBuf| (it.file_stem().unwrap().to_str().unwrap().to_owned(), Case::fixture(it));
     let mut cases: Vec<_> = paths.iter().map(fixture).collect();
-    for entry in rules::ALL {
+    for entry in testing::BUILT_IN {
         for (at, example) in examples(&entry.documentation()).into_iter().enumerate() {
-            cases.push((format!("example {} of {}", at + 1, entry.rule.id), example.case));
+            cases.push((format!("example {} of {}", at + 1, entry.id), example.case));
         }
     }
     cases
@@ -49,8 +49,8 @@ fn difference(case: &Case, fixed: &Fixed) -> String {
 fn fixtures_are_fixed_as_recorded() {
     let mut expected = BTreeSet::new();
     for (name, case) in cases().into_iter().filter(|it| !it.0.starts_with("example")) {
-        let is_style_rule = |it: &rules::Entry| it.rule.preset == Preset::All;
-        let is_style_fixture = rules::find(&name.replace('_', "-")).is_some_and(is_style_rule);
+        let is_style_rule = |it: &testing::Rule| it.preset == Preset::All;
+        let is_style_fixture = testing::lookup(&name.replace('_', "-")).is_some_and(is_style_rule);
         let preset = if is_style_fixture { Preset::All } else { Preset::Pedantic };
         let case = Case { preset, ..case };
         let safe = difference(&case, &case.fix(Safety::Safe));

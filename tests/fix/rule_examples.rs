@@ -1,8 +1,8 @@
 //! Fixes every example of every rule page, and compares the result with what the manual promises.
 
 use swarm_plan::diagnostic::Safety;
-use swarm_plan::rules;
 use swarm_plan::stack::verdict;
+use swarm_plan::testing;
 
 use crate::rules::CHECKED_EXAMPLES;
 use crate::support::{read, root};
@@ -17,9 +17,9 @@ fn promised_fix(rule: &str) -> String {
 #[test]
 fn safe_fixes_keep_the_specs_and_pages_name_their_fixes() {
     let mut compared = 0;
-    for entry in rules::ALL {
-        for (example, checked) in &CHECKED_EXAMPLES[entry.rule.id] {
-            let name = format!("an example of {}:\n{}", entry.rule.id, example.text);
+    for entry in testing::BUILT_IN {
+        for (example, checked) in &CHECKED_EXAMPLES[entry.id] {
+            let name = format!("an example of {}:\n{}", entry.id, example.text);
             let case = example.case.clone().all_rules();
             // Fixes apply to the files, whatever was committed before.
             let of_files = case.is_change().then(|| case.check_files());
@@ -38,7 +38,7 @@ fn safe_fixes_keep_the_specs_and_pages_name_their_fixes() {
             for finding in &before.diagnostics {
                 let Some(fix) = &finding.fix else { continue };
                 assert_ne!(promised_fix(finding.rule), "No", "{} in {name}", finding.rule);
-                if finding.rule == entry.rule.id && fix.safety == Safety::Safe {
+                if finding.rule == entry.id && fix.safety == Safety::Safe {
                     let is_applied = safe.applied.iter().any(|it| it.rule == finding.rule);
                     assert!(is_applied, "the fix is not as safe as its rule claims in {name}");
                 }

@@ -283,6 +283,7 @@ pub fn certificates() -> TempDir {
     keys
 }
 
+#[expect(deprecated, reason = "the program uses this provider too")]
 pub fn server_config(keys: &Path) -> Arc<ServerConfig> {
     let path = |name: &str| keys.join(name);
     let chain = vec![CertificateDer::from_pem_file(path("server.crt")).unwrap()];

@@ -11,8 +11,8 @@ use serde_json::Value;
 use swarm_plan::diagnostic::Safety;
 use swarm_plan::hidden::hidden;
 use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
-use swarm_plan::rule::{Preset, Rule};
-use swarm_plan::rules::{self, Entry};
+use swarm_plan::testing;
+use swarm_plan::testing::{Preset, Rule};
 use termcolor::NoColor;
 
 use crate::rules::{CHECKED_EXAMPLES, all_findings};
@@ -34,9 +34,9 @@ certainty and impact. You can also [ignore a finding or turn off a rule](../igno
 fn every_rule_has_a_current_page() {
     let listed = Repository::with(&[]).list("rules", "rules");
     let mut pages = BTreeSet::from([root().join("docs/rules/README.md")]);
-    for entry in rules::ALL {
-        let listing = listed.iter().find(|it| it["id"] == entry.rule.id).unwrap();
-        let path = format!("docs/rules/{}.md", entry.rule.id);
+    for entry in testing::BUILT_IN {
+        let listing = listed.iter().find(|it| it["id"] == entry.id).unwrap();
+        let path = format!("docs/rules/{}.md", entry.id);
         expect_file(&path, &page(entry, listing));
         pages.insert(root().join(path));
     }
@@ -48,7 +48,7 @@ fn every_rule_has_a_current_page() {
 
 #[test]
 fn the_index_lists_the_rules_by_group() {
-    let mut rules: Vec<_> = rules::ALL.iter().map(|it| it.rule).collect();
+    let mut rules: Vec<_> = testing::BUILT_IN.iter().collect();
     rules.sort_by_key(|it| (it.group, it.id));
 
     let (mut links, mut sections) = (Vec::new(), String::new());
@@ -79,8 +79,8 @@ fn the_index_lists_the_rules_by_group() {
 #[test]
 fn the_url_of_each_rule_leads_to_its_page() {
     let mut anchors = format!("# Rules\n\n{GENERATED}\n");
-    for entry in rules::ALL {
-        let (id, summary, url) = (entry.rule.id, entry.rule.summary, entry.address());
+    for entry in testing::BUILT_IN {
+        let (id, summary, url) = (entry.id, entry.summary, entry.address());
         assert!(url.ends_with(&format!("src/rules/README.md#{id}")), "{url}");
         let link = format!("[Explanation and examples](../../docs/rules/{id}.md)");
         writeln!(anchors, "\n## {id}\n\n{summary}. {link}").unwrap();
@@ -100,8 +100,8 @@ fn the_terminal_shows_captions_and_the_fix_as_a_diff() {
 }
 
 /// Returns the page of a rule. `listing` is its entry in `swarm-plan rules --format json`.
-fn page(entry: &Entry, listing: &Value) -> String {
-    let (id, group) = (entry.rule.id, entry.rule.group.word());
+fn page(entry: &Rule, listing: &Value) -> String {
+    let (id, group) = (entry.id, entry.group.word());
     let bad_examples = examples(&entry.documentation()).into_iter().filter(|it| !it.is_good);
     let reports: Vec<_> = bad_examples.map(|it| printed_findings(it.case, id)).collect();
     let text = with_links(&entry.page_with_reports(&reports), id);
@@ -110,9 +110,9 @@ fn page(entry: &Entry, listing: &Value) -> String {
     let header = "| Group | Severity | Enabled by default | Automatic fix |\n|---|---|---|---|";
     let facts = table_row(&[
         &format!("[{group}](README.md#{group})"),
-        &severities(entry.rule, listing),
-        &default_state(entry.rule),
-        automatic_fix(entry.rule),
+        &severities(entry, listing),
+        &default_state(entry),
+        automatic_fix(entry),
     ]);
     format!("# {id}\n\n{GENERATED}\n\n{summary}\n\n{header}\n{facts}\n{sections}")
 }
@@ -171,7 +171,7 @@ fn with_links(page: &str, own_id: &str) -> String {
     for prose in parts.iter_mut().step_by(2) {
         let linked = RULE.replace_all(prose, |found: &Captures| {
             let (whole, [before, id]) = found.extract();
-            let is_other_rule = id != own_id && rules::find(id).is_some_and(|it| it.rule.id == id);
+            let is_other_rule = id != own_id && testing::lookup(id).is_some_and(|it| it.id == id);
             if is_other_rule { format!("{before}[`{id}`]({id}.md)") } else { whole.to_owned() }
         });
         *prose =

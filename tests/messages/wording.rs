@@ -16,13 +16,13 @@ use swarm_plan::stack::refused::{
 use swarm_plan::stack::{Object, Problem, StackProblemDetails, Step};
 use swarm_plan::swarm::spec::ServiceSpec;
 use swarm_plan::swarm::validate;
+use swarm_plan::testing::findings_of_problem;
 use swarm_plan::value::release::Release;
 use swarm_plan::value::{
     cast, constraint, cpus, duration, env_file, image, mount, restart, shlex, size,
 };
 
 use crate::rules::checked_cases;
-use crate::support::wording;
 
 /// Words for which there is a plainer one.
 const FORBIDDEN: &[&str] = &[
@@ -314,7 +314,7 @@ fn every_kind_of_problem_is_reported_by_exactly_one_rule() {
         let mut sources = Sources::default();
         sources.add("stack.yml", "a: 1\n");
         let problem = Problem::at(fact, Span::default()).refused(Release::default(), Step::Manager);
-        let words = wording(&problem, &sources);
+        let words = findings_of_problem(&problem, &sources);
         // A wrapped number is recorded, but never reported.
         let expected = usize::from(!matches!(problem.fact, StackProblemDetails::Wrapped { .. }));
         assert_eq!(words.len(), expected, "{:?} is worded {:?}", problem.fact, words);
@@ -388,7 +388,7 @@ fn findings_are_worded_plainly() {
         let mut sources = Sources::default();
         sources.add("stack.yml", "a: 1\n");
         let problem = Problem::at(fact, Span::default()).refused(Release::default(), Step::Manager);
-        findings.extend(wording(&problem, &sources));
+        findings.extend(findings_of_problem(&problem, &sources));
     }
     findings.extend(checked_cases().flat_map(|(_, found)| found).cloned());
     let mut wrong = BTreeSet::new();

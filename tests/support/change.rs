@@ -5,8 +5,8 @@ use std::path::Path;
 
 use swarm_plan::analysis::Analysis;
 use swarm_plan::diagnostic::{Diagnostic, Severity};
-use swarm_plan::rules;
 use swarm_plan::source::{Sources, Span};
+use swarm_plan::testing;
 
 use crate::support::{Case, FOLDER, Findings, Repository, repository};
 
@@ -50,7 +50,7 @@ impl Case {
             let line =
                 source.line_range(found["range"]["start"]["line"].as_u64().unwrap() as usize - 1);
             let (rule, level) = (
-                rules::find(text("rule")).unwrap().rule.id,
+                testing::lookup(text("rule")).unwrap().id,
                 Severity::parse(text("severity")).unwrap(),
             );
             let mut finding =

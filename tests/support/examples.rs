@@ -63,7 +63,7 @@ pub fn examples(markdown: &str) -> Vec<Example> {
 fn apply_commands(commands: &str, case: &mut Case) {
     let mut lines = commands.lines();
     while let Some(line) = lines.next() {
-        let words = line.strip_prefix("$ ").and_then(|it| shlex::split(it).ok());
+        let words = line.strip_prefix("$ ").and_then(|it| shlex::words(it).ok());
         let words = words.unwrap_or_else(|| panic!("{line:?} is not a command"));
         match words.iter().map(String::as_str).collect::<Vec<_>>()[..] {
             ["export", variable] => {

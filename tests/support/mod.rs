@@ -19,17 +19,15 @@ use swarm_plan::cluster;
 use swarm_plan::cluster::running::DeployedState;
 use swarm_plan::diagnostic::{Diagnostic, Safety};
 use swarm_plan::fix::{self, Fixed};
-use swarm_plan::found::Found;
 use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
 use swarm_plan::project::{Project, Tree};
-use swarm_plan::rule::{Check, Options, Preset};
-use swarm_plan::rules;
 use swarm_plan::settings::{self, Levels};
 use swarm_plan::source::{Files, SourceId, Sources};
+use swarm_plan::stack;
 use swarm_plan::stack::environment::Environment;
 use swarm_plan::stack::neighbors::{Neighbor, Neighbors, SameSwarmEvidence, of_stack};
-use swarm_plan::stack::{self, Problem, Stack};
 use swarm_plan::swarm::convert::{self, Existing};
+use swarm_plan::testing::Preset;
 
 pub use dice::Dice;
 pub use examples::{Example, examples};
@@ -467,19 +465,6 @@ impl Findings {
         let stack = StackDiagnostics::new(&self.sources, &self.analysis.diagnostics);
         write(StackDiagnostics { silenced, ..stack }, format)
     }
-}
-
-/// Runs all rules on one problem, and returns their findings.
-pub fn wording(problem: &Problem, sources: &Sources) -> Vec<Diagnostic> {
-    let mut words = Found::default();
-    let mut stack = Stack::default();
-    stack.problems.push(problem.clone());
-    for rule in rules::ALL.iter().map(|it| it.rule) {
-        if rule.checks().iter().any(|it| matches!(it, Check::Problem(_))) {
-            rule.run(&stack, sources, &Options::default(), &mut words);
-        }
-    }
-    words.listed().to_vec()
 }
 
 /// Renders a report without colors.

@@ -5,10 +5,10 @@ use std::fs;
 use std::path::PathBuf;
 
 use swarm_plan::diagnostic::{Diagnostic, Safety, Severity};
-use swarm_plan::rules;
 use swarm_plan::source::{SourceId, Span};
 use swarm_plan::stack::unknown::{Elsewhere, PartialStack, UnknownDeployInputs};
 use swarm_plan::stack::{Stack, config_verdict};
+use swarm_plan::testing;
 use swarm_plan::yaml::{self, Node, Value};
 
 use crate::support::{Case, Dice, Sweep, examples, files, number, root, rule_fixtures};
@@ -97,7 +97,7 @@ fn making_an_input_unknown_adds_no_error_and_no_safe_fix() {
             count += 1;
             for (kind, rule) in certain(&variant).difference(&before) {
                 // The finding of a more specific rule may have hidden that of a general one.
-                let covering = rules::find(rule).map_or(&[][..], |it| it.rule.covered_by);
+                let covering = testing::lookup(rule).map_or(&[][..], |it| it.covered_by);
                 if before.iter().any(|it| it.0 == *kind && covering.contains(&it.1)) {
                     continue;
                 }
@@ -183,9 +183,9 @@ fn valid_cases(sweep: Sweep) -> Vec<(String, Case)> {
     let name = |path: &PathBuf| path.file_name().unwrap().display().to_string();
     let mut cases: Vec<_> =
         rule_fixtures().iter().map(|it| (name(it), Case::fixture(it))).collect();
-    for entry in rules::ALL {
+    for entry in testing::BUILT_IN {
         let good = examples(&entry.documentation()).into_iter().filter(|it| it.is_good);
-        cases.extend(good.map(|it| (format!("the example of {}", entry.rule.id), it.case)));
+        cases.extend(good.map(|it| (format!("the example of {}", entry.id), it.case)));
     }
     let loads = |case: &Case| config_verdict(&case.check().analysis.stack.problems).is_none();
     sweep.of(cases).filter(|(_, case)| !case.files.is_empty() && loads(case)).collect()
@@ -204,7 +204,7 @@ fn an_unknown_value_adds_no_error_or_warning() {
         let (before, shown) = (warnings(&findings), stand_ins(&findings));
         // The finding of a more specific rule may have hidden that of a general one.
         let was_covered = |rule: &str| {
-            let covering = rules::find(rule).map_or(&[][..], |it| it.rule.covered_by);
+            let covering = testing::lookup(rule).map_or(&[][..], |it| it.covered_by);
             before.iter().any(|it| covering.contains(&it.0))
         };
         let text = &case.files[0].1;

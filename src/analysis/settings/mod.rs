@@ -225,7 +225,7 @@ impl Levels {
     /// Returns whether a rule does not run: it is turned off, or it is not in the preset and not
     /// turned on.
     #[inline]
-    pub(crate) fn disables(&self, rule: &Rule) -> bool {
+    pub fn disables(&self, rule: &Rule) -> bool {
         match (self.by_rule.get(rule.id), &self.selected) {
             (Some(Level::Off), _) if !rules::is_refusal(rule.id, rule.severity) => true,
             (_, Some(selected)) => !selected.contains(rule.id),

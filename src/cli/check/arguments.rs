@@ -33,9 +33,6 @@ pub(in crate::cli) struct Arguments {
     #[arg(long, value_name = "REVISION", num_args = 0..=1, require_equals = true, value_parser = revision)]
     #[expect(clippy::option_option, reason = "this is how clap takes an optional value")]
     new: Option<Option<String>>,
-    /// Run `diff --changed` against this revision instead, with the same stacks and options
-    #[arg(long, value_name = "REVISION", hide = true)]
-    pub changes_since: Option<String>,
     #[command(flatten)]
     pub job: GateOptions,
     #[command(flatten)]

@@ -96,15 +96,14 @@ pub(in crate::cli) enum PathSide {
     NewFile(PathBuf),
 }
 
-impl From<check::Arguments> for Arguments {
-    /// Converts the arguments of `check --changes-since REVISION`, a hidden option that runs
-    /// `diff --git REVISION --changed` with the same stacks and options.
-    fn from(check: check::Arguments) -> Self {
+impl Arguments {
+    /// Returns the arguments with which `check --gate` compares its stacks with the base, with the same options.
+    pub(in crate::cli) fn of_gate(check: check::Arguments) -> Self {
         Self {
             // With `check --changed`, the paths are edited files, and do not name stacks.
             sides: if check.changed { Vec::new() } else { check.paths },
             stack: check.stack,
-            git: check.changes_since,
+            git: Some(check.job.gate_base),
             last: None,
             changed: true,
             new: check.new_since.is_set(),

@@ -43,8 +43,6 @@ pub use agent::{is_node_agent, is_socket_proxy};
 pub use base::absent_programs;
 pub use end_of_life::{checked, ended_by};
 
-#[expect(deprecated, reason = "part of the released API")]
-pub use crate::compat::ended;
 pub use completions::{names, variables, versions};
 pub use file_variable::{Both, FileVariable, file_variable, file_variables};
 pub(crate) use file_variable::{depends_on_version, later_version, plain_variable};
@@ -69,16 +67,6 @@ pub use unauthenticated::page_port;
 pub use unauthenticated::{is_open, is_open_page};
 pub use unchecked::accepts_any_certificate;
 pub use version::parse_tag_version;
-
-// The released API also has these names.
-#[doc(hidden)]
-pub use self::RecognizedImage as Known;
-#[doc(hidden)]
-pub use self::image_repository_name as repository;
-#[doc(hidden)]
-pub use self::parse_tag_version as version;
-#[doc(hidden)]
-pub use self::recognize_image as known;
 
 /// Returns an image's name without its tag, its digest, and the host of Docker Hub or a mirror of
 /// it.

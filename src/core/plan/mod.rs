@@ -130,10 +130,6 @@ use crate::scheduler::{self, OrderMatters, PlacementSearch, SchedulingTrial};
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{Mode, ServiceSpec, Specs};
 
-// The released API also has this name.
-#[doc(hidden)]
-pub use self::DisplacedTask as Move;
-
 /// The input of [`plan`].
 #[derive(Clone, Copy, Debug)]
 pub struct Request<'a> {

@@ -53,11 +53,3 @@ pub use settled::Settled;
 pub use timeline::{
     Event, Left, RolloutEventKind, RolloutSummary, SlotOrNode, Status, Stuck, TaskName, Timeline,
 };
-
-// The released API also has these names.
-#[doc(hidden)]
-pub use self::RolloutEventKind as What;
-#[doc(hidden)]
-pub use self::RolloutSummary as Course;
-#[doc(hidden)]
-pub use self::SlotOrNode as Place;

@@ -90,15 +90,3 @@ pub use state::{Live, Own, State, TaskAllocation};
 pub(crate) use surplus::{Replica, by_priority};
 pub(crate) use vacated::VacatedNodes;
 pub use volumes::VolumeUse;
-
-// The released API also has these names.
-#[doc(hidden)]
-pub use self::NodeLossSimulator as Standing;
-#[doc(hidden)]
-pub use self::TaskAllocation as Held;
-#[doc(hidden)]
-pub use self::TaskDisposition as Fate;
-#[doc(hidden)]
-pub use self::TieBreaker as Choice;
-#[doc(hidden)]
-pub use self::UnmetNodeRequirement as Lack;

@@ -88,10 +88,6 @@ use std::collections::BTreeMap;
 use collector::LeakCollector;
 use written::InterpolatedText;
 
-// The released API also has this name.
-#[doc(hidden)]
-pub use self::LeakSeverity as Gravity;
-
 /// The minimum length, in bytes, of a text whose format alone can reveal a credential.
 const SHORTEST: usize = 8;
 

@@ -19,14 +19,6 @@ pub use files::{
 };
 pub use json::read_json;
 
-// The released API also has these names.
-#[doc(hidden)]
-pub use self::SourceMapping as Written;
-#[doc(hidden)]
-pub use self::ValueLocation as Place;
-#[doc(hidden)]
-pub use self::normalize_path as clean;
-
 /// Identifies a file in [`Sources`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 // One-based, so that an `Option<Span>` is no larger than a `Span`. A YAML tree holds many of them.

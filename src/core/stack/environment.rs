@@ -15,10 +15,6 @@ use crate::value::client::DockerClient;
 use crate::value::day::Day;
 use crate::value::release::Release;
 
-// The released API also has this name.
-#[doc(hidden)]
-pub use self::DeployTimeVariables as Given;
-
 /// The variables and the release of the Docker client. Clones share the variables, so they are
 /// cheap.
 #[derive(Clone, Debug, Default)]

@@ -11,10 +11,6 @@ use crate::stack::refused::Refused;
 use crate::value::{cast, env_file, image};
 use crate::yaml::Correction;
 
-// The released API also has this name.
-#[doc(hidden)]
-pub use self::StackProblemDetails as Fact;
-
 /// A problem in a stack, with the details needed for its message.
 #[derive(Clone, Debug)]
 pub enum StackProblemDetails {

@@ -74,8 +74,6 @@ pub use interpolate::VariableUse;
 pub use load::{CombineFiles, load_documents};
 pub use load::{Input, load};
 pub use model::{FileObject, Network, Service, Volume};
-#[expect(deprecated, reason = "part of the released API")]
-pub use problem::Kind;
 pub use problem::{Object, Problem, Refusal, Step};
 pub use search::Search;
 #[doc(hidden)]
@@ -93,10 +91,6 @@ use crate::value::client::DockerClient;
 use crate::value::day::Day;
 use crate::value::release::Release;
 use crate::yaml::{Document, Node};
-
-// The released API also has this name.
-#[doc(hidden)]
-pub use self::StackProblemDetails as Fact;
 
 /// A loaded stack, with its files merged.
 ///

@@ -10,10 +10,6 @@ use crate::stack::neighborhood::NeighborKey;
 use crate::stack::{Network, Service, Stack};
 use crate::value::namespace::Namespace;
 
-// The released API also has this name.
-#[doc(hidden)]
-pub use self::SameSwarmEvidence as Tie;
-
 /// The other stacks of the swarm.
 #[derive(Clone, Debug, Default)]
 pub struct Neighbors(pub Vec<Neighbor>);

@@ -1,10 +1,6 @@
 //! A problem in a stack, and the step of a deploy at which Docker refuses it.
 
-#[expect(deprecated, reason = "programs know them by these names")]
-pub use crate::compat::{Grammar, Kind, Refused};
-
 use crate::source::{Span, ValueLocation};
-use crate::stack::docker_message::ErrorGroup;
 use crate::stack::fact::StackProblemDetails;
 use crate::value::release::Release;
 
@@ -20,9 +16,6 @@ use crate::value::release::Release;
 pub struct Problem {
     /// The kind of problem and its details.
     pub fact: StackProblemDetails,
-    #[deprecated(note = "see `Problem::fact`")]
-    #[expect(deprecated, reason = "programs know it by this type")]
-    pub kind: Kind,
     pub span: Span,
     /// The alias or merge key through which the value is used, if any.
     pub via: Option<Span>,
@@ -49,8 +42,6 @@ pub struct Refusal {
     pub text: String,
     /// The priority within a step. Docker prints the error with the highest weight.
     pub weight: usize,
-    #[deprecated(note = "see `verdict`, which knows what is printed together")]
-    pub group: String,
 }
 
 /// The steps of a deploy, in order.
@@ -111,16 +102,11 @@ impl Object {
     }
 }
 
-#[expect(deprecated, reason = "the kind and Docker's words are kept as programs know them")]
 impl Problem {
-    /// Creates a problem from a [`StackProblemDetails`], or from the deprecated [`Kind`].
-    pub fn new(
-        fact: impl Clone + Into<StackProblemDetails> + Into<Kind>,
-        place: ValueLocation,
-    ) -> Self {
+    /// Creates a problem that Docker accepts, until [`Self::refused`] marks it.
+    pub fn new(fact: StackProblemDetails, place: ValueLocation) -> Self {
         Self {
-            kind: fact.clone().into(),
-            fact: fact.into(),
+            fact,
             span: place.span,
             via: place.via,
             service: None,
@@ -130,7 +116,7 @@ impl Problem {
     }
 
     /// Like [`Problem::new`], for a value that is not used through an alias.
-    pub fn at(fact: impl Clone + Into<StackProblemDetails> + Into<Kind>, span: Span) -> Self {
+    pub fn at(fact: StackProblemDetails, span: Span) -> Self {
         Self::new(fact, ValueLocation::at(span))
     }
 
@@ -142,8 +128,7 @@ impl Problem {
     /// Like [`refused`](Self::refused), with the field name that Docker's message includes.
     pub fn refused_at(mut self, release: Release, step: Step, field: String) -> Self {
         let text = String::new();
-        let group = String::new();
-        self.refusal = Some(Refusal { step, release, field, text, weight: 0, group });
+        self.refusal = Some(Refusal { step, release, field, text, weight: 0 });
         self.with_updated_text()
     }
 
@@ -160,29 +145,13 @@ impl Problem {
         self.with_updated_text()
     }
 
-    /// Updates the `text` and `group` fields, which depend on the service.
+    /// Updates the `text` of the refusal, which depends on the service.
     fn with_updated_text(mut self) -> Self {
         let Some(refusal) = &self.refusal else { return self };
         let text = self.line(refusal);
-        let group = self.group();
         if let Some(refusal) = &mut self.refusal {
             refusal.text = text;
-            refusal.group = group;
         }
         self
-    }
-
-    /// Returns a key that is shared by the errors that Docker prints in one message.
-    fn group(&self) -> String {
-        match self.together() {
-            ErrorGroup::Alone if matches!(self.fact, StackProblemDetails::DuplicateKey { .. }) => {
-                "yaml".to_owned()
-            }
-            ErrorGroup::Alone => String::new(),
-            ErrorGroup::Decoding => {
-                format!("decode {}", self.service.as_deref().unwrap_or_default())
-            }
-            ErrorGroup::Forbidden => "forbidden".to_owned(),
-        }
     }
 }

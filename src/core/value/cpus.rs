@@ -4,9 +4,6 @@ use num_bigint::BigUint;
 
 use crate::value::ValueParseError;
 
-#[expect(deprecated, reason = "part of the released API")]
-pub use crate::compat::parse_cpus as parse;
-
 /// The maximum input length. No real value is longer, and big-number arithmetic would be slow.
 const MAX_LENGTH: usize = 1 << 16;
 /// Docker rejects a number whose digits are multiplied or divided by a higher power of 2.

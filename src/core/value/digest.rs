@@ -2,9 +2,6 @@
 
 use crate::value::ValueParseError;
 
-#[expect(deprecated, reason = "part of the released API")]
-pub use crate::compat::check_digest as check;
-
 /// The supported algorithms, each with its number of hexadecimal digits.
 const ALGORITHMS: [(&str, usize); 3] = [("sha256", 64), ("sha384", 96), ("sha512", 128)];
 

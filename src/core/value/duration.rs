@@ -5,9 +5,6 @@ use std::ops::Range;
 
 use crate::value::ValueParseError;
 
-#[expect(deprecated, reason = "part of the released API")]
-pub use crate::compat::parse_duration as parse;
-
 const LIMIT: u64 = 1 << 63;
 const SECOND: u64 = 1_000_000_000;
 

@@ -8,10 +8,6 @@
 use std::fmt;
 use std::ops::Range;
 
-// The released API also has this name.
-#[doc(hidden)]
-pub use self::ValueParseError as Misfit;
-
 pub mod capability;
 pub mod cast;
 pub(crate) mod cidr;

@@ -7,9 +7,6 @@ use crate::value::path::{Resolved, resolve_bind};
 use crate::value::quote::is_letter;
 use crate::value::{Part, ValueParseError};
 
-#[expect(deprecated, reason = "part of the released API")]
-pub use crate::compat::parse_mount as parse;
-
 /// The type of a mount.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Kind {

@@ -5,10 +5,6 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 
-// The released API also has this name.
-#[doc(hidden)]
-pub use self::go_quote as quote;
-
 // The Go version that builds Docker supports Unicode 15.0.
 static PRINTABLE: LazyLock<Option<Regex>> =
     LazyLock::new(|| Regex::new(r"^[[\p{L}\p{M}\p{N}\p{P}\p{S}]&&\p{age:15.0}]$").ok());

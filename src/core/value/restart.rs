@@ -4,9 +4,6 @@ use crate::value::ValueParseError;
 use crate::value::number::read_integer;
 use crate::value::release::Release;
 
-#[expect(deprecated, reason = "part of the released API")]
-pub use crate::compat::{Restart, parse_restart as parse};
-
 /// The meaning of a short restart policy in a swarm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Policy {

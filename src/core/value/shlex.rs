@@ -5,9 +5,6 @@ use std::str::CharIndices;
 
 use crate::value::ValueParseError;
 
-#[expect(deprecated, reason = "part of the released API")]
-pub use crate::compat::split_shlex as split;
-
 /// The reason why a command cannot be split.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Reason {

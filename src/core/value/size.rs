@@ -4,9 +4,6 @@ use crate::value::ValueParseError;
 use crate::value::number::{self, read_float};
 use crate::value::quote::lower_text;
 
-#[expect(deprecated, reason = "part of the released API")]
-pub use crate::compat::parse_size as parse;
-
 /// The spellings of each power of 1024, from bytes to pebibytes.
 const UNITS: [&[&str]; 6] = [
     &["", "b"],

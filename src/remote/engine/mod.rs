@@ -41,10 +41,6 @@ use crate::remote::engine::keep::{
 };
 use crate::remote::engine::manager_time::ManagerTime;
 
-// The released API also has this name.
-#[doc(hidden)]
-pub use self::DockerClientEnv as Surroundings;
-
 /// The time limit for one request.
 pub const TIME: Duration = Duration::from_secs(10);
 

@@ -32,7 +32,6 @@ mod resolving;
 mod script;
 mod shell;
 
-pub use crate::compat::WithMade;
 pub(crate) use assembling::default_name::default_stack_name;
 pub(crate) use assembling::deployed_names::DeployedNames;
 pub use assembling::earlier_revision::name_of;
@@ -98,12 +97,6 @@ use crate::repository::discovery::resolving::{
 };
 use crate::repository::discovery::script::ScriptFile;
 use crate::repository::disk::walk::link_target;
-
-// The released API also has these names.
-#[doc(hidden)]
-pub use self::ExcludedStackFile as LeftOut;
-#[doc(hidden)]
-pub use self::StackDefinition as Deployment;
 
 /// Finds the stacks that a tree deploys, and the files that resemble stacks but were skipped.
 pub fn find(tree: &Tree) -> Found {

@@ -56,12 +56,6 @@ pub(crate) use path::{absolute, below, is_tidy};
 pub(crate) use recorded::{AccessRecord, FileAccess, RecordingFiles};
 pub use swarm_plan_core::source::normalize_path;
 
-// The released API also has these names.
-#[doc(hidden)]
-pub use self::normalize_path as clean;
-#[doc(hidden)]
-pub use self::path_for_display as shown;
-
 /// Reads files from the real file system.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Disk;

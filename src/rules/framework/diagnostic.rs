@@ -11,9 +11,6 @@ use swarm_plan_core::stack::problem::Problem;
 use crate::models::calls::{CallSource, ServiceCall};
 use crate::rules::framework::finding::step_as_note;
 
-#[expect(deprecated, reason = "part of the released API")]
-pub use crate::compat::shortened;
-
 /// The severity of a finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Severity {

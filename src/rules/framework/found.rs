@@ -7,10 +7,6 @@ use swarm_plan_core::source::Span;
 
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 
-#[expect(deprecated, reason = "part of the released API")]
-pub use crate::compat::Untold;
-pub use crate::compat::found::{Found, joined};
-
 /// The maximum number of findings that are listed per rule and stack.
 pub const MOST: usize = 1000;
 

@@ -13,12 +13,6 @@ use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::JudgedFinding;
 use crate::rules::framework::found::{self, Unlisted};
 
-pub use crate::compat::found::apply;
-
-// The released API also has this name.
-#[doc(hidden)]
-pub use self::SuppressionUsage as Standing;
-
 /// A suppression comment.
 #[derive(Clone, Debug)]
 pub struct Directive {

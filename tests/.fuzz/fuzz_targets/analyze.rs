@@ -11,7 +11,7 @@ use swarm_plan::analysis::{self, Request};
 use swarm_plan::diagnostic::Diagnostic;
 use swarm_plan::hidden::{self, Redactions};
 use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
-use swarm_plan::rules;
+use swarm_plan::testing;
 use swarm_plan::settings::Levels;
 use swarm_plan::source::{Files, Sources, Span};
 use swarm_plan::stack::environment::Environment;
@@ -113,7 +113,7 @@ fn secrets<'a>(sources: &'a Sources, hidden: &[Span]) -> impl Iterator<Item = &'
         let own = hidden.iter().map(|span| &sources.get(span.source).text[span.range()]);
         let random = secret.contains(|c: char| c.is_ascii_digit()) && !secret.contains([' ', '\n']);
         // Rule pages contain example secrets, and the corpus is seeded with such examples.
-        let is_example = || rules::ALL.iter().any(|rule| rule.documentation().contains(*secret));
+        let is_example = || testing::BUILT_IN.iter().any(|rule| rule.documentation().contains(*secret));
         secret.len() >= 12 && random && all == own.map(places).sum::<usize>() && !is_example()
     })
 }

@@ -5,14 +5,13 @@ mod generator;
 mod naive;
 
 use swarm_plan::cluster::{Cluster, NodeStatus, Service, Task, TaskState};
-use swarm_plan::output::PlanFormat;
 use swarm_plan::plan::{
     self, Assumptions, Lost, Outcome, Plan, Policy, Request, WhatIf, is_running,
 };
 use swarm_plan::scheduler::{self, Options, Schedule, TaskDisposition, schedule};
 use swarm_plan::source::{Named, Span};
 use swarm_plan::swarm::spec::{Mode, ServiceSpec, Specs};
-use termcolor::NoColor;
+use swarm_plan::testing::plan_as_json;
 
 use self::generator::{changed, cluster, plain, stack};
 use crate::support::{Dice, Sweep};
@@ -71,9 +70,7 @@ fn running(service_tasks: Vec<(&ServiceSpec, &[scheduler::Task])>, cluster: &Clu
 }
 
 fn written(plan: &Plan) -> String {
-    let mut out = NoColor::new(Vec::new());
-    PlanFormat::Json.write(plan, &mut out).unwrap();
-    String::from_utf8(out.into_inner()).unwrap()
+    plan_as_json(plan).unwrap()
 }
 
 #[test]

@@ -38,12 +38,6 @@ use crate::swarm::newer::Api;
 use crate::swarm::spec::{Data, Driver, Map, NetworkSpec, ServiceSpec, Specs, TaskSpec};
 use crate::value::sha256::sha256;
 
-// The released API also has these names.
-#[doc(hidden)]
-pub use self::DeployedState as Running;
-#[doc(hidden)]
-pub use self::belongs_to_stack as is_of;
-
 /// The services, networks, secrets and configs that exist before a deploy, by full name.
 ///
 /// This is the old side of a diff. [`Self::of_snapshot`] reads it from a real swarm. If no swarm is read, as in

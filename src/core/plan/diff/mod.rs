@@ -33,8 +33,6 @@ pub(crate) use services::changed_keys;
 #[doc(hidden)]
 pub use services::changed_paths;
 
-#[expect(deprecated, reason = "part of the released API")]
-pub use crate::compat::Note;
 pub use compare::{Difference, Keyed};
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -262,9 +260,6 @@ pub struct Change {
     /// The variables with unknown values that decide whether a service changes.
     #[doc(hidden)]
     pub depends_on: BTreeSet<String>,
-    #[deprecated(note = "see `Change::remarks`")]
-    #[expect(deprecated, reason = "part of the released API")]
-    pub notes: Vec<Note>,
     /// The object's location in the stack file.
     pub span: Option<Span>,
     /// The service's current number of tasks, or the desired number for a new service. `None` if

@@ -108,7 +108,7 @@ impl<'a> DiffContext<'a> {
             Stage::Configs => objects::changes(&self.request, DataKind::Config),
             Stage::Services => update::changes(self),
         };
-        Step { stage, changes: changes.into_iter().map(Change::with_notes).collect() }
+        Step { stage, changes }
     }
 
     fn prune(&self) -> Vec<Change> {
@@ -232,7 +232,6 @@ fn is_refused(change: &Change) -> bool {
 }
 
 impl Change {
-    #[expect(deprecated, reason = "the field `notes` is part of the released API")]
     pub(super) fn of(object: Object, name: &str, outcome: Outcome) -> Self {
         Self {
             object,
@@ -245,7 +244,6 @@ impl Change {
             remarks: Vec::new(),
             service_notes: Vec::new(),
             depends_on: BTreeSet::new(),
-            notes: Vec::new(),
             span: None,
             tasks: None,
             replacing: None,

@@ -14,8 +14,6 @@ use crate::source::{Span, ValueLocation};
 use crate::stack::keys::{KeyDoc, Names, Record, TOP, Type, Usage};
 use crate::yaml::{Key, Node};
 
-#[expect(deprecated, reason = "part of the released API")]
-pub use crate::compat::json_problems;
 pub use json::unprintable;
 pub(crate) use structure::structure_faults;
 #[doc(hidden)]

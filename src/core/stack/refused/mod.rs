@@ -253,8 +253,6 @@ pub enum By {
 pub enum Code {
     InvalidArgument,
     AlreadyExists,
-    #[deprecated(note = "no refusal has it")]
-    FailedPrecondition,
     /// The error has no specific code, as for an invalid constraint.
     Unknown,
 }

@@ -12,16 +12,13 @@ pub struct Refusal {
     /// A related field, such as the first of two duplicates.
     pub other: Option<Field>,
     pub reason: Refused,
-    #[deprecated(note = "see `Refused::by`")]
-    pub by: By,
     /// The message, without the manager's `rpc error` prefix.
     pub message: String,
 }
 
 impl Refusal {
-    #[expect(deprecated, reason = "the fields are part of the released API")]
     pub(crate) fn new(field: Field, reason: Refused) -> Self {
-        Self { field, other: None, by: reason.by(), message: reason.to_string(), reason }
+        Self { field, other: None, message: reason.to_string(), reason }
     }
 
     pub(crate) fn because_of(self, other: Field) -> Self {

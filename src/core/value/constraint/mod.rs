@@ -11,9 +11,6 @@ pub use matching::{Address, NodeFacts, Role};
 
 use crate::value::{Part, ValueParseError};
 
-#[expect(deprecated, reason = "part of the released API")]
-pub use crate::compat::parse_constraint as parse;
-
 const NODE_LABELS: &str = "node.labels.";
 const ENGINE_LABELS: &str = "engine.labels.";
 

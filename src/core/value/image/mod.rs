@@ -10,9 +10,6 @@ use crate::value::digest::{self, is_hexadecimal};
 use crate::value::quote::{lower, lower_text};
 use crate::value::{Part, ValueParseError};
 
-#[expect(deprecated, reason = "part of the released API")]
-pub use crate::compat::parse_image as parse;
-
 const DEFAULT_DOMAIN: &str = "docker.io";
 const LEGACY_DOMAIN: &str = "index.docker.io";
 const OFFICIAL: &str = "library/";

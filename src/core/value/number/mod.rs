@@ -2,8 +2,6 @@
 
 mod float;
 
-#[expect(deprecated, reason = "part of the released API")]
-pub use crate::compat::{atoi, parse_float};
 pub use float::read_float;
 
 use crate::value::quote::go_quote;

@@ -7,9 +7,6 @@ use std::ops::{Range, RangeInclusive};
 use crate::value::release::Release;
 use crate::value::{Part, ValueParseError};
 
-#[expect(deprecated, reason = "part of the released API")]
-pub use crate::compat::parse_port as parse;
-
 /// The transport protocol of a port.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Protocol {

@@ -45,11 +45,3 @@ pub use insert::YamlFragment;
 pub use patch::Patch;
 pub use scalar::to_yaml_scalar;
 pub use site::YamlCursor;
-
-// The released API also has these names.
-#[doc(hidden)]
-pub use self::YamlCursor as Site;
-#[doc(hidden)]
-pub use self::YamlFragment as New;
-#[doc(hidden)]
-pub use self::to_yaml_scalar as quoted;

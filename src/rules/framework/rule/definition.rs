@@ -19,18 +19,18 @@ use crate::rules::framework::suppression::Directive;
 ///
 /// A rule states the first six fields, and takes those that it does not need from [`Rule::DEFAULT`].
 #[derive(Debug)]
-pub(crate) struct Rule {
+pub struct Rule {
     /// The stable ID that settings and suppression comments use. The rule's file is named after it.
     pub id: &'static str,
     /// A one-line description for listings.
     pub summary: &'static str,
     pub group: Group,
     pub severity: Severity,
-    pub impact: RuleImpact,
-    pub check: Check,
+    pub(crate) impact: RuleImpact,
+    pub(crate) check: Check,
     pub preset: Preset,
     /// Set by the list of rules.
-    pub page: RulePageSource,
+    pub(crate) page: RulePageSource,
     /// The IDs of rules that were merged into this one. They remain valid as aliases.
     pub formerly: &'static [&'static str],
     /// The IDs of more specific rules. A finding of this rule is dropped if one of them reports the
@@ -39,9 +39,9 @@ pub(crate) struct Rule {
     /// The style in which an editor shows the findings.
     pub mark: Mark,
     pub absence: Absence,
-    pub capacity: CapacityRole,
-    pub grouping: Grouping,
-    pub in_change: ChangeRole,
+    pub(crate) capacity: CapacityRole,
+    pub(crate) grouping: Grouping,
+    pub(crate) in_change: ChangeRole,
     /// Whether a mild or doubtful finding is only info, although the rule is usually more.
     pub can_be_info: bool,
     /// The level of its worst findings, if that is above the usual one.

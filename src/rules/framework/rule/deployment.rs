@@ -24,7 +24,7 @@ use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 ///
 /// Unlike a `StackDeploy`, which only says where the inputs of a stack are, it has the loaded stack and its specs.
 #[derive(Clone, Copy, Debug)]
-pub struct StackOnCluster<'a> {
+pub(crate) struct StackOnCluster<'a> {
     pub cluster: &'a Cluster,
     pub stack: &'a Stack,
     /// The stack name, which prefixes the names of the objects that the deploy creates.
@@ -46,12 +46,12 @@ pub struct StackOnCluster<'a> {
 
 impl<'a> StackOnCluster<'a> {
     /// Returns the spec that the deploy sends for a service.
-    pub fn spec(&self, service: &Named<Service>) -> Option<&'a ServiceSpec> {
+    pub(crate) fn spec(&self, service: &Named<Service>) -> Option<&'a ServiceSpec> {
         self.all.services.get(&service.name.value)
     }
 
     /// Returns the simulated placement of a service's tasks, or `None` if it was not scheduled.
-    pub fn scheduled(&self, service: &Named<Service>) -> Option<&'a Scheduled<'a>> {
+    pub(crate) fn scheduled(&self, service: &Named<Service>) -> Option<&'a Scheduled<'a>> {
         let name = self.specs.services.get(&service.name.value)?.name.as_str();
         // The schedule of one stack lists its services first, sorted by name.
         let schedule = self.schedule?;

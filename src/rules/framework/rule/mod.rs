@@ -16,12 +16,13 @@ mod roles;
 mod run;
 mod subject;
 
-pub(crate) use definition::{Check, Rule, RulePageSource};
-pub use definition::{Mark, Options};
+pub use definition::Rule;
+pub(crate) use definition::{Check, Mark, Options, RulePageSource};
 pub(crate) use deployment::SimulationView;
-pub use deployment::StackOnCluster;
+pub(crate) use deployment::StackOnCluster;
 pub(crate) use findings::RuleContext;
 pub use group::{Group, Preset};
 pub(crate) use impact::{FailureScope, Impact, RuleImpact};
-pub(crate) use roles::{Absence, CapacityRole, ChangeRole, Grouping};
-pub use subject::Subjects;
+pub use roles::Absence;
+pub(crate) use roles::{CapacityRole, ChangeRole, Grouping};
+pub(crate) use subject::Subjects;

@@ -4,7 +4,7 @@ use crate::rules::framework::rule::Rule;
 
 /// Whether a rule reports something missing, which another file of the stack could supply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Absence {
+pub enum Absence {
     NotReported,
     /// Something that the stack needs because of what it does, such as the declaration of a network that it uses.
     Specific,

@@ -5,38 +5,33 @@ use crate::rules::framework::rule::Check;
 
 /// A set of the kinds of input that rules check.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Subjects(u8);
+pub(crate) struct Subjects(u8);
 
 impl Subjects {
     /// The stack and its services, which always exist.
-    pub const STACK: Self = Self(1);
+    pub(crate) const STACK: Self = Self(1);
     /// Problems from loading or converting the stack.
-    pub const PROBLEMS: Self = Self(1 << 1);
+    pub(crate) const PROBLEMS: Self = Self(1 << 1);
     /// Locations that expose a secret.
-    pub const EXPOSURES: Self = Self(1 << 2);
+    pub(crate) const EXPOSURES: Self = Self(1 << 2);
     /// Problems in the inventory.
-    pub const INVENTORY: Self = Self(1 << 3);
+    pub(crate) const INVENTORY: Self = Self(1 << 3);
     /// The nodes of an inventory.
-    pub const CLUSTER: Self = Self(1 << 4);
+    pub(crate) const CLUSTER: Self = Self(1 << 4);
     /// The changes that a deploy makes to the running stack.
-    pub const CHANGES: Self = Self(1 << 5);
+    pub(crate) const CHANGES: Self = Self(1 << 5);
     /// Comments that silence rules.
-    pub const SUPPRESSIONS: Self = Self(1 << 6);
+    pub(crate) const SUPPRESSIONS: Self = Self(1 << 6);
 
     /// Returns the empty set if `are_none` is true, and `self` otherwise.
     #[must_use]
-    pub fn unless(self, are_none: bool) -> Self {
+    pub(crate) fn unless(self, are_none: bool) -> Self {
         if are_none { Self::default() } else { self }
     }
 
     #[must_use]
-    pub fn and(self, other: Self) -> Self {
+    pub(crate) fn and(self, other: Self) -> Self {
         Self(self.0 | other.0)
-    }
-
-    /// Returns whether the two sets intersect.
-    pub fn meet(self, other: Self) -> bool {
-        self.intersects(other)
     }
 
     /// Returns whether the two sets have a subject in common.

@@ -1,0 +1,55 @@
+//! What the integration tests need from the private modules. None of this is stable.
+
+use std::io;
+use std::sync::OnceLock;
+
+use swarm_plan_core::plan::Plan;
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::{Problem, Stack};
+use termcolor::NoColor;
+
+use crate::deploy_tools::command::SwarmSelection;
+use crate::output::{
+    CheckReport, CheckView, PlanFormat, PlanReport, Prints, ShownSections, SwarmPlan, Swarms, WIDTH,
+};
+use crate::rules::framework::collected::CollectedFindings;
+use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::rule::{Check, Options};
+
+pub use crate::rules::framework::rule::{Absence, Group, Preset, Rule};
+pub use crate::rules::{BUILT_IN, lookup};
+
+/// Runs the rules on one `problem` of the loader, and returns their findings.
+pub fn findings_of_problem(problem: &Problem, sources: &Sources) -> Vec<Diagnostic> {
+    let mut stack = Stack::default();
+    stack.problems.push(problem.clone());
+
+    let mut findings = CollectedFindings::default();
+    for rule in BUILT_IN {
+        if rule.checks().iter().any(|it| matches!(it, Check::Problem(_))) {
+            rule.check_stack(&stack, &OnceLock::new(), sources, &Options::default(), &mut findings);
+        }
+    }
+    findings.listed.iter().map(|it| it.to_diagnostic()).collect()
+}
+
+/// Returns the fingerprints of a report's findings, by stack.
+pub fn fingerprints(view: CheckView) -> Vec<Prints> {
+    CheckReport::from(view).fingerprints()
+}
+
+/// Returns the JSON report of a `plan` that was made without stack files.
+pub fn plan_as_json(plan: &Plan) -> io::Result<String> {
+    let planned = SwarmPlan::of_simulation(plan, SwarmSelection::DEFAULT);
+    let report = PlanReport {
+        status: planned.status,
+        swarms: Swarms::one(planned),
+        sections: ShownSections(&[]),
+        width: WIDTH,
+        origin: None,
+    };
+
+    let mut out = NoColor::new(Vec::new());
+    report.write(PlanFormat::Json, &mut out)?;
+    String::from_utf8(out.into_inner()).map_err(io::Error::other)
+}
