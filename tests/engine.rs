@@ -219,7 +219,7 @@ fn snapshots_match_the_published_schema() {
         serde_json::from_str(&read(&root().join("fixtures/engine/snapshot.json"))).unwrap();
     let errors: Vec<_> = schema.iter_errors(&snapshot).map(|it| it.to_string()).collect();
     assert!(errors.is_empty(), "{errors:?}");
-    snapshot["schema"] = json!("swarm-plan/snapshot/2");
+    snapshot["schema"] = json!("swarm-plan/snapshot/3");
     assert!(!schema.is_valid(&snapshot));
 }
 

@@ -378,3 +378,17 @@ fn masks_only_the_secret_if_a_referenced_file_is_missing() {
     let printed = check_output(&path, &[]);
     assert!(printed.contains("* pg_dump -h db shop") && !printed.contains(VALUE), "{printed}");
 }
+
+#[test]
+fn the_documented_report_of_the_library_masks_secrets() {
+    let text =
+        format!("services:\n  db:\n    image: db:1\n    environment: {{DB_PASSWORD: {VALUE}}}\n");
+    let findings = Case::of(&text).check();
+    for format in CheckFormat::ALL {
+        let stacks = [StackDiagnostics::new(&findings.sources, &findings.analysis.diagnostics)];
+        let mut out = NoColor::new(Vec::new());
+        format.write(CheckView::of(&stacks), &mut out).unwrap();
+        let report = String::from_utf8(out.into_inner()).unwrap();
+        assert!(report.contains("DB_PASSWORD") && !report.contains("wV93kTmX"), "{report}");
+    }
+}

@@ -17,10 +17,12 @@ pub(super) fn find(prepared: &PreparedDeploy) -> BTreeSet<String> {
 
     let mut secrets = emptied_variables(stack, context);
     secrets.retain(|name| {
-        let is_secret =
-            running.is_secret_variable(name) || context.method.ci_secrets.contains(name);
-        // The name `DATABASE_URL` is not that of a secret, but its running value has a password.
-        running.lost_values(name).any(|it| is_secret || !secret::in_variable(name, it).is_empty())
+        let is_secret = secret::is_secret_name(name) || context.method.ci_secrets.contains(name);
+        // `DATABASE_URL` and the `WORD` of `--password ${WORD}` don't sound secret, but their running values have passwords.
+        let has_password = |value: &str| {
+            running.passwords().contains(value) || !secret::in_variable(name, value).is_empty()
+        };
+        running.lost_values(name).any(|it| is_secret || has_password(it))
     });
     secrets
 }

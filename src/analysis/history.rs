@@ -5,6 +5,7 @@ use std::fmt::Debug;
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
+use swarm_plan_core::private::PrivateText;
 use swarm_plan_core::stack::running_text::RunningTexts;
 
 use crate::analysis::PreparedDeploy;
@@ -27,8 +28,8 @@ pub(crate) trait RevisionHistory: Debug + Sync {
     /// of these `variables`.
     fn lacks_image(&self, key: &str, image: &str, variables: &BTreeSet<String>) -> bool;
 
-    /// Adds the commits that the running `texts` can have come from.
-    fn add_commits(&self, texts: &mut RunningTexts);
+    /// Adds the commits that the running `texts` can have come from, and makes their text public in `private`.
+    fn add_commits(&self, texts: &mut RunningTexts, private: &mut PrivateText);
 }
 
 /// A running service that a deploy changes, or that its files lack.

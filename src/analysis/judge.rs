@@ -22,8 +22,7 @@ use crate::analysis::suppressions::{
 };
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{
-    PreparedDeploy, Request, cluster_rules, debug_log, manual_changes, merge_by_cause,
-    running_values,
+    PreparedDeploy, Request, cluster_rules, debug_log, manual_changes, merge_by_cause, private_text,
 };
 use crate::rules;
 use crate::rules::framework::assumption::{self, Assumption, FindingVisibility};
@@ -312,7 +311,7 @@ impl<'a> Trial<'a, '_> {
         let unlisted = unlisted.map(|it| it.as_unlisted()).collect();
         let findings = collected::listed(findings, rules::ONE_CAUSE);
         let mut report = DeployFindings { findings, unlisted, silenced, unnamed_impacts, change };
-        running_values::hide_unknown_variables(&mut report, prepared, sources);
+        private_text::hide_in_findings(&mut report, prepared, sources);
         report
     }
 

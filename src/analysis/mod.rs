@@ -45,6 +45,7 @@ pub(crate) mod partial;
 pub(crate) mod pending_tasks;
 pub(crate) mod policy;
 pub(crate) mod prepare;
+mod private_text;
 mod problems;
 pub(crate) mod removed_services;
 pub(crate) mod requests;
@@ -69,6 +70,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use swarm_plan_core::cluster::{self, Cluster};
+use swarm_plan_core::hidden::StackSecrets;
 use swarm_plan_core::source::{Files, SourceId, Sources};
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
@@ -165,6 +167,7 @@ pub fn analyze_among(
 pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<Analysis> {
     let subjects: Vec<_> = subjects.into_iter().collect();
     let lists: Vec<_> = subjects.iter().map(|it| it.neighbors).collect();
+    let environments: Vec<_> = subjects.iter().map(|it| it.request.environment).collect();
     let neighborhoods: Vec<_> = lists.iter().map(|it| Neighborhood::of(it)).collect();
 
     let deploy = |(Subject { sources, request, .. }, neighbors): (Subject<'a>, _)| {
@@ -173,7 +176,13 @@ pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<A
     let checked = findings_of(subjects.into_iter().zip(&neighborhoods).map(deploy).collect());
 
     let mut analyses: Vec<_> = checked.into_iter().map(Analysis::of).collect();
-    for (Analysis { stack, .. }, neighbors) in analyses.iter_mut().zip(lists) {
+    for ((Analysis { stack, diagnostics, .. }, neighbors), environment) in
+        analyses.iter_mut().zip(lists).zip(environments)
+    {
+        let secrets = Arc::new(StackSecrets::of(stack, environment));
+        for diagnostic in diagnostics {
+            diagnostic.secrets = Some(Arc::clone(&secrets));
+        }
         stack.neighbors = Arc::clone(neighbors);
         stack.context.neighborhood.take();
     }

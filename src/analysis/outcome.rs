@@ -50,19 +50,15 @@ pub(crate) struct DeployFindings {
 }
 
 impl DeployFindings {
-    /// Masks the findings of the `chosen` rules, including those that an ignore comment suppresses.
-    pub(crate) fn redact(
-        &mut self,
-        chosen: impl Fn(&str) -> bool,
-        redact: impl Fn(&str) -> String + Copy,
-    ) {
+    /// Masks the findings, including those that an ignore comment suppresses.
+    pub(crate) fn redact(&mut self, redact: impl Fn(&str) -> String + Copy) {
         let Self { findings, silenced, unnamed_impacts, .. } = self;
-        for finding in findings.iter_mut().filter(|it| chosen(it.rule)) {
+        for finding in findings {
             finding.redact(redact);
         }
 
         let silenced = silenced.iter_mut().map(|it| &mut it.diagnostic);
-        let others = silenced.chain(unnamed_impacts).filter(|it| chosen(it.rule));
+        let others = silenced.chain(unnamed_impacts);
         for text in others.flat_map(Diagnostic::texts_mut) {
             *text = redact(text);
         }

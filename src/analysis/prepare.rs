@@ -29,7 +29,7 @@ use crate::analysis::inventory::Inventory;
 use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
 use crate::analysis::swarm::{StackInSwarm, SwarmMember};
 use crate::analysis::value_origin::VariableOrigins;
-use crate::analysis::{Request, adapt_specs, defaults, removed_services, running_values};
+use crate::analysis::{Request, adapt_specs, defaults, private_text, removed_services};
 use crate::deploy_tools::Tool;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::deploy_tools::compose::mounted_file;
@@ -161,8 +161,7 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> 
     if context.depth >= PreparationDepth::Secrets
         && let Some(running) = context.running().filter(|it| it.is_real_swarm())
     {
-        stack.context.running_texts =
-            running_values::trace(&specs, &stack, running, sources, &context);
+        private_text::find_on_swarm(&mut stack, &specs, running, sources, &context);
     }
     // An unknown value, as in `image: app:${TAG}`, must not look like a change to the running service.
     let assumed = with_running_values(&specs, &mut facts, &stack, &context);

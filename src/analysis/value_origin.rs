@@ -5,8 +5,10 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use indexmap::IndexSet;
+use swarm_plan_core::private::TextOrigin;
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::environment::Environment;
 
 use crate::models::message_format::backticked;
 use crate::rules;
@@ -34,6 +36,10 @@ pub(crate) trait VariableOrigins: Sync {
 
     /// Whether the shell that runs this program sets a variable.
     fn is_from_shell(&self, name: &str) -> bool;
+
+    /// Returns the variables whose values need no proof in text of this `origin`. The shell's are never among them. Beside a
+    /// swarm, neither are those of an env file that Git doesn't store.
+    fn public_variables(&self, origin: TextOrigin) -> Environment;
 }
 
 /// Adds a note for each variable from an env file that a finding points at.

@@ -4,7 +4,6 @@
 //! twice: with its values for the rules, and with their hashes for the report. Only the findings pass from the first
 //! comparison to the second, and they are masked on the way.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use swarm_plan_core::hidden::Redactions;
@@ -16,7 +15,6 @@ use crate::analysis::vocabulary::VOCABULARY;
 use crate::analysis::{DeployAnalysis, JudgmentScope, PreparedDeploy};
 use crate::change::compare::judge_after;
 use crate::change::old_state::OldState;
-use crate::change::swarm_values::{hash_unknown_variables, unquotable};
 use crate::deploy::DeployInputs;
 use crate::deploy::rejected_files::RejectedFiles;
 use crate::masking::mask::Mask;
@@ -30,7 +28,7 @@ pub(crate) struct ReportableChange<'a> {
     pub outcome: &'a DeployAnalysis<'a>,
     /// The files of the new version, before their names are made relative.
     pub sources: &'a Sources,
-    /// The secrets of those files, and the running text in their places.
+    /// The secrets of those files, and the private text of the swarm and the shell.
     pub hidden: &'a Redactions,
     /// Whether the rules have seen only the hashes of the running values too, as with a snapshot.
     pub is_judged_on_hashes: bool,
@@ -72,7 +70,8 @@ pub(crate) fn judge_for_report<T>(
     let scope_of_rules = JudgmentScope { simulation, ..scope };
 
     judge_after(inputs, None, old, scope_of_rules, Some(least), |prepared, outcome, sources| {
-        let hidden = &inputs.secrets(sources, &prepared.stack);
+        let private = prepared.private_text(sources, old.stack().map(|it| &it.sources));
+        let hidden = &Redactions { private, ..inputs.secrets(sources, &prepared.stack) };
         let is_judged_on_hashes = match old {
             OldState::Swarm(swarm) => !swarm.real.has_revealed_values(),
             OldState::Files(_) => false,
@@ -80,12 +79,8 @@ pub(crate) fn judge_for_report<T>(
         let judged = ReportableChange { prepared, outcome, sources, hidden, is_judged_on_hashes };
         let Some(swarm) = swarm_to_hide else { return report(judged) };
 
-        let mut hashed_swarm = swarm.for_reports(inputs);
-        if let Some(running) = &mut hashed_swarm.running {
-            hash_unknown_variables(running, prepared);
-        }
-        let findings =
-            if is_judged_on_hashes { outcome.report.clone() } else { masked_findings(judged) };
+        let hashed_swarm = swarm.for_reports(inputs);
+        let findings = masked_findings(judged);
 
         let prepared = &prepared.on_hashed_swarm(&hashed_swarm);
         let outcome = &prepared.outcome_with(findings, sources, scope);
@@ -93,19 +88,12 @@ pub(crate) fn judge_for_report<T>(
     })
 }
 
-/// Returns the findings of a change that was `judged` on real values, with those values masked unless the files show them
-/// anyway.
+/// Returns the findings and routes of a change that was `judged` on real values, without the private ones.
 fn masked_findings(judged: ReportableChange) -> DeployFindings {
     let mut report = judged.outcome.report.clone();
-    let histories = report.change.iter().flat_map(|it| it.histories.values());
-    let committed: BTreeMap<_, _> = histories.flat_map(|it| it.committed_values.clone()).collect();
+    let mask = Mask::new([(judged.sources, judged.hidden)].into_iter(), &VOCABULARY);
 
-    // A secret that is partly masked would no longer be recognized, so this mask has those of the files too.
-    let mut hidden = judged.hidden.clone();
-    hidden.values.extend(unquotable(judged.diff(), &committed));
-    let mask = Mask::new([(judged.sources, &hidden)].into_iter(), &VOCABULARY);
-
-    report.redact(|_| true, |text| mask.redact(text));
+    report.redact(|text| mask.redact(text));
     for route in report.change.iter_mut().flat_map(|it| &mut Arc::make_mut(it).routes) {
         route.mask_running_values(|text| mask.values(text));
     }

@@ -3,19 +3,13 @@
 //! Any variable of a running service can be a password, so reports get only the hashes that a snapshot has. Rules need
 //! the values, as to see that `PGDATA` moves.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+use std::sync::Arc;
 
-use swarm_plan_core::cluster::hide;
 use swarm_plan_core::cluster::running::{Content, DeployedState};
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::swarm::spec::Data;
-use swarm_plan_core::value::sha256::{digits, hashed};
-
-use crate::analysis::PreparedDeploy;
-use crate::analysis::running_values::{
-    all_variables, quotable_parts, unknown_variables, variables,
-};
 
 /// A running or saved swarm, as the old side of a comparison.
 #[derive(Debug)]
@@ -39,16 +33,18 @@ impl RealSwarm {
         Self { shown, revealed: None, configs: ConfigContents::default() }
     }
 
-    /// Takes the values of a running swarm, and leaves only their hashes in the `snapshot`.
+    /// Takes the values of a swarm, and leaves only their hashes in the `snapshot`.
     pub(crate) fn hiding(snapshot: &mut Snapshot) -> Self {
-        // Findings quote the errors of tasks, and no rule needs the secrets in them.
-        let services = snapshot.services.as_deref().unwrap_or_default();
-        hide::in_task_errors(services, snapshot.tasks.as_deref_mut().unwrap_or_default(), hashed);
-
+        snapshot.mask_task_errors(None);
         let Self { shown: revealed, configs, .. } =
             Self::as_it_is(snapshot, snapshot.source.clone());
         *snapshot = std::mem::take(snapshot).without_secrets();
-        Self { shown: DeployedState::of_snapshot(snapshot), revealed: Some(revealed), configs }
+        // A task's error can repeat a generated value that is now a hash.
+        let shown = DeployedState {
+            pieces: Arc::clone(&revealed.pieces),
+            ..DeployedState::of_snapshot(snapshot)
+        };
+        Self { shown, revealed: Some(revealed), configs }
     }
 
     /// Returns the state for the rules about a `stack`. The services of other stacks keep their hashes, because a deploy
@@ -89,49 +85,5 @@ impl ConfigContents {
             let mut sent = diff.specs.configs.iter().map(|it| &it.data);
             sent.find(|it| matches!(Content::of(it), Content::Hash(own, _) if own == *hash))
         })
-    }
-}
-
-/// Returns the strings that a finding must not quote from the running services in `diff`: their secrets, and the values
-/// of the variables that the deploy changes or removes.
-///
-/// For example, if `DB_URL` changes, neither its old value nor the host in it may be quoted. A value is not secret if
-/// it is among the `committed` ones, which are keyed by their hashes.
-pub(super) fn unquotable(diff: &Diff, committed: &BTreeMap<String, String>) -> Vec<String> {
-    let new_assignments: BTreeSet<_> =
-        diff.specs.services.values().flat_map(|it| variables(&it.task_template)).collect();
-
-    let mut texts = BTreeSet::new();
-    for (_, service) in diff.running.services_of(diff.name) {
-        texts
-            .extend(service.previous.iter().chain([&service.spec]).flat_map(hide::secrets_in_spec));
-
-        for (_, value) in all_variables(service).filter(|it| !new_assignments.contains(it)) {
-            if !committed.contains_key(&hashed(value.as_bytes())) {
-                texts.extend(quotable_parts(value).map(str::to_owned));
-            }
-        }
-    }
-    texts.into_iter().collect()
-}
-
-/// Hashes the running values of the variables that only the deploy knows. A snapshot that was saved with
-/// `--show-secrets` has them in plain text.
-pub(super) fn hash_unknown_variables(running: &mut DeployedState, prepared: &PreparedDeploy) {
-    for spec in prepared.specs.services.values() {
-        let Some(service) = running.services.get_mut(&spec.name) else { continue };
-        let unknown = unknown_variables(spec, &prepared.stack);
-
-        let specs = service.previous.iter_mut().chain([&mut service.spec]);
-        let tasks = service.tasks.iter_mut().flat_map(|it| &mut it.all);
-        let templates = specs
-            .map(|it| &mut it.task_template)
-            .chain(tasks.filter_map(|it| it.template.as_deref_mut()));
-        for entry in templates.flat_map(|it| &mut it.container_spec.env) {
-            let Some((name, value)) = entry.split_once('=') else { continue };
-            if unknown.contains(name) && !value.is_empty() && digits(value).is_none() {
-                *entry = format!("{name}={}", hashed(value.as_bytes()));
-            }
-        }
     }
 }

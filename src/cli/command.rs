@@ -86,7 +86,7 @@ pub(super) enum CliCommand {
     Export(export::Arguments),
     /// Export or check the node inventory (`nodes.yml`)
     Nodes(nodes::Arguments),
-    /// Save the state of a swarm as JSON, without secrets
+    /// Save the state of a swarm as JSON, with hashes of private values
     Snapshot(snapshot::Arguments),
     /// List the ports that must be open, or generate firewall rules
     Ports(ports::Arguments),

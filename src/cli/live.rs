@@ -11,6 +11,7 @@ use crate::cli::error::Error;
 use crate::cli::swarm_args::{EngineArgs, LiveArgs};
 use crate::cli::terminal;
 use crate::deploy::{LiveSwarm, ParsedNodes};
+use crate::masking::mask::stream;
 use crate::models::traefik::polling::RunningProxies;
 use crate::remote::engine;
 
@@ -29,7 +30,10 @@ pub(super) fn asked_for(
     global: &GlobalArgs,
 ) -> Result<Option<Arc<LiveSwarm>>, Error> {
     if live {
-        let snapshot = snapshot(engine, global)?;
+        let mut snapshot = snapshot(engine, global)?;
+        if !stream::shows_secrets() {
+            snapshot.mask_task_errors(None);
+        }
         let swarm =
             LiveSwarm::as_inventory(parse(&snapshot)?, &snapshot.source, engine.selection());
         return Ok(Some(Arc::new(swarm.with_proxies(RunningProxies::of_snapshot(&snapshot)))));

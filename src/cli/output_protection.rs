@@ -38,9 +38,9 @@ pub(super) fn start(arguments: &Arguments) -> Terminal {
         CliCommand::Config(_) | CliCommand::Specs(_) if !io::stdout().is_terminal() => {
             Terminal::verbatim(color)
         }
-        // `export` protects its own output: it replaces secrets with variables, and escapes text that a CI runner would
-        // take for a workflow command.
-        CliCommand::Export(_) => Terminal::verbatim(color),
+        // These protect their own output: they replace secrets with variables or hashes, and escape text that a CI runner
+        // would take for a workflow command.
+        CliCommand::Export(_) | CliCommand::Snapshot(_) => Terminal::verbatim(color),
         _ => Terminal::new(color),
     };
 

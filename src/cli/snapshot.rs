@@ -7,7 +7,9 @@ use crate::cli::outcome::Outcome;
 use crate::cli::swarm_args::{EngineArgs, Written};
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
+use crate::masking::mask::stream;
 use clap::Args;
+use swarm_plan_core::private::Salt;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -32,11 +34,18 @@ pub(super) fn run(
     }
 
     let snapshot = live::snapshot(&args.engine, global)?;
-    let snapshot = if args.written.show_secrets { snapshot } else { snapshot.without_secrets() };
+    let snapshot = if args.written.show_secrets {
+        snapshot
+    } else {
+        let salt = Salt::new(getrandom::u64().map_err(std::io::Error::from)?);
+        snapshot.for_saving(&salt, &stream::secrets_of_process())
+    };
+
+    // Stars would later count as a change, so the text is not masked again.
     let text = serde_json::to_string_pretty(&snapshot).map_err(std::io::Error::from)? + "\n";
     match &args.written.output {
-        Some(path) => write::private(path, &text)?,
-        None => terminal.out().write_all(text.as_bytes())?,
+        Some(path) => write::private_verbatim(path, &text)?,
+        None => terminal.out().write_all(stream::defused_json(&text).as_bytes())?,
     }
     Ok(Outcome::Clean)
 }

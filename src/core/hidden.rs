@@ -4,9 +4,12 @@
 //! secret from being recognized.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
 use std::ops::Range;
+use std::sync::{Arc, OnceLock};
 
 use crate::memo::{Memo, MultiSearchMode, searcher};
+use crate::private::PrivateText;
 use crate::secret::repeated::is_repetition;
 use crate::secret::{self, Context};
 use crate::source::{SourceId, Sources, Span};
@@ -29,6 +32,8 @@ pub struct Redactions {
     pub spans: Vec<Span>,
     /// The secret values of variables, whether or not they appear in a file.
     pub values: Vec<String>,
+    /// What may be shown of the text from a swarm or the shell, if the output can have any.
+    pub private: Option<Arc<PrivateText>>,
 }
 
 /// The maximum number of secrets to search for elsewhere.
@@ -43,6 +48,30 @@ const AROUND_ERROR: usize = 64 << 10;
 /// Finds everything to mask. [`Stack::exposures`] must already be filled in.
 pub fn hidden(sources: &Sources, stack: &Stack, environment: &Environment) -> Redactions {
     MaskingClues::of(stack, environment).hidden(sources)
+}
+
+/// The secrets of an analyzed stack, which are only searched for once a report needs them.
+pub struct StackSecrets {
+    clues: MaskingClues,
+    found: OnceLock<Redactions>,
+}
+
+impl fmt::Debug for StackSecrets {
+    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        formatter.debug_struct("StackSecrets").finish_non_exhaustive()
+    }
+}
+
+impl StackSecrets {
+    /// Takes a `stack` whose [`Stack::exposures`] are filled in, and the variables that it was loaded with.
+    pub fn of(stack: &Stack, environment: &Environment) -> Self {
+        Self { clues: MaskingClues::of(stack, environment), found: OnceLock::new() }
+    }
+
+    /// Returns what to mask. The `sources` must be those of the stack.
+    pub fn locate(&self, sources: &Sources) -> &Redactions {
+        self.found.get_or_init(|| self.clues.hidden(sources))
+    }
 }
 
 /// Finds what to mask in an inventory. It needs no secrets, but one that is copied from another tool can have some.
@@ -66,7 +95,7 @@ pub fn in_inventory(source: SourceId, sources: &Sources) -> Redactions {
     });
 
     let spans = ranges.iter().map(|it| Span::new(source, it.start, it.end));
-    Redactions { spans: merge_spans(spans.collect()), values: Vec::new() }
+    Redactions { spans: merge_spans(spans.collect()), ..Redactions::default() }
 }
 
 /// Extends the first word of a value in YAML to all its words, as those of a passphrase.
@@ -94,6 +123,7 @@ pub struct MaskingClues {
     /// The names and images of the stack, which stay readable even if one is also a password.
     names: String,
     running: RunningTexts,
+    private: Option<Arc<PrivateText>>,
 }
 
 /// A value of a service into which variables were inserted. Its place can show that one of them is a secret.
@@ -237,6 +267,7 @@ impl MaskingClues {
             naming,
             names: names_and_images(stack),
             running: stack.context.running_texts.clone(),
+            private: stack.context.private_text.clone(),
         }
     }
 
@@ -300,46 +331,43 @@ impl MaskingClues {
         let mut values = self.values.clone();
         values.extend(resolved.into_iter().map(str::to_owned));
         let searched = self.searched_secrets(sources, &spans, &values);
-        spans.extend(occurrences(sources, &searched));
+        let running = self.secrets_of_swarm(sources, &searched, &values);
+        spans.extend(occurrences(sources, &searched, is_repetition));
+        // The answers of the Engine are a source too, and a text that is readable there would count as public.
+        spans.extend(occurrences(
+            sources,
+            &running.iter().map(String::as_str).collect(),
+            |_, _| true,
+        ));
 
-        let running = self.running_secrets(sources, searched, &values);
-        spans.extend(self.outside_stack_files(sources, &running));
         values.extend(running);
-        Redactions { spans: merge_spans(spans), values }
+        Redactions { spans: merge_spans(spans), values, private: self.private.clone() }
     }
 
-    /// Returns what the running services have in the place of a secret. `searched` are the secrets that are masked
-    /// everywhere, and `values` are masked unless a stack file has the same text.
-    fn running_secrets<'a>(
+    /// Returns the secrets of the running stack, which are masked wherever they appear. `searched` are such secrets of
+    /// the files, and `values` are masked unless a stack file has the same text.
+    fn secrets_of_swarm(
         &self,
         sources: &Sources,
-        mut searched: BTreeSet<&'a str>,
-        values: &'a [String],
+        searched: &BTreeSet<&str>,
+        values: &[String],
     ) -> BTreeSet<String> {
-        if self.running.is_empty() {
-            return BTreeSet::new();
-        }
-        let is_masked = |text: &&str| {
+        let Some(private) = &self.private else { return BTreeSet::new() };
+        let is_masked = |text: &str| {
             text.len() >= SHORTEST_RUNNING
                 && !self.files.iter().any(|it| sources.get(it.source).text.contains(text))
         };
-        searched.extend(values.iter().map(String::as_str).filter(is_masked));
-        self.running.secrets(&searched).into_iter().filter(|it| is_masked(&it.as_str())).collect()
-    }
+        let mut known = searched.clone();
+        known.extend(values.iter().map(String::as_str).filter(|it| is_masked(it)));
 
-    /// Returns every place where another source than the stack files has one of the `secrets`. The answers of the
-    /// Engine are a source too, and a text that is readable there would count as public.
-    fn outside_stack_files(&self, sources: &Sources, secrets: &BTreeSet<String>) -> Vec<Span> {
-        if secrets.is_empty() {
-            return Vec::new();
-        }
-        let Some(finder) = searcher(secrets, MultiSearchMode::Longest) else { return Vec::new() };
-
-        let others = sources.all().filter(|(id, _)| self.files.iter().all(|it| it.source != *id));
-        let found = others.flat_map(|(id, source)| {
-            finder.find_iter(&source.text).map(move |it| Span::new(id, it.start(), it.end()))
-        });
-        found.collect()
+        let mut secrets = self.running.secrets(&known);
+        let passwords = self.running.passwords().iter();
+        secrets.extend(
+            passwords.filter(|it| secret::is_distinctive(it) && !self.names.contains(*it)).cloned(),
+        );
+        secrets.retain(|it| is_masked(it));
+        secrets.extend(private.in_exported_file().cloned());
+        secrets
     }
 
     /// Returns the secrets that are masked wherever they appear. A value that is only suspected, as some of the
@@ -548,7 +576,11 @@ fn is_harmless(kind: &StackProblemDetails) -> bool {
 }
 
 /// Finds the occurrences of secrets in all files.
-fn occurrences(sources: &Sources, texts: &BTreeSet<&str>) -> Vec<Span> {
+fn occurrences(
+    sources: &Sources,
+    texts: &BTreeSet<&str>,
+    counts: fn(&str, Range<usize>) -> bool,
+) -> Vec<Span> {
     if texts.is_empty() {
         return Vec::new();
     }
@@ -557,8 +589,7 @@ fn occurrences(sources: &Sources, texts: &BTreeSet<&str>) -> Vec<Span> {
         return Vec::new();
     };
     let found = sources.all().flat_map(|(id, source)| {
-        let matches =
-            finder.find_iter(&source.text).filter(|it| is_repetition(&source.text, it.range()));
+        let matches = finder.find_iter(&source.text).filter(|it| counts(&source.text, it.range()));
         matches.map(move |it| Span::new(id, it.start(), it.end()))
     });
     found.collect()

@@ -40,6 +40,9 @@ pub mod yaml;
 /// Detection of secrets, such as tokens, passwords in URLs and credential variables.
 pub mod secret;
 
+/// The rule for which text from a swarm or a shell may be shown.
+pub mod private;
+
 /// Runs work on all CPUs.
 #[doc(hidden)]
 pub mod parallel;

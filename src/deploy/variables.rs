@@ -8,8 +8,9 @@ use std::env;
 use std::ffi::OsString;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
+use swarm_plan_core::private::TextOrigin;
 use swarm_plan_core::source::{Files, SourceId, Sources, Span};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::{DeployScript, Environment};
@@ -307,6 +308,21 @@ impl VariableOrigins for DeployInputs {
 
     fn is_from_shell(&self, name: &str) -> bool {
         of_process().contains_key(name)
+    }
+
+    fn public_variables(&self, origin: TextOrigin) -> Environment {
+        let mut deploy = self.deploy.without_nodes();
+        if origin != TextOrigin::Files {
+            deploy = deploy.with_committed_values(self.tree());
+        }
+        let workspace = Workspace {
+            variables: Environment::default(),
+            ..Workspace::of(Arc::clone(&self.disk.0))
+        };
+        // If the files cannot be read without the shell, nothing is proved.
+        of_deploy(&deploy, &self.name, &workspace)
+            .map(|(variables, _)| variables)
+            .unwrap_or_default()
     }
 }
 

@@ -23,7 +23,7 @@ pub(crate) struct ServiceHistory {
     pub has_image: Option<bool>,
     /// The values of its variables that a commit has in plain text, and that are no secrets, by their hashes. We only
     /// keep the hashes of running values, because any of them could be a password that was never in the repository.
-    pub committed_values: BTreeMap<String, String>,
+    pub committed_values: BTreeSet<String>,
 }
 
 /// The histories of services, by their names in the swarm.

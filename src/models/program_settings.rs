@@ -1,5 +1,6 @@
 //! The variables and command-line arguments of a container, as one list of names and values.
 
+use swarm_plan_core::private::StoredHash;
 use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::Service;
 
@@ -50,7 +51,9 @@ impl ProgramSetting {
 
     /// Whether the value needs neither the deploy nor a shell to fill it in. A snapshot has hashes for some values.
     pub(crate) fn is_known(&self) -> bool {
-        !self.place.is_unset() && !["$", "{{", "sha256:"].iter().any(|it| self.value.contains(it))
+        !self.place.is_unset()
+            && !["$", "{{"].iter().any(|it| self.value.contains(it))
+            && !StoredHash::occurs_in(self.value.as_ref())
     }
 
     /// Whether the value is one absolute path.

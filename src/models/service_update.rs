@@ -2,12 +2,12 @@
 
 use swarm_plan_core::image::image_repository_name;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, revealed};
+use swarm_plan_core::private::StoredHash;
 use swarm_plan_core::source::{Named, Spanned, ValueLocation};
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Deploy, Healthcheck, Port, Text, Variable};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::{PortConfig, ServiceSpec};
-use swarm_plan_core::value::sha256::digits;
 
 /// A service that exists before and after a deploy.
 #[derive(Clone, Copy)]
@@ -49,7 +49,7 @@ impl<'a> ServiceUpdate<'a> {
     pub(crate) fn hashed_variables(self) -> Vec<String> {
         let old = revealed(self.old, self.new).task_template.container_spec.env;
         let hashed = old.iter().filter_map(|it| it.split_once('='));
-        let hashed = hashed.filter(|(_, value)| digits(value).is_some());
+        let hashed = hashed.filter(|(_, value)| StoredHash::read(value).is_some());
         // A value that only the deploy knows might be the old one.
         let is_changed = |name: &str| {
             let end = format!(".Env[{name}]");

@@ -2,18 +2,17 @@
 
 use std::ops::Range;
 
-use swarm_plan_core::cluster::hide::distinctive_secrets;
 use swarm_plan_core::hidden::Redactions;
+use swarm_plan_core::private::PrivateText;
 use swarm_plan_core::secret;
-use swarm_plan_core::source::{SourceId, Span};
+use swarm_plan_core::source::{SourceId, Sources, Span};
 
 use crate::analysis::vocabulary::VOCABULARY;
 use crate::masking::mask::Mask;
-use crate::output::Comparison;
 use crate::output::{ReportedFinding, StackDiagnostics};
 use crate::rules;
 use crate::rules::framework::diagnostic::{Diagnostic, Fix};
-use crate::rules::framework::finding::{Finding, Help, JudgedFinding};
+use crate::rules::framework::finding::{Finding, Help};
 use crate::rules::framework::suppression::Silenced;
 
 /// The findings of a stack with its secrets masked.
@@ -60,7 +59,10 @@ pub(crate) fn hidden_in_settings(text: &str) -> Redactions {
     ranges.retain(|it| !is_level(it));
     ranges.extend(secret::shapes(text));
     let spans = ranges.iter().map(|it| Span::new(SourceId::default(), it.start, it.end));
-    Redactions { spans: swarm_plan_core::hidden::merge_spans(spans.collect()), values: Vec::new() }
+    Redactions {
+        spans: swarm_plan_core::hidden::merge_spans(spans.collect()),
+        ..Redactions::default()
+    }
 }
 
 impl Mask {
@@ -71,38 +73,33 @@ impl Mask {
         })
     }
 
-    /// Returns the mask for the findings of a stack, or `None` if it has no secrets.
-    pub(crate) fn of_findings(stack: &StackDiagnostics) -> Option<Self> {
-        let has_secrets = !stack.hidden.spans.is_empty() || !stack.hidden.values.is_empty();
-        has_secrets.then(|| Self::of(Some(&[*stack])))
+    /// Returns the mask for text of a swarm that has no stack files.
+    pub(crate) fn of_private_text(private: PrivateText) -> Self {
+        let hidden = Redactions { private: Some(private.into()), ..Redactions::default() };
+        Self::new([(&Sources::default(), &hidden)].into_iter(), &VOCABULARY)
     }
 
-    /// Returns the mask for both sides of a comparison. A running service has no files, so its secrets come from its spec.
-    pub(super) fn of_comparison(comparison: &Comparison) -> Self {
-        let Some([new]) = comparison.hidden else { return Self::of(comparison.hidden) };
-
-        let edited = comparison.diff.changes().filter(|it| !it.fields.is_empty());
-        let running = edited.filter_map(|it| comparison.diff.running.services.get(&it.name));
-        let mut hidden = new.hidden.clone();
-        hidden.values.extend(running.flat_map(|it| distinctive_secrets(&it.spec)));
-        Self::of(Some(&[StackDiagnostics { hidden: &hidden, ..*new }]))
+    /// Returns the mask for the findings of a stack, or `None` if it has no secrets.
+    pub(crate) fn of_findings(stack: &StackDiagnostics) -> Option<Self> {
+        let Redactions { spans, values, private } = stack.hidden;
+        let has_secrets = !spans.is_empty() || !values.is_empty() || private.is_some();
+        has_secrets.then(|| Self::of(Some(&[*stack])))
     }
 
     /// Masks a finding. A rule about changes may quote the old side, whose secrets its analysis does not know.
     pub(crate) fn reported(&self, reported: &ReportedFinding) -> ReportedFinding {
         let mut masked = reported.clone();
-        let JudgedFinding { stated, effects, outages, .. } = &mut masked.finding.judged;
-        let texts = stated.printed_texts_mut().chain(effects).chain(outages);
-        let names = masked.services.iter_mut().chain(&mut masked.names.subject);
-        for text in texts.chain(&mut masked.accepted_by).chain(names) {
-            *text = self.redact(text);
+        masked.finding.judged.redact(|it| self.redact(it));
+        masked.accepted_by.take_if(|it| self.redact(it) != *it);
+        for name in masked.services.iter_mut().chain(&mut masked.names.subject) {
+            *name = self.redact(name);
         }
-        stated.cause.doubt = stated.cause.doubt.map_paths(|it| self.redact(it));
         masked
     }
 
     /// Masks a help, as [`Self::diagnostic`] masks its text.
     pub(crate) fn help(&self, mut help: Help) -> Help {
+        help.drop_masked_commands(|it| self.message(it));
         for text in help.texts_mut() {
             *text = self.message(text);
         }
@@ -112,9 +109,7 @@ impl Mask {
     /// Masks the texts of a finding, and drops a fix that has a secret.
     pub(crate) fn finding(&self, finding: &mut Finding) {
         finding.service = finding.service.as_ref().map(|it| self.message(it));
-        for text in finding.printed_texts_mut() {
-            *text = self.message(text);
-        }
+        finding.mask_texts(|it| self.message(it));
         finding.fix.take_if(|it| self.is_in_fix(it));
     }
 

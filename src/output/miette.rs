@@ -200,7 +200,7 @@ mod tests {
         found.related(Span::new(stack, 0, 5), "used here");
         found.related(Span::new(other, 16, 16), "and in this file");
         found.help("remove hunter2-hunter2").note("Docker says: \u{1b}[2J");
-        let hidden = Redactions { spans: vec![Span::new(stack, 22, 37)], values: Vec::new() };
+        let hidden = Redactions { spans: vec![Span::new(stack, 22, 37)], ..Redactions::default() };
         let found = [found];
         let checked =
             StackDiagnostics { hidden: &hidden, ..StackDiagnostics::new(&sources, &found) };

@@ -72,7 +72,6 @@ pub use check::{RerunArgs, StackDescription};
 pub(crate) use connections::{CallingStack, Connections};
 pub(crate) use convert::ConversionReport;
 pub(crate) use diagnosis::{TaskLog, WatchEvidence, abbreviated, has_log};
-pub(crate) use diff::GateReport;
 pub(crate) use diff::{
     CaptionedLines, CommitVerdict, ComparedChange, ComparedStack, DeployLikelihood, DiffReview,
     EffectsIfAccepted, ExternalObject, JsonShape, LastCommits, OldSideKind, OldSpecs, Problem,
@@ -80,6 +79,7 @@ pub(crate) use diff::{
     StackState, UndeclaredObjects, WrittenVersions,
 };
 pub use diff::{Comparison, View, service_lines};
+pub(crate) use diff::{GateReport, SAVED_AS_HASH};
 pub(crate) use finding_metadata::FindingMetadata;
 pub use fingerprint::Prints;
 pub(crate) use mask::hidden_in_settings;
@@ -135,15 +135,18 @@ pub struct StackDiagnostics<'a> {
     pub hidden: &'a Redactions,
 }
 
-static NOTHING: Redactions = Redactions { spans: Vec::new(), values: Vec::new() };
+static NOTHING: Redactions = Redactions { spans: Vec::new(), values: Vec::new(), private: None };
 
 /// The distance in bytes around an ignore comment in which to look for a secret that it repeats.
 const NEAR: usize = 1000;
 
 impl<'a> StackDiagnostics<'a> {
-    /// Creates a stack without suppressed findings and without secrets.
+    /// Creates a stack without suppressed findings. A report masks the secrets of the analysis that the `diagnostics` come
+    /// from, whose `sources` these must be.
     pub fn new(sources: &'a Sources, diagnostics: &'a [Diagnostic]) -> Self {
-        Self { sources, diagnostics, silenced: &[], unshown: &[], accepted: 0, hidden: &NOTHING }
+        let secrets = diagnostics.iter().find_map(|it| it.secrets.as_ref());
+        let hidden = secrets.map_or(&NOTHING, |it| it.locate(sources));
+        Self { sources, diagnostics, silenced: &[], unshown: &[], accepted: 0, hidden }
     }
 
     /// Returns the stack with its findings replaced by the `masked` ones, if there are any.

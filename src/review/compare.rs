@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
@@ -378,7 +379,10 @@ pub(crate) fn unchanged<T>(
             }
 
             let is_masked = !options.show_secrets && (has_status_finding || with_calls);
-            let hidden = is_masked.then(|| inputs.secrets(sources, &prepared.stack));
+            let hidden = is_masked.then(|| Redactions {
+                private: prepared.private_text(sources, None),
+                ..inputs.secrets(sources, &prepared.stack)
+            });
             let diff = outcome.diff.as_ref()?;
             let plan = outcome.plan.as_ref();
             // No value is shown, so there is nothing to mask.

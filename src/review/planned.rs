@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::swarm::spec::Specs;
@@ -96,7 +97,10 @@ impl PlannedSwarm {
             inspect(&judged);
             let JudgedStack { inputs, sources, prepared, status_findings, member, index, status } =
                 judged;
-            let hidden = (!options.show_secrets).then(|| inputs.secrets(sources, &prepared.stack));
+            let hidden = (!options.show_secrets).then(|| Redactions {
+                private: prepared.private_text(sources, None),
+                ..inputs.secrets(sources, &prepared.stack)
+            });
             let hidden = hidden.as_ref();
 
             let is_relative = !inputs.in_editor;

@@ -148,6 +148,7 @@ fn to_reported_finding(
     let joined = original.cause.joined_services.iter().map(|(_, it)| output::masked(stack, it));
     let services: IndexSet<_> = finding.service.iter().cloned().chain(joined).collect();
     ReportedFinding {
+        accepted_by: finding.intentional_name(),
         services: Vec::from_iter(services),
         finding,
         path,
@@ -158,6 +159,5 @@ fn to_reported_finding(
         weight,
         copies: original.copies(sources),
         doubted_service: doubted_service(original).map(str::to_owned),
-        accepted_by: original.intentional_name(),
     }
 }

@@ -99,6 +99,7 @@ fn odd() -> (Sources, Vec<Diagnostic>) {
 
 fn finding(span: Span, message: &str) -> Diagnostic {
     Diagnostic {
+        secrets: None,
         rule: "unknown-key",
         severity: Severity::Warning,
         message: message.into(),

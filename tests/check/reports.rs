@@ -271,6 +271,7 @@ fn lines_far_apart_are_shown_with_a_gap() {
 fn finding(span: Span) -> Diagnostic {
     let patch = Patch::raw(span, "\"true\"");
     Diagnostic {
+        secrets: None,
         rule: "unknown-key",
         severity: Severity::Warning,
         message: "something is odd".into(),

@@ -11,7 +11,6 @@ use swarm_plan_core::source::{Sources, Span, normalize_path};
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
-use swarm_plan_core::value::sha256::hashed;
 
 use crate::analysis::{DeployContext, PreparationDepth, PreparedDeploy, prepare};
 use crate::change::history::filled_keys;
@@ -51,7 +50,7 @@ pub(super) struct CommitComparison {
     /// Whether it also differs in values that Git does not store.
     pub differs_outside_git: bool,
     /// See `ServiceHistory::committed_values`.
-    pub committed_values: BTreeMap<String, String>,
+    pub committed_values: BTreeSet<String>,
 }
 
 impl CommitComparison {
@@ -96,12 +95,12 @@ pub(super) fn compare(version: LoadedStack, swarm: &Cluster) -> Comparisons {
 ///
 /// Running variables are only kept as hashes, because any of them could be a password. If a commit has
 /// `LOG_LEVEL: debug` in plain text, the hash of `debug` can safely be turned back into that value.
-fn committed_values(
+pub(super) fn committed_values(
     service: &Service,
     stack: &Stack,
     inputs: &DeployInputs,
     sources: &Sources,
-) -> BTreeMap<String, String> {
+) -> BTreeSet<String> {
     let is_committed = |span: Span| {
         stack.files.iter().any(|it| it.source == span.source)
             || inputs.tree().is_tracked(&normalize_path(
@@ -123,7 +122,7 @@ fn committed_values(
 
     let values =
         service.environment.iter().filter(|it| !it.from_shell).filter_map(|it| it.value.as_ref());
-    values.filter(is_public).map(|it| (hashed(it.value.as_bytes()), it.value.clone())).collect()
+    values.filter(is_public).map(|it| it.value.clone()).collect()
 }
 
 /// Compares one running service or config with a commit. `change` is what deploying that commit would do to it.

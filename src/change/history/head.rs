@@ -32,7 +32,7 @@ impl HeadCommit {
         *self.time.get_or_init(|| time_of_head(&self.root))
     }
 
-    /// Whether a local or remote branch has a later commit that contains it.
+    /// Whether a branch or a reflog has a later commit that contains it.
     pub(super) fn has_descendants(&self) -> bool {
         *self.has_descendants.get_or_init(|| !descendants_of_head(&self.root, &[], 1).is_empty())
     }

@@ -68,7 +68,7 @@ struct BestMatch {
     has_reached_deployed_image: bool,
     differs_outside_git: bool,
     /// See [`ServiceHistory::committed_values`].
-    committed_values: BTreeMap<String, String>,
+    committed_values: BTreeSet<String>,
 }
 
 impl BestMatch {

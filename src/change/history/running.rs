@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::private::PrivateText;
 use swarm_plan_core::stack::running_text::RunningTexts;
 
 use crate::analysis::history::{RevisionHistory, UpdatedService};
@@ -29,7 +30,7 @@ impl RevisionHistory for DeployInputs {
         supplied_image::is_in_no_commit(&self.deploy, key, image, variables)
     }
 
-    fn add_commits(&self, texts: &mut RunningTexts) {
-        running_text::add_commits(&self.deploy, texts);
+    fn add_commits(&self, texts: &mut RunningTexts, private: &mut PrivateText) {
+        running_text::add_commits(&self.deploy, texts, private);
     }
 }

@@ -4,14 +4,18 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
+use rustc_hash::FxHashSet;
+use swarm_plan_core::private::pieces;
 use swarm_plan_core::secret::is_distinctive;
+use swarm_plan_core::stack::committed_text::committed_pieces;
 use swarm_plan_core::stack::running_text::WrittenTexts;
 use swarm_plan_core::stack::{VariableUse, exposure};
 
 use crate::analysis::running_values::texts_with_unknown;
 use crate::analysis::{DeployContext, PreparationDepth, prepare};
 use crate::change::history::Origin;
-use crate::change::history::comparison::{ComparedSwarm, Comparisons, compare};
+use crate::change::history::commits::deploy_files;
+use crate::change::history::comparison::{ComparedSwarm, Comparisons, committed_values, compare};
 use crate::change::history::head::HeadCommit;
 use crate::change::history::recent::{
     CommitLabel, MAX_REVISIONS, RecentVersions, SearchedRepository,
@@ -30,6 +34,7 @@ pub(super) struct CommittedVersion {
     /// How it compares with each swarm so far, by [`ComparedSwarm::key`].
     comparisons: Mutex<BTreeMap<u64, Arc<Comparisons>>>,
     texts: OnceLock<WrittenTexts>,
+    pieces: OnceLock<FxHashSet<String>>,
     written_secrets: OnceLock<Vec<String>>,
 }
 
@@ -40,6 +45,7 @@ impl CommittedVersion {
             loaded,
             comparisons: Mutex::default(),
             texts: OnceLock::new(),
+            pieces: OnceLock::new(),
             written_secrets: OnceLock::new(),
         })
     }
@@ -73,6 +79,20 @@ impl CommittedVersion {
         })
     }
 
+    /// Returns the pieces of text that this version proves to be public.
+    pub(super) fn pieces(&self) -> &FxHashSet<String> {
+        self.pieces.get_or_init(|| {
+            let LoadedStack { inputs, sources, stack } = &self.loaded;
+            let mut found = committed_pieces(stack, &inputs.environment);
+            // The values of a service's `env_file` are in no stack file.
+            for service in &stack.services {
+                let values = committed_values(service, stack, inputs, sources);
+                found.extend(values.iter().flat_map(|it| pieces::of(it)).map(str::to_owned));
+            }
+            found
+        })
+    }
+
     /// Returns the secrets that its files have in plain text, except those that are also ordinary words.
     pub(super) fn written_secrets(&self) -> &[String] {
         self.written_secrets.get_or_init(|| {
@@ -93,7 +113,7 @@ pub(super) struct StackVersions {
     inputs: Vec<PathBuf>,
     ancestors: Mutex<Ancestors>,
     descendants: OnceLock<Vec<LaterCommit>>,
-    /// The recent edits of the stack files, newest first.
+    /// The recent edits of the files that give the stack its text, newest first.
     edits: OnceLock<Vec<EditedLines>>,
     /// The versions that were asked for by the hash of their commit.
     by_commit: Mutex<BTreeMap<String, Option<Arc<CommittedVersion>>>>,
@@ -182,13 +202,17 @@ impl StackVersions {
         !is_shallow(root) && ever_had(root, &self.inputs, text) == Some(false)
     }
 
-    /// Returns the version before each recent edit of the stack files that `is_wanted`, and that of `HEAD` if the files
+    /// Returns the version before each recent edit of the stack files, scripts or env files that `is_wanted`, and that of `HEAD` if the files
     /// have uncommitted edits. This is much faster than reading all [`Self::ancestors`].
     pub(super) fn before_edits(
         &self,
-        is_wanted: fn(&EditedLines) -> bool,
+        is_wanted: impl Fn(&EditedLines) -> bool,
     ) -> impl Iterator<Item = Arc<CommittedVersion>> {
-        let files: Vec<_> = self.today.deploy.source.files.iter().map(|it| full_path(it)).collect();
+        let deploy = &self.today.deploy;
+        let files =
+            deploy.source.files.iter().chain(deploy.all_env_files()).map(|it| full_path(it));
+        let files = files.chain(deploy_files(deploy));
+        let files: Vec<_> = files.filter(|it| it.starts_with(self.repository.root())).collect();
         let edits = self.edits.get_or_init(|| recent_edits(self.repository.root(), &files));
         let has_uncommitted_edits = files.iter().any(|it| self.repository.is_edited(it));
 

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::PreparationDepth;
@@ -380,7 +381,13 @@ fn old_state(
     match old {
         OldSideSource::Live(_, swarm) => of_swarm(swarm, None),
         OldSideSource::Snapshot(snapshot, path) => {
-            let swarm = RealSwarm::as_it_is(&snapshot, path.display().to_string());
+            let name = path.display().to_string();
+            let swarm = if snapshot.hashed || args.stack.show_secrets {
+                RealSwarm::as_it_is(&snapshot, name)
+            } else {
+                // It was saved with `--show-secrets`.
+                RealSwarm::hiding(&mut Snapshot { source: name, ..Snapshot::clone(&snapshot) })
+            };
             let has_other_nodes = args.stack.nodes.is_some() && snapshot.nodes.is_some();
             let saved_nodes = has_other_nodes.then(|| live::cluster(&snapshot)).transpose()?;
             of_swarm(Arc::new(swarm), saved_nodes)

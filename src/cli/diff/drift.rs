@@ -1,12 +1,14 @@
 //! Adds the state of a whole swarm to the report of `diff --live`, and finds the revision that each differing service was
 //! deployed from.
 
-use std::collections::BTreeMap;
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::plan::diff::{Diff, Outcome};
+use swarm_plan_core::private::{PrivateText, TextOrigin};
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::value::shared_paths::SharedPaths;
@@ -21,6 +23,7 @@ use crate::cli::swarm_health::{missing, of_managers, of_workers, troubles};
 use crate::deploy::StackDeploy;
 use crate::deploy::drift::{self, DriftedKeys};
 use crate::deploy_tools::command::SwarmSelection;
+use crate::masking::mask::Mask;
 use crate::output::{
     ComparedChange, ComparedStack, NO_NETWORKS, ReviewedComparison, StackDescription, StackState,
     UndeclaredObjects, join_abbreviated,
@@ -45,6 +48,8 @@ pub(super) struct SwarmOverview {
     shared_paths: SharedPaths,
     /// The nodes, stacks and services that need attention, each with the words that follow its name.
     troubles: Vec<(String, String)>,
+    /// The services whose troubles still have the private text of their tasks' errors.
+    unmasked: BTreeSet<String>,
     /// The host names of the workers that are down. They don't count for `--exit-code`.
     lost_workers: Vec<String>,
 }
@@ -52,7 +57,7 @@ pub(super) struct SwarmOverview {
 impl SwarmOverview {
     /// Returns `None` if the services of the swarm cannot be read.
     pub(super) fn of(pairs: &[StackPair], args: &Arguments) -> Option<Self> {
-        let running = running(pairs)?;
+        let running = running(pairs)?.clone();
         let snapshot = snapshot(pairs)?;
         let swarm = args.live.engine.selection();
         let shared_paths =
@@ -61,7 +66,9 @@ impl SwarmOverview {
         let mut troubles = troubles(&swarm, &running, &shared_paths);
         troubles.extend(of_managers(snapshot));
         let lost_workers = of_workers(snapshot).into_iter().collect();
-        Some(Self { running, swarm, shared_paths, troubles, lost_workers })
+        let services = running.services.keys().filter(|_| !args.stack.show_secrets);
+        let unmasked = services.cloned().collect();
+        Some(Self { running, swarm, shared_paths, troubles, unmasked, lost_workers })
     }
 
     /// Compares a whole swarm with the stacks of the `pairs`, and adds the result to `change`.
@@ -107,6 +114,7 @@ impl SwarmOverview {
             change.stacks.push(stack);
         }
 
+        self.mask_other_troubles(&undeclared);
         for (name, services) in undeclared {
             self.troubles.push((
                 name,
@@ -145,7 +153,34 @@ impl SwarmOverview {
                 self.troubles.push((name.to_owned(), text));
             }
         }
+
+        let mask = LazyCell::new(|| Mask::of(reviewed.hidden));
+        let own: BTreeSet<&str> =
+            diff.running.services_of(diff.name).map(|(name, _)| name).collect();
+        for (_, text) in self.troubles.iter_mut().filter(|(name, _)| own.contains(name.as_str())) {
+            *text = mask.redact(text);
+        }
+        self.unmasked.retain(|it| !own.contains(it.as_str()));
         differences
+    }
+
+    /// Masks the troubles of the services that no comparison has covered. In the `undeclared` stacks and outside any stack,
+    /// plain words are public. The other stacks have files that Docker rejects, which prove nothing.
+    fn mask_other_troubles(&mut self, undeclared: &[(String, Vec<String>)]) {
+        for (name, text) in
+            self.troubles.iter_mut().filter(|(name, _)| self.unmasked.contains(name))
+        {
+            let stack = self.running.services[name].spec.labels.get(NAMESPACE_LABEL);
+            let with_files = stack.filter(|stack| undeclared.iter().all(|(it, _)| it != *stack));
+
+            let origin =
+                if with_files.is_some() { TextOrigin::SwarmAndFiles } else { TextOrigin::Swarm };
+            let mut private = PrivateText::new(origin, Arc::clone(&self.running.pieces));
+            if let Some(stack) = with_files {
+                private.add_running_stack(&self.running, stack);
+            }
+            *text = Mask::of_private_text(private).redact(text);
+        }
     }
 
     /// Removes the rows of a `stack` that show none of its `differences`, or that repeat a trouble.
@@ -224,7 +259,7 @@ fn add_origins(
 /// Finds the stacks and services that run without a file.
 pub(super) fn undeclared(pairs: &[StackPair]) -> UndeclaredObjects {
     let Some(running) = running(pairs) else { return UndeclaredObjects::default() };
-    let mut stacks = stacks(&running);
+    let mut stacks = stacks(running);
     for deploy in pairs.iter().filter_map(|it| it.new.as_ref()) {
         stacks.remove(deploy.about().name.as_str());
     }
@@ -238,8 +273,11 @@ pub(super) fn undeclared(pairs: &[StackPair]) -> UndeclaredObjects {
 }
 
 /// Returns the running swarm, or `None` if its services cannot be read.
-fn running(pairs: &[StackPair]) -> Option<DeployedState> {
-    snapshot(pairs).filter(|it| it.services.is_some()).map(DeployedState::of_snapshot)
+fn running(pairs: &[StackPair]) -> Option<&DeployedState> {
+    pairs.iter().find_map(|it| match &it.old {
+        OldSideSource::Live(_, swarm) if !swarm.shown.unseen.services => Some(&swarm.shown),
+        _ => None,
+    })
 }
 
 fn snapshot(pairs: &[StackPair]) -> Option<&Snapshot> {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use swarm_plan_core::plan::Assumptions;
 use swarm_plan_core::plan::diff::{Change, Remark};
+use swarm_plan_core::private::PrivateText;
 
 use crate::analysis::RulesToRun;
 use crate::analysis::{JudgmentScope, PlanRequest, judge, prepare};
@@ -61,6 +62,11 @@ impl DeclaredState {
         on_swarm.swarm.live = live;
         let inputs = on_swarm.read()?;
         Ok(refusal::check_inventory(&inputs).then_some(Self { inputs }))
+    }
+
+    /// Returns what the stack files and their history prove to be public.
+    pub(super) fn private_text(&self) -> Option<Arc<PrivateText>> {
+        prepare(&mut self.inputs.sources.clone(), self.inputs.context()).stack.context.private_text
     }
 
     /// Returns the estimated duration of each service's update, in milliseconds.

@@ -1,14 +1,17 @@
 //! Polls a manager until the services converge, fail, stall or time out.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use serde_json::Value;
+use swarm_plan_core::cluster::hide;
 use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::cluster::snapshot::{SCHEMA, Snapshot};
 use swarm_plan_core::plan::host_ports::HostPortMove;
 use swarm_plan_core::plan::moved::moved_tasks;
+use swarm_plan_core::private::{PrivateText, SwarmPieces, TextOrigin};
 use swarm_plan_core::watch::{
     Answers, LogSecrets, Progress, ProgressDetails, Service, State, Task, TaskLogTail, Watch,
     WatchContext, unreadable_driver,
@@ -186,6 +189,8 @@ pub(super) struct ManagerSession<'a> {
     /// The ended tasks that Swarm has dropped from its history since the first response. A crash loop pushes the last
     /// good task out within seconds.
     forgotten_tasks: Vec<Value>,
+    /// What the stack files prove to be public, if they are known.
+    pub private_text: Option<Arc<PrivateText>>,
 }
 
 impl<'a> ManagerSession<'a> {
@@ -203,6 +208,7 @@ impl<'a> ManagerSession<'a> {
             services: Vec::new(),
             tasks: Vec::new(),
             forgotten_tasks: Vec::new(),
+            private_text: None,
         })
     }
 
@@ -299,9 +305,11 @@ impl<'a> ManagerSession<'a> {
 
         let mut tasks = self.session.need(List::TasksOf(&existing_ids))?;
         // The error of a task can quote a secret from its service's spec.
-        swarm_plan_core::cluster::hide::in_task_errors(&raw_services, &mut tasks, |_| {
-            "***".to_owned()
+        let private = self.private_text.clone().unwrap_or_else(|| {
+            let names = Arc::new(SwarmPieces::of_services(&raw_services));
+            Arc::new(PrivateText::new(TextOrigin::Swarm, names))
         });
+        hide::in_task_errors(&raw_services, &mut tasks, Some(&private));
         // These tasks have the current spec of their service, which tells the new ones from the old.
         let current = self.session.need(List::CurrentTasksOf(&existing_ids))?;
 

@@ -44,6 +44,7 @@ pub(super) fn run(
     let before = manager.services()?;
     let declared = deploy.declared_state()?;
     let expected = declared.as_ref().map(DeclaredState::expected_durations).unwrap_or_default();
+    manager.private_text = declared.as_ref().and_then(DeclaredState::private_text);
 
     if !command::run(&args.command, args.format == ListFormat::Json)? {
         terminal::complain(&format!("{} failed", args.command.join(" ")));

@@ -1,14 +1,15 @@
-//! Removes possible secrets from Engine API responses. Each is replaced by its SHA-256 hash, so
-//! that values can still be compared.
+//! Removes possible secrets from Engine API responses. Each is replaced by its hash, so that values can still be
+//! compared. Docker's messages are never compared, and get a mask instead.
 
+use crate::cluster::free_text::{self, MESSAGES, is_free_text};
 use crate::hidden::looks_like_password;
+use crate::private::{MASK, PrivateText, Salt, StoredHash, looks_generated, pieces};
 use crate::secret::repeated::may_be_word;
 use crate::secret::{self, Context, Text};
 use crate::swarm::convert::NAMESPACE_LABEL;
-use crate::swarm::spec::ServiceSpec;
 use crate::swarm::unknown::COMMANDS;
 use crate::value::quote::go_quote;
-use crate::value::sha256::{digits, hashed, sha256};
+use crate::value::sha256::sha256;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use rustc_hash::FxHashMap;
@@ -25,21 +26,22 @@ const MIN_SECRET: usize = 4;
 /// The minimum length of a secret to search for in the other fields of its service, in bytes.
 const MIN_REPEATED: usize = 8;
 
-/// Returns a copy of an Engine API object or `Spec` with its secrets hashed. Existing hashes are
-/// kept.
-pub fn hidden(value: &Value) -> Value {
-    let mut value = value.clone();
-    hide(&mut value);
-    value
+/// What is hashed in the objects of a swarm. The default is every value of `environment` and what the detectors find,
+/// without a salt.
+#[derive(Clone, Copy, Default)]
+pub struct Hashing<'a> {
+    pub salt: Option<&'a Salt>,
+    /// Adds each private piece of free text.
+    pub private: Option<&'a PrivateText>,
+    /// The secrets that are also hashed wherever a free text repeats them.
+    pub known: &'a [String],
 }
 
-/// Like [`hidden`], but modifies the value in place.
-pub fn hide(value: &mut Value) {
-    if let Value::Object(entries) = value {
-        content(entries);
-    }
-    let known = secret_variables(value);
-    hide_in_value(value, "", "", MAX_DEPTH, &known);
+/// Returns a copy of an Engine API object or `Spec` with the default [`Hashing`]. Existing hashes are kept.
+pub fn hidden(value: &Value) -> Value {
+    let mut value = value.clone();
+    Hashing::default().hide(&mut value);
+    value
 }
 
 /// Returns the distinctive secrets in the environment of a spec, which its other fields can repeat.
@@ -64,32 +66,14 @@ fn secret_variables(spec: &Value) -> Vec<String> {
     secrets.filter(is_searched).map(str::to_owned).collect()
 }
 
-/// Returns the secrets in the variables, arguments, labels and options of a running service.
-#[doc(hidden)]
-pub fn secrets_in_spec(spec: &ServiceSpec) -> Vec<String> {
-    secrets_of(&serde_json::to_value(spec).unwrap_or_default())
-}
-
-/// Returns the secrets of a running service that a report must also mask where another field repeats them.
-#[doc(hidden)]
-pub fn distinctive_secrets(spec: &ServiceSpec) -> Vec<String> {
-    let image = &spec.task_template.container_spec.image;
-    let mut secrets = secrets_in_spec(spec);
-    secrets
-        .retain(|it| secret::is_distinctive(it) && !spec.name.contains(it) && !image.contains(it));
-    secrets
-}
-
 /// Returns the ranges of the `known` secrets in a string.
 fn occurrences(text: &str, known: &[String]) -> impl Iterator<Item = Range<usize>> {
     known.iter().flat_map(|it| text.match_indices(it.as_str())).map(|(at, it)| at..at + it.len())
 }
 
 /// Removes secrets from the error messages of tasks. A task that fails to start often repeats a
-/// part of its service, such as the command or the options of a mount. `replacement` returns the
-/// string to use for one secret.
-#[doc(hidden)]
-pub fn in_task_errors(services: &[Value], tasks: &mut [Value], replacement: fn(&[u8]) -> String) {
+/// part of its service, such as the command or the options of a mount. With `private`, all private pieces of that service go too.
+pub fn in_task_errors(services: &[Value], tasks: &mut [Value], private: Option<&PrivateText>) {
     let services: FxHashMap<&str, &Value> =
         services.iter().filter_map(|it| Some((it.get("ID")?.as_str()?, it))).collect();
     let mut secrets_by_service: FxHashMap<&str, Vec<String>> = FxHashMap::default();
@@ -108,18 +92,58 @@ pub fn in_task_errors(services: &[Value], tasks: &mut [Value], replacement: fn(&
         let image = image.and_then(Value::as_str).unwrap_or_default();
         secrets.retain(|it| looks_like_password(it) || !image.contains(it.as_str()));
 
-        let found = in_error(error, &secrets);
-        let mut error = error.to_owned();
-        replace_with(&mut error, found, replacement);
-        task["Status"]["Err"] = error.into();
+        let mut found = in_error(error, &secrets);
+        if let Some(private) = private {
+            let specs = service.map(|(_, it)| *it).into_iter().chain([&task["Spec"]]);
+            found.extend(quoted_pieces(error, specs.flat_map(free_text::of_object), private));
+        }
+        task["Status"]["Err"] = replaced(error, found, |_| MASK.to_owned()).into();
     }
+}
+
+/// Masks what looks like a secret in a message of Docker.
+pub fn in_message(message: &str) -> String {
+    replaced(message, in_scalar(&without_masks(message), "Err", ""), |_| MASK.to_owned())
+}
+
+/// Puts a harmless word of the same length in the place of each mask. The detectors skip asterisks, and would take the word
+/// after `--password ***` for the password.
+fn without_masks(message: &str) -> String {
+    message.replace(MASK, "xxx")
+}
+
+/// Returns the ranges of an `error` that repeat a private piece of these free `texts`.
+fn quoted_pieces<'t>(
+    error: &str,
+    texts: impl Iterator<Item = &'t str>,
+    private: &PrivateText,
+) -> Vec<Range<usize>> {
+    let mut found = Vec::new();
+    for piece in texts.flat_map(|text| private.private_pieces(text).into_iter().map(|it| &text[it]))
+    {
+        let matches = error.match_indices(piece).map(|(at, _)| at..at + piece.len());
+        found.extend(matches.filter(|it| looks_generated(piece) || is_quoted_value(error, it)));
+    }
+    pieces::joined(error, found)
+}
+
+/// Whether these bytes of an `error` are a value, and not one of Docker's own words or a part of one.
+fn is_quoted_value(error: &str, range: &Range<usize>) -> bool {
+    let (before, after) = (&error[..range.start], &error[range.end..]);
+    let is_part_of_word =
+        before.ends_with(char::is_alphanumeric) || after.starts_with(char::is_alphanumeric);
+    let is_word_of_sentence = error[range.clone()].bytes().all(|it| it.is_ascii_lowercase())
+        && before.matches('"').count().is_multiple_of(2)
+        && (before.is_empty() || before.ends_with(' '))
+        && (after.starts_with([' ', ':']) || (after.is_empty() && !before.ends_with(": ")));
+    !is_part_of_word && !is_word_of_sentence
 }
 
 /// Returns the ranges of an error message that look like secrets, or that repeat one of `secrets`,
 /// even in another case or with escapes.
 fn in_error(error: &str, secrets: &[String]) -> Vec<Range<usize>> {
     let mut found = secret::shapes(error);
-    found.extend(secret::suspects(error));
+    found.extend(secret::suspects(&without_masks(error)));
 
     let lowercase = error.to_ascii_lowercase();
     for secret in secrets {
@@ -132,10 +156,10 @@ fn in_error(error: &str, secrets: &[String]) -> Vec<Range<usize>> {
 }
 
 /// Returns the secrets in a service or in the spec of a task.
-fn secrets_of(value: &Value) -> Vec<String> {
+pub(super) fn secrets_of(value: &Value) -> Vec<String> {
     let mut found = Vec::new();
     collect_secrets(value, "", "", MAX_DEPTH, &mut found);
-    found.retain(|it| it.len() >= MIN_SECRET);
+    found.retain(|it| it.len() >= MIN_SECRET && it != MASK && !StoredHash::occurs_in(it));
     found
 }
 
@@ -175,46 +199,102 @@ fn collect_secrets(value: &Value, key: &str, parent: &str, depth: usize, found: 
     }
 }
 
-/// Hides the secrets in the value of `key`, which is a field of `parent`. `known` are the secret
-/// variables of the enclosing spec.
-///
-/// `value` is part of an Engine response. The key decides how a text is read: `Env` has `NAME=VALUE` items, and
-/// the words of a command are examined together, because a secret can follow `--password`.
-///
-/// Each secret is replaced by its hash, so that a snapshot can be shared and still be compared. In `Env`, that
-/// applies to every value. A label or an argument may repeat one of them, which is what `known` is for.
-fn hide_in_value(value: &mut Value, key: &str, parent: &str, depth: usize, known: &[String]) {
-    let Some(depth) = depth.checked_sub(1) else {
-        // Drop a value beyond the depth limit, because it could contain a secret.
-        *value = Value::Null;
-        return;
-    };
+impl Hashing<'_> {
+    /// Hashes the possible secrets in an Engine API object or `Spec`.
+    pub fn hide(self, value: &mut Value) {
+        self.hide_in_value(value, "Spec", "", MAX_DEPTH, &[]);
+    }
 
-    // A service's current and previous specs each have their own variables, which replace `known` inside them.
-    let is_spec = ["Spec", "PreviousSpec"].contains(&key);
-    let of_this_spec = is_spec.then(|| secret_variables(value));
-    let known = of_this_spec.as_deref().unwrap_or(known);
+    /// Hides the secrets in the value of `key`, which is a field of `parent`.
+    ///
+    /// The key decides how a text is read: `Env` has `NAME=VALUE` items, and the words of a command are examined together,
+    /// because a secret can follow `--password`. A label or an argument may repeat a secret variable of the enclosing spec,
+    /// which is what `repeated` is for.
+    fn hide_in_value(
+        self,
+        value: &mut Value,
+        key: &str,
+        parent: &str,
+        depth: usize,
+        repeated: &[String],
+    ) {
+        let Some(depth) = depth.checked_sub(1) else {
+            // Drop a value beyond the depth limit, because it could contain a secret.
+            *value = Value::Null;
+            return;
+        };
 
-    match value {
-        Value::Null | Value::Bool(_) | Value::Number(_) => {}
-        Value::String(text) => scalar(text, key, parent, known),
-        Value::Array(items) if key == "Env" => {
-            items.iter_mut().filter_map(as_text).for_each(variable);
-        }
-        Value::Array(items) if COMMANDS.contains(&key) => words(items, known),
-        Value::Array(items) => {
-            for it in items {
-                hide_in_value(it, key, parent, depth, known);
+        // A service's current and previous specs each have their own variables.
+        let is_spec = ["Spec", "PreviousSpec"].contains(&key);
+        let of_this_spec = is_spec.then(|| secret_variables(value));
+        let repeated = of_this_spec.as_deref().unwrap_or(repeated);
+
+        match value {
+            Value::Null | Value::Bool(_) | Value::Number(_) => {}
+            Value::String(text) if is_free_text(key, parent) => {
+                self.hide_in_free_text(text, in_scalar(text, key, parent), repeated);
+            }
+            Value::String(text) if MESSAGES.contains(&key) => *text = in_message(text),
+            Value::String(text) => {
+                let found =
+                    in_scalar(text, key, parent).into_iter().chain(occurrences(text, self.known));
+                *text = replaced(text, found.collect(), |it| self.hash(it));
+            }
+            Value::Array(items) if key == "Env" => {
+                items.iter_mut().filter_map(as_text).for_each(|it| self.hide_variable(it));
+            }
+            Value::Array(items) if COMMANDS.contains(&key) => {
+                let found = in_words(items);
+                for (item, found) in items.iter_mut().zip(found) {
+                    if let Some(word) = as_text(item) {
+                        self.hide_in_free_text(word, found, repeated);
+                    }
+                }
+            }
+            Value::Array(items) => {
+                for it in items {
+                    self.hide_in_value(it, key, parent, depth, repeated);
+                }
+            }
+            Value::Object(entries) => {
+                // The spec of a config has its whole content in `Data`.
+                if is_spec {
+                    content(entries);
+                }
+                for (name, it) in entries {
+                    self.hide_in_value(it, name, key, depth, repeated);
+                }
             }
         }
-        Value::Object(entries) => {
-            // The spec of a config has its whole content in `Data`.
-            if is_spec {
-                content(entries);
-            }
-            for (name, it) in entries {
-                hide_in_value(it, name, key, depth, known);
-            }
+    }
+
+    /// Hashes what the detectors have `found` in a free text, the `repeated` and known secrets, and its private pieces.
+    ///
+    /// Each piece gets a hash of its own, so that it can still be recognized next to a variable whose value is unknown.
+    fn hide_in_free_text(
+        self,
+        text: &mut String,
+        mut found: Vec<Range<usize>>,
+        repeated: &[String],
+    ) {
+        found.extend(occurrences(text, repeated).chain(occurrences(text, self.known)));
+        found.extend(self.private.into_iter().flat_map(|it| it.private_pieces(text)));
+        *text = replaced(text, found, |it| self.hash(it));
+    }
+
+    /// Hashes the value of a `NAME=value` entry. An entry without a value is left unchanged.
+    fn hide_variable(self, entry: &mut String) {
+        if let Some((name, value)) = entry.split_once('=').filter(|(_, value)| !value.is_empty()) {
+            *entry = format!("{name}={}", self.hash(value));
+        }
+    }
+
+    /// Returns the hash of a value. Without a salt, a hash stays as it is, so that hiding a state again doesn't change it.
+    fn hash(self, value: &str) -> String {
+        match self.salt {
+            Some(salt) => salt.hash(value),
+            None if StoredHash::read(value).is_some() => value.to_owned(),
+            None => Salt::default().hash(value),
         }
     }
 }
@@ -234,14 +314,6 @@ fn content(entries: &mut Map<String, Value>) {
     entries.insert("Data".to_owned(), json!({ "sha256": sha256(&bytes) }));
 }
 
-/// Hashes the value of a `NAME=value` entry. An entry without a value is left unchanged.
-fn variable(text: &mut String) {
-    let Some((name, value)) = text.split_once('=') else { return };
-    if !value.is_empty() && digits(value).is_none() {
-        *text = format!("{name}={}", hashed(value.as_bytes()));
-    }
-}
-
 /// Returns the ranges of secrets in each word of a command line.
 fn in_words(items: &[Value]) -> Vec<Vec<Range<usize>>> {
     let texts: Vec<&str> = items.iter().map(|it| it.as_str().unwrap_or_default()).collect();
@@ -254,24 +326,6 @@ fn in_words(items: &[Value]) -> Vec<Vec<Range<usize>>> {
         found.extend(secret::in_deployed(&Text { name: None, value, context: Context::Command }));
     }
     found
-}
-
-fn words(items: &mut [Value], known: &[String]) {
-    let found = in_words(items);
-    for (item, mut ranges) in items.iter_mut().zip(found) {
-        if let Some(text) = as_text(item) {
-            ranges.extend(occurrences(text, known));
-            replace(text, ranges);
-        }
-    }
-}
-
-fn scalar(text: &mut String, key: &str, parent: &str, known: &[String]) {
-    let mut found = in_scalar(text, key, parent);
-    if matches!(parent, "Labels" | "Options" | "DriverOpts") {
-        found.extend(occurrences(text, known));
-    }
-    replace(text, found);
 }
 
 /// Returns the ranges of secrets in a string field.
@@ -292,49 +346,22 @@ fn in_scalar(text: &str, key: &str, parent: &str) -> Vec<Range<usize>> {
     if let Some(name) = name {
         found.extend(secret::in_variable(name, text));
     }
-    if matches!(key, "Err" | "Message" | "Error") {
+    if MESSAGES.contains(&key) {
         found.extend(secret::suspects(text));
     }
     found
 }
 
-/// Replaces each range with the hash of its content.
-fn replace(text: &mut String, ranges: Vec<Range<usize>>) {
-    replace_with(text, ranges, hashed);
-}
-
-/// Replaces the secrets at these byte ranges of `text` by what `replacement` returns for each, such as its hash.
+/// Returns `text` with what `replacement` returns for the secrets at these byte ranges, such as their hashes.
 ///
-/// Several detectors can report the same secret, so the ranges may overlap and be in any order. A part that is
-/// already a hash stays, so that hiding a snapshot again doesn't change it.
-fn replace_with(
-    text: &mut String,
+/// Several detectors can report the same secret, so the ranges may overlap and be in any order.
+fn replaced(
+    text: &str,
     mut ranges: Vec<Range<usize>>,
-    replacement: fn(&[u8]) -> String,
-) {
-    ranges.sort_unstable_by_key(|it| (it.start, it.end));
-    let mut out = String::new();
-    let mut copied_until = 0;
-    let mut ranges = ranges.into_iter().peekable();
-
-    while let Some(mut range) = ranges.next() {
-        // Merge overlapping ranges.
-        while let Some(next) = ranges.next_if(|it| it.start < range.end) {
-            range.end = range.end.max(next.end);
-        }
-
-        let Some(part) = text.get(range.clone()).filter(|it| !it.is_empty()) else { continue };
-        out.push_str(&text[copied_until..range.start]);
-        let is_hash = digits(part).is_some();
-        out.push_str(&if is_hash { part.to_owned() } else { replacement(part.as_bytes()) });
-        copied_until = range.end;
-    }
-
-    // If no range was usable, `out` is empty and the text stays as it is.
-    if copied_until > 0 {
-        out.push_str(&text[copied_until..]);
-        *text = out;
-    }
+    replacement: impl FnMut(&str) -> String,
+) -> String {
+    ranges.retain(|it| text.get(it.clone()).is_some_and(|part| !part.is_empty()));
+    pieces::replaced(text, &pieces::merged(ranges), replacement)
 }
 
 #[cfg(test)]

@@ -3,13 +3,15 @@
 //!
 //! Start with `Cluster`, whose parts are in `node` and `object`. `inventory` reads it from a file, with
 //! `inspect` for Docker's JSON. `export` writes it back, and `drift` compares a file with the live swarm.
-//! `snapshot` holds the Engine's responses, from which `hide` removes secrets. `running` has the more detailed
+//! `snapshot` holds the Engine's responses, from which `hide` removes secrets, and whose `free_text` can be private.
+//! `running` has the more detailed
 //! state that a diff needs, and `encoded` the facts for which the released structs have no field.
 
 pub mod drift;
 mod encoded;
 pub mod export;
 pub mod firewall;
+mod free_text;
 pub mod hide;
 pub mod inspect;
 pub mod inventory;

@@ -1,24 +1,27 @@
 //! The state of a swarm at one moment, with the field names of the Engine API. `snapshot` saves it,
 //! and commands that query a running swarm build it in memory.
 //!
-//! Unless the user asks to see them, possible secrets are replaced with hashes from
-//! [`crate::value::sha256::hashed`]: variables with `NAME=sha256:…`, the content of a config with
-//! `{"sha256": "…"}`, and any other value that [`crate::cluster::hide`] finds. The Engine never
-//! returns the content of a secret.
+//! Unless the user asks to see them, possible secrets are replaced with a [`crate::private::StoredHash`]: variables with
+//! `NAME=sha256:…`, and any other value that [`crate::cluster::hide`] finds. The content of a config becomes
+//! `{"sha256": "…"}`. The Engine never returns the content of a secret.
 
-use crate::cluster::hide;
+use crate::cluster::hide::{self, Hashing};
 use crate::cluster::running::crashes::mark_tasks;
 use crate::cluster::running::database_outage::mark_crashes_without_database;
 use crate::cluster::running::times::{deployed_at, unix_millis};
+use crate::private::{PrivateText, Salt, SwarmPieces, TextOrigin};
 use crate::source::read_json;
-use crate::value::sha256::hashed;
 use rustc_hash::{FxHashMap, FxHashSet};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
+use std::sync::Arc;
 use std::time::Duration;
 
 /// The name and version of the file format.
-pub const SCHEMA: &str = "swarm-plan/snapshot/1";
+pub const SCHEMA: &str = "swarm-plan/snapshot/2";
+
+/// The versions that can be read. The hashes of version 1 have the empty salt.
+pub const READABLE_SCHEMAS: [&str; 2] = ["swarm-plan/snapshot/1", SCHEMA];
 
 /// The state of a swarm. The lists have the items of the Engine API's lists, possibly without
 /// unused fields. A list is `None` if access to it was denied.
@@ -29,8 +32,7 @@ pub struct Snapshot {
     pub schema: String,
     /// The origin of the data, such as the Engine's address.
     pub source: String,
-    /// Whether possible secrets are replaced with hashes. If so, a value must be
-    /// [hidden](hide::hidden) too before it is compared with the snapshot.
+    /// Whether possible secrets are replaced with hashes.
     pub hashed: bool,
     /// The response to `GET /info`.
     pub info: Value,
@@ -75,9 +77,10 @@ impl Snapshot {
     /// Parses a snapshot. The error explains why the input is not one.
     pub fn read(text: &str) -> Result<Self, String> {
         let it: Self = read_json(text).map_err(|it| it.to_string())?;
-        match it.schema.as_str() {
-            SCHEMA => Ok(it),
-            other => Err(format!("its schema is `{other}`, not `{SCHEMA}`")),
+        if READABLE_SCHEMAS.contains(&it.schema.as_str()) {
+            Ok(it)
+        } else {
+            Err(format!("its schema is `{}`, not `{SCHEMA}`", it.schema))
         }
     }
 
@@ -193,26 +196,43 @@ impl Snapshot {
         self.tasks.iter().flatten().filter(|it| test(it)).map(|it| text(it, "/ServiceID")).collect()
     }
 
-    /// Returns the snapshot with possible secrets replaced by hashes.
-    pub fn without_secrets(mut self) -> Self {
+    /// Returns the snapshot with the default [`Hashing`]. That is enough for an inventory, which has no free text, and for
+    /// a comparison, whose report applies the rule about private text itself.
+    pub fn without_secrets(self) -> Self {
+        self.with_hashes(Hashing::default())
+    }
+
+    /// Returns the snapshot as it is saved, with its private text and the `known` secrets hashed too.
+    pub fn for_saving(self, salt: &Salt, known: &[String]) -> Self {
+        let private =
+            PrivateText::new(TextOrigin::Swarm, Arc::new(SwarmPieces::of_snapshot(&self)));
+        self.with_hashes(Hashing { salt: Some(salt), private: Some(&private), known })
+    }
+
+    /// Masks the secrets in the errors of tasks. Findings quote those errors, and no rule needs the secrets.
+    pub fn mask_task_errors(&mut self, private: Option<&PrivateText>) {
+        let services = self.services.as_deref().unwrap_or_default();
+        hide::in_task_errors(services, self.tasks.as_deref_mut().unwrap_or_default(), private);
+    }
+
+    fn with_hashes(mut self, hashing: Hashing) -> Self {
         if self.hashed {
             return self;
         }
 
         self.hashed = true;
-        let services = self.services.as_deref().unwrap_or_default();
-        hide::in_task_errors(services, self.tasks.as_deref_mut().unwrap_or_default(), hashed);
-        hide::hide(&mut self.info);
-
+        self.mask_task_errors(hashing.private);
         let lists = [
-            &mut self.nodes,
             &mut self.services,
             &mut self.tasks,
             &mut self.networks,
             &mut self.secrets,
             &mut self.configs,
         ];
-        lists.into_iter().flatten().flatten().for_each(hide::hide);
+        lists.into_iter().flatten().flatten().for_each(|it| hashing.hide(it));
+        // The labels of nodes and of the Engine are no free text.
+        let of_nodes = Hashing { private: None, ..hashing };
+        self.nodes.iter_mut().flatten().chain([&mut self.info]).for_each(|it| of_nodes.hide(it));
         self
     }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::sync::OnceLock;
 
 use indexmap::IndexSet;
@@ -10,6 +11,7 @@ use indexmap::IndexSet;
 use crate::image::build::Builds;
 use crate::image::quirks::keeps_newline;
 use crate::memo::Memo;
+use crate::private::PrivateText;
 use crate::shell::deploy::CommandRefusal;
 use crate::source::{Files, Named, Span, Unreadable, normalize_path};
 use crate::stack::derived::DerivedCache;
@@ -73,6 +75,8 @@ pub struct StackContext {
     pub running_twin: Option<String>,
     /// The strings in which a real swarm differs from the files.
     pub running_texts: RunningTexts,
+    /// What a report may show of a real swarm, and of the variables of a deploy to it.
+    pub private_text: Option<Arc<PrivateText>>,
     pub nodes: SwarmNodes,
     /// The facts that come with the nodes, such as the directories that all of them mount.
     pub inventory: InventoryFacts,

@@ -19,6 +19,7 @@ pub mod beside;
 #[doc(hidden)]
 pub mod candidates;
 pub mod check;
+pub mod committed_text;
 mod decode;
 #[doc(hidden)]
 pub mod derived;

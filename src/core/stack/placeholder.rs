@@ -4,6 +4,9 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use crate::private::StoredHash;
+use crate::private::pieces::is_separator;
+
 /// The word before a name whose value the deploy computes anew.
 const RENEWED: &str = "new ";
 
@@ -77,6 +80,28 @@ impl Placeholders {
     /// Whether some values of the unknown parts make two texts equal. A name has the same value in
     /// both.
     pub fn may_equal(&self, one: &str, other: &str) -> bool {
+        let has_hashed_piece = |text: &str| StoredHash::all_in(text).any(|(_, it)| it.is_salted());
+        self.may_equal_as_written(one, other)
+            || (has_hashed_piece(other) && self.may_equal_as_written(&self.widened(one), other))
+            || (has_hashed_piece(one) && self.may_equal_as_written(one, &self.widened(other)))
+    }
+
+    /// Returns a text whose unknown parts fill their whole pieces, because a snapshot hashes `key-${TOKEN}` as one.
+    fn widened(&self, text: &str) -> String {
+        let in_piece = |it: char| !is_separator(it);
+        let mut widened = String::new();
+        let mut rest = text;
+        while let Some(range) = self.ranges(rest).next() {
+            widened.push_str(rest[..range.start].trim_end_matches(in_piece));
+            widened.push_str(&rest[range.clone()]);
+            let after = &rest[range.end..];
+            let next = self.ranges(after).next().map_or(after.len(), |it| it.start);
+            rest = &after[after[..next].find(is_separator).unwrap_or(next)..];
+        }
+        widened + rest
+    }
+
+    fn may_equal_as_written(&self, one: &str, other: &str) -> bool {
         let (one_rest, other_rest) = self.without_common_ends(one, other);
         let a = self.pieces(one_rest);
         let b = self.pieces(other_rest);

@@ -27,25 +27,6 @@ pub fn digits(text: &str) -> Option<&str> {
     text.strip_prefix(PREFIX).filter(|it| it.len() == 64 && it.bytes().all(is_digit))
 }
 
-/// Returns the first of the ascending `lengths` for which the start of `text` has this `hash`, as [`hashed`] writes it.
-pub(crate) fn length_of_hashed(
-    hash: &str,
-    text: &str,
-    mut lengths: impl Iterator<Item = usize>,
-) -> Option<usize> {
-    let digits = digits(hash)?;
-    let pairs = (0..digits.len()).step_by(2).map(|at| &digits[at..at + 2]);
-    let expected: Vec<u8> = pairs.filter_map(|it| u8::from_str_radix(it, 16).ok()).collect();
-
-    let mut hasher = Sha256::new();
-    let mut done = 0;
-    lengths.find(|&length| {
-        hasher.update(&text.as_bytes()[done..length]);
-        done = length;
-        hasher.clone().finalize()[..] == expected[..]
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use super::{digits, hashed, sha256};

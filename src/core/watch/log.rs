@@ -7,10 +7,9 @@ use regex::{Captures, Regex};
 use serde_json::{Value, json};
 
 use crate::cluster::hide;
+use crate::private::MASK;
 use crate::secret::{self, Context, Text};
 use crate::watch::generated;
-
-const MASK: &str = "***";
 
 /// The number of characters of a line that are searched for secrets, and the number that are shown.
 const MAX_SEARCHED: usize = 8192;
@@ -95,7 +94,7 @@ fn mask_secret_files(text: &str, files: &[String]) -> String {
 fn mask_secrets_of_specs(text: &str, specs: &[Value]) -> String {
     let service = json!({ "ID": "own", "Spec": specs.last(), "Versions": specs });
     let mut tasks = [json!({ "ServiceID": "own", "Status": { "Err": text } })];
-    hide::in_task_errors(&[service], &mut tasks, |_| MASK.to_owned());
+    hide::in_task_errors(&[service], &mut tasks, None);
     tasks[0]["Status"]["Err"].as_str().unwrap_or_default().to_owned()
 }
 

@@ -19,6 +19,7 @@ mod verify;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::path::PathBuf;
+use std::sync::Arc;
 
 use serde_json::Value;
 use swarm_plan_core::cluster::running::DeployedState;
@@ -125,13 +126,14 @@ impl Exporter {
         self.specs().filter(|it| stack_of(it) == stack).collect()
     }
 
-    /// Returns the stack file of a running stack. Unless `show_secrets` is set, passwords become variables.
+    /// Returns the stack file of a running stack. Unless `show_secrets` is set, passwords and generated text become
+    /// variables.
     pub(crate) fn export(&self, stack: &str, show_secrets: bool) -> String {
         let services = self.services(Some(stack));
         let mut variables = if show_secrets {
             ExtractedVariables::disabled()
         } else {
-            ExtractedVariables::new(&services)
+            ExtractedVariables::new(&services, Arc::clone(&self.running.pieces))
         };
         let mut draft = self.draft(stack, &services, &mut variables);
         // The first draft finds passwords by their context, as in `DB_PASSWORD=…`. The same text can also appear

@@ -1,9 +1,11 @@
-//! Replaces the passwords in exported values with variables.
+//! Replaces the passwords and other private text in exported values with variables.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
+use std::sync::Arc;
 
 use aho_corasick::{AhoCorasick, MatchKind};
+use swarm_plan_core::private::{PrivateText, SwarmPieces, TextOrigin, pieces};
 use swarm_plan_core::secret::{self, Context, Text};
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::swarm::spec::{Map, ServiceSpec};
@@ -20,7 +22,8 @@ const MIN_SEARCHED: usize = 8;
 
 /// The variables of one stack file. Equal passwords share a variable, and different ones never do.
 pub(super) struct ExtractedVariables {
-    is_enabled: bool,
+    /// `None` if all values stay in the file.
+    private: Option<PrivateText>,
     /// The name of each password's variable.
     names: BTreeMap<String, String>,
     /// The names that a new variable must not have.
@@ -34,14 +37,15 @@ pub(super) struct ExtractedVariables {
 }
 
 impl ExtractedVariables {
-    pub(super) fn new(services: &[&ServiceSpec]) -> Self {
+    pub(super) fn new(services: &[&ServiceSpec], swarm: Arc<SwarmPieces>) -> Self {
         // An entry without a value would take the value of a variable with its name.
         let entries = services.iter().flat_map(|it| &it.task_template.container_spec.env);
         let bare = entries.map(String::as_str).filter(|it| !it.contains('='));
         let taken = bare.chain(SHELL_VARIABLES).map(str::to_owned).collect();
         let names =
             services.iter().flat_map(|it| [&it.name, &it.task_template.container_spec.image]);
-        Self { is_enabled: true, taken, public_names: names.cloned().collect(), ..Self::disabled() }
+        let private = Some(PrivateText::new(TextOrigin::Swarm, swarm));
+        Self { private, taken, public_names: names.cloned().collect(), ..Self::disabled() }
     }
 
     /// Leaves all passwords in the file.
@@ -49,7 +53,7 @@ impl ExtractedVariables {
         let names = BTreeMap::new();
         let taken = BTreeSet::new();
         Self {
-            is_enabled: false,
+            private: None,
             names,
             taken,
             service: String::new(),
@@ -75,7 +79,8 @@ impl ExtractedVariables {
             .names
             .keys()
             .filter(|it| (it.len() >= MIN_SEARCHED && !is_word(it)) || is_distinctive(it));
-        let of_process = if self.is_enabled { stream::secrets_of_process() } else { Vec::new() };
+        let of_process =
+            if self.private.is_some() { stream::secrets_of_process() } else { Vec::new() };
         let known: Vec<&String> = found.chain(&of_process).collect();
         if !known.is_empty() {
             self.finder =
@@ -98,14 +103,16 @@ impl ExtractedVariables {
 
     /// Returns the value of the variable, label or option `name`.
     pub(super) fn value(&mut self, name: &str, value: &str, context: Context) -> Item {
-        if !self.is_enabled {
+        if self.private.is_none() {
             return value::literal(value);
         }
         let mut ranges = secret::in_deployed(&Text { name: Some(name), value, context });
         if matches!(context, Context::Environment | Context::Label | Context::Option) {
             ranges.extend(secret::in_variable(name, value));
         }
-        value::scalar(self.replace(name, value, ranges))
+        let private =
+            if context == Context::Other { Vec::new() } else { self.private_parts(value) };
+        value::scalar(self.replace(name, value, ranges, private))
     }
 
     /// Returns a mapping of labels or options.
@@ -117,7 +124,7 @@ impl ExtractedVariables {
 
     /// Returns a command line. `before` are the arguments that precede it, such as the entrypoint.
     pub(super) fn command(&mut self, before: &[String], words: &[String]) -> Item {
-        if !self.is_enabled {
+        if self.private.is_none() {
             return value::command(words.iter().map(|it| escape(it)).collect());
         }
 
@@ -134,17 +141,29 @@ impl ExtractedVariables {
                 let text = Text { name: None, value: word, context: Context::Command };
                 ranges.extend(secret::in_deployed(&text));
             }
-            self.replace("", word, ranges)
+            let private = self.private_parts(word);
+            self.replace("", word, ranges, private)
         });
         value::command(words.collect())
+    }
+
+    fn private_parts(&self, text: &str) -> Vec<Range<usize>> {
+        let private = self.private.as_ref().map(|it| it.private_pieces(text));
+        pieces::joined(text, private.unwrap_or_default())
     }
 
     /// Returns `value` with each password replaced by `${VARIABLE:?}`, which fails the deploy if it is unset. Any
     /// other `$` is doubled, so that Docker does not interpolate it.
     ///
     /// `name` is the key that has this value, or empty for a word of a command. `ranges` are the byte ranges of the
-    /// passwords that the caller has already found.
-    fn replace(&mut self, name: &str, value: &str, mut ranges: Vec<Range<usize>>) -> String {
+    /// passwords that the caller has already found, and `private` are those of the other text that might be a key.
+    fn replace(
+        &mut self,
+        name: &str,
+        value: &str,
+        mut ranges: Vec<Range<usize>>,
+        private: Vec<Range<usize>>,
+    ) -> String {
         // Add what is recognizable by format, such as `postgres://user:PASSWORD@db`, and passwords from other values.
         ranges.extend(secret::shapes(value));
         ranges.extend(
@@ -155,24 +174,21 @@ impl ExtractedVariables {
         );
         // A range that is out of bounds or splits a character cannot be replaced.
         ranges.retain(|range| !range.is_empty() && value.get(range.clone()).is_some());
-        ranges.sort_unstable_by_key(|range| range.start);
+        let all = pieces::merged([&ranges[..], &private].concat());
 
         let mut text = String::new();
         let mut copied_up_to = 0;
-        let mut ranges = ranges.into_iter().peekable();
-        while let Some(mut range) = ranges.next() {
-            // Passwords that overlap become one variable.
-            while let Some(next) = ranges.next_if(|next| next.start < range.end) {
-                range.end = range.end.max(next.end);
-            }
-
+        for range in all {
+            // Both suffixes make later reports treat the variable as a secret.
+            let is_password = ranges.iter().any(|it| range.contains(&it.start));
+            let suffix = if is_password { "PASSWORD" } else { "TOKEN" };
             let suggested_name = match name {
                 // Neither a word of a command nor the `test` of a health check has a useful name.
-                "" | "test" => format!("{}_PASSWORD", self.service),
+                "" | "test" => format!("{}_{suffix}", self.service),
                 // The whole value is secret: `API_KEY: ${API_KEY:?}`.
                 _ if range.len() == value.len() => name.to_owned(),
                 // Only a part is: `DB_URL: postgres://user:${DB_URL_PASSWORD:?}@db`.
-                _ => format!("{name}_PASSWORD"),
+                _ => format!("{name}_{suffix}"),
             };
             let variable = self.variable(&suggested_name, &value[range.clone()]);
             text.extend([&escape(&value[copied_up_to..range.start]), "${", &variable, ":?}"]);

@@ -59,7 +59,7 @@ fn acceptances(context: &ActionContext) -> Vec<EditorAction> {
     let here = impacts.filter(|it| it.can_be_planned() && context.touches(it.span));
 
     let actions = here.take(MAX_FINDINGS).filter_map(|impact| {
-        let name = impact.name_in_comment();
+        let name = impact.intentional_name()?;
         // No action may copy a secret into the file.
         if context.snapshot.mask().redact(&name) != name {
             return None;

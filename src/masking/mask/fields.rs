@@ -3,18 +3,82 @@
 use std::ops::Range;
 
 use serde_json::Value;
+use swarm_plan_core::private::MASK;
 use swarm_plan_core::secret::{self, Context, Text};
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 
-use crate::masking::mask::Mask;
+use crate::masking::mask::matcher;
+use crate::masking::mask::public::TextKind;
+use crate::masking::mask::{Mask, Reader};
+
+/// Returns a string of the field at a path, given the byte ranges of the secrets that its place shows.
+type Rewrite<'a> = &'a dyn Fn(&str, &str, Vec<Range<usize>>) -> String;
 
 impl Mask {
-    /// Masks the value of the field at `path` of a spec. `name` is the name of the variable or label.
+    /// Masks the resolved value of the field at `path` of a spec. `name` is the name of the variable or label.
+    pub(crate) fn field(&self, path: &str, name: &str, value: &Value, reader: Reader) -> Value {
+        self.rewritten(path, name, value, &|path, text, mut secrets| {
+            if self.is_outside(text) {
+                return MASK.to_owned();
+            }
+            secrets.extend(self.secrets_in(text, TextKind::Value));
+            let private = self.private.as_ref().filter(|_| is_free_text(path));
+            let private = private.map(|it| it.in_free_text(text)).unwrap_or_default();
+            self.with_masks(
+                text,
+                secrets.into_iter().chain(self.hashes_in(path, text)).collect(),
+                private,
+                reader,
+            )
+        })
+    }
+
+    /// Returns the hashes that a snapshot has in a typed field, such as a constraint. The digest of an image is no secret.
+    fn hashes_in(&self, path: &str, text: &str) -> Vec<Range<usize>> {
+        let private =
+            self.private.as_ref().filter(|_| !path.ends_with(".Image") && !is_free_text(path));
+        private.map(|it| it.rule.hashes_in(text)).unwrap_or_default()
+    }
+
+    /// Like [`Self::field`], for a value as a stack file has it. Each hidden character becomes a star, so that the caller can
+    /// restore variables by their positions.
     pub(crate) fn value(&self, path: &str, name: &str, value: &Value) -> Value {
+        self.rewritten(path, name, value, &|_, text, secrets| {
+            self.starred(&stars(text, &secrets), TextKind::Value)
+        })
+    }
+
+    fn starred(&self, text: &str, kind: TextKind) -> String {
+        if self.is_outside(text) {
+            return "*".repeat(text.chars().count());
+        }
+        matcher::starred(text, self.secrets_in(text, kind)).into_owned()
+    }
+
+    /// Passes each string in the `value` of the field at `path` through `rewrite`.
+    fn rewritten(&self, path: &str, name: &str, value: &Value, rewrite: Rewrite) -> Value {
         match value {
             _ if !self.is_on => value.clone(),
-            Value::Array(items) if is_command(path) => self.masked(&words(items)),
-            other => self.masked(&starred(path, name, other, 0)),
+            Value::String(text) => rewrite(path, text, leaks(path, name, text)).into(),
+            Value::Array(items) if is_command(path) => {
+                let words: Vec<&str> =
+                    items.iter().map(|it| it.as_str().unwrap_or_default()).collect();
+                words
+                    .iter()
+                    .zip(leaks_in_words(&words))
+                    .map(|(word, it)| rewrite(path, word, it))
+                    .collect()
+            }
+            Value::Array(items) => {
+                items.iter().map(|it| self.rewritten(path, name, it, rewrite)).collect()
+            }
+            Value::Object(map) => {
+                let entry = |(key, it): (&String, &Value)| {
+                    (self.redact(key), self.rewritten(&format!("{path}.{key}["), key, it, rewrite))
+                };
+                map.iter().map(entry).collect()
+            }
+            other => other.clone(),
         }
     }
 
@@ -34,18 +98,7 @@ impl Mask {
         ranges.retain(is_credential);
         ranges.extend(secret::in_commands(text));
         ranges.extend(secret::shapes(text));
-        self.message(&stars(text, &ranges))
-    }
-
-    fn masked(&self, value: &Value) -> Value {
-        match value {
-            Value::String(it) => self.values(it).into(),
-            Value::Array(items) => items.iter().map(|it| self.masked(it)).collect(),
-            Value::Object(map) => {
-                map.iter().map(|(key, it)| (self.redact(key), self.masked(it))).collect()
-            }
-            other => other.clone(),
-        }
+        self.starred(&stars(text, &ranges), TextKind::Message)
     }
 }
 
@@ -55,27 +108,20 @@ fn is_command(path: &str) -> bool {
         .any(|it| path.ends_with(it))
 }
 
-fn words(items: &[Value]) -> Value {
-    let texts: Vec<&str> = items.iter().map(|it| it.as_str().unwrap_or_default()).collect();
-    let mut ranges: Vec<Vec<Range<usize>>> = texts.iter().map(|it| secret::suspects(it)).collect();
-    for (ranges, more) in ranges.iter_mut().zip(secret::in_deployed_words(&texts)) {
-        ranges.extend(more);
-    }
-    texts.iter().zip(ranges).map(|(text, ranges)| Value::from(stars(text, &ranges))).collect()
+/// Whether the strings at a path are the words of a command, or the values of variables, labels or options.
+fn is_free_text(path: &str) -> bool {
+    let is_list = ["Env[", "Labels[", ".Options[", "DriverOpts[", "Sysctls["]
+        .iter()
+        .any(|it| path.contains(it));
+    is_list || path.starts_with("Options[") || is_command(path.trim_end_matches('['))
 }
 
-fn starred(path: &str, name: &str, value: &Value, depth: usize) -> Value {
-    match value {
-        Value::String(text) => stars(text, &leaks(path, name, text)).into(),
-        Value::Array(items) if depth < 9 => {
-            items.iter().map(|it| starred(path, name, it, depth + 1)).collect()
-        }
-        Value::Object(map) if depth < 9 => map
-            .iter()
-            .map(|(key, it)| (key.clone(), starred(&format!("{path}.{key}["), key, it, depth + 1)))
-            .collect(),
-        other => other.clone(),
+fn leaks_in_words(words: &[&str]) -> Vec<Vec<Range<usize>>> {
+    let mut ranges: Vec<Vec<Range<usize>>> = words.iter().map(|it| secret::suspects(it)).collect();
+    for (ranges, more) in ranges.iter_mut().zip(secret::in_deployed_words(words)) {
+        ranges.extend(more);
     }
+    ranges
 }
 
 fn leaks(path: &str, name: &str, text: &str) -> Vec<Range<usize>> {

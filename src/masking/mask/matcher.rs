@@ -12,6 +12,7 @@ use aho_corasick::AhoCorasick;
 use rustc_hash::FxHashSet;
 use swarm_plan_core::hidden::{is_unmistakable, looks_like_password};
 use swarm_plan_core::memo::{MultiSearchMode, searcher};
+use swarm_plan_core::private::pieces;
 
 use crate::masking::mask::forms::{add_forms, beginning};
 use crate::masking::mask::public::{MatchedSecretPart, PublicText, TextKind};
@@ -250,23 +251,18 @@ fn is_json_number(text: &str, word: &Range<usize>) -> bool {
     (before.ends_with("\":") || is_item) && after.starts_with([',', '}', ']', '\n'])
 }
 
-/// Replaces byte ranges with stars, and also a single punctuation mark between two of them.
-pub(super) fn starred(text: &str, mut ranges: Vec<Range<usize>>) -> Cow<'_, str> {
+/// Merges the byte ranges of a text that overlap or touch, or that have a single punctuation mark between them.
+pub(super) fn with_joints(text: &str, ranges: Vec<Range<usize>>) -> Vec<Range<usize>> {
+    let is_joint = |gap: &str| gap.len() <= 1 && "-_.+/@!#$~^?".contains(gap);
+    pieces::merged_if(ranges, |last, next| text.get(last.end..next.start).is_none_or(is_joint))
+}
+
+/// Replaces each character in the byte ranges with a star, so that the layout of the text stays.
+pub(super) fn starred(text: &str, ranges: Vec<Range<usize>>) -> Cow<'_, str> {
     if ranges.is_empty() {
         return Cow::Borrowed(text);
     }
-    ranges.sort_unstable_by_key(|it| it.start);
-
-    let mut out = String::new();
-    let mut done = 0;
-    for range in ranges {
-        let start = range.start.max(done);
-        let gap = &text[done..start];
-        let is_joint = done > 0 && gap.len() == 1 && "-_.+/@!#$~^?".contains(gap);
-        out.push_str(if is_joint { "*" } else { gap });
-
-        done = range.end.max(done);
-        out.extend(text[start..done].chars().map(|_| '*'));
-    }
-    Cow::Owned(out + &text[done..])
+    Cow::Owned(pieces::replaced(text, &with_joints(text, ranges), |it| {
+        "*".repeat(it.chars().count())
+    }))
 }

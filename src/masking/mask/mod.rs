@@ -5,28 +5,42 @@
 //! readable what is [`PublicText`].
 //!
 //! Start with `Mask` in this file. `forms` lists the spellings of a secret, and `matcher` finds them, using `words`
-//! to ignore the formatting. `fields` masks the specs of running services, which have no files.
+//! to ignore the formatting. `fields` masks the specs of running services, which have no files. `private` adds the text of
+//! a swarm or the shell that is not known to be public.
 
 mod fields;
 mod forms;
 mod matcher;
+mod private;
 mod public;
 pub(crate) mod stream;
 mod words;
 
 use std::cell::RefCell;
+use std::ops::Range;
 use std::sync::{Arc, LazyLock};
 
 use rustc_hash::FxHashSet;
 use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::memo::Memo;
+use swarm_plan_core::private::{MASK, pieces};
 use swarm_plan_core::source::Sources;
 
-use crate::masking::mask::matcher::{SecretMatcher, starred};
+use crate::masking::mask::matcher::{SecretMatcher, with_joints};
+use crate::masking::mask::private::PrivateMask;
 use crate::masking::mask::public::{PublicText, TextKind};
 
 /// The text of the program itself. Stars in place of one of its words would give a secret away.
 type Vocabulary = &'static LazyLock<String>;
+
+/// Who reads a masked value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Reader {
+    /// A private value from the shell is shown as its variable, such as `${REGION}`.
+    Person,
+    /// It gets a mask too, because `${REGION}` would mean that the value is unknown.
+    Program,
+}
 
 /// The secrets in the resolved values and the files of a stack. The default hides nothing.
 #[derive(Default)]
@@ -36,6 +50,8 @@ pub(crate) struct Mask {
     versions: Vec<VersionMask>,
     /// The values of the env files outside the repository, however short or common they are.
     outside: FxHashSet<String>,
+    /// What may be shown of the text from a swarm or the shell, if the output can have any.
+    private: Option<PrivateMask>,
 }
 
 impl Mask {
@@ -47,6 +63,9 @@ impl Mask {
         let mut mask = Self { is_on: true, ..Self::default() };
         for (sources, hidden) in versions {
             mask.versions.extend(VersionMask::new(sources, hidden, vocabulary));
+            if mask.private.is_none() {
+                mask.private = hidden.private.clone().map(|it| PrivateMask::new(it, vocabulary));
+            }
 
             for (_, source) in sources.all() {
                 if stream::is_outside(&source.text) {
@@ -73,19 +92,45 @@ impl Mask {
     }
 
     fn whole(&self, text: &str, kind: TextKind) -> String {
-        if self.outside.contains(text) {
+        if self.is_outside(text) { MASK.to_owned() } else { self.parts(text, kind) }
+    }
+
+    /// Whether a text is a value of an env file outside the repository.
+    fn is_outside(&self, text: &str) -> bool {
+        let is_outside = self.outside.contains(text);
+        if is_outside {
             stream::note_hidden();
-            return "*".repeat(text.chars().count());
         }
-        self.parts(text, kind)
+        is_outside
     }
 
     fn parts(&self, text: &str, kind: TextKind) -> String {
-        let mut ranges = Vec::new();
-        for VersionMask { matcher, public } in &self.versions {
-            ranges.extend(matcher.find(text, kind, &mut public.borrow_mut()));
-        }
-        starred(text, ranges).into_owned()
+        let private = self.private.as_ref().map(|it| it.quoted_in(text, kind)).unwrap_or_default();
+        self.with_masks(text, self.secrets_in(text, kind), private, Reader::Person)
+    }
+
+    /// Returns the byte ranges of the stack's secrets in a text.
+    fn secrets_in(&self, text: &str, kind: TextKind) -> Vec<Range<usize>> {
+        let found = self
+            .versions
+            .iter()
+            .flat_map(|it| it.matcher.find(text, kind, &mut it.public.borrow_mut()));
+        found.collect()
+    }
+
+    /// Replaces some `secrets` and `private` pieces of a text with masks, which don't give their lengths away.
+    fn with_masks(
+        &self,
+        text: &str,
+        mut secrets: Vec<Range<usize>>,
+        private: Vec<Range<usize>>,
+        reader: Reader,
+    ) -> String {
+        secrets.extend(pieces::joined(text, private));
+        pieces::replaced(text, &with_joints(text, secrets), |part| {
+            let private = self.private.as_ref().filter(|_| reader == Reader::Person);
+            private.and_then(|it| it.rule.as_written(part)).unwrap_or_else(|| MASK.to_owned())
+        })
     }
 }
 

@@ -242,6 +242,11 @@ pub(crate) fn for_log(text: &str) -> String {
     without_secrets(&commands::defused(text, is_allowed)).into_owned()
 }
 
+/// Escapes the workflow commands in a JSON document, which leaves its values unchanged.
+pub(crate) fn defused_json(text: &str) -> Cow<'_, str> {
+    commands::defused(text, |_| false)
+}
+
 /// A buffered writer that applies [`for_log`]. It flushes when it is dropped.
 pub(crate) struct MaskedWriter<W: Write> {
     out: W,

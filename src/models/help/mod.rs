@@ -265,6 +265,11 @@ impl Help {
         steps.filter(|it| self.is_shared(it)).chain(self.last_steps.iter().map(String::as_str))
     }
 
+    /// Removes the options with a command or a line to copy that `mask` would change.
+    pub(crate) fn drop_masked_commands(&mut self, mask: impl Fn(&str) -> String) {
+        self.options.retain(|option| option.commands().iter().all(|it| mask(it) == *it));
+    }
+
     /// Returns each text that a report can print, so that its secrets can be masked.
     pub(crate) fn texts_mut(&mut self) -> impl Iterator<Item = &mut String> {
         let of_options = self.options.iter_mut().flat_map(|it| {

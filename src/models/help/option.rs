@@ -69,6 +69,15 @@ pub(crate) enum CostRole {
 }
 
 impl HelpOption {
+    /// Returns the lines to copy, and the commands in its sentences.
+    pub(super) fn commands(&self) -> Vec<String> {
+        let action = self.action.to_string();
+        let sentences = self.steps.iter().chain([&action]);
+        let code = sentences.flat_map(|it| it.split('`').skip(1).step_by(2));
+        let commands = code.filter(|it| it.contains("docker ") || it.starts_with("swarm-plan "));
+        commands.map(str::to_owned).chain(self.snippets.iter().cloned()).collect()
+    }
+
     pub(super) fn new(action: HelpAction) -> Self {
         let (steps, costs, snippets) = Default::default();
         Self { condition: None, action, steps, kind: None, costs, snippets, is_preformatted: false }

@@ -5,6 +5,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use rustc_hash::FxHashMap;
 use swarm_plan_core::image::traefik::{TraefikKey, TraefikRelease};
+use swarm_plan_core::private::{StoredHash, pieces};
 use swarm_plan_core::source::{Named, Spanned, ValueLocation};
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::model::Text;
@@ -149,10 +150,8 @@ pub(crate) fn written(service: &Service) -> &[Named<Text>] {
 pub(super) fn of_spec(labels: &BTreeMap<String, String>) -> Vec<Named<Text>> {
     // A snapshot has hashes in place of secrets.
     let text = |it: &str| {
-        Spanned::new(
-            if it.contains("sha256:") { "${…}" } else { it }.to_owned(),
-            ValueLocation::default(),
-        )
+        let hashes: Vec<_> = StoredHash::all_in(it).map(|(range, _)| range).collect();
+        Spanned::new(pieces::replaced(it, &hashes, |_| "${…}".to_owned()), ValueLocation::default())
     };
     labels.iter().map(|(name, value)| Named { name: text(name), value: text(value) }).collect()
 }

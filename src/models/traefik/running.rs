@@ -8,12 +8,12 @@ use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::image::has_role;
 use swarm_plan_core::image::program::Role;
 use swarm_plan_core::plan::diff::{Diff, revealed};
+use swarm_plan_core::private::StoredHash;
 use swarm_plan_core::source::{Files, Named, NoFiles, ValueLocation};
 use swarm_plan_core::stack::model::{FileObject, FileReference, Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::namespace::Namespace;
-use swarm_plan_core::value::sha256::digits;
 
 use crate::models::calls::config::mounts::{ContainerMounts, config_path};
 use crate::models::mounts::path_contains;
@@ -88,7 +88,7 @@ fn with_settings_of(current: &Named<Service>, old: Service) -> Named<Service> {
     let mut service = current.clone();
     let Service { image, entrypoint, command, environment, ports, .. } = &mut service.value;
     // A snapshot has hashes in place of changed variables, which would be invalid options.
-    if old.environment.iter().all(|it| digits(text(it.value.as_ref())).is_none()) {
+    if old.environment.iter().all(|it| StoredHash::read(text(it.value.as_ref())).is_none()) {
         *environment = old.environment;
     }
     (*image, *entrypoint, *command, *ports) = (old.image, old.entrypoint, old.command, old.ports);

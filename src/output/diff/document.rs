@@ -11,7 +11,7 @@ use termcolor::NoColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::verdict::Verdict;
-use crate::masking::mask::Mask;
+use crate::masking::mask::{Mask, Reader};
 use crate::models::traefik::route_change::RouteChange;
 use crate::output::diff::routes;
 use crate::output::diff::value::{SAVED_AS_HASH, is_saved_as_hash};
@@ -23,6 +23,7 @@ use crate::output::reported_finding::verdict_word;
 use crate::output::schema;
 use swarm_plan_core::plan::diff::{self, Object};
 use swarm_plan_core::plan::effect::Unit;
+use swarm_plan_core::private::{MASK, StoredHash};
 use swarm_plan_core::source::Span;
 
 use crate::masking::escape::write_json;
@@ -247,10 +248,10 @@ impl<'a> DiffJson<'a> {
     ///
     /// Later steps add the verdict to the summary, and fill in `undeclared` and `standalone_services`, which are about
     /// the whole swarm.
-    pub(super) fn of(reviewed: &ReviewedComparison<'a>, mask: &Mask) -> Self {
+    pub(super) fn of(reviewed: &ReviewedComparison<'a>, mask: &Mask, reader: Reader) -> Self {
         let swarm = &reviewed.review.swarm;
         let diff = reviewed.diff;
-        let builder = StepBuilder { comparison: reviewed, mask };
+        let builder = StepBuilder { comparison: reviewed, mask, reader };
         let steps = diff.steps.iter().enumerate().map(|(at, step)| builder.step(at, step));
         let status_findings: Vec<_> =
             reviewed.review.status_findings.iter().map(|it| mask.reported(it)).collect();
@@ -363,6 +364,7 @@ impl<'a> DiffJson<'a> {
 struct StepBuilder<'w, 'a> {
     comparison: &'w ReviewedComparison<'a>,
     mask: &'w Mask,
+    reader: Reader,
 }
 
 impl<'a> StepBuilder<'_, 'a> {
@@ -453,17 +455,23 @@ impl<'a> StepBuilder<'_, 'a> {
                 Unit::Content => content(change.object, value),
                 // A saved snapshot of a swarm has hashes in place of such values, and a hash would tell the reader
                 // nothing.
-                _ if is_saved_as_hash(&field.path, value) => SAVED_AS_HASH.into(),
-                _ => self.mask.value(&field.path, key, value),
+                _ if is_saved_as_hash(&field.path, value) => match self.reader {
+                    Reader::Person => MASK.into(),
+                    Reader::Program => SAVED_AS_HASH.into(),
+                },
+                _ => self.mask.field(&field.path, key, value, self.reader),
             })
         };
         // The running value of a variable can be only a hash. If a commit has the value, show that instead.
-        let committed = field
-            .old
-            .as_ref()
-            .and_then(|it| self.comparison.review.committed_values.get(it.as_str()?));
+        let hash = field.old.as_ref().and_then(|it| StoredHash::read(it.as_str()?));
+        let committed = hash.and_then(|hash| {
+            self.comparison.review.committed_values.iter().find(|it| hash.is_of(it))
+        });
         let known_old = committed.map(|it| it.as_str().into()).or_else(|| field.old.clone());
-        let old = for_display(&known_old);
+        let old = match &known_old {
+            Some(value) if committed.is_some() => Some(self.mask.value(&field.path, key, value)),
+            _ => for_display(&known_old),
+        };
         let new = for_display(&field.new);
 
         // Content is always summarized, so a difference from the original does not mean that it is secret.

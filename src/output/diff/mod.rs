@@ -37,6 +37,7 @@ pub(crate) use report::{
 pub(crate) use review::{
     DiffReview, OldSideKind, OldSpecs, RejectedComparison, ReviewedComparison,
 };
+pub(crate) use value::SAVED_AS_HASH;
 pub use view::View;
 
 use std::io;

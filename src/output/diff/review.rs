@@ -34,8 +34,8 @@ pub(crate) struct DiffReview {
     pub label: Option<String>,
     /// The values that the change gives to variables in env files.
     pub variables: Vec<ChangedVariable>,
-    /// The running values of variables that a commit contains, by their hashes.
-    pub committed_values: BTreeMap<String, String>,
+    /// The values of variables that a commit has in plain text, which can be shown in place of their hashes.
+    pub committed_values: BTreeSet<String>,
     /// The variables that can restart services besides the edits. Empty if the old side is a swarm, which has their values.
     pub release_variables: BTreeSet<ReleaseVariable>,
     /// The findings of the deploy, each with its weight in the verdict.

@@ -3,14 +3,14 @@
 use serde_json::{Map, Value};
 use swarm_plan_core::amount;
 use swarm_plan_core::plan::effect::Unit;
-use swarm_plan_core::value::sha256;
+use swarm_plan_core::private::StoredHash;
 
 /// The placeholder for a value of which a snapshot has only the hash.
-pub(super) const SAVED_AS_HASH: &str = "(not shown)";
+pub(crate) const SAVED_AS_HASH: &str = "(not shown)";
 
 /// Whether a snapshot has replaced the value of the field at `path` with its hash.
 pub(super) fn is_saved_as_hash(path: &str, value: &Value) -> bool {
-    path.contains("Env[") && value.as_str().and_then(sha256::digits).is_some()
+    path.contains("Env[") && value.as_str().and_then(StoredHash::read).is_some()
 }
 
 /// The depth from which nested values are shown as JSON.

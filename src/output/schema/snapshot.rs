@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::Value;
-use swarm_plan_core::cluster::snapshot::{SCHEMA, Snapshot};
+use swarm_plan_core::cluster::snapshot::{READABLE_SCHEMAS, Snapshot};
 
 use crate::output::schema::may_be_absent;
 
@@ -21,12 +21,12 @@ type Labels = BTreeMap<String, String>;
 #[derive(Deserialize, JsonSchema)]
 #[serde(remote = "Snapshot")]
 pub(super) struct SnapshotFile {
-    #[schemars(extend("const" = SCHEMA))]
+    #[schemars(extend("enum" = READABLE_SCHEMAS))]
     schema: String,
     /// The address of the Docker Engine, such as `unix:///var/run/docker.sock`.
     source: String,
-    /// Whether possible secrets are replaced with their SHA-256: variables with `NAME=sha256:HEX`,
-    /// the content of configs with `{"sha256": HEX}`, and other credentials with `sha256:HEX`.
+    /// Whether private values are replaced with hashes: those of variables and other private text with
+    /// `sha256:SALT.HEX`, and the content of configs with `{"sha256": HEX}`. Version 1 has `sha256:HEX`.
     hashed: bool,
     /// From `GET /info`.
     #[schemars(with = "Info")]

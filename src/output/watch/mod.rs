@@ -10,7 +10,6 @@ use std::collections::BTreeMap;
 use std::io;
 
 use serde::Serialize;
-use serde_json::json;
 use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::cluster::{TaskError, hide};
 use termcolor::WriteColor;
@@ -530,8 +529,7 @@ fn rounded_stall(stall: &Stall) -> u64 {
 
 /// Masks secrets in an error from Swarm, which can quote a command line.
 pub(crate) fn without_secrets(text: &str) -> String {
-    let hidden = hide::hidden(&json!({ "Err": text }));
-    escape_control_chars(hidden["Err"].as_str().unwrap_or_default()).into_owned()
+    escape_control_chars(&hide::in_message(text)).into_owned()
 }
 
 #[test]

@@ -96,9 +96,9 @@ pub(crate) struct LaterCommit {
 }
 
 /// Returns up to `most` descendants of `HEAD` that change one of the `files`, or any file if there are none, newest
-/// first. It looks on all local and remote branches.
+/// first. It looks on all local and remote branches, and in the reflogs, because a job that runs again can move its branch back.
 pub(crate) fn descendants_of_head(root: &Path, files: &[PathBuf], most: usize) -> Vec<LaterCommit> {
-    const LOG: &str = "-c log.follow=false log --no-show-signature --ancestry-path --branches --remotes ^HEAD \
+    const LOG: &str = "-c log.follow=false log --no-show-signature --ancestry-path --branches --remotes --reflog ^HEAD \
         --format=%h%x20%cs%x20%ct";
 
     let log = log_of_files(root, LOG, &format!("--max-count={most}"), files).unwrap_or_default();

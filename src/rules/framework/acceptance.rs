@@ -28,16 +28,17 @@ impl Finding {
         }
     }
 
-    /// Makes its comment name only the rule, for keys that a report must not show.
-    pub(crate) fn remove_acceptance_keys(&mut self) {
-        let with_keys = self.name_in_comment();
+    /// Offers no comment, because a report must not show its keys. With a mask, the comment would accept nothing, and without
+    /// keys, it would accept every later change too.
+    pub(in crate::rules::framework) fn withhold_ignore_comment(&mut self) {
         self.acceptance_keys.clear();
-        self.replace_in_notes(&with_keys, self.rule);
+        self.has_hidden_keys = true;
+        self.remove_notes(NoteRole::IgnoreComment);
     }
 
     /// Returns its [`Self::name_in_comment`], if a change can have this effect on purpose.
     pub(crate) fn intentional_name(&self) -> Option<String> {
-        self.can_be_planned().then(|| self.name_in_comment())
+        (self.can_be_planned() && !self.has_hidden_keys).then(|| self.name_in_comment())
     }
 
     /// Returns what goes between the brackets of the comment that accepts it.

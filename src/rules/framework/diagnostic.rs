@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 use std::fmt;
+use std::sync::Arc;
 
+use swarm_plan_core::hidden::StackSecrets;
 use swarm_plan_core::plan::Cause;
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{Span, Spanned, ValueLocation};
@@ -80,6 +82,9 @@ pub struct Diagnostic {
     /// Additional information, such as Docker's own error message.
     pub notes: Vec<String>,
     pub fix: Option<Fix>,
+    /// The secrets of its stack, so that a report of the library can mask them. The program keeps them apart.
+    #[doc(hidden)]
+    pub secrets: Option<Arc<StackSecrets>>,
 }
 
 /// The label for another location that has the same problem with the same cause.
@@ -178,6 +183,7 @@ impl Diagnostic {
         message: impl Into<String>,
     ) -> Self {
         Self {
+            secrets: None,
             rule,
             severity,
             message: message.into(),

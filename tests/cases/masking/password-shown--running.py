@@ -11,4 +11,4 @@ services:
 """)
 put("stack.yml", "services: {api: {image: 'example/api:1.0'}}")
 for command in ("export shop", "snapshot", "diff --live -c stack.yml shop", "diff --live -c stack.yml shop --format json"):
-    run(command).exits(0).says("serve").lacks("flurb|vostrik")
+    run(command).exits(0).says("command|Args").lacks("flurb|vostrik")

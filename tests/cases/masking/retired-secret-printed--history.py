@@ -28,7 +28,7 @@ new_repository()
 release(WITH_TOKEN)
 release(AGENT % '"${INVITE}"')
 hides_token(WITH_TOKEN, "agent")
-hides_token(WITH_TOKEN, "north", INVITE="north")
+hides_token(WITH_TOKEN, "enroll", INVITE="north")
 
 new_repository()
 release(AGENT % "now" + HOOK)

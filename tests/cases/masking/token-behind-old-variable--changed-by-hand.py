@@ -21,12 +21,12 @@ for running in ("run --fast --debug " + TOKEN, "run " + TOKEN):
     release(stack("command: run --slow"))
     run(DIFF).says("--slow").lacks(TOKEN)
 
-# If no version has a secret, the value of the variable is shown.
+# Even if no version has a secret, no commit has the value of the variable.
 new_repository()
 release(stack("command: run ${MODE}"), 9 * HOUR)
 Engine().deploy(stack("command: run legacy"))
 release(stack("command: run modern"))
-run(DIFF).says("legacy")
+run(DIFF).says("modern").lacks("legacy")
 
 for old, new, token in [
     ("command: [run, '-k${HOOK_TOKEN}']", "command: [run, --key, '${HOOK_TOKEN}']", "correcthorse"),

@@ -9,8 +9,8 @@ use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 use swarm_plan_core::plan::diff::Outcome;
 
-/// The placeholder that earlier releases saved if the snapshot had only a hash of a value.
-const NOT_SHOWN: &str = "(not shown)";
+use crate::cli::diff::saved::masked_value::{MaskMeaning, has_hash, has_mask};
+use crate::output::SAVED_AS_HASH;
 
 /// The outcome of a field that depends on an unknown value.
 const UNKNOWN: &str = "unknown";
@@ -97,7 +97,7 @@ impl<'a, T> Counterparts<'a, T> {
 
 impl<'a, T> Counterparts<'a, Vec<T>> {
     /// Whether the lists have the same length, and `test` accepts each item.
-    fn all(&self, test: impl Fn(&Counterparts<'a, T>) -> bool) -> bool {
+    fn all(&self, mut test: impl FnMut(&Counterparts<'a, T>) -> bool) -> bool {
         let mut items = self.saved.iter().zip(self.masked).zip(self.unmasked);
         self.saved.len() == self.unmasked.len()
             && items
@@ -105,13 +105,91 @@ impl<'a, T> Counterparts<'a, Vec<T>> {
     }
 }
 
-/// Returns a message for each service whose version has changed, or else one if the steps differ.
-pub(super) fn differences(diffs: &Counterparts<SavedDiff>) -> Vec<String> {
-    let mut messages = version_differences(&diffs.saved.versions, &diffs.masked.versions);
-    if messages.is_empty() && !diffs.part(|it| &it.steps).all(is_same_step) {
-        messages.push("the deploy no longer makes the saved changes".to_owned());
+/// The message if the saved and the current steps differ.
+pub(super) const OTHER_CHANGES: &str = "the deploy no longer makes the saved changes";
+
+/// Compares what a file shows with the current changes, and collects the values that it hides.
+pub(super) struct SavedComparison {
+    /// What the masks in names and new values can stand for.
+    new_masks: MaskMeaning,
+    /// The real values behind those masks so far, in the order of the file.
+    pub hidden_values: Vec<Value>,
+}
+
+impl SavedComparison {
+    /// Starts the comparison with a file that `has_hash` of its hidden values, or doesn't.
+    pub(super) fn new(has_hash: bool) -> Self {
+        let new_masks = if has_hash { MaskMeaning::AnyText } else { MaskMeaning::SameLength };
+        Self { new_masks, hidden_values: Vec::new() }
     }
-    messages
+
+    /// Returns a message for each service whose version has changed, or else one if the steps differ.
+    pub(super) fn differences(&mut self, diffs: &Counterparts<SavedDiff>) -> Vec<String> {
+        let mut messages = version_differences(&diffs.saved.versions, &diffs.masked.versions);
+        if messages.is_empty() && !diffs.part(|it| &it.steps).all(|it| self.is_same_step(it)) {
+            messages.push(OTHER_CHANGES.to_owned());
+        }
+        messages
+    }
+
+    fn is_same_step(&mut self, step: &Counterparts<SavedStep>) -> bool {
+        step.saved.done == step.unmasked.done
+            && step.part(|it| &it.changes).all(|it| self.is_same_change(it))
+    }
+
+    /// Whether an object gets the same edits. If one of them depends on an unknown value, releases differ in what they
+    /// predict and in the order of the fields, so only the edits themselves are compared.
+    fn is_same_change(&mut self, change: &Counterparts<SavedChange>) -> bool {
+        let Counterparts { saved, masked, unmasked } = change;
+        let is_open = saved.fields.iter().chain(&unmasked.fields).any(|it| it.outcome == UNKNOWN);
+        let is_rejected = |it: &SavedChange| it.effect.outcome == Outcome::Fails.word();
+        let is_same_effect = if is_open && is_rejected(saved) == is_rejected(unmasked) {
+            (&saved.effect.object, saved.effect.tasks)
+                == (&unmasked.effect.object, unmasked.effect.tasks)
+        } else {
+            saved.effect == unmasked.effect
+        };
+        if !is_same_effect
+            || !is_same_value(&change.part(|it| &it.name), self.new_masks)
+            || saved.fields.len() != unmasked.fields.len()
+        {
+            return false;
+        }
+
+        self.collect_hidden(&saved.name, &unmasked.name);
+        let mut current: Vec<_> = masked.fields.iter().zip(&unmasked.fields).collect();
+        for saved in &saved.fields {
+            let same = current.iter().position(|&(masked, unmasked)| {
+                (is_open || saved.outcome == unmasked.outcome)
+                    && self.is_same_edit(&Counterparts { saved, masked, unmasked })
+            });
+            let Some(index) = same else { return false };
+            let (_, real) = current.remove(index);
+            self.collect_hidden(&saved.path, &real.path);
+            self.collect_hidden(&saved.new, &real.new);
+        }
+        true
+    }
+
+    fn is_same_edit(&self, field: &Counterparts<SavedField>) -> bool {
+        // What an old value hides depends on the snapshot and on the history of the clone. The service's version shows if it
+        // has changed.
+        let is_hashed = |old: &Value| *old == SAVED_AS_HASH || has_hash(old);
+        let is_same_old = is_hashed(&field.saved.old)
+            || is_hashed(&field.unmasked.old)
+            || is_same_value(&field.part(|it| &it.old), MaskMeaning::AnyText);
+
+        is_same_old
+            && is_same_value(&field.part(|it| &it.path), self.new_masks)
+            && is_same_value(&field.part(|it| &it.new), self.new_masks)
+    }
+
+    /// Keeps the `real` value if the `saved` one hides a part of it. A value with a hash was taken from the running service.
+    fn collect_hidden(&mut self, saved: &Value, real: &Value) {
+        if has_mask(saved) && !has_hash(real) {
+            self.hidden_values.push(real.clone());
+        }
+    }
 }
 
 fn version_differences(saved: &BTreeMap<String, u64>, now: &BTreeMap<String, u64>) -> Vec<String> {
@@ -129,84 +207,6 @@ fn version_differences(saved: &BTreeMap<String, u64>, now: &BTreeMap<String, u64
     messages
 }
 
-fn is_same_step(step: &Counterparts<SavedStep>) -> bool {
-    step.saved.done == step.unmasked.done && step.part(|it| &it.changes).all(is_same_change)
-}
-
-/// Whether an object gets the same edits. If one of them depends on an unknown value, releases differ in what they
-/// predict and in the order of the fields, so only the edits themselves are compared.
-fn is_same_change(change: &Counterparts<SavedChange>) -> bool {
-    let Counterparts { saved, masked, unmasked } = change;
-    let is_open = saved.fields.iter().chain(&unmasked.fields).any(|it| it.outcome == UNKNOWN);
-    let is_rejected = |it: &SavedChange| it.effect.outcome == Outcome::Fails.word();
-    let is_same_effect = if is_open && is_rejected(saved) == is_rejected(unmasked) {
-        (&saved.effect.object, saved.effect.tasks)
-            == (&unmasked.effect.object, unmasked.effect.tasks)
-    } else {
-        saved.effect == unmasked.effect
-    };
-
-    let mut current: Vec<_> = masked.fields.iter().zip(&unmasked.fields).collect();
-    let takes_current_field = |saved: &SavedField| {
-        let same = current.iter().position(|&(masked, unmasked)| {
-            (is_open || saved.outcome == unmasked.outcome)
-                && is_same_edit(&Counterparts { saved, masked, unmasked })
-        });
-        same.map(|at| current.remove(at)).is_some()
-    };
-    is_same_effect
-        && is_same_value(&change.part(|it| &it.name))
-        && saved.fields.len() == unmasked.fields.len()
-        && saved.fields.iter().all(takes_current_field)
-}
-
-fn is_same_edit(field: &Counterparts<SavedField>) -> bool {
-    // An old value from a snapshot can be hashed in different ways. The service's version shows if it has changed.
-    let is_from_snapshot = || has_hash(&field.saved.old) || has_hash(&field.unmasked.old);
-
-    is_same_value(&field.part(|it| &it.path))
-        && is_same_value(&field.part(|it| &it.new))
-        && (is_from_snapshot() || is_same_value(&field.part(|it| &it.old)))
-}
-
-/// Whether a snapshot has hashed any part of a value. An image digest does not count.
-fn has_hash(value: &Value) -> bool {
-    *value == NOT_SHOWN || value.to_string().replace("@sha256:", "").contains("sha256:")
-}
-
-fn is_same_value(value: &Counterparts<Value>) -> bool {
-    value.saved == value.masked || is_masked_form(value.saved, value.unmasked)
-}
-
-/// Whether `saved` is `real` with any number of its secrets masked.
-fn is_masked_form(saved: &Value, real: &Value) -> bool {
-    match (saved, real) {
-        (Value::String(saved), Value::String(real)) => is_masked_text(saved, real),
-        (Value::Array(saved), Value::Array(real)) => {
-            saved.len() == real.len()
-                && saved.iter().zip(real).all(|(saved, real)| is_masked_form(saved, real))
-        }
-        (Value::Object(saved), Value::Object(real)) => {
-            let has_entry = |(key, value): (&String, &Value)| {
-                real.iter()
-                    .any(|(name, real)| is_masked_text(key, name) && is_masked_form(value, real))
-            };
-            saved.len() == real.len() && saved.iter().all(has_entry)
-        }
-        _ => saved == real,
-    }
-}
-
-/// Like [`is_masked_form`]. A mask has one asterisk for each character.
-fn is_masked_text(saved: &str, real: &str) -> bool {
-    let mut real = real.chars();
-    let is_prefix = saved.split_inclusive(' ').all(|word| {
-        // The asterisks in the schedule `* * * * *` or the pattern `**/*.log` are literal. A short password in a URL
-        // is not.
-        let has_mask = word.contains("***") || (word.contains("://") && word.contains("*@"));
-        word.chars().all(|saved| {
-            real.next().is_some_and(|real| real == saved || (has_mask && saved == '*'))
-        })
-    });
-    is_prefix && real.next().is_none()
+fn is_same_value(value: &Counterparts<Value>, masks: MaskMeaning) -> bool {
+    value.saved == value.masked || masks.is_masked_form(value.saved, value.unmasked)
 }

@@ -2,12 +2,15 @@
 //! still make them.
 //!
 //! Start at `check_and_save`. `changes` compares the saved changes with the current ones, and `names` restores the
-//! saved stack names beforehand.
+//! saved stack names beforehand. `masked_value` reads the masks in the file, and `hidden_values` hashes what they hide.
 
 mod changes;
+mod hidden_values;
+mod masked_value;
 mod names;
 
 use std::collections::BTreeMap;
+use std::io;
 use std::path::Path;
 
 use serde::Deserialize;
@@ -17,11 +20,13 @@ use swarm_plan_core::value::shell;
 use termcolor::NoColor;
 
 use crate::cli::diff::arguments::Arguments;
-use crate::cli::diff::saved::changes::{Counterparts, SavedDiff};
+use crate::cli::diff::saved::changes::{Counterparts, OTHER_CHANGES, SavedComparison, SavedDiff};
+use crate::cli::diff::saved::hidden_values::HiddenValuesHash;
 use crate::cli::error::Error;
 use crate::cli::error::path_for_display;
 use crate::cli::{terminal, write};
 use crate::deploy;
+use crate::masking::escape::write_json;
 use crate::masking::mask::stream;
 use crate::output::{ComparedChange, ComparedStack, Comparison, JsonShape, ReviewedComparison};
 
@@ -60,9 +65,31 @@ pub(super) fn check_and_save(
     }
 
     if let Some(path) = &args.output {
-        write::private(path, &document.masked)?;
+        write::private_verbatim(path, &with_hash_of_hidden_values(document)?)?;
     }
     Ok(true)
+}
+
+/// Returns the text to save: the masked `document`, with a hash of the new values that it hides, if there are any.
+fn with_hash_of_hidden_values(document: &CurrentChanges<String>) -> io::Result<String> {
+    let mut masked: Value = serde_json::from_str(&document.masked)?;
+    let unmasked: Value = serde_json::from_str(&document.unmasked)?;
+
+    // A later `--check` collects the values in the same way.
+    let mut comparison = SavedComparison::new(true);
+    differences(
+        &Counterparts { saved: &masked, masked: &masked, unmasked: &unmasked },
+        &mut comparison,
+    )?;
+    if comparison.hidden_values.is_empty() {
+        return Ok(document.masked.clone());
+    }
+
+    masked[hidden_values::FIELD] =
+        serde_json::to_value(HiddenValuesHash::new(&comparison.hidden_values)?)?;
+    let mut text = NoColor::new(Vec::new());
+    write_json(&mut text, &masked)?;
+    String::from_utf8(text.into_inner()).map_err(io::Error::other)
 }
 
 /// Returns a tip if the name of the `--output` file shows that the user expects the report in it.
@@ -97,6 +124,8 @@ fn differences_from_saved(
     let saved: Value = read_json(&text).map_err(|it| not_a_saved_diff(&format!(": {it}")))?;
     let masked: Value = serde_json::from_str(&document.masked).unwrap_or_default();
     let unmasked: Value = serde_json::from_str(&document.unmasked).unwrap_or_default();
+    let hash = Option::<HiddenValuesHash>::deserialize(&saved[hidden_values::FIELD])
+        .map_err(|_| not_a_saved_diff(""))?;
     let saved = as_one_of_several(&saved, &masked).unwrap_or(saved);
     // `schema` names the kind and the version of the document, so this rejects other JSON files.
     if saved["schema"] != masked["schema"] {
@@ -112,13 +141,25 @@ fn differences_from_saved(
     }
 
     let documents = Counterparts { saved: &saved, masked: &masked, unmasked: &unmasked };
-    let differences = if masked["stacks"].is_array() {
-        differences_of_several(&documents)
-    } else {
-        differences_of_stack(&documents)
-    };
+    let mut comparison = SavedComparison::new(hash.is_some());
     // Serde's message could quote a secret.
-    differences.map_err(|_| not_a_saved_diff(""))
+    let mut messages =
+        differences(&documents, &mut comparison).map_err(|_| not_a_saved_diff(""))?;
+    if messages.is_empty() && hash.is_some_and(|it| !it.is_of(&comparison.hidden_values)) {
+        messages.push(format!("{OTHER_CHANGES}: a hidden value has changed"));
+    }
+    Ok(messages)
+}
+
+fn differences(
+    documents: &Counterparts<Value>,
+    comparison: &mut SavedComparison,
+) -> serde_json::Result<Vec<String>> {
+    if documents.masked["stacks"].is_array() {
+        differences_of_several(documents, comparison)
+    } else {
+        differences_of_stack(documents, comparison)
+    }
 }
 
 /// Gives the `saved` diff of a repository's only stack the shape of the `current` document, if that has several stacks.
@@ -130,7 +171,10 @@ fn as_one_of_several(saved: &Value, current: &Value) -> Option<Value> {
     Some(serde_json::json!({"schema": current["schema"], "stacks": [stack]}))
 }
 
-fn differences_of_several(documents: &Counterparts<Value>) -> serde_json::Result<Vec<String>> {
+fn differences_of_several(
+    documents: &Counterparts<Value>,
+    comparison: &mut SavedComparison,
+) -> serde_json::Result<Vec<String>> {
     let saved = stack_indexes(documents.saved);
     let mut now = stack_indexes(documents.masked);
     // A later release can discover more stacks. An unchanged one adds nothing to what was reviewed.
@@ -143,11 +187,14 @@ fn differences_of_several(documents: &Counterparts<Value>) -> serde_json::Result
 
     let mut messages = Vec::new();
     for (saved, now) in saved.into_values().zip(now.into_values()) {
-        let differences = differences_of_stack(&Counterparts {
-            saved: &documents.saved["stacks"][saved]["diff"],
-            masked: &documents.masked["stacks"][now]["diff"],
-            unmasked: &documents.unmasked["stacks"][now]["diff"],
-        })?;
+        let differences = differences_of_stack(
+            &Counterparts {
+                saved: &documents.saved["stacks"][saved]["diff"],
+                masked: &documents.masked["stacks"][now]["diff"],
+                unmasked: &documents.unmasked["stacks"][now]["diff"],
+            },
+            comparison,
+        )?;
         let name = documents.masked["stacks"][now]["name"].as_str().unwrap_or_default();
         messages.extend(differences.iter().map(|it| format!("{name}: {it}")));
     }
@@ -168,8 +215,11 @@ fn stack_indexes(document: &Value) -> BTreeMap<(String, usize), usize> {
     indexes
 }
 
-fn differences_of_stack(diffs: &Counterparts<Value>) -> serde_json::Result<Vec<String>> {
-    Ok(changes::differences(&Counterparts {
+fn differences_of_stack(
+    diffs: &Counterparts<Value>,
+    comparison: &mut SavedComparison,
+) -> serde_json::Result<Vec<String>> {
+    Ok(comparison.differences(&Counterparts {
         saved: &SavedDiff::deserialize(diffs.saved)?,
         masked: &SavedDiff::deserialize(diffs.masked)?,
         unmasked: &SavedDiff::deserialize(diffs.unmasked)?,

@@ -1,7 +1,7 @@
 //! Reads a snapshot as an inventory.
 
 use crate::cluster::inventory::service;
-use crate::cluster::snapshot::SCHEMA;
+use crate::cluster::snapshot::READABLE_SCHEMAS;
 use crate::cluster::{Cluster, Network, Problem, Service, Settings, Task, TaskState, inspect};
 use crate::source::{Named, Spanned, ValueLocation};
 use crate::yaml::{Node, Value};
@@ -9,7 +9,7 @@ use rustc_hash::FxHashMap;
 
 /// Whether the document's `schema` identifies it as a snapshot.
 pub(super) fn is_snapshot(root: &Node) -> bool {
-    root.get("schema").and_then(Node::as_text) == Some(SCHEMA)
+    root.get("schema").and_then(Node::as_text).is_some_and(|it| READABLE_SCHEMAS.contains(&it))
 }
 
 /// Converts a snapshot to a cluster, with a problem for each invalid node or service.

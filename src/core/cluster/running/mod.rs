@@ -29,10 +29,12 @@ pub use versions::{ServiceVersions, VersionState};
 use rustc_hash::FxHashMap;
 use serde_json::Value;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use crate::cluster::snapshot::Snapshot;
 use crate::cluster::{TaskError, UpdateState};
 use crate::memo::Memo;
+use crate::private::SwarmPieces;
 use crate::swarm::convert::{NAMESPACE_LABEL, id_of};
 use crate::swarm::newer::Api;
 use crate::swarm::spec::{Data, Driver, Map, NetworkSpec, ServiceSpec, Specs, TaskSpec};
@@ -60,6 +62,8 @@ pub struct DeployedState {
     pub configs: BTreeMap<String, RunningObject>,
     /// The lists to which access was denied.
     pub unseen: Unseen,
+    /// The names and the generated text of a real swarm.
+    pub pieces: Arc<SwarmPieces>,
 }
 
 /// Flags for the lists that are unknown. The corresponding maps of [`DeployedState`] are empty.
@@ -237,6 +241,7 @@ impl DeployedState {
             secrets: secrets.collect(),
             configs: configs.collect(),
             unseen: Unseen::default(),
+            pieces: Arc::default(),
         }
     }
 
@@ -275,6 +280,7 @@ impl DeployedState {
             configs,
             networks: networks.into_iter().map(|it| (it.spec.name.clone(), it)).collect(),
             unseen,
+            pieces: Arc::new(SwarmPieces::of_snapshot(snapshot)),
         }
     }
 

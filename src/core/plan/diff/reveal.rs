@@ -2,10 +2,12 @@
 //!
 //! Each release hashes the secrets that it recognizes, so this tests the stored hashes instead of hashing the new spec.
 
+use std::collections::BTreeSet;
+
 use serde_json::Value;
 
+use crate::private::{StoredHash, looks_generated, pieces};
 use crate::swarm::spec::ServiceSpec;
-use crate::value::sha256::{digits, length_of_hashed};
 
 /// Returns `spec` with each hash replaced by the matching value from `new`. Other hashes stay.
 #[doc(hidden)]
@@ -16,15 +18,59 @@ pub fn revealed(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
 
     let env = spec.task_template.container_spec.env.iter();
     let mut texts = env.filter_map(|it| it.split_once('=')).map(|(_, value)| value);
-    let is_hashed = texts.any(|it| digits(it).is_some());
+    let is_hashed = texts.any(|it| StoredHash::read(it).is_some());
     let json = |it: &ServiceSpec| serde_json::to_value(it).unwrap_or_default();
     let old = json(spec);
     if !is_hashed && !holds_hash(&old, "") {
         return spec.clone();
     }
 
-    let known = reveal(&old, &json(new));
+    let new = json(new);
+    let mut known = reveal(&old, &new);
+    if holds_salted_piece(&known) {
+        reveal_pieces(&mut known, &generated_pieces(&new));
+    }
     serde_json::from_value(known).unwrap_or_else(|_| spec.clone())
+}
+
+/// Returns the strings of a spec, without the entries of `environment`, which are hashed as a whole.
+fn strings(value: &Value) -> Vec<&str> {
+    match value {
+        Value::String(text) => vec![text],
+        Value::Array(items) => items.iter().flat_map(strings).collect(),
+        Value::Object(map) => {
+            map.iter().filter(|it| it.0 != "Env").flat_map(|it| strings(it.1)).collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+fn holds_salted_piece(spec: &Value) -> bool {
+    strings(spec).into_iter().flat_map(StoredHash::all_in).any(|(_, it)| it.is_salted())
+}
+
+/// Returns the pieces of a spec that a snapshot would hash.
+fn generated_pieces(spec: &Value) -> BTreeSet<&str> {
+    strings(spec).into_iter().flat_map(pieces::of).filter(|it| looks_generated(it)).collect()
+}
+
+/// Restores the hashes of these `known` pieces in the strings that differ elsewhere, as by an edit or an unknown variable.
+fn reveal_pieces(value: &mut Value, known: &BTreeSet<&str>) {
+    match value {
+        Value::String(text) => {
+            let hashes: Vec<_> = StoredHash::all_in(text).map(|(range, _)| range).collect();
+            *text = pieces::replaced(text, &hashes, |stored| {
+                let is_original =
+                    |it: &&str| StoredHash::read(stored).is_some_and(|hash| hash.is_of(it));
+                known.iter().copied().find(is_original).unwrap_or(stored).to_owned()
+            });
+        }
+        Value::Array(items) => items.iter_mut().for_each(|it| reveal_pieces(it, known)),
+        Value::Object(map) => {
+            map.iter_mut().filter(|it| it.0 != "Env").for_each(|it| reveal_pieces(it.1, known));
+        }
+        _ => {}
+    }
 }
 
 /// Whether any string contains a hash, not counting image digests.
@@ -37,11 +83,9 @@ fn holds_hash(value: &Value, key: &str) -> bool {
     }
 }
 
-/// Returns the byte range of the first `sha256:` hash in `text`.
+/// Returns the byte range of the first hash in `text`.
 pub(super) fn hash_in(text: &str) -> Option<std::ops::Range<usize>> {
-    const LENGTH: usize = 71;
-    let starts = text.match_indices("sha256:").map(|(at, _)| at);
-    starts.map(|at| at..at + LENGTH).find(|it| text.get(it.clone()).and_then(digits).is_some())
+    StoredHash::all_in(text).next().map(|(range, _)| range)
 }
 
 /// Returns `old`, with each string that is a hashed form of its counterpart taken from `new`.
@@ -78,9 +122,9 @@ fn find_original<'a>(stored: &str, sorted: &[&'a str]) -> Option<&'a str> {
 
 /// Whether `stored` is `text` with any number of its parts replaced by their hashes.
 fn is_hashed_form(mut stored: &str, mut text: &str) -> bool {
-    while let Some(range) = hash_in(stored) {
+    while let Some((range, hash)) = StoredHash::all_in(stored).next() {
         let Some(rest) = text.strip_prefix(&stored[..range.start]) else { return false };
-        let hash = &stored[range.clone()];
+        let written = &stored[range.clone()];
         stored = &stored[range.end..];
 
         // The hashed part can only end where the stored text continues.
@@ -91,7 +135,7 @@ fn is_hashed_form(mut stored: &str, mut text: &str) -> bool {
 
         // The text can contain a hash of its own, such as an image digest.
         let after =
-            rest.strip_prefix(hash).or_else(|| rest.get(length_of_hashed(hash, rest, lengths)?..));
+            rest.strip_prefix(written).or_else(|| rest.get(hash.length_in(rest, lengths)?..));
         let Some(after) = after else { return false };
         text = after;
     }

@@ -5,14 +5,14 @@ mod fields;
 #[cfg(test)]
 mod tests;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use crate::cluster::hide::secrets_in_spec;
 use crate::cluster::running::{DeployedState, RunningService};
 use crate::plan::diff::revealed;
+use crate::private::StoredHash;
 use crate::stack::placeholder::Placeholders;
 use crate::stack::running_text::{
-    DifferingObject, HASH, ObjectName, RunningTexts, TextField, WrittenTexts,
+    DifferingObject, ObjectName, RunningTexts, TextField, WrittenTexts,
 };
 use crate::swarm::convert::IMAGE_LABEL;
 use crate::swarm::spec::{ServiceSpec, Specs};
@@ -76,7 +76,7 @@ fn compare_service(
 /// Returns the strings of a `running` spec. If it has the hash of a value of the `sent` one, the result has that value.
 fn revealed_fields(running: &ServiceSpec, sent: &ServiceSpec) -> Vec<TextField> {
     let fields = fields::of_service(running);
-    if fields.iter().any(|it| it.text.contains(HASH)) {
+    if fields.iter().any(|it| StoredHash::occurs_in(&it.text)) {
         return fields::of_service(&revealed(running, sent));
     }
     fields
@@ -88,10 +88,10 @@ impl WrittenTexts {
         let mut texts = Self::empty(unknown);
         for spec in specs.services.values() {
             let name = ObjectName::Service(spec.name.clone());
-            texts.add(name, fields::of_service(spec), |names| used_as_secrets(names, spec));
+            texts.add(name, fields::of_service(spec));
         }
         for (name, spec) in &specs.networks {
-            texts.add(ObjectName::Network(name.clone()), fields::of_network(spec), |_| Vec::new());
+            texts.add(ObjectName::Network(name.clone()), fields::of_network(spec));
         }
         texts
     }
@@ -100,23 +100,7 @@ impl WrittenTexts {
     pub fn explains_update(&self, previous: &ServiceSpec, running: &ServiceSpec) -> bool {
         let before = fields::of_service(previous);
         let mut changed = fields::of_service(running);
-        changed.retain(|it| !before.contains(it) && !it.text.contains(HASH));
+        changed.retain(|it| !before.contains(it) && !StoredHash::occurs_in(&it.text));
         self.explains(&ObjectName::Service(running.name.clone()), &changed)
     }
-}
-
-/// Returns those of the variables with these `names` that a service uses as secrets. A use such as `--password ${WORD}` is
-/// found by putting a password in that place.
-fn used_as_secrets(names: &BTreeSet<&str>, spec: &ServiceSpec) -> Vec<String> {
-    let password = |index: usize| format!("Kx9v{index}Tq");
-
-    let mut filled = serde_json::to_string(spec).unwrap_or_default();
-    for (index, name) in names.iter().enumerate() {
-        filled = filled.replace(&format!("${{{name}}}"), &password(index));
-    }
-    let found = serde_json::from_str(&filled).map(|it| secrets_in_spec(&it)).unwrap_or_default();
-
-    let is_found = |index: usize| found.iter().any(|it| it.contains(&password(index)));
-    let secrets = names.iter().enumerate().filter(|(index, _)| is_found(*index));
-    secrets.map(|(_, name)| (*name).to_owned()).collect()
 }

@@ -82,20 +82,6 @@ fn the_running_commit_says_which_words_are_secret() {
 }
 
 #[test]
-fn without_a_commit_all_lost_words_are_hidden_except_the_names_of_options() {
-    for (today, running, expected) in [
-        (command("join"), command("join --slow -v otter"), &["otter"][..]),
-        (command("join"), command("join --key=otter -Zq81Lm"), &["-Zq81Lm", "otter"]),
-        (command("join ${HOST}"), command("join north otter"), &["north", "otter"]),
-        (label("Path(/${TOKEN}/b)"), label("Path(/otter/a)"), &["Path(/otter/a)", "a", "otter"]),
-        (json!({"Labels": {"new": "/in/${TOKEN}"}}), label("/in/otter"), &["otter"]),
-        (label("new"), label("old"), &[]),
-    ] {
-        assert_eq!(secrets(&today, &[], &running), expected, "{today} and {running}");
-    }
-}
-
-#[test]
 fn a_value_is_lost_only_if_its_place_is_certain() {
     let moved = json!({"Env": ["KEY=${TOKEN}"], "Args": ["join"]});
     for (today, commit, running, expected) in [

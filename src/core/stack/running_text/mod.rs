@@ -4,11 +4,10 @@
 //! `${TUNNEL_TOKEN}` in that place.
 //!
 //! [`RunningTexts`] collects the `fields` in which a swarm differs from today's files. The caller then adds `written`
-//! versions until one matches each field as a `pattern`. From that, `secrets` and `keys` decide what to hide, and
+//! versions until one matches each field as a `pattern`. From that, `secrets` finds the values of secret variables, and
 //! `values` whether a variable has a value in the swarm. The module `plan::spec_texts` reads the fields from specs.
 
 mod fields;
-mod keys;
 mod pattern;
 mod secrets;
 mod values;
@@ -22,14 +21,12 @@ pub use written::WrittenTexts;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use crate::private::{PrivateText, StoredHash};
 use crate::stack::placeholder::Placeholders;
-use crate::stack::running_text::keys::KeyMatch;
-use crate::stack::running_text::pattern::{Pattern, is_certain_option};
+use crate::stack::running_text::pattern::Pattern;
+use crate::stack::running_text::secrets::SuppliedSecrets;
 use crate::stack::running_text::values::RunningValue;
 use crate::stack::running_text::written::is_same_place;
-
-/// The start of what a snapshot has in the place of a secret.
-pub(crate) const HASH: &str = "sha256:";
 
 /// The texts in which a running stack differs from its files.
 #[doc(hidden)]
@@ -40,8 +37,10 @@ pub struct RunningTexts {
     today: WrittenTexts,
     /// The variables that are set to an empty string.
     emptied: BTreeSet<String>,
-    /// The running text of the secrets of the commits that match.
-    committed_secrets: BTreeSet<String>,
+    /// The running text that the commits which match have as plain passwords.
+    written_secrets: BTreeSet<String>,
+    /// What the detectors find in the running stack.
+    passwords: BTreeSet<String>,
 }
 
 /// A service or network with texts that the deploy does not send.
@@ -61,25 +60,11 @@ struct RunningField {
     field: TextField,
     is_previous: bool,
     difference: Difference,
-    explanation: Explanation,
-    origins: Origins,
+    /// Whether a commit has its key, and matches its text word by word.
+    has_commit: bool,
+    secrets: SuppliedSecrets,
     /// What the variables that are empty today have in it.
     values: BTreeMap<String, RunningValue>,
-}
-
-/// What the commits so far have in the place of a running text.
-#[derive(Clone, Default)]
-struct Origins {
-    /// The running text that variables supply, according to the commits that match.
-    supplied: BTreeSet<String>,
-    /// Whether a commit that matches has a secret variable there.
-    has_matched_secret: bool,
-    /// Whether one that doesn't match has.
-    has_unmatched_secret: bool,
-    /// Whether a commit has its value under a key that is at least partly known.
-    has_written_entry: bool,
-    /// See [`KeyMatch::Suspected`].
-    suspects_in_key: BTreeSet<String>,
 }
 
 /// How a running text relates to what the deploy sends. This decides how far the history is searched.
@@ -91,18 +76,10 @@ enum Difference {
     Open,
     /// The files no longer have its service. Reports show little of that, such as its routes.
     Orphaned,
-    /// No report can show it, or its unknown parts are secrets anyway.
+    /// It is an entry of `environment` that the deploy replaces. A finding can quote it, but no row shows it.
+    Quotable,
+    /// No report can show it.
     Unseen,
-}
-
-/// How well the commits so far match a running text.
-#[derive(Clone)]
-enum Explanation {
-    None,
-    /// One does if a variable supplies several words. Holds the running text of its secret variables.
-    Loose(BTreeSet<String>),
-    /// One does word by word, or the text needs no commit, because it fits today's files.
-    Exact,
 }
 
 impl fmt::Debug for RunningTexts {
@@ -146,31 +123,20 @@ impl RunningTexts {
                 .any(|field| today.unknown.names_in(&field.text).any(|it| emptied.contains(it)));
 
             for running in &mut object.running {
-                let patterns: Vec<_> = today.patterns(&object.name, &running.field).collect();
-                let has_only_secrets = |pattern: &Pattern| {
-                    pattern.variables().all(|it| today.secret_variables.contains(it))
-                };
-                // A commit may show that a label which fits `- ${SECRET_LABEL}` is an ordinary one.
-                let has_written_key = || {
-                    matches!(
-                        today.match_key(&object.name, &running.field),
-                        KeyMatch::Written { .. }
-                    )
-                };
-                let is_covered = running.difference == Difference::Open
-                    && patterns.iter().all(has_only_secrets)
-                    && has_written_key();
+                running.secrets.add_key(&today, &object.name, &running.field);
                 if may_lose_value && !running.is_previous {
-                    for pattern in patterns {
+                    for pattern in today.patterns(&object.name, &running.field) {
                         values::record(&mut running.values, pattern, &running.field, &emptied);
                     }
                 }
 
-                // Only the search for a lost value needs the commit of an entry of `environment`.
-                let may_have_lost_value =
-                    may_lose_value && running.difference == Difference::Certain;
-                if is_covered || (running.is_variable() && !may_have_lost_value) {
-                    running.difference = Difference::Unseen;
+                // The search for a lost value needs the commit of an entry of `environment` even if its text is public.
+                if running.is_variable() {
+                    running.difference = match running.difference {
+                        Difference::Certain if may_lose_value => Difference::Certain,
+                        Difference::Certain => Difference::Quotable,
+                        _ => Difference::Unseen,
+                    };
                 }
             }
         }
@@ -178,14 +144,41 @@ impl RunningTexts {
         self.emptied = emptied;
     }
 
-    /// Whether the deploy replaces a text that no commit so far matches word by word.
-    pub fn lacks_commit(&self) -> bool {
-        self.fields().any(|it| it.difference == Difference::Certain && !it.is_explained())
+    /// Takes the `passwords` that the detectors find in the running stack.
+    pub fn set_passwords(&mut self, passwords: Vec<String>) {
+        self.passwords = passwords.into_iter().collect();
     }
 
-    /// Whether a report can show running text, which any commit that matches it can mark as secret.
+    /// Returns those passwords.
+    pub fn passwords(&self) -> &BTreeSet<String> {
+        &self.passwords
+    }
+
+    /// Whether a report needs the commit of a text that no commit so far matches word by word.
+    pub fn lacks_commit(&self, private: &PrivateText) -> bool {
+        self.fields().filter(|it| !it.has_commit).any(|it| match it.difference {
+            Difference::Certain => true,
+            // No commit has the hash that a snapshot stores.
+            Difference::Quotable if StoredHash::occurs_in(&it.field.text) => false,
+            Difference::Quotable | Difference::Orphaned => {
+                !private.private_pieces(&it.field.text).is_empty()
+            }
+            Difference::Open | Difference::Unseen => false,
+        })
+    }
+
+    /// Returns the pieces of the texts that a report can show, and that are still private.
+    pub fn private_pieces(&self, private: &PrivateText) -> BTreeSet<String> {
+        let texts = self.fields().filter(|it| it.is_visible()).map(|it| &it.field.text);
+        let pieces = texts.flat_map(|text| {
+            private.private_pieces(text).into_iter().map(|it| text[it].to_owned())
+        });
+        pieces.collect()
+    }
+
+    /// Whether a report can show running text.
     pub fn has_visible_text(&self) -> bool {
-        self.fields().any(|it| it.difference != Difference::Unseen && !it.is_variable())
+        self.fields().any(RunningField::is_visible)
     }
 
     /// Matches the running texts with a committed `version`. `written_secrets` returns the secrets that it has in plain
@@ -199,61 +192,25 @@ impl RunningTexts {
             for running in
                 object.running.iter_mut().filter(|it| it.difference != Difference::Unseen)
             {
-                let RunningField { field, explanation, origins, values, .. } = running;
-                match version.match_key(&object.name, field) {
-                    KeyMatch::Written { secrets, has_value } => {
-                        origins.has_written_entry |= has_value;
-                        self.committed_secrets.extend(secrets.into_iter().map(str::to_owned));
-                    }
-                    KeyMatch::Suspected(secrets) => {
-                        origins.suspects_in_key.extend(secrets.into_iter().map(str::to_owned));
-                    }
-                }
+                let RunningField { field, has_commit, secrets, values, .. } = running;
+                secrets.add_key(version, &object.name, field);
 
-                for pattern in version.patterns(&object.name, field) {
-                    let has_secret =
-                        pattern.variables().any(|it| version.secret_variables.contains(it));
-                    let by_words = pattern.match_words(&field.text);
-                    let is_exact = by_words.is_some();
-                    let Some(captures) = by_words.or_else(|| pattern.match_loosely(&field.text))
-                    else {
-                        origins.has_unmatched_secret |= has_secret;
-                        continue;
-                    };
-
-                    origins.has_matched_secret |= has_secret;
-                    origins.supplied.extend(captures.iter().map(|it| it.text.to_owned()));
-                    let secrets = version.secrets_among(captures);
-                    if is_exact {
-                        *explanation = Explanation::Exact;
+                for written in version.fields_in_place(&object.name, field) {
+                    let pattern = version.pattern(&written.text);
+                    if let Some(captures) = pattern.match_words(&field.text) {
+                        // Any label fits an entry that is only a variable.
+                        *has_commit |= version.has_known_key(written);
+                        secrets.add(captures);
                         let repeated =
                             written_secrets().iter().filter(|it| field.text.contains(*it));
-                        self.committed_secrets.extend(repeated.cloned());
-                        self.committed_secrets.extend(secrets.map(str::to_owned));
+                        self.written_secrets.extend(repeated.cloned());
+                    } else if let Some(captures) = pattern.match_loosely(&field.text) {
+                        secrets.add_possible(captures);
                     } else {
-                        explanation.add_loose_match(secrets);
+                        continue;
                     }
                     values::record(values, pattern, field, &self.emptied);
                 }
-            }
-        }
-    }
-
-    /// Whether a text only matches if a variable supplies several words, as `run ${OPTIONS}` does.
-    pub fn has_loose_match(&self) -> bool {
-        self.fields().any(|it| matches!(it.explanation, Explanation::Loose(_)))
-    }
-
-    /// Counts such matches as certain, because the whole history has no better one.
-    pub fn accept_loose_matches(&mut self) {
-        for running in self.objects.iter_mut().flat_map(|it| &mut it.running) {
-            if let Explanation::Loose(secrets) = &mut running.explanation {
-                // A report shows the words of a command one by one.
-                let words = secrets.iter().flat_map(|it| it.split_whitespace());
-                let words = words.filter(|it| !is_certain_option(it)).map(str::to_owned);
-                self.committed_secrets.extend(words);
-                self.committed_secrets.append(secrets);
-                running.explanation = Explanation::Exact;
             }
         }
     }
@@ -311,35 +268,26 @@ impl RunningField {
         let fits = in_place.any(|it| {
             let pattern = Pattern { text: &it.text, unknown };
             // The hash of a whole variable can be that of any value.
-            let is_hashed = field.kind == FieldKind::Variable && field.text.starts_with(HASH);
+            let is_hashed =
+                field.kind == FieldKind::Variable && StoredHash::read(&field.text).is_some();
             (is_hashed && unknown.occur_in(&it.text)) || pattern.match_words(&field.text).is_some()
         });
 
-        let (difference, explanation) = if fits {
-            (Difference::Open, Explanation::Exact)
-        } else {
-            (Difference::Certain, Explanation::None)
-        };
-        let (origins, values) = Default::default();
-        Self { field, is_previous: false, difference, explanation, origins, values }
+        let difference = if fits { Difference::Open } else { Difference::Certain };
+        let (secrets, values) = Default::default();
+        Self { field, is_previous: false, difference, has_commit: false, secrets, values }
     }
 
     fn is_variable(&self) -> bool {
         self.field.kind == FieldKind::Variable
     }
 
-    fn is_explained(&self) -> bool {
-        matches!(self.explanation, Explanation::Exact)
+    fn is_visible(&self) -> bool {
+        self.difference != Difference::Unseen && !self.is_variable()
     }
-}
 
-impl Explanation {
-    fn add_loose_match<'a>(&mut self, secrets: impl Iterator<Item = &'a str>) {
-        let secrets = secrets.map(str::to_owned);
-        match self {
-            Self::None => *self = Self::Loose(secrets.collect()),
-            Self::Loose(known) => known.extend(secrets),
-            Self::Exact => {}
-        }
+    /// Whether it fits today's files or a commit.
+    fn is_explained(&self) -> bool {
+        self.has_commit || self.difference == Difference::Open
     }
 }

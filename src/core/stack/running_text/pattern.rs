@@ -160,8 +160,3 @@ pub(crate) fn is_option(word: &str) -> bool {
         }),
     }
 }
-
-/// Whether a word is the name of an option and nothing else. `-verbose` is not, because `-phunter` looks the same.
-pub(super) fn is_certain_option(word: &str) -> bool {
-    is_option(word) && (word.starts_with("--") || word.len() == 2)
-}

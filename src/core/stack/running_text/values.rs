@@ -38,11 +38,6 @@ impl RunningTexts {
             })
         })
     }
-
-    /// Whether today's files have this variable as a secret, going by its name or its use.
-    pub fn is_secret_variable(&self, variable: &str) -> bool {
-        self.today.secret_variables.contains(variable)
-    }
 }
 
 /// Adds to `values` what the `running` text has for each of the `emptied` variables of a `pattern`, if that is certain.

@@ -1,8 +1,7 @@
 //! The texts that one version of a stack gives its services and networks.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use crate::secret::is_secret_name;
 use crate::stack::placeholder::Placeholders;
 use crate::stack::running_text::fields::TextField;
 use crate::stack::running_text::pattern::{Capture, Pattern};
@@ -20,8 +19,6 @@ pub(crate) enum ObjectName {
 pub struct WrittenTexts {
     pub(super) objects: BTreeMap<ObjectName, Vec<TextField>>,
     pub(super) unknown: Placeholders,
-    /// The variables among the `unknown` ones that hold secrets.
-    pub(super) secret_variables: BTreeSet<String>,
 }
 
 impl WrittenTexts {
@@ -30,25 +27,19 @@ impl WrittenTexts {
         Self { unknown: unknown.clone(), ..Self::default() }
     }
 
-    /// Adds the `fields` of an object. Their variables hold secrets if their names say so, or if `used_as_secrets`
-    /// returns them.
-    pub(crate) fn add(
-        &mut self,
-        object: ObjectName,
-        fields: Vec<TextField>,
-        used_as_secrets: impl FnOnce(&BTreeSet<&str>) -> Vec<String>,
-    ) {
-        let names: BTreeSet<&str> = fields
-            .iter()
-            .flat_map(|it| [&it.place, &it.text])
-            .flat_map(|it| self.unknown.names_in(it))
-            .collect();
-        if !names.iter().all(|it| is_secret_name(it)) {
-            self.secret_variables.extend(used_as_secrets(&names));
-        }
-        self.secret_variables
-            .extend(names.into_iter().filter(|it| is_secret_name(it)).map(str::to_owned));
+    /// Adds the `fields` of an object.
+    pub(crate) fn add(&mut self, object: ObjectName, fields: Vec<TextField>) {
         self.objects.insert(object, fields);
+    }
+
+    /// Returns the fields that an object has in the place of a `running` one.
+    pub(super) fn fields_in_place<'a>(
+        &'a self,
+        object: &ObjectName,
+        running: &'a TextField,
+    ) -> impl Iterator<Item = &'a TextField> + use<'a> {
+        let fields = self.objects.get(object).into_iter().flatten();
+        fields.filter(|it| is_same_place(it, running, &self.unknown))
     }
 
     /// Returns the texts that an object has in the place of a `running` field.
@@ -57,20 +48,17 @@ impl WrittenTexts {
         object: &ObjectName,
         running: &'a TextField,
     ) -> impl Iterator<Item = Pattern<'a>> + use<'a> {
-        let fields = self.objects.get(object).into_iter().flatten();
-        let in_place = fields.filter(|it| is_same_place(it, running, &self.unknown));
-        in_place.map(|it| Pattern { text: &it.text, unknown: &self.unknown })
+        self.fields_in_place(object, running).map(|it| self.pattern(&it.text))
     }
 
-    /// Returns the running text of the secret variables among some `captures`.
-    pub(super) fn secrets_among<'a>(
-        &self,
-        captures: Vec<Capture<'a>>,
-    ) -> impl Iterator<Item = &'a str> {
-        captures
-            .into_iter()
-            .filter(|it| self.secret_variables.contains(it.variable))
-            .map(|it| it.text)
+    /// Returns a text of this version as a pattern.
+    pub(super) fn pattern<'a>(&'a self, text: &'a str) -> Pattern<'a> {
+        Pattern { text, unknown: &self.unknown }
+    }
+
+    /// Whether the key of a field has any text besides its variables.
+    pub(super) fn has_known_key(&self, field: &TextField) -> bool {
+        field.place.rsplit(' ').next().is_some_and(|key| self.pattern(key).has_known_text())
     }
 
     /// Whether this version can have produced the `changed` fields of an `object`, given other values for its variables.

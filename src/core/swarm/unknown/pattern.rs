@@ -2,10 +2,10 @@
 
 use serde_json::Value;
 
+use crate::private::StoredHash;
 use crate::stack::placeholder::Placeholders;
 use crate::stack::running_text::is_option;
 use crate::swarm::unknown::COMMANDS;
-use crate::value::sha256::digits;
 
 /// Whether `stored` is `sent` with what the manager adds to it.
 pub(crate) fn is_within(sent: &Value, stored: &Value) -> bool {
@@ -141,7 +141,7 @@ fn is_hashed_variable(stored: &Value, pattern: &Value) -> bool {
         [stored, pattern].map(|variable| variable.as_str().and_then(|text| text.split_once('=')));
     stored
         .zip(pattern)
-        .is_some_and(|((name, value), (own, _))| name == own && digits(value).is_some())
+        .is_some_and(|((name, value), (own, _))| name == own && StoredHash::read(value).is_some())
 }
 
 /// Whether two lists of words can be equal if one variable supplies several, as in `run ${ARGS}` and `run -v -x`.

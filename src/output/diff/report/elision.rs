@@ -1,5 +1,7 @@
 //! Leaves out the unchanged ends of a long value without spaces, such as a URL. The values must already be masked.
 
+use swarm_plan_core::private::MASK;
+
 /// The characters at which such a value can be cut.
 const SEPARATORS: &str = ",:/@?&";
 
@@ -29,8 +31,8 @@ pub(super) fn differing_parts(old: &str, new: &str) -> Option<[String; 2]> {
 /// Returns the part of a value that has its secrets, as in `…:***@…`.
 pub(super) fn masked_parts(value: &str) -> Option<String> {
     let parts = parts(value)?;
-    let start = parts.iter().position(|it| it.contains("***"))?;
-    let end = parts.iter().rev().position(|it| it.contains("***"))?;
+    let start = parts.iter().position(|it| it.contains(MASK))?;
+    let end = parts.iter().rev().position(|it| it.contains(MASK))?;
     Some(without_ends(&parts, start, end))
 }
 

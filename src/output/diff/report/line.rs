@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use rustc_hash::FxHashSet;
 use similar::{DiffOp, DiffTag};
+use swarm_plan_core::private::MASK;
 
 use crate::output::diff::report::elision;
 use crate::output::diff::report::subject::ExistsIn;
@@ -49,6 +50,8 @@ pub(crate) struct EditLine {
     sides: Option<[String; 3]>,
     /// Follows in parentheses, such as `from shop.env`.
     pub remarks: Vec<String>,
+    /// Whether a part of its values is masked, so that lines which look the same can differ.
+    pub(super) has_hidden_part: bool,
     /// What the edit takes out of the stack file.
     pub(super) removed: ValueKind,
     /// What it puts there.
@@ -117,6 +120,7 @@ impl EditLine {
             whole_value: None,
             sides: None,
             remarks: Vec::new(),
+            has_hidden_part: false,
             removed: ValueKind::Plain,
             added: ValueKind::Plain,
         }
@@ -398,7 +402,7 @@ fn excerpt(words: &[&str], ranges: impl Iterator<Item = Range<usize>>) -> String
 fn with_short_masks(text: &str) -> String {
     let mut short = String::with_capacity(text.len());
     for character in text.chars() {
-        if character != '*' || !short.ends_with("***") {
+        if character != '*' || !short.ends_with(MASK) {
             short.push(character);
         }
     }

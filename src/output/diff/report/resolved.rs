@@ -2,14 +2,13 @@
 
 use serde_json::Value;
 use swarm_plan_core::plan::effect::Unit;
-use swarm_plan_core::value::sha256;
 
 use crate::change::settings::has_named_entries;
 use crate::deploy::relativize_path;
 use crate::output::diff::document::FieldChangeJson;
 use crate::output::diff::report::line::{EditLine, Mark, Slot};
 use crate::output::diff::report::subject::ExistsIn;
-use crate::output::diff::value::{SAVED_AS_HASH, written};
+use crate::output::diff::value::written;
 
 /// The start of the stand-in for a value that the deploy computes anew, as in `${new HASH}`.
 const RENEWED: &str = "${new ";
@@ -29,6 +28,14 @@ pub(super) fn key_and_item<'a>(field: &'a FieldChangeJson) -> (&'a str, Option<&
 ///
 /// A `Slot` formats the lines for a key, and repeats its `prefix`, such as `DEBUG=`, before each value.
 pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
+    let mut lines = formatted(field);
+    for line in &mut lines {
+        line.has_hidden_part = field.hidden;
+    }
+    lines
+}
+
+fn formatted(field: &FieldChangeJson) -> Vec<EditLine> {
     let (key, item) = key_and_item(field);
     let [old, new] =
         [&field.old, &field.new].map(|side| side.as_ref().map(|value| text(field, value)));
@@ -76,6 +83,13 @@ pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
                 [&old, &new].map(|it| it.iter().map(String::as_str).collect::<Vec<_>>());
             slot.command(&old, &new)
         }
+        // A whole command is added or removed. Without quotes or spaces in its words, it reads best as one line.
+        (Some(Value::Array(words)), None, None) | (None, Some(Value::Array(words)), None)
+            if matches!(key, "command" | "entrypoint") && words.iter().all(is_plain_word) =>
+        {
+            let words: Vec<_> = words.iter().filter_map(Value::as_str).collect();
+            vec![slot.line(Mark::of(ExistsIn::of(old.as_ref(), new.as_ref())), &words.join(" "))]
+        }
         // A whole item, such as a port or a mount, is added or removed.
         (Some(only), None, Some(item)) | (None, Some(only), Some(item)) if !is_assignment => {
             let mark = Mark::of(ExistsIn::of(old.as_ref(), new.as_ref()));
@@ -98,6 +112,11 @@ pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
         }
         _ => slot.edit(old.as_deref(), new.as_deref()),
     }
+}
+
+fn is_plain_word(word: &Value) -> bool {
+    let needs_quotes = |it: char| it.is_whitespace() || "\"'\\".contains(it);
+    word.as_str().is_some_and(|it| !it.is_empty() && !it.contains(needs_quotes))
 }
 
 /// Removes the digest from an image that also has a tag.
@@ -136,10 +155,6 @@ fn text(field: &FieldChangeJson, value: &Value) -> String {
     match value {
         // The comparison has `false` for a name without `=`. A literal `false` is a string.
         Value::Bool(_) if field.path.contains(".Env[") => "(no value)".to_owned(),
-        // The hash of a short password would give it away.
-        Value::String(text) if text == SAVED_AS_HASH || sha256::digits(text).is_some() => {
-            "***".to_owned()
-        }
         Value::String(path) if field.path.ends_with("].Source") => short_path(path),
         _ => written(value, field.unit),
     }

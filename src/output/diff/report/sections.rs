@@ -237,7 +237,7 @@ impl<'a> RowFolder<'a> {
         match &row.edits[..] {
             [] => None,
             // Hidden values can differ.
-            [only] if only.value.as_ref().is_none_or(|it| it.contains("***")) => None,
+            [only] if only.value.is_none() || only.has_hidden_part => None,
             [only] if only.text().chars().count() < reference.chars().count() => None,
             _ => Some(reference),
         }

@@ -13,7 +13,7 @@ use crate::analysis::outcome::DeployStatus;
 use crate::analysis::verdict::{Entry, Policy, Verdict};
 use crate::deploy::StackDeploy;
 use crate::deploy::outside_values::ReleaseVariable;
-use crate::masking::mask::Mask;
+use crate::masking::mask::{Mask, Reader};
 use crate::models::stand_ins::StandIns;
 use crate::output::diff::CaptionedLines;
 use crate::output::diff::document::DiffJson;
@@ -151,9 +151,11 @@ impl ComparedStack {
         options: ReportOptions,
     ) -> io::Result<Self> {
         let review = reviewed.review;
-        let mask = Mask::of_comparison(reviewed);
+        let mask = Mask::of(reviewed.hidden);
         // Every format needs the JSON document, because the rows and problems take their masked values from it.
-        let mut document = DiffJson::of(reviewed, &mask);
+        let reader =
+            if options.format == PlanFormat::Json { Reader::Program } else { Reader::Person };
+        let mut document = DiffJson::of(reviewed, &mask, reader);
         let label = review.label.clone().unwrap_or_else(|| reviewed.diff.name.to_owned());
 
         let mut stack = Self {

@@ -47,6 +47,7 @@ pub(super) fn lines(edit: &SettingEdit, mask: &Mask) -> Vec<EditLine> {
     for line in &mut lines {
         line.removed = removed;
         line.added = added;
+        line.has_hidden_part = removed.max(added) == ValueKind::Secret;
     }
     lines
 }

@@ -251,7 +251,7 @@ fn classify(path: PathBuf, files: &dyn Files) -> Nearest {
 fn describes_swarm(text: &str, cluster: &Cluster, problems: &[Problem]) -> bool {
     // A snapshot of a swarm is used as it is, without assumed nodes. One that lists none would leave each task pending,
     // so it is not used.
-    if cluster.nodes.is_empty() && text.contains(snapshot::SCHEMA) {
+    if cluster.nodes.is_empty() && snapshot::READABLE_SCHEMAS.iter().any(|it| text.contains(it)) {
         return false;
     }
 

@@ -7,6 +7,7 @@ impl Finding {
     /// Returns its texts, its locations and its fix. The caveats of the help are among the notes.
     pub(crate) fn to_diagnostic(&self) -> Diagnostic {
         Diagnostic {
+            secrets: None,
             rule: self.rule,
             severity: self.severity,
             message: self.message.clone(),
@@ -26,8 +27,9 @@ impl Finding {
 
     /// Replaces its severity, its texts, its locations and its fix with those of a `diagnostic`.
     pub(crate) fn replace_diagnostic(&mut self, diagnostic: Diagnostic) {
-        let Diagnostic { rule, severity, message, span, service, related, help, notes, fix } =
-            diagnostic;
+        let Diagnostic {
+            rule, severity, message, span, service, related, help, notes, fix, ..
+        } = diagnostic;
         self.rule = rule;
         self.severity = severity;
         self.message = message;

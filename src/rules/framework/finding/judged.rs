@@ -62,13 +62,9 @@ impl JudgedFinding {
 
     /// Passes each text that a report can print through `redact`.
     pub(crate) fn redact(&mut self, redact: impl Fn(&str) -> String + Copy) {
-        // A comment with stars in its key would accept nothing, so suggest one without the key.
-        if self.acceptance_keys.iter().any(|it| redact(it) != *it) {
-            self.remove_acceptance_keys();
-        }
-
         let Self { stated, effects, outages, covered, .. } = self;
-        for text in stated.printed_texts_mut().chain(effects).chain(outages) {
+        stated.mask_texts(redact);
+        for text in effects.iter_mut().chain(outages) {
             *text = redact(text);
         }
         stated.cause.doubt = stated.cause.doubt.map_paths(redact);

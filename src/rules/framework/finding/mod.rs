@@ -76,6 +76,8 @@ pub(crate) struct Finding {
     pub is_mild_unless_added: bool,
     /// The words that tell it from a later finding on the same line. A comment that accepts it names them.
     pub acceptance_keys: Vec<String>,
+    /// Whether those words were removed, because they are private.
+    pub has_hidden_keys: bool,
     /// The number of findings that it stands for, if it is beyond the limit of its rule and only counted.
     pub unlisted: Option<usize>,
     /// The services that could be deployed without running into it, until that becomes a part of its help.
@@ -171,6 +173,7 @@ impl Finding {
             stated_stops: None,
             is_mild_unless_added: false,
             acceptance_keys: Vec::new(),
+            has_hidden_keys: false,
             unlisted: None,
             partial_release: None,
         }

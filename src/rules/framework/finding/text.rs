@@ -111,6 +111,19 @@ impl Finding {
             .chain(helps.flat_map(Help::texts_mut))
     }
 
+    /// Passes each of those texts through `mask`. A comment or a command with a mask in it would not work, and is left out.
+    pub(crate) fn mask_texts(&mut self, mask: impl Fn(&str) -> String + Copy) {
+        if self.acceptance_keys.iter().any(|it| mask(it) != *it) {
+            self.withhold_ignore_comment();
+        }
+        for help in self.first_deploy_help.as_deref_mut().into_iter().chain([&mut self.help]) {
+            help.drop_masked_commands(mask);
+        }
+        for text in self.printed_texts_mut() {
+            *text = mask(text);
+        }
+    }
+
     fn set_help(&mut self, help: Help) {
         self.help = help;
         self.put_caveats_last();
@@ -168,11 +181,11 @@ impl Finding {
         self.notes().filter(|it| it.role.is_essential()).map(|it| it.text)
     }
 
-    /// Replaces a `text` in each note that doesn't come from the help.
-    pub(in crate::rules::framework) fn replace_in_notes(&mut self, text: &str, replacement: &str) {
-        for (_, note) in &mut self.own_notes {
-            *note = note.replace(text, replacement);
-        }
+    /// Removes the notes with this `role` that don't come from the help.
+    pub(in crate::rules::framework) fn remove_notes(&mut self, role: NoteRole) {
+        let earlier = self.own_notes.iter().take(self.notes_before_caveats);
+        self.notes_before_caveats -= earlier.filter(|it| it.0 == role).count();
+        self.own_notes.retain(|it| it.0 != role);
     }
 
     /// Moves the caveats after the other notes, so that reports print them next to the help.

@@ -1,0 +1,165 @@
+//! Tells the free text in the Engine's objects from their names and typed fields, for the rule in [`crate::private`].
+
+use std::sync::LazyLock;
+
+use regex::Regex;
+use serde::Serialize;
+use serde_json::Value;
+
+use crate::cluster::hide;
+use crate::cluster::running::{DeployedState, belongs_to_stack};
+use crate::cluster::snapshot::Snapshot;
+use crate::private::{PrivateText, SwarmPieces, looks_generated, pieces};
+use crate::swarm::spec::Specs;
+use crate::swarm::unknown::COMMANDS;
+
+/// The fields with Docker's messages, which can quote free text.
+pub(super) const MESSAGES: [&str; 3] = ["Err", "Error", "Message"];
+
+/// The strings of some objects.
+#[derive(Default)]
+struct Strings<'a> {
+    /// The names, the typed fields, and the hosts that a proxy serves.
+    public: Vec<&'a str>,
+    free: Vec<&'a str>,
+}
+
+impl<'a> Strings<'a> {
+    fn of(objects: impl IntoIterator<Item = &'a Value>) -> Self {
+        let mut strings = Self::default();
+        objects.into_iter().for_each(|it| strings.add(it, "", ""));
+        strings
+    }
+
+    /// Adds the strings in the `value` of `key`, which is a field of `parent`.
+    fn add(&mut self, value: &'a Value, key: &str, parent: &str) {
+        match value {
+            Value::String(entry) if key == "Env" => {
+                if let Some((name, value)) = entry.split_once('=') {
+                    self.add_free(name, value);
+                }
+            }
+            Value::String(text) if is_free_text(key, parent) => self.add_free(key, text),
+            Value::String(text) if key != "Data" && !MESSAGES.contains(&key) => {
+                self.public.push(text)
+            }
+            Value::Array(items) => items.iter().for_each(|it| self.add(it, key, parent)),
+            Value::Object(fields) => fields.iter().for_each(|(name, it)| self.add(it, name, key)),
+            _ => {}
+        }
+    }
+
+    fn add_free(&mut self, name: &str, text: &'a str) {
+        self.free.push(text);
+        self.public.extend(served_hosts(name, text));
+    }
+}
+
+/// Whether the strings under `key` in the object `parent` are free text. The entries of `Env` are too, after their names.
+pub(super) fn is_free_text(key: &str, parent: &str) -> bool {
+    let is_entry = matches!(parent, "Labels" | "Options" | "DriverOpts" | "Sysctls");
+    if is_entry { !key.starts_with("com.docker.stack.") } else { COMMANDS.contains(&key) }
+}
+
+/// Returns the hosts that the label or variable with this `name` asks Traefik, Caddy or nginx-proxy to serve.
+fn served_hosts<'a>(name: &str, value: &'a str) -> Vec<&'a str> {
+    static MATCHER: LazyLock<Regex> = LazyLock::new(|| {
+        Regex::new(r"(?-u:\b)Host(?:SNI|Header)?(?:\(([^)]*)\)|:([^;]*))").expect("a pattern")
+    });
+
+    let is_caddy_site = name
+        .strip_prefix("caddy")
+        .is_some_and(|number| number.trim_start_matches('_').bytes().all(|it| it.is_ascii_digit()));
+    if name.starts_with("traefik.") && name.ends_with(".rule") {
+        let arguments = MATCHER.captures_iter(value).filter_map(|it| it.get(1).or(it.get(2)));
+        arguments.map(|it| it.as_str()).collect()
+    } else if is_caddy_site || name == "VIRTUAL_HOST" {
+        let addresses =
+            value.split([',', ' ']).map(|it| it.split_once("://").map_or(it, |it| it.1));
+        addresses.filter_map(|it| it.split('/').next()).collect()
+    } else {
+        Vec::new()
+    }
+}
+
+/// Returns the free text of a service, or of the spec of a task.
+pub(super) fn of_object(object: &Value) -> Vec<&str> {
+    Strings::of([object]).free
+}
+
+impl SwarmPieces {
+    /// Collects the pieces of all objects of a swarm.
+    pub fn of_snapshot(snapshot: &Snapshot) -> Self {
+        let with_specs =
+            [&snapshot.services, &snapshot.tasks, &snapshot.secrets, &snapshot.configs];
+        let objects = with_specs.into_iter().flatten().flatten();
+        let specs = objects.flat_map(|it| [&it["Spec"], &it["PreviousSpec"]]);
+        let mut strings = Strings::of(specs.chain(snapshot.networks.iter().flatten()));
+
+        // The labels of nodes are public, because constraints need them.
+        let nodes = snapshot.nodes.iter().flatten();
+        let nodes = Strings::of(nodes.flat_map(|it| [&it["Spec"], &it["Description"]["Hostname"]]));
+        strings.public.extend(nodes.public.into_iter().chain(nodes.free));
+        Self::of_strings(strings)
+    }
+
+    /// Collects the pieces of some items of `GET /services`.
+    pub fn of_services(services: &[Value]) -> Self {
+        Self::of_strings(Strings::of(services))
+    }
+
+    fn of_strings(Strings { public, free }: Strings) -> Self {
+        let generated = free.into_iter().flat_map(pieces::of).filter(|it| looks_generated(it));
+        Self {
+            names: public.into_iter().flat_map(pieces::of).map(str::to_owned).collect(),
+            generated: generated.map(str::to_owned).collect(),
+        }
+    }
+}
+
+impl PrivateText {
+    /// Records the `specs` that a deploy sends. Its outside variables must be known by now.
+    pub fn add_specs(&mut self, specs: &Specs) {
+        let mut objects: Vec<Value> = specs.services.values().map(to_json).collect();
+        objects.extend(specs.networks.values().map(to_json));
+        let secrets =
+            specs.secrets.iter().map(|it| to_json(&(&it.name, labelled(&it.labels), &it.driver)));
+        objects.extend(secrets);
+        objects.extend(specs.configs.iter().map(|it| to_json(&(&it.name, labelled(&it.labels)))));
+
+        let Strings { public, free } = Strings::of(&objects);
+        public.into_iter().for_each(|it| self.add_public(it));
+        free.into_iter().for_each(|it| self.add_sent(it));
+    }
+
+    /// Records the objects of a `stack` in a real swarm, in every version that it remembers. Returns the passwords that the
+    /// detectors find in them.
+    pub fn add_running_stack(&mut self, running: &DeployedState, stack: &str) -> Vec<String> {
+        let mut objects = Vec::new();
+        for (_, service) in running.services_of(stack) {
+            objects.extend(service.previous.iter().chain([&service.spec]).map(to_json));
+            let tasks = service.tasks.iter().flat_map(|it| &it.all);
+            objects.extend(tasks.filter_map(|it| it.template.as_ref()).map(to_json));
+        }
+        let networks = running.networks.values().map(|it| &it.spec);
+        objects.extend(networks.filter(|it| belongs_to_stack(&it.labels, stack)).map(to_json));
+        let files = running.secrets.values().chain(running.configs.values());
+        objects.extend(
+            files.filter(|it| belongs_to_stack(&it.labels, stack)).map(|it| labelled(&it.labels)),
+        );
+
+        Strings::of(&objects).free.into_iter().for_each(|it| self.add_running(it));
+        let passwords: Vec<String> = objects.iter().flat_map(hide::secrets_of).collect();
+        passwords.iter().for_each(|it| self.add_running_password(it));
+        passwords
+    }
+}
+
+/// Returns an object that has only these `labels`.
+fn labelled(labels: &impl Serialize) -> Value {
+    serde_json::json!({ "Labels": labels })
+}
+
+fn to_json(spec: &impl Serialize) -> Value {
+    serde_json::to_value(spec).unwrap_or_default()
+}

@@ -1,0 +1,248 @@
+//! Decides which free text from a swarm or a shell may be shown: it is private unless it is known to be public.
+//!
+//! Free text is the value of a variable, a label or an option, or a word of a command. It is split into `pieces`. A piece
+//! is public if Git has it, if it is a name, or if its `shape` is common. [`PrivateText`] holds that knowledge for one
+//! stack. A snapshot has a `hash` in the place of each private piece.
+//!
+//! The detectors in `secret` are a second layer, which can only hide more.
+
+mod hash;
+pub mod pieces;
+mod shape;
+#[cfg(test)]
+mod tests;
+
+pub use hash::{Salt, StoredHash};
+pub use shape::looks_generated;
+
+use std::collections::BTreeSet;
+use std::fmt;
+use std::ops::{Bound, Range};
+use std::sync::Arc;
+
+use rustc_hash::FxHashSet;
+
+use crate::private::shape::is_common;
+
+/// What a report prints in the place of a private part, whatever its length is.
+pub const MASK: &str = "***";
+
+/// The pieces of a whole swarm, which all its stacks share.
+#[derive(Default)]
+pub struct SwarmPieces {
+    /// Those of names, typed fields and the hosts that proxies serve. They are public.
+    pub(crate) names: FxHashSet<String>,
+    /// Those of free text that look generated. Without the files of a stack, nothing else in it is private.
+    pub(crate) generated: FxHashSet<String>,
+}
+
+/// What the free text of a report comes from, which decides how much has to be proved.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum TextOrigin {
+    /// A swarm and the files of its stack. Every piece needs a proof.
+    #[default]
+    SwarmAndFiles,
+    /// A swarm alone. There is no repository to ask, so plain words are public too.
+    Swarm,
+    /// Files alone. Only the values from the shell need a proof.
+    Files,
+}
+
+/// A variable whose value Git doesn't have.
+#[derive(Clone)]
+struct OutsideVariable {
+    name: String,
+    value: String,
+}
+
+/// What is known to be public in one stack. All other free text is private.
+#[derive(Clone, Default)]
+pub struct PrivateText {
+    origin: TextOrigin,
+    swarm: Arc<SwarmPieces>,
+    /// The pieces that Git has, and those of the names that the deploy sends.
+    public: FxHashSet<String>,
+    outside: Vec<OutsideVariable>,
+    /// The pieces by which their values are recognized in a spec.
+    outside_pieces: BTreeSet<String>,
+    /// The private pieces of the stack's specs, which a message can quote.
+    quotable: BTreeSet<String>,
+    /// The pieces of running passwords. It proves nothing if an earlier commit has one of them.
+    of_passwords: FxHashSet<String>,
+}
+
+impl fmt::Debug for SwarmPieces {
+    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        formatter.debug_struct("SwarmPieces").finish_non_exhaustive()
+    }
+}
+
+impl fmt::Debug for PrivateText {
+    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        formatter.debug_struct("PrivateText").field("origin", &self.origin).finish_non_exhaustive()
+    }
+}
+
+impl PrivateText {
+    /// Starts with only the names in a `swarm` as public.
+    pub fn new(origin: TextOrigin, swarm: Arc<SwarmPieces>) -> Self {
+        Self { origin, swarm, ..Self::default() }
+    }
+
+    /// What its text comes from.
+    pub fn origin(&self) -> TextOrigin {
+        self.origin
+    }
+
+    /// Records a variable of the deploy whose value Git doesn't have.
+    pub fn add_outside_variable(&mut self, name: &str, value: &str) {
+        // Docker removes the backslashes of a command.
+        let fragments = pieces::of(value).flat_map(|it| it.split('\\'));
+        let mut telling = fragments.filter(|it| !is_common(it, "")).map(str::to_owned).peekable();
+        if telling.peek().is_none() {
+            return;
+        }
+        self.outside_pieces.extend(telling);
+
+        let variable = OutsideVariable { name: name.to_owned(), value: value.to_owned() };
+        // If one value contains another, the longer one names their place.
+        let index = self.outside.partition_point(|it| it.value.len() >= value.len());
+        self.outside.insert(index, variable);
+    }
+
+    /// Whether one of these variables has a value that is not common.
+    pub fn has_outside_variables(&self) -> bool {
+        !self.outside.is_empty()
+    }
+
+    /// Makes the pieces of a text public.
+    pub fn add_public(&mut self, text: &str) {
+        for piece in pieces::of(text) {
+            self.quotable.remove(piece);
+            if !self.public.contains(piece) {
+                self.public.insert(piece.to_owned());
+            }
+        }
+    }
+
+    /// Makes the pieces of an earlier or later commit public, except for those of its `passwords` and of running ones.
+    pub fn add_commit<'p>(
+        &mut self,
+        committed: &FxHashSet<String>,
+        passwords: impl FnOnce() -> &'p [String],
+    ) {
+        let is_proved = |it: &&String| committed.contains(*it) && !self.of_passwords.contains(*it);
+        let proved: Vec<String> = self.quotable.iter().filter(is_proved).cloned().collect();
+        if proved.is_empty() {
+            return;
+        }
+
+        let of_passwords: FxHashSet<_> = passwords().iter().flat_map(|it| pieces::of(it)).collect();
+        for piece in proved.iter().filter(|it| !of_passwords.contains(it.as_str())) {
+            self.add_public(piece);
+        }
+    }
+
+    /// Records a free text that the deploy sends. What no outside variable has supplied comes from the files.
+    pub fn add_sent(&mut self, text: &str) {
+        if self.origin != TextOrigin::Swarm {
+            for piece in pieces::of(text) {
+                if !self.is_known(piece) && !self.has_outside_value(piece) {
+                    self.add_public(piece);
+                }
+            }
+        }
+        self.add_running(text);
+    }
+
+    /// Records a free text of the running stack.
+    pub fn add_running(&mut self, text: &str) {
+        for range in self.private_pieces(text) {
+            self.quotable.insert(text[range].to_owned());
+        }
+    }
+
+    /// Records a password that the detectors have found in the running stack.
+    pub fn add_running_password(&mut self, password: &str) {
+        self.of_passwords.extend(pieces::of(password).map(str::to_owned));
+    }
+
+    /// Returns the private pieces that the stack's file has, because it was exported from the swarm.
+    pub(crate) fn in_exported_file(&self) -> impl Iterator<Item = &String> {
+        self.quotable.iter().filter(|_| self.origin == TextOrigin::Swarm)
+    }
+
+    fn has_outside_value(&self, piece: &str) -> bool {
+        self.outside_pieces.iter().any(|it| piece.contains(it))
+    }
+
+    fn is_known(&self, piece: &str) -> bool {
+        self.public.contains(piece) || self.swarm.names.contains(piece)
+    }
+
+    /// The rule, for a piece of free text and the text that is `following` it.
+    fn is_private(&self, piece: &str, following: &str) -> bool {
+        let needs_proof = || match self.origin {
+            TextOrigin::SwarmAndFiles => true,
+            TextOrigin::Swarm => looks_generated(piece),
+            TextOrigin::Files => self.has_outside_value(piece),
+        };
+        !self.is_known(piece) && needs_proof() && !is_common(piece, following)
+    }
+
+    /// Returns the byte range of each private piece of a free text.
+    pub fn private_pieces(&self, text: &str) -> Vec<Range<usize>> {
+        pieces::ranges(text)
+            .filter(|it| self.is_private(&text[it.clone()], &text[it.end..]))
+            .collect()
+    }
+
+    /// Returns the byte ranges of the private pieces of the stack, or the generated ones of its swarm, that a `message` quotes.
+    pub fn quoted_in(&self, message: &str) -> Vec<Range<usize>> {
+        let quoted = pieces::ranges(message).filter_map(|range| {
+            let piece = &message[range.clone()];
+            // A sentence, or Go's escape of a quote, can add punctuation.
+            let forms = [piece, piece.trim_end_matches(['.', ';', '!', '\\'])];
+            let form = forms.into_iter().find(|it| self.is_quotable(it))?;
+            Some(range.start..range.start + form.len())
+        });
+        quoted.collect()
+    }
+
+    fn is_quotable(&self, piece: &str) -> bool {
+        if let Some(start) = piece.strip_suffix('…').filter(|it| !it.is_empty()) {
+            let mut later =
+                self.quotable.range::<str, _>((Bound::Included(start), Bound::Unbounded));
+            return later.next().is_some_and(|it| it.starts_with(start));
+        }
+        let is_of_swarm = || self.swarm.generated.contains(piece) && !self.is_known(piece);
+        self.quotable.contains(piece) || is_of_swarm()
+    }
+
+    /// Returns the byte ranges of the hashes that stand for private values. Anybody could test guesses against them.
+    pub fn hashes_in(&self, text: &str) -> Vec<Range<usize>> {
+        if self.origin == TextOrigin::Files {
+            return Vec::new();
+        }
+        let hashes = StoredHash::all_in(text);
+        hashes
+            .filter(|(_, hash)| hash.is_salted() || !self.is_known(hash.digest()))
+            .map(|it| it.0)
+            .collect()
+    }
+
+    /// Returns a private `part` as the stack file writes it, as in `app-${STAGE}`, if it comes from the deploy's variables.
+    pub fn as_written(&self, part: &str) -> Option<String> {
+        let mut written = part.to_owned();
+        for OutsideVariable { name, value } in &self.outside {
+            let reference = format!("${{{name}}}");
+            // Of `https://example.org/key`, only the end may be private.
+            let own_parts = pieces::joined(value, self.private_pieces(value));
+            if own_parts.into_iter().any(|it| value[it] == *part) {
+                return Some(reference);
+            }
+            written = written.replace(value, &reference);
+        }
+        (written != part && pieces::of(&written).all(|it| self.is_known(it))).then_some(written)
+    }
+}

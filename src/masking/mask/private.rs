@@ -1,0 +1,52 @@
+//! Finds the private text of a swarm or the shell in the values and sentences of a report.
+
+use std::cell::RefCell;
+use std::ops::Range;
+use std::sync::Arc;
+
+use swarm_plan_core::private::PrivateText;
+
+use crate::masking::mask::Vocabulary;
+use crate::masking::mask::public::{MatchedSecretPart, PublicText, TextKind};
+
+/// The rule for one stack, with the words of the program, which a private word must not turn into masks.
+pub(super) struct PrivateMask {
+    pub rule: Arc<PrivateText>,
+    own_words: RefCell<PublicText>,
+}
+
+impl PrivateMask {
+    pub(super) fn new(rule: Arc<PrivateText>, vocabulary: Vocabulary) -> Self {
+        Self { rule, own_words: PublicText::new(vocabulary).into() }
+    }
+
+    /// Returns the byte ranges of all that is not known to be public in the value of a variable, label, option or command.
+    pub(super) fn in_free_text(&self, text: &str) -> Vec<Range<usize>> {
+        let mut ranges = self.rule.private_pieces(text);
+        ranges.extend(self.rule.hashes_in(text));
+        ranges
+    }
+
+    /// Returns the byte ranges of the private pieces that any other text repeats.
+    pub(super) fn quoted_in(&self, text: &str, kind: TextKind) -> Vec<Range<usize>> {
+        let mut ranges = self.rule.quoted_in(text);
+        ranges.retain(|it| kind == TextKind::Value || !self.is_own_word(text, it));
+
+        let is_image_digest = |it: &Range<usize>| text[..it.start].ends_with('@');
+        ranges.extend(self.rule.hashes_in(text).into_iter().filter(|it| !is_image_digest(it)));
+        ranges
+    }
+
+    /// Whether these bytes of a `message` are a word of our own sentence or command, as `update` can be.
+    fn is_own_word(&self, message: &str, range: &Range<usize>) -> bool {
+        let (before, after) = (&message[..range.start], &message[range.end..]);
+        let is_in_path = before.ends_with(['/', '?', '&', '@']) || after.starts_with(['/', '@']);
+        // Docker's errors have values between double quotes.
+        let is_in_string = !before.matches('"').count().is_multiple_of(2);
+
+        let word = MatchedSecretPart::Word(&message[range.clone()].to_lowercase());
+        !is_in_path
+            && !is_in_string
+            && self.own_words.borrow_mut().has(word, message, range, TextKind::Message)
+    }
+}
