@@ -345,10 +345,19 @@ fn iptables_accepts_the_docker_user_rules() {
         let tools = Tools::new(&[]);
         let script = rules(swarm, "docker-user", &CLIENTS);
         fs::write(tools.folder.path().join("rules"), script).unwrap();
-        // Apply the rules twice, then list them.
-        let script = "exec unshare --net sh -ec 'sh rules; sh rules; iptables -S DOCKER-USER; \
-                      ip6tables -S DOCKER-USER'";
+        // Apply the rules twice, next to those of an administrator, then list them. IPv6 has no such chain yet.
+        let script = "exec unshare --net sh -ec 'iptables -N DOCKER-USER; \
+                      iptables -A DOCKER-USER -s 198.51.100.0/24 -j REJECT; iptables -A DOCKER-USER -j RETURN; \
+                      sh rules; iptables -S > once; sh rules; iptables -S | cmp - once; \
+                      iptables -S; ip6tables -S'";
         let out = succeeded(&tools.run(script, "m1"));
+        assert!(
+            out.contains(
+                "-A DOCKER-USER -j SWARM-PLAN\n-A DOCKER-USER -s 198.51.100.0/24 -j REJECT"
+            ),
+            "{out}"
+        );
+        assert_eq!(out.matches("-j SWARM-PLAN").count(), 2, "{out}");
         let outer = json(swarm)["needs"]
             .as_array()
             .unwrap()
@@ -356,7 +365,7 @@ fn iptables_accepts_the_docker_user_rules() {
             .filter(|it| it["from"] == "clients")
             .count();
         assert_eq!(out.matches("-j DROP").count(), outer * 2, "{out}");
-        assert_eq!(out.matches("-j RETURN").count(), outer * 2 + 2, "{out}");
+        assert_eq!(out.matches("-j RETURN").count(), outer * 2 + 1, "{out}");
         assert_eq!(out.matches("-s 203.0.113.0/24").count(), outer, "{out}");
         assert_eq!(out.matches("-s fd00::/8").count(), outer, "{out}");
         let open = rules(swarm, "docker-user", &[]);
