@@ -493,17 +493,15 @@ fn client(folder: &Path, script: &str) -> String {
 fn ssh_connections_use_the_docker_cli() {
     let server = Server::start(engine(swarm()));
     let folder = tempfile::tempdir().unwrap();
-    let run = |script: &str, path: Option<&str>| {
+    let run_at = |host: &str, script: &str, path: Option<&str>| {
         let own = client(folder.path(), script);
-        let start = Instant::now();
-        let output = Command::new(env!("CARGO_BIN_EXE_swarm-plan"))
-            .args(["snapshot", "-H", "ssh://deploy@manager"])
+        Command::new(env!("CARGO_BIN_EXE_swarm-plan"))
+            .args(["snapshot", "-H", host])
             .env("PATH", path.unwrap_or(&own))
             .output()
-            .unwrap();
-        assert!(start.elapsed() < Duration::from_secs(12), "{:?}", start.elapsed());
-        output
+            .unwrap()
     };
+    let run = |script: &str, path: Option<&str>| run_at("ssh://deploy@manager", script, path);
     let pass = format!(
         "echo \"$@\" >{0}/args\nexec python3 -c '\nimport os, socket, sys, threading\n\
          s = socket.create_connection((\"127.0.0.1\", {1}))\n\
@@ -513,7 +511,8 @@ fn ssh_connections_use_the_docker_cli() {
         folder.path().display(),
         server.port
     );
-    let output = run(&pass, None);
+    // The login takes longer than a request may, as when it waits for a second factor.
+    let output = run(&format!("sleep 11\n{pass}"), None);
     assert_eq!(output.status.code(), Some(0), "{}", String::from_utf8_lossy(&output.stderr));
     assert!(out(&output).contains("\"source\": \"ssh://deploy@manager\""));
     let args = read(&folder.path().join("args"));
@@ -526,7 +525,8 @@ fn ssh_connections_use_the_docker_cli() {
         message.contains("cannot use ssh://deploy@manager: deploy@manager: Permission denied"),
         "{message}"
     );
-    let message = failure_message(&run("exec sleep 60", None));
+    // Another connection through the CLI has no login to wait for.
+    let message = failure_message(&run_at("npipe:////./pipe/manager", "exec sleep 60", None));
     assert!(message.contains("no answer to GET /_ping within 10s"), "{message}");
     let message = failure_message(&run("", Some("/nonexistent")));
     assert!(message.contains("need the Docker CLI"), "{message}");

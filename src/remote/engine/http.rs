@@ -3,11 +3,11 @@
 
 use std::io::ErrorKind;
 
+use crate::remote::engine::RequestDeadline;
 use crate::remote::engine::answer::EngineResponse;
 use crate::remote::engine::connection::Connection;
 use crate::remote::engine::error::{EngineErrorKind, Error};
 use crate::remote::engine::target::Target;
-use crate::remote::engine::{RequestDeadline, TIME};
 
 /// The maximum size of a body, in bytes.
 pub(super) const LARGEST: usize = 64 << 20;
@@ -104,7 +104,10 @@ impl<'a> EngineHttpClient<'a> {
             RequestFailure::Early(None) | RequestFailure::Closed => EngineErrorKind::Closed(path),
             RequestFailure::Slow => {
                 let left = self.clock.left().unwrap_or_default();
-                EngineErrorKind::Slow { path, seconds: TIME.saturating_sub(left).as_secs().max(1) }
+                EngineErrorKind::Slow {
+                    path,
+                    seconds: self.clock.limit.saturating_sub(left).as_secs().max(1),
+                }
             }
             RequestFailure::TooLarge => EngineErrorKind::TooLarge { path, most: LARGEST },
             RequestFailure::Foreign => EngineErrorKind::Foreign(path),

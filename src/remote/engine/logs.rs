@@ -1,7 +1,7 @@
 //! Reads the last lines of the logs of tasks.
 
 use std::thread;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use thiserror::Error;
 
@@ -31,7 +31,7 @@ pub(super) fn read(
     ids: &[&str],
     lines: usize,
 ) -> Vec<Result<Vec<u8>, LogError>> {
-    let clock = RequestDeadline { end: Instant::now() + LOG_TIME };
+    let clock = RequestDeadline::after(LOG_TIME);
     let EngineClient { http, version, .. } = engine;
     let read_all = |http: &mut EngineHttpClient, ids: &[&str]| -> Vec<_> {
         ids.iter().map(|id| read_one(http, version, id, lines)).collect()

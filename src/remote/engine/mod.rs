@@ -44,6 +44,10 @@ use crate::remote::engine::manager_time::ManagerTime;
 /// The time limit for one request.
 pub const TIME: Duration = Duration::from_secs(10);
 
+/// The time limit for the first request over SSH, whose login can wait for a key or a second factor. Docker gives SSH
+/// 30 seconds to connect, and OpenSSH's server ends a login after 2 minutes.
+const SSH_LOGIN_TIME: Duration = Duration::from_secs(150);
+
 /// The oldest supported API version: Docker 20.10.
 const OLDEST: (u32, u32) = (1, 41);
 
@@ -58,11 +62,17 @@ const MAX_EXTRA_NETWORKS: usize = 64;
 #[derive(Clone, Copy, Debug)]
 struct RequestDeadline {
     end: Instant,
+    /// The time that the request had at its start, for messages.
+    limit: Duration,
 }
 
 impl RequestDeadline {
     fn start() -> Self {
-        Self { end: Instant::now() + TIME }
+        Self::after(TIME)
+    }
+
+    fn after(limit: Duration) -> Self {
+        Self { end: Instant::now() + limit, limit }
     }
 
     /// Returns the remaining time, or `None` if the deadline has passed.
@@ -120,7 +130,12 @@ pub fn read(target: &Target) -> Result<Found, Error> {
 
 /// Returns the newest API version that both sides support.
 fn negotiate(http: &mut EngineHttpClient) -> Result<String, Error> {
+    if http.target().uses_ssh {
+        http.renew(RequestDeadline::after(SSH_LOGIN_TIME));
+    }
     let ping = http.get("/_ping")?;
+    http.renew(RequestDeadline::start());
+
     let reported = match ping.api_version {
         Some(reported) if ping.status == 200 => reported,
         _ => version(http)?,

@@ -108,10 +108,9 @@ impl<'a> Session<'a> {
 
     /// Requests a list, without unused fields. Returns `None` if access is denied.
     pub fn ask(&mut self, list: List) -> Result<Option<Vec<Value>>, Error> {
-        let end = RequestDeadline::start().end;
-        self.engine
-            .http
-            .renew(RequestDeadline { end: self.deadline.map_or(end, |it| it.min(end)) });
+        let clock = RequestDeadline::start();
+        let end = self.deadline.map_or(clock.end, |it| it.min(clock.end));
+        self.engine.http.renew(RequestDeadline { end, ..clock });
         let query =
             list.filters().map(|it| format!("?filters={}", percent_encoded(&it.to_string())));
         let (name, keep) = list.source();

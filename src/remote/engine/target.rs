@@ -24,6 +24,8 @@ pub struct Target {
     /// The path below which a gateway forwards the API, or an empty string.
     pub(super) base_path: String,
     pub(super) headers: Headers,
+    /// Whether each connection starts with an SSH login.
+    pub(super) uses_ssh: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -143,7 +145,7 @@ impl Target {
     fn new(transport: EngineTransport, name: String) -> Self {
         let authority = "docker".to_owned();
         let base_path = String::new();
-        Self { transport, name, authority, base_path, headers: Headers::default() }
+        Self { transport, name, authority, base_path, headers: Headers::default(), uses_ssh: false }
     }
 
     /// Returns the Engine of the Docker context `name`. The Docker CLI stores a context in a directory that is named by
@@ -204,7 +206,9 @@ impl Target {
             "unix" if cfg!(unix) => Ok(Self::new(EngineTransport::Unix(PathBuf::from(rest)), name)),
             // A host name must never be taken for an option.
             _ if rest.starts_with('-') => Err(bad()),
-            "ssh" | "npipe" => Ok(Self::new(client(host.to_owned()), name)),
+            "ssh" | "npipe" => {
+                Ok(Self { uses_ssh: scheme == "ssh", ..Self::new(client(host.to_owned()), name) })
+            }
             "tcp" if !rest.contains(is_forbidden_in_tcp) => {
                 let rest = rest.trim_end_matches('/');
                 let (address, base_path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
