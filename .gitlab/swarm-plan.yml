@@ -17,7 +17,8 @@ variables:
   SWARM_PLAN_INSTALL: cargo install --quiet --locked --root .swarm-plan --git https://github.com/OWNER/swarm-plan --tag v0.1.0 swarm-plan
 
 # The job has no `rules`, so it joins the pipelines that the project already has. A rule without `if` would
-# also match merge request events, and start a second pipeline.
+# also match merge request events, and start a second pipeline. If the project has a job for merge requests, it needs
+# `workflow:rules` that allow them. Otherwise their pipeline lacks this job, and a failed check doesn't block the merge.
 swarm-plan:
   # GitLab starts no pipeline for a job in `.pre` alone. If your `stages` lack `test`, name another one.
   stage: test

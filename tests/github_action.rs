@@ -266,6 +266,15 @@ fn a_merge_request_gets_a_note() {
     assert!(notes.len() == 1 && notes[0].contains("web will restart"), "{notes:?}");
 }
 
+/// Without `workflow:rules`, GitLab leaves each job that has no `rules` out of the pipeline of a merge request.
+#[test]
+fn the_pipeline_of_the_note_has_the_check_too() {
+    let page = fs::read_to_string(root().join("docs/ci.md")).unwrap();
+    let section = page.split("### Commenting on a merge request").nth(1).unwrap();
+    let first_rule = "workflow:\n  rules:\n    - if: $CI_MERGE_REQUEST_IID\n";
+    assert!(section.split("\n## ").next().unwrap().contains(first_rule), "{section}");
+}
+
 #[test]
 fn the_comment_sees_only_the_listed_variables() {
     let job = Job::new();

@@ -113,8 +113,9 @@ fn dispatch(arguments: Arguments, terminal: &mut Terminal) -> Result<Outcome, Er
     match arguments.command {
         CliCommand::Check(args) => {
             let args = args.with_new_since().with_revision(global)?;
-            let Some(args) = check::hook::enter(args)? else { return Ok(Outcome::Clean) };
-            check::run(&args.with_base_of_gate(), global, gate::compare, terminal)
+            check::hook::run(args, terminal, |args, terminal| {
+                check::run(&args.with_base_of_gate(), global, gate::compare, terminal)
+            })
         }
         CliCommand::Config(args) => config::run(&args, global, terminal),
         CliCommand::Specs(args) => specs::run(&args, global, terminal),

@@ -8,11 +8,15 @@ use swarm_plan_core::source::Files;
 
 use crate::change::documentation_edits;
 use crate::change::earlier;
+use crate::cli::args::FindingsFormat;
 use crate::cli::check::arguments::{Arguments, NewSince};
 use crate::cli::check::pre_commit::{self, BatchPosition, PreCommitRun};
 use crate::cli::check::push::{Push, PushHook, variable};
 use crate::cli::error::Error;
+use crate::cli::outcome::Outcome;
+use crate::cli::terminal::Terminal;
 use crate::deploy::{self, full_path};
+use crate::output::{escape_control_chars, join_abbreviated};
 use crate::repository::discovery::root_of;
 use crate::repository::disk::revision::TreeSource;
 use crate::repository::disk::{Checkout, Disk, ask_git, has_many_files, history, touched};
@@ -35,23 +39,27 @@ pub(in crate::cli) fn protect_file_names(words: &mut [OsString]) {
     }
 }
 
-/// Adapts the arguments of `check --changed` or `--new` to the Git hook that runs it, if there is one.
+/// Calls `check` with the arguments of `check --changed` or `--new`, adapted to the Git hook that runs it, if there is one.
 ///
 /// A hook must judge what is being committed or pushed, which can differ from the work tree. So the files are then read
-/// from the index or the pushed commit, through `args.judged`. Returns `None` if there is nothing to do, because
-/// another process checks these files, or a push has no commits.
+/// from the index or the pushed commit, through `args.judged`. `check` is called once for each pushed branch. It is not
+/// called if another process checks these files, or a push has no commits.
 ///
 /// # Errors
 ///
-/// If Git cannot give that tree.
-pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Option<Arguments>, Error> {
+/// If Git cannot give that tree, or `check` fails.
+pub(in crate::cli) fn run(
+    mut args: Arguments,
+    terminal: &mut Terminal,
+    check: impl Fn(Arguments, &mut Terminal) -> Result<Outcome, Error>,
+) -> Result<Outcome, Error> {
     if !args.is_about_change() {
-        return Ok(Some(args));
+        return check(args, terminal);
     }
     let root = root_of(&deploy::directory_of(None)?, &Disk);
     // Outside a Git repository, there is no hook to adapt to.
     if !root.join(".git").exists() {
-        return Ok(Some(args));
+        return check(args, terminal);
     }
 
     // pre-commit splits a long list of files among several processes. The first one checks all of the files.
@@ -59,30 +67,79 @@ pub(in crate::cli) fn enter(mut args: Arguments) -> Result<Option<Arguments>, Er
         if args.changed && is_run_by_pre_commit() { PreCommitRun::of_parent() } else { None };
     match pre_commit_run.and_then(|it| it.batch(&root, &args.paths)) {
         Some(BatchPosition::First(all_paths)) => args.paths = all_paths,
-        Some(BatchPosition::Later) => return Ok(None),
+        Some(BatchPosition::Later) => return Ok(Outcome::Clean),
         None => {}
     }
 
-    let (is_in_git_hook, has_change) = match Trigger::detect(&mut args, &root) {
-        Trigger::EmptyPush => return Ok(None),
-        Trigger::Manual => (false, false),
-        Trigger::Commit => (true, true),
-        Trigger::Push(push) => {
-            // The first push of a branch has no old tip to compare with.
-            let has_change = push.old_tip.is_some() || is_committing();
-            args.judged.push = Some(push);
-            (true, has_change)
+    match Trigger::detect(&mut args, &root) {
+        Trigger::Manual if args.changed => adapt_to_work_tree(&mut args, &root, pre_commit_run),
+        Trigger::Manual => {}
+        Trigger::Commit => adapt_to_stored_tree(&mut args, &root)?,
+        Trigger::Push(pushes) => {
+            return check_each(pushes, &args, terminal, |push, terminal| {
+                check(for_push(args.clone(), push, &root, pre_commit_run)?, terminal)
+            });
         }
-    };
+    }
+    check(args, terminal)
+}
 
-    // Fixes are written to the work tree, so they have to be computed from it too.
-    if is_in_git_hook && !args.makes_fixes() {
-        args.judged.checkout = stored_tree(&root, args.judged.push.as_ref())?;
+/// Checks each of the `pushes`. If there are several, each report gets a heading, and a last line names those that fail.
+fn check_each(
+    pushes: Vec<Push>,
+    args: &Arguments,
+    terminal: &mut Terminal,
+    check: impl Fn(Push, &mut Terminal) -> Result<Outcome, Error>,
+) -> Result<Outcome, Error> {
+    let names_branches = pushes.len() > 1 && matches!(args.format, FindingsFormat::Human);
+    let mut worst = Outcome::Clean;
+    let mut failed = Vec::new();
+    for push in pushes {
+        let name = escape_control_chars(&push.name).into_owned();
+        if names_branches {
+            writeln!(terminal.text(), "Checking {name}")?;
+        }
+        let outcome = check(push, terminal)?;
+        if outcome != Outcome::Clean {
+            worst = outcome;
+            failed.push(name);
+        }
     }
+
+    if names_branches && !failed.is_empty() {
+        writeln!(terminal.text(), "\n✗ the check fails for {}", join_abbreviated(&failed))?;
+    }
+    Ok(worst)
+}
+
+/// Returns the arguments that judge one `push`.
+fn for_push(
+    mut args: Arguments,
+    push: Push,
+    root: &Path,
+    pre_commit_run: Option<PreCommitRun>,
+) -> Result<Arguments, Error> {
+    // The first push of a branch has no old tip to compare with.
+    let has_change = push.old_tip.is_some() || is_committing();
+    if args.changed && is_run_by_pre_commit() && !push.is_from_pre_commit {
+        args.paths.clear();
+    }
+    args.judged.push = Some(push);
+
+    adapt_to_stored_tree(&mut args, root)?;
     if args.changed && !has_change {
-        adapt_to_work_tree(&mut args, &root, pre_commit_run);
+        adapt_to_work_tree(&mut args, root, pre_commit_run);
     }
-    Ok(Some(args))
+    Ok(args)
+}
+
+/// Makes a hook read what is committed or pushed.
+fn adapt_to_stored_tree(args: &mut Arguments, root: &Path) -> Result<(), Error> {
+    // Fixes are written to the work tree, so they have to be computed from it too.
+    if !args.makes_fixes() {
+        args.judged.checkout = stored_tree(root, args.judged.push.as_ref())?;
+    }
+    Ok(())
 }
 
 /// The action that has started this run.
@@ -90,9 +147,8 @@ enum Trigger {
     /// A user or a script, also through `pre-commit run`.
     Manual,
     Commit,
-    Push(Push),
-    /// A push that deletes a branch, or has no new commit.
-    EmptyPush,
+    /// Has the branches and tags that get new commits, which can be none.
+    Push(Vec<Push>),
 }
 
 impl Trigger {
@@ -101,7 +157,7 @@ impl Trigger {
         if args.changed
             && let Some(push) = Push::of_pre_commit()
         {
-            return Self::Push(push);
+            return Self::Push(push.with_others(root));
         }
         if is_committing() {
             return Self::Commit;
@@ -114,7 +170,7 @@ impl Trigger {
         if args.changed && matches!(&args.paths[..], [remote, _] if !remote.is_file()) {
             args.paths.clear();
         }
-        hook.read(root).map_or(Self::EmptyPush, Self::Push)
+        Self::Push(hook.read(root))
     }
 }
 
@@ -183,7 +239,9 @@ fn keeps_commands(path: &Path, root: &Path) -> Option<bool> {
 
 /// Whether the caller provides the list of changed files. The list may be empty.
 fn has_names(args: &Arguments, root: &Path) -> bool {
-    !args.paths.is_empty() || (is_run_by_pre_commit() && pre_commit::passes_file_names(root))
+    let is_from_pre_commit =
+        is_run_by_pre_commit() && args.judged.push.as_ref().is_none_or(|it| it.is_from_pre_commit);
+    !args.paths.is_empty() || (is_from_pre_commit && pre_commit::passes_file_names(root))
 }
 
 fn changed_since(checkout: &Checkout, root: &Path, commit: &str) -> BTreeSet<PathBuf> {

@@ -21,6 +21,7 @@ mod pre_commit;
 mod print;
 mod process;
 mod push;
+mod push_command;
 mod repeated_options;
 mod stack_selection;
 mod wrong_guess;

@@ -1,9 +1,11 @@
 //! Finds the commits of a push, in Git's hook `pre-push` or under pre-commit.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::{env, io};
 
 use crate::cli::check::process::RunningProcess;
+use crate::cli::check::push_command::PushCommand;
 use crate::repository::disk::{ask_git, history};
 
 /// The most programs between Git and this one, such as shells, husky and npm.
@@ -12,6 +14,10 @@ const MAX_WRAPPERS: usize = 12;
 /// The commits that a push adds to a branch, or the range of `pre-commit run`.
 #[derive(Clone, Debug)]
 pub(super) struct Push {
+    /// The branch or tag, as the user calls it.
+    pub name: String,
+    /// Whether pre-commit has described it, so that the file names which it passes belong to it.
+    pub is_from_pre_commit: bool,
     /// The last revision.
     pub tip: String,
     /// The revision before the first one; `None` if the remote has no commit of the branch.
@@ -20,17 +26,20 @@ pub(super) struct Push {
 }
 
 /// How Git's hook `pre-push` has started this program.
-#[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum PushHook {
     /// With `exec`, so that standard input belongs to this program.
     Direct,
     /// From a script whose later commands, such as `git lfs pre-push`, need its standard input.
-    Wrapped,
+    Wrapped(PushCommand),
 }
 
 /// Returns a variable of the process, unless it is empty.
 pub(super) fn variable(name: &str) -> Option<String> {
     env::var(name).ok().filter(|it| !it.is_empty())
+}
+
+fn short_name(reference: &str) -> String {
+    reference.trim_start_matches("refs/heads/").trim_start_matches("refs/tags/").to_owned()
 }
 
 impl PushHook {
@@ -41,51 +50,69 @@ impl PushHook {
 
         let mut ancestors = RunningProcess::ancestors().take(MAX_WRAPPERS).enumerate();
         let (wrappers, git) = ancestors.find(|(_, it)| it.is_git())?;
-        let hook = if wrappers == 0 { Self::Direct } else { Self::Wrapped };
-        (subcommand(&git.words) == Some("push")).then_some(hook)
+        let command = PushCommand::parse(&git.words)?;
+        Some(if wrappers == 0 { Self::Direct } else { Self::Wrapped(command) })
     }
 
-    /// Returns the first branch that gets new commits. Without Git's list, that is the current branch.
-    pub(super) fn read(self, root: &Path) -> Option<Push> {
-        if self == Self::Wrapped {
-            return Push::between(root, "@{push}", "HEAD");
-        }
+    /// Returns a push for each reference that gets new commits. References that get the same ones share it.
+    pub(super) fn read(self, root: &Path) -> Vec<Push> {
+        let mut pushes: Vec<_> = match self {
+            Self::Direct => {
+                // `<local ref> <local hash> <remote ref> <remote hash>`
+                let list = io::read_to_string(io::stdin()).unwrap_or_default();
+                let pushes = list.lines().filter_map(|line| {
+                    let words: Vec<_> = line.split(' ').collect();
+                    let [name, .., tip, _, old_tip] = words[..] else { return None };
+                    Push::between(root, name, old_tip, tip)
+                });
+                pushes.collect()
+            }
+            Self::Wrapped(command) => {
+                let references = command.references(root).into_iter();
+                references
+                    .filter_map(|it| Push::between(root, &it.source, &it.tracking, &it.source))
+                    .collect()
+            }
+        };
 
-        // `<local ref> <local hash> <remote ref> <remote hash>`
-        io::read_to_string(io::stdin()).ok()?.lines().find_map(|line| {
-            let words: Vec<_> = line.split(' ').collect();
-            let [.., tip, _, old_tip] = words[..] else { return None };
-            Push::between(root, old_tip, tip)
-        })
-    }
-}
-
-/// Returns the first word after the options in a command line of Git.
-fn subcommand(words: &[String]) -> Option<&str> {
-    let mut words = words.iter().skip(1);
-    loop {
-        let word = words.next()?.as_str();
-        if matches!(word, "-c" | "-C" | "--git-dir" | "--work-tree") {
-            words.next();
-        } else if !word.starts_with('-') {
-            return Some(word);
-        }
+        let mut seen = BTreeSet::new();
+        pushes.retain(|it| seen.insert((it.tip.clone(), it.old_tip.clone())));
+        pushes
     }
 }
 
 impl Push {
     /// Reads the variables of pre-commit. Returns `None` during a commit.
     pub(super) fn of_pre_commit() -> Option<Self> {
+        let branch = variable("PRE_COMMIT_LOCAL_BRANCH");
+        let tip = variable("PRE_COMMIT_TO_REF").or_else(|| branch.clone())?;
         Some(Self {
-            tip: variable("PRE_COMMIT_TO_REF").or_else(|| variable("PRE_COMMIT_LOCAL_BRANCH"))?,
+            name: short_name(branch.as_ref().unwrap_or(&tip)),
+            is_from_pre_commit: true,
+            tip,
             old_tip: variable("PRE_COMMIT_FROM_REF"),
             remote: variable("PRE_COMMIT_REMOTE_NAME"),
         })
     }
 
-    /// Returns the push that moves a remote branch from the revision `old_tip` to `tip`. Returns `None` if it deletes
-    /// the branch, or has no new commit.
-    fn between(root: &Path, old_tip: &str, tip: &str) -> Option<Self> {
+    /// Returns this push, which pre-commit has described, and those of the other references of the same command.
+    /// pre-commit runs its hooks only for the first.
+    pub(super) fn with_others(self, root: &Path) -> Vec<Self> {
+        let mut all = match PushHook::detect() {
+            Some(hook @ PushHook::Wrapped(_)) => hook.read(root),
+            _ => Vec::new(),
+        };
+        let tip = history::commit_of(root, &self.tip);
+        // With one reference, pre-commit knows better which it is.
+        let has_several = all.len() > 1;
+        all.retain(|it| has_several && Some(&it.tip) != tip.as_ref());
+        all.insert(0, self);
+        all
+    }
+
+    /// Returns the push of the reference `name` that moves a remote branch from the revision `old_tip` to `tip`. Returns
+    /// `None` if it deletes the branch, or has no new commit.
+    fn between(root: &Path, name: &str, old_tip: &str, tip: &str) -> Option<Self> {
         let tip = history::commit_of(root, tip)?;
         let mut old_tip = history::commit_of(root, old_tip);
         if old_tip.as_ref() == Some(&tip) {
@@ -102,7 +129,13 @@ impl Push {
             // `--boundary` marks the commit before the unpushed ones with `-`.
             old_tip = commits.lines().find_map(|it| it.strip_prefix('-')).map(str::to_owned);
         }
-        Some(Self { tip, old_tip, remote: Some("origin".to_owned()) })
+        Some(Self {
+            name: short_name(name),
+            is_from_pre_commit: false,
+            tip,
+            old_tip,
+            remote: Some("origin".to_owned()),
+        })
     }
 
     /// Returns the last commits of the push that the remote already has, which the hook compares the push with.
