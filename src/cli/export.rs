@@ -4,18 +4,17 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use swarm_plan_core::source::Files;
 
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::outcome::Outcome;
+use crate::cli::overwrite::{self, Output};
 use crate::cli::swarm_args::EngineArgs;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{live, write};
-use crate::deploy::export::{Exporter, HEADER};
+use crate::deploy::export::Exporter;
 use crate::output::join_abbreviated;
 use crate::remote::engine;
-use crate::repository::disk::Disk;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -25,6 +24,9 @@ pub(super) struct Arguments {
     /// Write each stack to DIR/STACK.yml instead of standard output
     #[arg(short, long, value_name = "DIR")]
     pub output: Option<PathBuf>,
+    /// Replace earlier exports even if they were edited
+    #[arg(long, requires = "output")]
+    pub force: bool,
     /// Write passwords in plain text instead of replacing them with variables
     #[arg(long)]
     pub show_secrets: bool,
@@ -59,17 +61,22 @@ pub(super) fn run(
         ));
     }
 
+    let export = |stack| overwrite::with_checksum(&exporter.export(stack, args.show_secrets));
     let Some(directory) = &args.output else {
         // Without `--output`, `choose_stacks` returns exactly one stack.
-        terminal.out().write_all(exporter.export(stacks[0], args.show_secrets).as_bytes())?;
+        terminal.out().write_all(export(stacks[0]).as_bytes())?;
         return Ok(Outcome::Clean);
     };
 
-    let paths = paths(directory, &stacks)?;
+    let files: Vec<_> =
+        paths(directory, &stacks).into_iter().zip(stacks.iter().map(|it| export(it))).collect();
+    for (path, text) in &files {
+        overwrite::check(path, Output::Export { text, is_forced: args.force })?;
+    }
     std::fs::create_dir_all(directory)
         .map_err(|source| Error::Create { path: directory.clone(), source })?;
-    for (stack, path) in stacks.iter().zip(paths) {
-        write::private_verbatim(&path, &exporter.export(stack, args.show_secrets))?;
+    for (path, text) in files {
+        write::private_verbatim(&path, &text)?;
         if !global.quiet {
             terminal::tell(&format!("wrote {}", path_for_display(&path)));
         }
@@ -106,8 +113,8 @@ fn choose_stacks<'a>(
     Err(Error::usage(problem))
 }
 
-/// Returns the file of each stack. Fails if one exists and is not an earlier export.
-fn paths(directory: &Path, stacks: &[&str]) -> Result<Vec<PathBuf>, Error> {
+/// Returns the file of each stack.
+fn paths(directory: &Path, stacks: &[&str]) -> Vec<PathBuf> {
     let mut taken = BTreeSet::new();
     let mut paths = Vec::new();
     for stack in stacks {
@@ -119,15 +126,7 @@ fn paths(directory: &Path, stacks: &[&str]) -> Result<Vec<PathBuf>, Error> {
             name.push('_');
         }
 
-        let path = directory.join(format!("{name}.yml"));
-        let is_export = Disk.read(&path).is_ok_and(|it| it.starts_with(HEADER.as_bytes()));
-        if path.symlink_metadata().is_ok() && !is_export {
-            return Err(Error::usage(format!(
-                "{} exists and was not written by `swarm-plan export`; choose another directory",
-                path_for_display(&path)
-            )));
-        }
-        paths.push(path);
+        paths.push(directory.join(format!("{name}.yml")));
     }
-    Ok(paths)
+    paths
 }

@@ -32,6 +32,7 @@ mod nodes;
 mod nodes_export;
 mod outcome;
 mod output_protection;
+mod overwrite;
 mod page_origin;
 mod plan;
 mod ports;

@@ -4,6 +4,7 @@ use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::live;
 use crate::cli::outcome::Outcome;
+use crate::cli::overwrite::{self, Output};
 use crate::cli::swarm_args::{EngineArgs, Written};
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
@@ -17,7 +18,7 @@ pub(super) struct Arguments {
     pub engine: EngineArgs,
     #[command(flatten)]
     pub written: Written,
-    /// Replace the file even if it is a stack file
+    /// Replace the file even if it is not a snapshot
     #[arg(long, requires = "output")]
     pub force: bool,
 }
@@ -30,7 +31,7 @@ pub(super) fn run(
     if !args.force
         && let Some(path) = &args.written.output
     {
-        write::spare_stack_file(path)?;
+        overwrite::check(path, Output::Snapshot)?;
     }
 
     let snapshot = live::snapshot(&args.engine, global)?;

@@ -27,9 +27,9 @@ use crate::cli::diff::pair::StackPair;
 use crate::cli::diff::sides::sides;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
+use crate::cli::overwrite::{self, Output};
 use crate::cli::project::OpenProjects;
 use crate::cli::terminal::{Terminal, complain};
-use crate::cli::write;
 use crate::output::{GateReport, ReportOptions};
 use crate::rules::framework::diagnostic::Severity;
 
@@ -39,9 +39,9 @@ pub(super) fn run(
     global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    // Refuse early if `--output` would overwrite a stack file.
+    // Refuse early if `--output` would replace another kind of file.
     if let Some(path) = &args.output {
-        write::spare_stack_file(path)?;
+        overwrite::check(path, Output::SavedChanges)?;
     }
 
     if let Some(wanted) = args.last {

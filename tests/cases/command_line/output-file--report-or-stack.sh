@@ -7,7 +7,7 @@ run diff main --format html -o ../d.html; exits 0; says '--format html > ../d.ht
 run diff main --check ../d.html; exits 0
 run diff main --format markdown -o ../d.json; exits 0; lacks 'saves JSON'
 run diff main -o ../d.json; exits 0
-attempt diff main -o stack.yml; exits 2; says 'is a stack file'
-attempt snapshot -H "unix://$PWD/none.sock" -o stack.yml; exits 2; says 'is a stack file'
+attempt diff main -o stack.yml; exits 2; says 'stack.yml exists and has no saved changes'
+attempt snapshot -H "unix://$PWD/none.sock" -o stack.yml; exits 2; says 'stack.yml exists and is not a snapshot'
 attempt snapshot -H "unix://$PWD/none.sock" -o stack.yml --force; exits 2; says none.sock
 git diff --exit-code
