@@ -91,6 +91,11 @@ fn symptom_rank(finding: &JudgedFinding) -> Option<usize> {
 /// The results are indexes into `file.rows`. In valid YAML, they come from *symptoms*: findings that a misplaced key
 /// can cause, such as a service called `deploy` that has no image.
 fn suspect_rows(file: &SuspectFile, findings: &[JudgedFinding], stack: &Stack) -> Vec<usize> {
+    // A shift could take a line out of its script.
+    if file.document.errors.iter().any(|it| it.may_be_text) {
+        return Vec::new();
+    }
+
     // If the rows do not line up or the file does not parse, its findings are unreliable. The only suspect is then the
     // first misaligned row, if there is one.
     if file.alignment.first_misfit.is_some() || !file.document.errors.is_empty() {

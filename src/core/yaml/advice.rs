@@ -5,7 +5,8 @@ use std::ops::Range;
 use crate::plural::format_count;
 use crate::source::{SourceId, Span};
 use crate::yaml::problem::{GoYamlError, GoYamlProblem, GoYamlStage};
-use crate::yaml::recover::{RecoveredError, Slip, SlipKind, SyntaxErrorCause};
+use crate::yaml::recover::{RecoveredError, Slip, SlipKind, StrayText, SyntaxErrorCause};
+use crate::yaml::slip_advice;
 use crate::yaml::{Correction, Error, TypingSlip};
 
 /// The longest line, in bytes, from which a help message quotes the key.
@@ -56,6 +57,7 @@ pub(super) fn explain(source: SourceId, text: &str, fault: &RecoveredError) -> E
         help: advice.help,
         related: advice.open_bracket.map(|at| (span(at, at + 1), "opened here".into())),
         repair,
+        may_be_text: matches!(fault.cause, SyntaxErrorCause::StrayText(_)),
     }
 }
 
@@ -94,7 +96,9 @@ fn correction(
         SyntaxErrorCause::OpenQuote(_) => "close the quote".to_owned(),
         SyntaxErrorCause::OpenBracket { .. } => "close the bracket".to_owned(),
         SyntaxErrorCause::NeedsQuotes { .. } => "put the value in quotes".to_owned(),
-        SyntaxErrorCause::Indentation { width, lines, .. } => move_lines(width, lines),
+        SyntaxErrorCause::StrayText(StrayText { is_certain: false, .. }) => return None,
+        SyntaxErrorCause::StrayText(StrayText { width, lines, .. })
+        | SyntaxErrorCause::Indentation { width, lines, .. } => move_lines(width, lines),
     };
 
     // Without recorded edits, there is nothing to offer, even if the cause is known.
@@ -136,7 +140,20 @@ fn by_cause(text: &str, failure: &GoYamlError, cause: SyntaxErrorCause) -> Optio
             let worded = TypingSlip::new(SourceId::default(), text, slip, &[]);
             Advice::new(worded.span.range(), worded.message).help(worded.help)
         }
+        SyntaxErrorCause::StrayText(stray) => stray_text(text, stray),
     })
+}
+
+/// Describes a line that might belong to the `|` or `>` block above it.
+fn stray_text(text: &str, stray: StrayText) -> Advice {
+    let indent = move_lines(stray.width, stray.lines);
+    let help = match stray.alternative {
+        _ if stray.is_certain => indent,
+        Some(slip) => format!("if it does, {indent}; otherwise {}", slip_advice::remedy(slip)),
+        None => format!("if it does, {indent}; otherwise align it with its keys or items"),
+    };
+    let message = "the line might belong to the block of text above, but is indented too little";
+    Advice::new(word(text, stray.start), message).help(help)
 }
 
 fn tab_in_indentation(text: &str, at: usize) -> Advice {

@@ -94,6 +94,8 @@ pub struct Error {
     pub related: Option<(Span, String)>,
     /// The edits that recovery applied, if they lose no content.
     pub repair: Option<Correction>,
+    /// Whether the line might belong to the `|` or `>` block above it, so that no other repair is safe.
+    pub may_be_text: bool,
 }
 
 /// Edits that fix a syntax error.
@@ -111,7 +113,16 @@ impl Error {
         let message = message.into();
         let help = Some(help.into());
         let docker = String::new();
-        Self { span, message, repeats_value: false, docker, help, related: None, repair: None }
+        Self {
+            span,
+            message,
+            repeats_value: false,
+            docker,
+            help,
+            related: None,
+            repair: None,
+            may_be_text: false,
+        }
     }
 
     /// Creates an error with go-yaml's message.
@@ -125,6 +136,7 @@ impl Error {
             help,
             related: None,
             repair: None,
+            may_be_text: false,
         }
     }
 
@@ -272,6 +284,22 @@ pub(crate) fn parse_with(
         }
         repair.fix_failure(&end);
     }
+}
+
+/// Returns the error for a text that exceeds a limit of this parser before Docker's own would reject it. Only a text
+/// with many values or aliases has to be parsed for that.
+pub fn exceeded_limit(source: SourceId, text: &str) -> Option<Error> {
+    // Each of these characters can start a key and its value, and each alias can double the text.
+    let separators = text.bytes().filter(|it| b"\n\r,:-?[{#".contains(it)).count();
+    let aliases = u32::try_from(text.matches('*').count()).unwrap_or(u32::MAX);
+    let expanded = text.len().saturating_mul(2_usize.saturating_pow(aliases));
+    if 2 * separators < graph::MAX_NODES && expanded <= decode::MAX_REPEATED {
+        return None;
+    }
+
+    let errors = parse(source, text).errors;
+    let is_only_ours = errors.iter().all(|it| it.docker.is_empty());
+    errors.into_iter().next().filter(|_| is_only_ours)
 }
 
 /// Like [`parse()`], but also accepts the `\u` surrogate pairs of JSON.

@@ -81,7 +81,7 @@ fn fault(kind: SlipKind) -> &'static str {
     }
 }
 
-fn remedy(kind: SlipKind) -> &'static str {
+pub(super) fn remedy(kind: SlipKind) -> &'static str {
     match kind {
         SlipKind::NoDash => "add a dash and a space",
         SlipKind::NoSpaceAfterDash => "add a space after the dash",

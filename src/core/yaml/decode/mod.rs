@@ -11,6 +11,8 @@ mod mapping;
 mod merge;
 mod route;
 
+pub(super) use route::MAX_REPEATED;
+
 use std::collections::BTreeMap;
 
 use base64::Engine;

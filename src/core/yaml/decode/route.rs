@@ -6,7 +6,7 @@ use crate::yaml::Error;
 use crate::yaml::graph::{GraphNodeId, GraphNodeShape, NONE};
 
 /// The maximum number of string bytes that aliases may duplicate.
-const MAX_REPEATED: usize = 16 << 20;
+pub(in crate::yaml) const MAX_REPEATED: usize = 16 << 20;
 
 /// How a node is reached.
 #[derive(Clone, Copy, Default)]
@@ -133,8 +133,7 @@ impl YamlDecoder<'_, '_> {
         if self.copies.bytes > MAX_REPEATED {
             self.copies.is_closed = true;
             let message = format!("aliases repeat more than {} MiB of text", MAX_REPEATED >> 20);
-            let help =
-                "use fewer aliases; swarm-plan ignores the others, but Docker has no such limit";
+            let help = "use fewer aliases; swarm-plan does not expand them all, but Docker has no such limit";
             self.found.errors.push(Error::parser_limit(
                 self.span(self.copies.trail[0]),
                 message,

@@ -5,6 +5,8 @@
 
 use std::ops::Range;
 
+use super::block_text::Rival;
+use super::indentation::is_entry;
 use super::lines::RecoveryLine;
 use super::patch::{PatchedText, RepairEdit};
 use super::repairs::RepairCandidate;
@@ -78,6 +80,49 @@ impl<'s> SlipSearch<'s> {
         Some(best)
     }
 
+    /// Says what else the schema allows a `line` to be that might belong to the block of text above it.
+    pub(super) fn rival_of_text(
+        &mut self,
+        text: &str,
+        failure: &GoYamlError,
+        line: RecoveryLine,
+    ) -> Option<Rival> {
+        let slips: Vec<_> = SlipRepair::all(line).collect();
+        let window = LineWindow::around(text, failure, slips.iter().flat_map(|it| &it.edits));
+
+        let mut valid = Vec::new();
+        for slip in slips {
+            let outcome = self.outcome_in(&window, &slip.edits)?;
+            if is_confirmed(text, &slip, &outcome) && !outcome.has_fault_in(&slip.extent(text)) {
+                valid.push((slip, outcome));
+            }
+        }
+        let Some((best, _)) = best_of(valid) else { return Some(Rival::None) };
+
+        let written = text.get(best.slip.start..best.slip.end)?;
+        let has_plain_value = written.split_whitespace().count() <= 2 && !written.contains(" -");
+        let is_key = match best.slip.kind {
+            SlipKind::NoDash | SlipKind::NoSpaceAfterDash => false,
+            SlipKind::NoColonAtEnd => {
+                best.odds == Odds::High && line.below().next().is_some_and(is_entry)
+            }
+            _ => has_plain_value && self.names_known_key(text, &window, &best)?,
+        };
+        Some(if is_key { Rival::Key } else { Rival::Slip(best.slip.kind) })
+    }
+
+    /// Whether the key that a repair makes is one that the schema lists. Under `environment`, any word would do.
+    fn names_known_key(
+        &mut self,
+        text: &str,
+        window: &LineWindow,
+        repair: &SlipRepair,
+    ) -> Option<bool> {
+        let mut misspelled = vec![RepairEdit::insert(repair.slip.start, "_")];
+        misspelled.extend(repair.edits.iter().cloned());
+        Some(self.outcome_in(window, &misspelled)?.has_fault_in(&repair.extent(text)))
+    }
+
     /// Returns the slip in the first line of `value`, which is the text of one value, with its indentation.
     pub(super) fn repair_of_value(&mut self, value: &str) -> Option<SlipRepair> {
         let mut working = Vec::new();
@@ -132,6 +177,10 @@ impl<'s> SlipSearch<'s> {
 }
 
 impl Outcome {
+    fn has_fault_in(&self, extent: &Range<usize>) -> bool {
+        self.faults.iter().any(|it| extent.contains(&it.start))
+    }
+
     /// Orders outcomes so that the best is the least.
     fn rank(&self, odds: Odds) -> (usize, usize, Odds) {
         (END - self.progress, self.faults.len(), odds)
@@ -157,8 +206,7 @@ fn is_confirmed(text: &str, repair: &SlipRepair, outcome: &Outcome) -> bool {
         SlipKind::NoColonAtEnd => repair.odds != Odds::High,
         _ => false,
     };
-    let is_valid = !outcome.faults.iter().any(|it| extent.contains(&it.start));
-    outcome.progress > needed && (is_valid || !needs_schema)
+    outcome.progress > needed && !(needs_schema && outcome.has_fault_in(&extent))
 }
 
 /// Returns the best repair. If another is just as good, that becomes its `alternative`.

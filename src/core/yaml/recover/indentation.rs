@@ -11,6 +11,7 @@ use super::SyntaxErrorCause;
 use super::lines::RecoveryLine;
 use super::patch::RepairEdit;
 use super::repairs::RepairCandidate;
+use super::slips::has_key;
 
 /// The number of lines that are considered above a failure.
 const LINES_ABOVE: usize = 200;
@@ -22,7 +23,7 @@ const LINES_BELOW: usize = 30;
 const MAX_MOVES: usize = 4;
 
 /// The number of spaces for each level, if the input does not show it.
-const USUAL_STEP: usize = 2;
+pub(super) const USUAL_STEP: usize = 2;
 
 /// The shape of a line that has content.
 #[derive(Clone, Copy)]
@@ -85,6 +86,18 @@ impl<'t> Row<'t> {
         let is_unindented_item = other.indent == self.indent && other.is_item();
         other.indent > self.indent || (is_key_of_block && is_unindented_item)
     }
+}
+
+/// Whether a line has a key or the dash of a list item.
+pub(super) fn is_entry(line: RecoveryLine) -> bool {
+    line.has_content() && (Row::of(line).is_entry() || has_key(line))
+}
+
+/// If a line starts a `|` or `>` block, returns the column of the key or the dash that the text belongs to.
+pub(super) fn parent_of_text(line: RecoveryLine) -> Option<usize> {
+    let row = Row::of(line);
+    let column = if row.key.is_some() { row.column() } else { row.indent };
+    (row.is_entry() && row.value == Value::Text).then_some(column)
 }
 
 /// A shift of some rows, such that the first of them is indented by `width` spaces.

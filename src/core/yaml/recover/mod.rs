@@ -2,8 +2,10 @@
 //! finds further errors and keeps the rest of the tree.
 //!
 //! Start with `best_repair`. `candidates` proposes edits from `repairs` and `indentation`, and each is tried
-//! on a `window` of lines. If the input has a schema, `choice` first tries the `slips` against it. `patch` applies edits, and maps offsets back to the user's file.
+//! on a `window` of lines. If the input has a schema, `choice` first tries the `slips` against it. Before all
+//! of them, `block_text` asks whether the line belongs to a `|` or `>` block. `patch` applies edits, and maps offsets back to the user's file.
 
+mod block_text;
 mod candidates;
 mod choice;
 mod indentation;
@@ -19,6 +21,8 @@ use crate::yaml::Schema;
 use crate::yaml::compose::{ParseEnd, first_failure};
 use crate::yaml::cursor::InputPosition;
 use crate::yaml::problem::{GoYamlError, GoYamlProblem, GoYamlStage};
+pub(super) use block_text::StrayText;
+use block_text::{LostLines, Rival};
 use candidates::candidates;
 use choice::SlipSearch;
 use lines::RecoveryLine;
@@ -99,6 +103,7 @@ pub(super) enum SyntaxErrorCause {
         lines: usize,
     },
     Slip(Slip),
+    StrayText(StrayText),
 }
 
 impl<'s> SyntaxRecovery<'s> {
@@ -161,6 +166,7 @@ impl<'s> SyntaxRecovery<'s> {
 
         self.changed.push(place..place);
         if let SyntaxErrorCause::Indentation { start, .. }
+        | SyntaxErrorCause::StrayText(StrayText { start, .. })
         | SyntaxErrorCause::Slip(Slip { start, .. }) = cause
         {
             self.changed.push(patch.original(start)..patch.original(start));
@@ -243,6 +249,9 @@ fn original_fault(
         SyntaxErrorCause::Indentation { start, width, lines } => {
             SyntaxErrorCause::Indentation { start: original(start), width, lines }
         }
+        SyntaxErrorCause::StrayText(stray) => {
+            SyntaxErrorCause::StrayText(StrayText { start: original(stray.start), ..stray })
+        }
         SyntaxErrorCause::Unknown | SyntaxErrorCause::Tab => cause,
     };
 
@@ -287,19 +296,23 @@ struct Attempt {
 /// Chooses the edit with which recovery gets past the syntax error `failure`. Returns `None` if none helps.
 ///
 /// Each candidate is tried by parsing again, and its `progress` is the offset that parsing then reaches. The order of
-/// preference is: closing a quote or bracket (`likely`), a slip that the schema confirms, a small edit with a known
-/// cause, any small edit (`gentle`), and dropping whole blocks (`drastic`). A known cause is preferred because it gives
-/// the user a precise message. `effort` is the number of bytes that attempts may still parse.
+/// preference is: returning a line to its block of text, closing a quote or bracket (`likely`), a slip that the schema
+/// confirms, a small edit with a known cause, any small edit (`gentle`), and dropping whole blocks (`drastic`). A known
+/// cause is preferred because it gives the user a precise message. `effort` is the number of bytes that attempts may still parse.
 fn best_repair(
     text: &str,
     failure: &GoYamlError,
     end: &ParseEnd,
     effort: &mut usize,
-    slip_search: Option<&mut SlipSearch>,
+    mut slip_search: Option<&mut SlipSearch>,
 ) -> Option<RepairCandidate> {
     // Nesting beyond go-yaml's limit is no typo, so no repair is tried. `None` ends the recovery.
     if failure.problem == GoYamlProblem::TooDeep {
         return None;
+    }
+
+    if let Some(repair) = return_to_block(text, failure, effort, slip_search.as_deref_mut()) {
+        return Some(repair);
     }
 
     let candidates = candidates(text, failure, end);
@@ -333,6 +346,23 @@ fn best_repair(
     furthest(explained, here)
         .or_else(|| furthest(gentle, here))
         .or_else(|| furthest(try_all(candidates.drastic), here))
+}
+
+/// Returns the repair that indents the lines at a `failure` into the block of text above them, if they might belong to it.
+fn return_to_block(
+    text: &str,
+    failure: &GoYamlError,
+    effort: &mut usize,
+    slip_search: Option<&mut SlipSearch>,
+) -> Option<RepairCandidate> {
+    let lost = LostLines::near(RecoveryLine::at(text, failure.place()).or_above())?;
+    let rival = slip_search.and_then(|it| it.rival_of_text(text, failure, lost.first()));
+    if rival == Some(Rival::Key) {
+        return None;
+    }
+
+    let repair = lost.repair(rival.unwrap_or(Rival::Unknown));
+    furthest(try_candidates(text, failure, vec![repair], effort), lost.end().max(failure.place()))
 }
 
 /// Returns the first repair with the most progress, provided that it gets past `beyond`.
