@@ -90,12 +90,20 @@ impl ChangedDeploy<'_> {
                     tree: new,
                 };
                 let is_comment = file.is_config() && differs_only_in_comments(path, old, new);
-                if is_comment || always_restarted.contains(&service.name.value) {
+                if is_comment {
                     continue;
                 }
 
                 let shown_path = self.shown_path(path.clone());
                 let name = &service.name.value;
+                // The new tasks read the file. If no spec changes, that is all that the change does.
+                if always_restarted.contains(name) {
+                    facts.restarts_with_mounted_edit = true;
+                    if diff.is_empty() {
+                        services_by_edited_file.entry(shown_path).or_default().insert(name);
+                    }
+                    continue;
+                }
                 match uptake_after_reloads(&file, stack, &reloads) {
                     ConfigUptake::Applied => {}
                     ConfigUptake::Stale => {

@@ -141,6 +141,7 @@ fn review(
     // deploy can evaluate an edit, or an edit has repaired files that Docker rejected. The editor shows none.
     let has_edits =
         !diff.is_empty() || !change.unshown_edits.is_empty() || old.fixed_rejection().is_some();
+    let has_effect = has_edits || change.restarts_with_mounted_edit;
     let written = if has_edits && !inputs.in_editor {
         written_versions(&prepared.stack, sources, old)
     } else {
@@ -173,12 +174,13 @@ fn review(
             .unwrap_or_default(),
         // The variables that can restart services besides the edits. A swarm has their values, so only a comparison
         // with old files needs them.
-        release_variables: if has_edits && old.stack().is_some() {
+        release_variables: if has_effect && old.stack().is_some() {
             let outside = inputs.outside_values(&prepared.stack);
             inputs.release_variables(&prepared.stack, sources, |name| outside.contains(name))
         } else {
             BTreeSet::new()
         },
+        has_mounted_edit: change.restarts_with_mounted_edit,
         status_findings: reported,
         unexplained: weighed.unexplained,
         connections: connections::describe(prepared, sources, to_mask, inputs, &[]),

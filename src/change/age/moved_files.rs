@@ -1,4 +1,6 @@
 //! Keeps a warning about a relative path old if its file has only moved within the repository.
+//!
+//! That doesn't hold if the deploy runs outside the swarm, because the nodes then keep their copies at the old path.
 
 use std::path::Path;
 
@@ -23,12 +25,25 @@ impl ChangeBase {
             for new in about_paths {
                 let old_stack = earlier.stacks.iter_mut().find(|it| it.index == index);
                 let mut old_findings = old_stack.into_iter().flat_map(|it| &mut it.findings);
-                if let Some(old) = old_findings.find(|old| versions.follows_move(old, new)) {
+                if new.cause.is_path_off_nodes {
+                    // If the stack file has moved too, the path is written as before, but the warning is new.
+                    let is_outdated = |old: &&mut RepositoryFinding| {
+                        let path = &old.cause.resolved_path;
+                        has_same_subject(old, new)
+                            && stack.findings.iter().all(|it| it.cause.resolved_path != *path)
+                    };
+                    old_findings.filter(is_outdated).for_each(|old| old.tracked.identities.clear());
+                } else if let Some(old) = old_findings.find(|old| versions.follows_move(old, new)) {
                     old.tracked.identities.clone_from(&new.identities);
                 }
             }
         }
     }
+}
+
+fn has_same_subject(old: &RepositoryFinding, new: &RepositoryFinding) -> bool {
+    let subject = |finding: &RepositoryFinding| finding.identities.first().map(|it| it.subject);
+    (old.rule, subject(old)) == (new.rule, subject(new))
 }
 
 /// The files of a base, and those of today.
@@ -40,9 +55,8 @@ struct FileVersions<'a> {
 impl FileVersions<'_> {
     /// Whether two findings are about one mount of a service, whose file or directory has moved.
     fn follows_move(&self, old: &RepositoryFinding, new: &RepositoryFinding) -> bool {
-        let subject = |finding: &RepositoryFinding| finding.identities.first().map(|it| it.subject);
         let paths = old.cause.resolved_path.as_ref().zip(new.cause.resolved_path.as_ref());
-        (old.rule, subject(old)) == (new.rule, subject(new))
+        has_same_subject(old, new)
             && paths
                 .is_some_and(|(from, to)| from != to && self.has_moved(from.as_ref(), to.as_ref()))
     }

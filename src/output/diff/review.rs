@@ -38,6 +38,8 @@ pub(crate) struct DiffReview {
     pub committed_values: BTreeSet<String>,
     /// The variables that can restart services besides the edits. Empty if the old side is a swarm, which has their values.
     pub release_variables: BTreeSet<ReleaseVariable>,
+    /// Whether one of those services mounts a file that has changed.
+    pub has_mounted_edit: bool,
     /// The findings of the deploy, each with its weight in the verdict.
     pub status_findings: Vec<ReportedFinding>,
     /// The failure of the deploy, if no finding explains it.

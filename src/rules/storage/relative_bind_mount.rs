@@ -145,6 +145,7 @@ fn report(
         .downgrade_if(may_lack_path == HoldsOnNodes::No, Severity::Info)
         .report(source, message);
     finding.cause.resolved_path = Some(source.value.clone());
+    finding.cause.is_path_off_nodes = is_remote;
     finding.note(if tool.is_some() {
         "The tool resolves the path in its own copy of the files, and Docker does not copy them to the node."
     } else if is_remote {

@@ -112,7 +112,7 @@ fn adds_restart(variable: &ReleaseVariable, rows: &[Row], reviewed: &ReviewedCom
     };
 
     has_tasks
-        && !rows.is_empty()
+        && (!rows.is_empty() || reviewed.review.has_mounted_edit)
         && !reviewed.might_be_rejected()
         && rows.iter().filter(|it| it.is_of_service(&variable.service)).all(may_keep_tasks)
 }

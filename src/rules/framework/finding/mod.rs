@@ -103,6 +103,8 @@ pub(crate) struct FindingCause {
     pub needs_undeployed_stack: bool,
     /// The absolute form of the relative path that it reports.
     pub resolved_path: Option<String>,
+    /// Whether that path is on a machine outside the swarm, so that a node has it only as a copy.
+    pub is_path_off_nodes: bool,
     /// The keys of the services that get a default image because the deploy lacks the variable that it reports.
     pub with_lost_image: Vec<String>,
     /// Whether it only says that the removal of a stack takes all its services down.
