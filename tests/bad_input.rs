@@ -389,8 +389,10 @@ fn rejects_excessive_alias_expansion() {
     ] {
         fs::write(dir.path().join("stack.yml"), format!("{text}{GOOD}")).unwrap();
         let done = short(dir.path(), &["stack.yml"]);
-        let found = done.code == 1 && done.out.contains(expected);
-        assert!(found, "{text:.60} {done:?}");
+        // Docker accepts the file that only exceeds our limit, so that one is an unreadable input.
+        let (code, printed) =
+            if expected.contains("16 MiB") { (2, &done.err) } else { (1, &done.out) };
+        assert!(done.code == code && printed.contains(expected), "{text:.60} {done:?}");
         assert!(done.peak < 512, "{} MiB", done.peak);
     }
 }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use serde::ser::{Serialize, Serializer};
+use swarm_plan_core::limit::Limit;
 
 /// An input that a report lacks. The order is that of the JSON output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
@@ -160,6 +161,8 @@ pub(crate) struct Gap {
     pub remedy: Option<&'static str>,
     /// For a skipped file that might be a stack, the `swarm-plan add` that lists it.
     pub command: Option<String>,
+    /// The limit of ours that is the cause.
+    pub limit: Option<Limit>,
 }
 
 impl Gap {
@@ -170,19 +173,16 @@ impl Gap {
         "this line deploys a stack file that was not found";
     /// The cause for a stack file that is a template.
     pub(crate) const UNKNOWN_PLACEHOLDERS: &str = "its placeholders are unknown";
-    /// The cause for a script that takes too many steps to run.
-    pub(crate) const SCRIPT_TOO_LONG: &str =
-        "it is too long to follow, so only plain deploy commands are read";
 
     /// Creates a gap that has its own cause.
     pub(crate) fn new(name: String, cause: &str, remedy: Option<&'static str>) -> Self {
-        Self {
-            weight: GapWeight::Usual,
-            name,
-            cause: Some(cause.to_owned()),
-            remedy,
-            command: None,
-        }
+        Self { cause: Some(cause.to_owned()), remedy, ..Self::from(name) }
+    }
+
+    /// Creates the gap for the part of the file `name` that is beyond a `limit`.
+    pub(crate) fn beyond(limit: Limit, name: String) -> Self {
+        let weight = if limit.hides_stacks() { GapWeight::Stack } else { GapWeight::Usual };
+        Self { weight, limit: Some(limit), ..Self::new(name, &limit.to_string(), None) }
     }
 
     /// Whether it is unlikely to hide a failure.
@@ -203,14 +203,32 @@ pub(crate) struct UnreadFilePart {
     pub path: String,
     /// The one-based line, unless it is the whole file.
     pub line: Option<usize>,
-    pub reason: &'static str,
+    pub reason: UnreadReason,
     pub weight: GapWeight,
+}
+
+/// Why a reader does not follow a part of a file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum UnreadReason {
+    Limit(Limit),
+    Other(&'static str),
+}
+
+impl UnreadFilePart {
+    /// Returns the part of the file at `path`, or of one of its lines, that is beyond a `limit`.
+    pub(crate) fn beyond(limit: Limit, path: &str, line: Option<usize>) -> Self {
+        let reason = UnreadReason::Limit(limit);
+        Self { path: path.to_owned(), line, reason, weight: GapWeight::Usual }
+    }
 }
 
 impl From<UnreadFilePart> for Gap {
     fn from(UnreadFilePart { path, line, reason, weight }: UnreadFilePart) -> Self {
         let name = line.map_or_else(|| path.clone(), |line| format!("{path}:{line}"));
-        Self { weight, ..Self::new(name, reason, None) }
+        match reason {
+            UnreadReason::Limit(limit) => Self::beyond(limit, name),
+            UnreadReason::Other(cause) => Self { weight, ..Self::new(name, cause, None) },
+        }
     }
 }
 
@@ -222,6 +240,7 @@ impl<T: Into<String>> From<T> for Gap {
             cause: None,
             remedy: None,
             command: None,
+            limit: None,
         }
     }
 }
@@ -314,6 +333,20 @@ impl NotChecked {
     /// Returns the gaps that are whole stacks, each with its kind.
     pub(crate) fn stacks(&self) -> impl Iterator<Item = (GapKind, &Gap)> {
         self.each().filter(|(_, it)| it.weight == GapWeight::Stack)
+    }
+
+    /// Returns the gaps that a limit of ours causes.
+    pub(crate) fn cuts(&self) -> Self {
+        let mut cuts = Self::default();
+        for (kind, gap) in self.each().filter(|(_, it)| it.limit.is_some()) {
+            cuts.add(kind, [gap.clone()]);
+        }
+        cuts
+    }
+
+    /// Whether a limit of ours has probably hidden whole stacks.
+    pub(crate) fn has_stacks_beyond_limit(&self) -> bool {
+        self.stacks().any(|(_, it)| it.limit.is_some())
     }
 
     /// Returns each gap with its kind.

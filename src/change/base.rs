@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use swarm_plan_core::source::Files;
 
+use crate::analysis::not_checked::UnreadReason;
 use crate::change::earlier::EarlierProject;
 use crate::change::paths::ChangedPaths;
 use crate::change::read::{self, OrLog};
@@ -394,6 +395,9 @@ fn removed_stacks(
 ) -> Vec<Removed> {
     let mut removed = Vec::new();
     for &index in missing {
+        if may_be_beyond_limit(&old_deploys[index], &*today.workspace.files, project) {
+            continue;
+        }
         match name_reuse(&old_deploys[index], today, predecessors, project) {
             NameReuse::No => removed.push(Removed { index, may_keep_name: false }),
             NameReuse::Possible => removed.push(Removed { index, may_keep_name: true }),
@@ -402,6 +406,17 @@ fn removed_stacks(
         }
     }
     removed
+}
+
+/// Whether today's `project` might lack an `old` stack only because its script was not followed beyond a limit. That
+/// is so unless one of the stack's own files is gone.
+fn may_be_beyond_limit(old: &StackDeploy, files: &dyn Files, project: &Project) -> bool {
+    let is_its_script = |path: &str| {
+        old.script() == Some(path) || old.source.routes.iter().any(|it| it.run.starts_with(path))
+    };
+    let mut cuts = project.given_up.iter().filter(|it| matches!(it.reason, UnreadReason::Limit(_)));
+    let mut own_files = old.source.files.iter().chain(old.all_env_files());
+    cuts.any(|it| is_its_script(&it.path)) && own_files.all(|it| files.size(it).is_ok())
 }
 
 /// Prepares the `deploys` of a commit for a report on those with the `wanted` indexes. Applies the options of the

@@ -16,6 +16,10 @@ pub mod sentence;
 #[doc(hidden)]
 pub mod plural;
 
+/// The limits at which the search for stacks and the analysis stop.
+#[doc(hidden)]
+pub mod limit;
+
 /// Parsers for scalar values, such as images, ports, durations and constraints.
 pub mod value;
 

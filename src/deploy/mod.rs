@@ -35,6 +35,7 @@ mod old_side;
 mod options;
 pub(crate) mod outside_values;
 mod parse_cache;
+mod parser_limits;
 mod paths;
 mod read;
 pub(crate) mod rejected_files;

@@ -45,6 +45,7 @@ impl DeployInputs {
         self.add_unread_files(stack, sources, &mut gaps);
         self.add_unread_routing(stack, &mut gaps);
         self.add_unknown_variables(stack, &mut gaps);
+        self.add_cuts(stack, sources, &mut gaps);
         gaps.add(GapKind::NewerEngine, engines::beyond_tables(stack).map(|it| it.to_string()));
 
         // The name of the stack prefixes those of its objects, as in `shop_web`, so a wrong guess can matter. Two flags
@@ -62,6 +63,13 @@ impl DeployInputs {
             gaps.add(GapKind::StackName, [Gap { weight, ..Gap::from(&self.name) }]);
         }
         gaps
+    }
+
+    /// Adds the limits that the rules have run into. The gaps name the stack by its first file.
+    fn add_cuts(&self, stack: &Stack, sources: &Sources, gaps: &mut NotChecked) {
+        let Some(first) = self.files.first() else { return };
+        let gap = |limit| Gap::beyond(limit, self.shown_path((&sources.get(*first).name).into()));
+        gaps.add(GapKind::UnreadParts, stack.context.cuts.all().into_iter().map(gap));
     }
 
     /// Adds the services that cannot be placed without nodes, and an inventory that was skipped.

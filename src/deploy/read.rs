@@ -17,6 +17,7 @@ use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::deploy::footprint::CreatedObjects;
 use crate::deploy::parse_cache::ParseCache;
+use crate::deploy::parser_limits;
 use crate::deploy::swarm::{ParsedNodes, ReplacedInventory};
 use crate::deploy::swarm_context::NodeSource;
 use crate::deploy::working_directory::WorkingDirectory;
@@ -177,6 +178,9 @@ impl StackDeploy {
 
         let mut sources = Sources::default();
         let files = self.read_stack_files(workspace, &mut sources)?;
+        if workspace.editor.is_none() {
+            parser_limits::check(&files, &sources)?;
+        }
 
         let uses_directory =
             sources.all().any(|(_, file)| WorkingDirectory::is_mentioned_in(&file.text));

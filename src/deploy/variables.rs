@@ -17,6 +17,7 @@ use swarm_plan_core::stack::environment::{DeployScript, Environment};
 use swarm_plan_core::stack::unknown::UnknownDeployInputs;
 use swarm_plan_core::yaml;
 
+use crate::analysis::not_checked::UnreadReason;
 use crate::analysis::not_checked::{GapWeight, UnreadFilePart};
 use crate::analysis::settings::RenderingSettings;
 use crate::analysis::value_origin::{EnvFileLocation, VariableOrigins};
@@ -495,7 +496,7 @@ impl Reader<'_> {
                     weight: GapWeight::Usual,
                     path: path_for_display(path),
                     line: Some(unread.line),
-                    reason,
+                    reason: UnreadReason::Other(reason),
                 });
             }
         } else if let Some(unread) = unparsed_lines.first() {
@@ -541,7 +542,7 @@ impl Reader<'_> {
                     weight: GapWeight::Usual,
                     path: path_for_display(&relativize_path(path.clone())),
                     line: Some(line),
-                    reason,
+                    reason: UnreadReason::Other(reason),
                 });
             };
 

@@ -76,7 +76,7 @@ pub(crate) use diff::{
     CaptionedLines, CommitVerdict, ComparedChange, ComparedStack, DeployLikelihood, DiffReview,
     EffectsIfAccepted, ExternalObject, JsonShape, LastCommits, OldSideKind, OldSpecs, Problem,
     RejectedComparison, ReplacedContent, ReportOptions, ReviewedComparison, SafeDeployOrder,
-    StackState, UndeclaredObjects, WrittenVersions,
+    StackState, SwarmTrouble, UndeclaredObjects, WrittenVersions,
 };
 pub use diff::{Comparison, View, service_lines};
 pub(crate) use diff::{GateReport, SAVED_AS_HASH};

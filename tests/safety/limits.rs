@@ -15,14 +15,17 @@ fn check(repository: &Repository) -> String {
 #[test]
 fn a_huge_file_gets_one_error() {
     let repository = committed();
-    for (rest, message) in [
-        (format!("x-a: [{}]", "1,".repeat(11_000_000)), "more than a million"),
-        ("#\n".repeat(1_100_000), "more than a million"),
-        (format!("    imaeg: a\nx-a: {}", "[".repeat(5 << 20)), "max depth"),
+    // Only the last limit is Docker's. Beyond ours, the file is an unreadable input.
+    for (rest, message, is_rejected) in [
+        (format!("x-a: [{}]", "1,".repeat(11_000_000)), "more than a million", false),
+        ("#\n".repeat(1_100_000), "more than a million", false),
+        (format!("    imaeg: a\nx-a: {}", "[".repeat(5 << 20)), "max depth", true),
     ] {
         repository.write("stack.yml", format!("{STACK}{rest}"));
         let said = check(&repository);
-        assert!(said.contains(message) && said.contains("1 error in"), "{said}");
+        assert!(said.contains(message), "{said}");
+        assert_eq!(said.contains("1 error in"), is_rejected, "{said}");
+        assert_eq!(said.contains("reject"), is_rejected, "{said}");
     }
 }
 

@@ -43,7 +43,7 @@ pub(crate) enum FailingDeploys {
     None,
     /// Those that did not fail before the change, as in `diff --new`.
     New,
-    /// All, except those of unchanged files that nothing is known to deploy.
+    /// All, except those of unchanged files that nothing is known to deploy, and of stacks that a swarm doesn't run.
     Known,
     All,
 }
@@ -143,7 +143,9 @@ impl Policy {
         let counts = match self.deploys {
             FailingDeploys::None => false,
             FailingDeploys::New => matches!(weight.blame(), Blame::Change | Blame::Deploy),
-            FailingDeploys::Known => weight.blame() != Blame::UnchangedGuess,
+            FailingDeploys::Known => {
+                !matches!(weight.blame(), Blame::UnchangedGuess | Blame::Undeployed)
+            }
             FailingDeploys::All => true,
         };
         counts && weight.effect().is_failure()

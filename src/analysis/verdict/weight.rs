@@ -35,6 +35,8 @@ pub(crate) enum Blame {
     UnchangedStack,
     /// The stack has changed, but had the same failure before.
     Past,
+    /// It is in a stack that doesn't run, and the command only describes the swarm.
+    Undeployed,
     /// The change introduces it, and an ignore comment accepts it.
     Accepted,
     /// It is not new, but the deploy of this change runs into it.
@@ -148,6 +150,11 @@ impl ProblemAssessment {
         Self { effect, ..self }
     }
 
+    /// Returns the weight with another tie to the change.
+    pub(crate) fn with_blame(self, blame: Blame) -> Self {
+        Self { blame, ..self }
+    }
+
     /// Joins the weight with the `same` finding of `check`, in a CI job that fails at the level `fail_on`. Both get the
     /// higher severity, because each analysis lowers a finding only if it lacks evidence. Whatever `check` lists counts.
     pub(crate) fn joined_with(self, same: &mut Diagnostic, fail_on: Severity) -> Self {
@@ -203,6 +210,7 @@ impl ProblemAssessment {
             Blame::UnchangedGuess => "is in an unchanged file that nothing is known to deploy",
             Blame::UnchangedStack => "is in an unchanged stack",
             Blame::Past => "did so before the change",
+            Blame::Undeployed => "is in a stack that is not deployed",
             Blame::Accepted => "is new, but accepted by a comment",
             Blame::Deploy => "is not new",
             Blame::Change => "counts as new",

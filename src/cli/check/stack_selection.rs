@@ -116,7 +116,9 @@ pub(super) fn select(args: &Arguments, global: &GlobalArgs) -> Result<SelectedSt
         && (args.changed || change.has_base())
     {
         left_out.retain(|file| is_unchecked_edit(file, change, &stacks, args));
-        skipped.clone_from(&change.gaps);
+        // The change might affect what is beyond a limit.
+        skipped = skipped.cuts();
+        skipped.extend(&change.gaps);
     }
     skipped.extend(&left_out::not_checked(&left_out));
     if global.verbose {

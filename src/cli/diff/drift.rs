@@ -7,26 +7,27 @@ use std::sync::Arc;
 
 use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::cluster::snapshot::Snapshot;
-use swarm_plan_core::plan::diff::{Diff, Outcome};
+use swarm_plan_core::plan::diff::{Change, Diff, Outcome};
 use swarm_plan_core::private::{PrivateText, TextOrigin};
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
-use crate::analysis::verdict::Entry;
+use crate::analysis::verdict::Policy;
 use crate::change::history::provenance;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::compare::Comparer;
 use crate::cli::diff::pair::{OldSideSource, StackPair};
 use crate::cli::error::Error;
 use crate::cli::swarm_health::{missing, of_managers, of_workers, troubles};
+use crate::cli::terminal::complain;
 use crate::deploy::StackDeploy;
 use crate::deploy::drift::{self, DriftedKeys};
 use crate::deploy_tools::command::SwarmSelection;
 use crate::masking::mask::Mask;
 use crate::output::{
     ComparedChange, ComparedStack, NO_NETWORKS, ReviewedComparison, StackDescription, StackState,
-    UndeclaredObjects, join_abbreviated,
+    SwarmTrouble, UndeclaredObjects, join_abbreviated,
 };
 use crate::rules;
 
@@ -37,7 +38,7 @@ pub(super) enum Detail {
     Overview,
     /// All that a deploy of each stack would do.
     Full,
-    /// Like `Full`, but the list of stacks has no place for the troubles.
+    /// Like `Full`, but the troubles have a list of their own, and no section.
     Json,
 }
 
@@ -52,6 +53,9 @@ pub(super) struct SwarmOverview {
     unmasked: BTreeSet<String>,
     /// The host names of the workers that are down. They don't count for `--exit-code`.
     lost_workers: Vec<String>,
+    policy: Policy,
+    /// Whether the user asks if the stacks may be deployed, so that one which doesn't run yet can fail the command.
+    is_gate: bool,
 }
 
 impl SwarmOverview {
@@ -68,7 +72,17 @@ impl SwarmOverview {
         let lost_workers = of_workers(snapshot).into_iter().collect();
         let services = running.services.keys().filter(|_| !args.stack.show_secrets);
         let unmasked = services.cloned().collect();
-        Some(Self { running, swarm, shared_paths, troubles, unmasked, lost_workers })
+        let is_gate = args.new || args.fail_on.is_some();
+        Some(Self {
+            running,
+            swarm,
+            shared_paths,
+            troubles,
+            unmasked,
+            lost_workers,
+            policy: args.policy(),
+            is_gate,
+        })
     }
 
     /// Compares a whole swarm with the stacks of the `pairs`, and adds the result to `change`.
@@ -87,16 +101,16 @@ impl SwarmOverview {
         for StackPair { old, new, .. } in pairs {
             let Some(mut deploy) = new else { continue };
             let StackDescription { name, files, .. } = deploy.about();
+            // The deploy may have had variables that are not set here.
+            deploy.options.is_deployed_elsewhere = true;
             if !stacks(&self.running).contains_key(name.as_str()) {
                 self.troubles
                     .push((name, format!("is not deployed ({})", join_abbreviated(&files))));
-                if detail == Detail::Overview {
-                    continue;
-                }
+                let pair = StackPair::new(old, Some(deploy));
+                change.stacks.extend(self.first_deploy(pair, detail, comparer)?);
+                continue;
             }
 
-            // The deploy may have had variables that are not set here.
-            deploy.options.is_deployed_elsewhere = true;
             let mut differences = DriftedKeys::default();
             let pair = StackPair::new(old, Some(deploy.clone()));
             // A swarm has the values of its last deploy, so the report needs no caveat about assumed ones.
@@ -105,6 +119,9 @@ impl SwarmOverview {
                 has_differences |= !differences.is_empty() || drift::changes_objects(reviewed.diff);
                 if detail == Detail::Overview {
                     self.shorten(stack, reviewed.diff, &differences);
+                } else if undecided(reviewed.diff, &differences).next().is_some() {
+                    // The overview lacks these, so they must not fail another format.
+                    stack.forget_doubts_in_rows(|it| self.policy.rejects(it));
                 }
             })?;
 
@@ -115,16 +132,49 @@ impl SwarmOverview {
         }
 
         self.mask_other_troubles(&undeclared);
+        let state = if change.gaps.has_stacks_beyond_limit() {
+            "was not checked"
+        } else {
+            "has no stack file"
+        };
         for (name, services) in undeclared {
-            self.troubles.push((
-                name,
-                format!("is running, but has no stack file ({})", join_abbreviated(&services)),
-            ));
+            self.troubles
+                .push((name, format!("is running, but {state} ({})", join_abbreviated(&services))));
         }
         // The comparer counts whatever a deploy might change. Here, only the drift that `inspect` has confirmed counts.
         comparer.has_differences = has_differences || !self.troubles.is_empty();
         self.add_section(change, detail);
         Ok(())
+    }
+
+    /// Compares a stack that doesn't run, and returns it if the report shows it. It can only fail a gate, and an
+    /// overview shows it only if it does.
+    fn first_deploy(
+        &self,
+        pair: StackPair,
+        detail: Detail,
+        comparer: &mut Comparer,
+    ) -> Result<Option<ComparedStack>, Error> {
+        if detail == Detail::Overview && !self.is_gate {
+            return Ok(None);
+        }
+
+        let compared = comparer.compare(pair, false, &mut |_, _| {});
+        if self.is_gate {
+            let stack = compared?;
+            let fails = stack.entries().any(|it| self.policy.rejects(it.weight));
+            return Ok((fails || detail != Detail::Overview).then_some(stack));
+        }
+
+        match compared {
+            Ok(mut stack) => {
+                stack.excuse_as_undeployed();
+                return Ok(Some(stack));
+            }
+            Err(Error::Told) => {}
+            Err(error) => complain(&error.to_string()),
+        }
+        Ok(None)
     }
 
     /// Returns the differences of a stack from its files, and records its troubles.
@@ -188,10 +238,7 @@ impl SwarmOverview {
         // With `image: app:${TAG}` and no `TAG` here, the outcome for a service is `Unknown`. That is no evidence of
         // drift, because the last deploy had a value. So unless the service certainly differs in another key, drop its
         // row, and list the variables as assumed to be the same.
-        let undecided = diff
-            .changes()
-            .filter(|it| it.outcome == Outcome::Unknown && !differences.contains_key(&it.name));
-        for change in undecided.filter(|it| !it.depends_on.is_empty()) {
+        for change in undecided(diff, differences) {
             stack.assume_same_values(Namespace(diff.name).strip(&change.name), &change.depends_on);
         }
 
@@ -209,9 +256,9 @@ impl SwarmOverview {
         );
         let workers =
             self.lost_workers.into_iter().map(|it| (it, "this worker is down".to_owned()));
-        for (name, text) in self.troubles.into_iter().chain(workers) {
-            change.troubles.push(Entry::of_trouble(&name));
-            section.add_state(name, &text);
+        for (name, message) in self.troubles.into_iter().chain(workers) {
+            section.add_state(name.clone(), &message);
+            change.troubles.push(SwarmTrouble { name, message });
         }
 
         match detail {
@@ -223,6 +270,15 @@ impl SwarmOverview {
             Detail::Full | Detail::Json => {}
         }
     }
+}
+
+/// Returns the changes that depend only on variables which are not set here.
+fn undecided<'a>(diff: &'a Diff, differences: &DriftedKeys) -> impl Iterator<Item = &'a Change> {
+    diff.changes().filter(|it| {
+        it.outcome == Outcome::Unknown
+            && !it.depends_on.is_empty()
+            && !differences.contains_key(&it.name)
+    })
 }
 
 /// Searches the Git history for the revision from which each differing service was deployed, and adds it to its row.

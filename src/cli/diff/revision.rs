@@ -9,7 +9,7 @@ use swarm_plan_core::value::shell;
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::change::{ChangeProximity, ChangeRequest, RepositoryChange, StackImpact, skipped_stack};
 use crate::cli::args::GlobalArgs;
-use crate::cli::diff::arguments::{Arguments, DiffSection, PathSide};
+use crate::cli::diff::arguments::{Arguments, PathSide};
 use crate::cli::diff::pair::{OldSideSource, StackPair, UnattributedChange};
 use crate::cli::error::Error;
 use crate::cli::project::{OpenProjects, SearchDepth};
@@ -102,11 +102,6 @@ fn open_change<'a>(
         today.chosen.iter().flat_map(|it| it.options.levels.policy_ids()).collect();
 
     let checkout = projects.texts.checkout.clone();
-    if matches!(checkout, Checkout::Side(_)) && args.show.contains(&DiffSection::Steps) {
-        terminal::complain(
-            "the steps deploy the work tree, so check out the new side before you run them",
-        );
-    }
     let (name, bases) = old_side(args, &root_of(directory, &Disk), &checkout, global)?;
 
     let deploy_day = projects.deploy_day;

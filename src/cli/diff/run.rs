@@ -33,7 +33,7 @@ pub(super) struct Compared {
 /// Compares all stacks of `diff`, handles `--check` and `--output`, prints the report, and returns the outcome for the
 /// exit code. Fails if one of the `sides` cannot be read.
 ///
-/// `new_side` is only used for the line in an HTML page that says what was compared.
+/// `new_side` is only used to say what was compared.
 pub(super) fn report(
     sides: Sides,
     new_side: &Checkout,
@@ -46,6 +46,9 @@ pub(super) fn report(
         compare_all(sides, args, global, options)?;
     change.origin =
         (options.format == PlanFormat::Html).then(|| page_origin::describe("compared", new_side));
+    if let Checkout::Side(tree) = new_side {
+        change.introduce_steps(&note_for_steps(tree.commit()));
+    }
 
     // An objection fails the command even without a finding: the changes are not those that `--check` expects, or
     // `--exit-code` allows none.
@@ -84,10 +87,13 @@ pub(super) fn compare_all(
         gaps: rest.gaps,
         old_side: pairs.first().map(|it| it.old.name()).unwrap_or_default(),
         shape: if one { JsonShape::OneStack } else { JsonShape::Several },
+        is_of_whole_swarm: args.compares_whole_swarm(),
         ..ComparedChange::default()
     };
     if args.compares_whole_swarm() && options.format == PlanFormat::Json {
         change.undeclared = drift::undeclared(&pairs);
+        // A stack beyond a limit may have a file.
+        change.undeclared.stacks.retain(|_| !change.gaps.has_stacks_beyond_limit());
     }
 
     let mut comparer = Comparer::new(args, global, options, if_same(&pairs, one, args));
@@ -120,6 +126,17 @@ pub(super) fn compare_all(
     let has_differences =
         comparer.has_differences || change.stacks.iter().any(|it| it.state == StackState::Gone);
     Ok(Compared { change, saved: comparer.saved, has_differences })
+}
+
+/// Says that the steps need the new side of the comparison on disk. It has no `commit` if it is a directory.
+fn note_for_steps(commit: Option<&str>) -> String {
+    let remedy = match commit {
+        Some(commit) => {
+            format!("check out the new side first, with `git switch --detach {commit:.12}`")
+        }
+        None => "first make sure that it has the files of the new side".to_owned(),
+    };
+    format!("The steps below deploy the working tree, so {remedy}.")
 }
 
 fn detail(args: &Arguments, global: &GlobalArgs) -> Detail {

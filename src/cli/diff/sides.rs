@@ -78,7 +78,11 @@ pub(super) fn sides(
     if deploys.is_empty() {
         return Err(check::no_stacks(&args.stack, projects));
     }
-    against_swarm(deploys, &others, &workspace, args, global)
+    let mut sides = against_swarm(deploys, &others, &workspace, args, global)?;
+    if args.compares_whole_swarm() {
+        sides.rest.gaps = projects.given_up(&projects.current_dir.clone())?.cuts();
+    }
+    Ok(sides)
 }
 
 /// Finds the stacks of the new side of `diff`, and applies the options of the command line to them. `words` are the

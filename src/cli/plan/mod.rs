@@ -77,16 +77,19 @@ pub(super) fn run(
     Ok(Outcome::of(&verdict))
 }
 
-/// Returns the stacks below the current directory that the plan lacks, because their files were skipped or not found.
+/// Returns the stacks below the current directory that the plan lacks, because their files were skipped or not found,
+/// or because they are beyond a limit.
 fn unread_stacks(projects: &mut OpenProjects) -> Result<NotChecked, Error> {
     let here = projects.current_dir.clone();
     let mut skipped = projects.left_out(&here)?;
     skipped.retain(|it| it.weight == GapWeight::Stack);
 
     let mut unread = skipped_files(&skipped);
-    for (kind, gap) in projects.given_up(&here)?.stacks() {
+    let given_up = projects.given_up(&here)?;
+    for (kind, gap) in given_up.stacks() {
         unread.add(kind, [gap.clone()]);
     }
+    unread.extend(&given_up.cuts());
     Ok(unread)
 }
 

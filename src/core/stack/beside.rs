@@ -10,6 +10,7 @@ use indexmap::IndexSet;
 
 use crate::image::build::Builds;
 use crate::image::quirks::keeps_newline;
+use crate::limit::Cuts;
 use crate::memo::Memo;
 use crate::private::PrivateText;
 use crate::shell::deploy::CommandRefusal;
@@ -96,6 +97,8 @@ pub struct StackContext {
     pub neighborhood: OnceLock<Neighborhood>,
     /// The paths in containers of the configuration files that options name.
     pub config_targets: Vec<String>,
+    /// The limits that the analysis of the stack has exceeded so far.
+    pub cuts: Cuts,
     /// The proxies of the stack with their files, and its routing table.
     pub routing: DerivedCache,
     /// The variables that helps offer in place of the exposed secrets.

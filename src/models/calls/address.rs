@@ -6,6 +6,8 @@ use std::sync::LazyLock;
 
 use rustc_hash::FxHashSet;
 
+use swarm_plan_core::limit::Limit;
+
 use crate::models::calls::call::TASKS;
 
 /// An address, as byte ranges of the text that has it.
@@ -30,8 +32,8 @@ pub(super) enum ExpectedValue {
     Anything,
 }
 
-/// The most addresses that are taken from one value.
-pub(super) const MAX_ADDRESSES: usize = 256;
+/// The most addresses that are taken from one value. The last one shows that the value exceeds the limit.
+pub(super) const MAX_ADDRESSES: usize = Limit::Hostnames.most() + 1;
 
 /// The characters that separate the items of a list.
 const SEPARATORS: &[char] = &[',', ';', '"', '\'', '[', ']', '(', ')', '|', '`'];
@@ -59,6 +61,11 @@ fn is_protocol(scheme: &str) -> bool {
     let is_known = |part: &str| KNOWN.contains(part.to_ascii_lowercase().as_str());
     // The scheme of `${SCHEME}://host` is unknown, and empty here.
     scheme.is_empty() || scheme.split(['+', '-', '_', '.']).any(is_known)
+}
+
+/// Whether a value has more addresses than are taken from it.
+pub(super) fn has_too_many(text: &str) -> bool {
+    text.len() > MAX_ADDRESSES && addresses(text, ExpectedValue::Address).len() >= MAX_ADDRESSES
 }
 
 /// Returns the host of the first URL or `host:port` in `text`.

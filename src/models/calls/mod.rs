@@ -34,15 +34,12 @@ pub(crate) use settings::command_line;
 use std::ops::Range;
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::limit::Limit;
 use swarm_plan_core::source::{Named, Sources};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::dns::{Dns, DnsMember};
 use crate::models::calls::hide::HiddenPlaces;
-
-/// The number of calls after which the remaining services of a stack are not read. YAML aliases can repeat
-/// a long list of hosts for each service.
-const MAX_CALLS: usize = 200_000;
 
 /// The addresses that the services of one stack name.
 #[derive(Clone, Debug, Default)]
@@ -67,8 +64,13 @@ impl ServiceCalls {
             let caller = DnsMember::own(service, stack);
             let start = table.calls.len();
             // YAML aliases can repeat a long list of hosts for each service. Beyond the limit, services get no calls.
-            if start > MAX_CALLS {
+            if !stack.context.cuts.allows(Limit::Calls, start) {
                 break;
+            }
+
+            let values = service.environment.iter().flat_map(|it| &it.value);
+            if values.chain(settings::command_line(service)).any(|it| address::has_too_many(it)) {
+                stack.context.cuts.record(Limit::Hostnames);
             }
 
             // Read the service's own settings, the health check of its image, and its configuration files.

@@ -1,5 +1,6 @@
 //! Finds the ports of a container to which something connects.
 
+use swarm_plan_core::limit::{Cuts, Limit};
 use swarm_plan_core::source::{Named, Spanned, ValueLocation};
 use swarm_plan_core::stack::field::{FieldValue, has_unknown, known_items};
 use swarm_plan_core::stack::{Service, Stack};
@@ -10,9 +11,6 @@ use crate::models::traefik::{TraefikLabels, TraefikProtocol, is_traefik, labels_
 
 /// The hosts by which a container reaches itself.
 const OWN_HOSTS: [&str; 4] = ["localhost", "127.0.0.1", "0.0.0.0", "[::1]"];
-
-/// The most published ports of a service that are compared. A range can have thousands.
-const MAX_PUBLISHED: usize = 256;
 
 /// A port of a container to which something connects.
 #[derive(Clone, Debug)]
@@ -75,10 +73,10 @@ impl PortUse {
 }
 
 /// Returns the uses in the labels, the published ports and the health check of a service.
-pub(super) fn of_service(service: &Service) -> Vec<PortUse> {
+pub(super) fn of_service(service: &Service, cuts: &Cuts) -> Vec<PortUse> {
     let mut uses = of_traefik(service);
     uses.extend(of_caddy(service));
-    uses.extend(of_published_ports(service).take(MAX_PUBLISHED));
+    uses.extend(cuts.take(Limit::PublishedPorts, of_published_ports(service)));
     uses.extend(of_health_check(service));
     uses
 }

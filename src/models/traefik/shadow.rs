@@ -1,6 +1,7 @@
 //! Finds the routers whose requests all go to another router.
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::limit::Limit;
 use swarm_plan_core::stack::Stack;
 
 use crate::models::calls::config::traefik::tree::TraefikNode;
@@ -11,9 +12,6 @@ use crate::models::traefik::labels::TraefikProtocol;
 use crate::models::traefik::matchers::RequestPattern;
 use crate::models::traefik::merge::between;
 use crate::models::traefik::view::{ProviderEntry, ProxyView, TraefikDefinition};
-
-/// The number of routers of one host with which a router is compared.
-const MAX_COMPARED: usize = 64;
 
 /// An HTTP router of which everything is known that decides which requests it gets.
 struct Router<'a> {
@@ -104,7 +102,8 @@ pub(super) fn check(view: &ProxyView, stack: &Stack) -> Vec<TraefikFault> {
     }
 
     let first = |(at, own): (usize, &Router)| {
-        let others = by_host.get(own.requests.first()?.host.as_deref()?)?.iter().take(MAX_COMPARED);
+        let others = by_host.get(own.requests.first()?.host.as_deref()?)?;
+        let others = stack.context.cuts.take(Limit::RoutersOfHost, others);
         let mut others =
             others.filter(|it| routers[**it].rank() >= own.rank() && routers[**it].covers(own));
         others.find_map(|it| fault(own, &routers[*it], *it < at, stack))

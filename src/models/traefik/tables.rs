@@ -3,6 +3,7 @@
 use std::sync::{Arc, OnceLock};
 
 use swarm_plan_core::image::build::Builds;
+use swarm_plan_core::limit::Limit;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::{Files, Named, NoFiles, Spanned};
 use swarm_plan_core::stack::derived::DerivedCache;
@@ -10,6 +11,7 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::neighbors::SameSwarmEvidence;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::calls::command_line;
 use crate::models::calls::config::traefik::tree::{TraefikNode, TraefikOrigin, TraefikValue};
 use crate::models::proxy_networks;
 use crate::models::traefik::fault::{FaultCertainty, TraefikFault};
@@ -22,7 +24,7 @@ use crate::models::traefik::select::ProviderSelection;
 use crate::models::traefik::view::{LabeledService, ProxyView, VisibleProxy};
 
 /// The number of proxies that get a view. With more, none counts as known.
-const MAX_PROXIES: usize = 8;
+const MAX_PROXIES: usize = Limit::Proxies.most();
 
 /// What is kept with a stack.
 struct Kept {
@@ -33,6 +35,10 @@ struct Kept {
 
 impl Kept {
     fn read(stack: &Stack, builds: &Builds, disk: &dyn Files) -> Self {
+        if stack.services.iter().any(|it| has_too_many_settings(it)) {
+            stack.context.cuts.record(Limit::TraefikSettings);
+        }
+
         let services = stack.services.iter().filter(|it| is_traefik(it));
         Self::new(
             services.map(|it| Arc::new(TraefikProxy::read(it, stack, builds, disk))).collect(),
@@ -211,7 +217,21 @@ pub(super) fn proxies(own: &DerivedCache, stack: &Stack) -> Vec<VisibleProxy> {
                 is_certainly_in_swarm: other.tie > SameSwarmEvidence::Named,
             }
         });
-    own.chain(others).collect()
+    let all: Vec<_> = own.chain(others).collect();
+    if all.iter().filter(|it| it.is_certainly_in_swarm).count() > MAX_PROXIES {
+        stack.context.cuts.record(Limit::Proxies);
+    }
+    all
+}
+
+/// Whether a service has more labels, or a proxy more flags or variables, than are read.
+fn has_too_many_settings(service: &Service) -> bool {
+    let is_over = |count: usize| count > Limit::TraefikSettings.most();
+    let has_many_options =
+        is_over(service.environment.len()) || is_over(command_line(service).count());
+    is_over(service.deploy.as_ref().map_or(0, |it| it.labels.len()))
+        || is_over(service.labels.len())
+        || (has_many_options && is_traefik(service))
 }
 
 /// Returns the proxies that may read the labels of a stack's services, or else one `None`.

@@ -13,6 +13,7 @@ use crate::analysis::not_checked::NotChecked;
 use crate::analysis::verdict::Verdict;
 use crate::masking::mask::{Mask, Reader};
 use crate::models::traefik::route_change::RouteChange;
+use crate::output::diff::documents::{FailureJson, SwarmTrouble};
 use crate::output::diff::routes;
 use crate::output::diff::value::{SAVED_AS_HASH, is_saved_as_hash};
 use crate::output::diff::{Problem, ReviewedComparison, advice, leftover_objects, words};
@@ -91,6 +92,13 @@ pub(super) struct DiffJson<'a> {
     /// `diff --live` compares the whole swarm.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     standalone_services: Vec<&'a str>,
+    /// The nodes, stacks and services that need attention. Only if `diff --live` compares the whole swarm.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    troubles: &'a [SwarmTrouble],
+    /// Only if `diff --live` compares the whole swarm, and fails.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, schemars(with = "FailureJson", transform = schema::may_be_absent))]
+    failure: Option<FailureJson>,
 }
 
 /// A running stack that has no stack file.
@@ -302,6 +310,8 @@ impl<'a> DiffJson<'a> {
             }),
             undeclared: Vec::new(),
             standalone_services: Vec::new(),
+            troubles: &[],
+            failure: None,
         }
     }
 
@@ -343,6 +353,8 @@ impl<'a> DiffJson<'a> {
             plan: None,
             undeclared: Vec::new(),
             standalone_services: Vec::new(),
+            troubles: &[],
+            failure: None,
         }
     }
 

@@ -7,7 +7,7 @@ use serde_json::Value;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::analysis::verdict::{Policy, Verdict};
+use crate::analysis::verdict::{FailureReason, Objection, Policy, Verdict};
 use crate::masking::escape::write_json;
 use crate::output::StackDescription;
 use crate::output::diff::document::UndeclaredStackJson;
@@ -38,6 +38,39 @@ pub(crate) struct UndeclaredObjects {
     pub services: Vec<String>,
 }
 
+/// A node, a stack or a service of a swarm that needs attention.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct SwarmTrouble {
+    pub name: String,
+    /// What is wrong with it, in the words that follow its name in the text.
+    pub message: String,
+}
+
+/// Why the command exits with 1.
+#[derive(Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(super) struct FailureJson {
+    /// `deploy`: a deploy would not succeed; `fail-on`: a finding reaches that level; `exit-code`: something differs
+    /// or needs attention; `check`: other changes were saved. New reasons can be added.
+    reason: &'static str,
+    /// The labels of the stacks whose deploys would not succeed.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    stacks: Vec<String>,
+}
+
+impl FailureJson {
+    pub(super) fn of(reason: &FailureReason) -> Self {
+        let (reason, stacks) = match reason {
+            FailureReason::Deploy(failure) => ("deploy", failure.stacks.clone()),
+            FailureReason::Threshold(_) => ("fail-on", Vec::new()),
+            FailureReason::Objection(Objection::OtherChanges) => ("check", Vec::new()),
+            FailureReason::Objection(_) => ("exit-code", Vec::new()),
+        };
+        Self { reason, stacks }
+    }
+}
+
 /// The changes that deploys would make to all stacks of a repository. New versions only add fields.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
@@ -60,6 +93,13 @@ struct Document<'a> {
     /// `diff --live` compares the whole swarm.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     standalone_services: Vec<&'a str>,
+    /// The nodes, stacks and services that need attention. Only if `diff --live` compares the whole swarm.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    troubles: &'a [SwarmTrouble],
+    /// Only if `diff --live` compares the whole swarm, and fails.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, schemars(with = "FailureJson", transform = schema::may_be_absent))]
+    failure: Option<FailureJson>,
 }
 
 #[derive(Serialize)]
@@ -100,6 +140,16 @@ impl ComparedChange {
     /// Both also have what belongs to no compared stack: "loose" findings, such as those about a deploy script, and the
     /// running stacks and services that no file declares.
     pub(crate) fn write_json(&self, out: &mut dyn WriteColor) -> io::Result<()> {
+        self.write_json_with(None, out)
+    }
+
+    /// Like [`Self::write_json`], with the reason for which the command fails.
+    pub(super) fn write_json_with(
+        &self,
+        failure: Option<&FailureReason>,
+        out: &mut dyn WriteColor,
+    ) -> io::Result<()> {
+        let failure = failure.map(FailureJson::of);
         let undeclared = UndeclaredStackJson::all(&self.undeclared.stacks);
         let standalone_services: Vec<_> =
             self.undeclared.services.iter().map(String::as_str).collect();
@@ -114,6 +164,12 @@ impl ComparedChange {
             if !standalone_services.is_empty() {
                 document["standalone_services"] = standalone_services.into();
             }
+            if !self.troubles.is_empty() {
+                document["troubles"] = serde_json::to_value(&self.troubles)?;
+            }
+            if let Some(failure) = failure {
+                document["failure"] = serde_json::to_value(failure)?;
+            }
             write_json(out, &document)?;
         } else {
             write_json(
@@ -126,6 +182,8 @@ impl ComparedChange {
                     findings: self.loose_findings(),
                     undeclared,
                     standalone_services,
+                    troubles: &self.troubles,
+                    failure,
                 },
             )?;
         }

@@ -24,7 +24,7 @@ mod value;
 mod view;
 mod words;
 
-pub(crate) use documents::{JsonShape, UndeclaredObjects};
+pub(crate) use documents::{JsonShape, SwarmTrouble, UndeclaredObjects};
 pub(crate) use gate::GateReport;
 pub(crate) use last::{CommitVerdict, LastCommits};
 pub use line::service_lines;
@@ -73,7 +73,9 @@ impl ComparedChange {
     ) -> io::Result<()> {
         let report = || DiffReport::new(self, verdict, options);
         match options.format {
-            PlanFormat::Json => self.write_json(out),
+            PlanFormat::Json => {
+                self.write_json_with(verdict.reason().filter(|_| self.is_of_whole_swarm), out)
+            }
             PlanFormat::Human => report().write_text(options.view, out),
             PlanFormat::Markdown => {
                 write!(out, "{}", report().markdown(WebLinks::default()).into_text())

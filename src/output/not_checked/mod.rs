@@ -20,6 +20,9 @@ use crate::output::plan::escaped_html;
 use crate::output::style::Style;
 use crate::output::text::{padded, prose_width, wrap_to};
 
+/// The part of a verdict for the stacks that a limit hides, whose number is not known.
+pub(super) const STACKS_BEYOND_LIMIT: &str = "some stacks were not checked";
+
 /// The maximum width of a line in columns, also in a pipe.
 const WIDEST: usize = 100;
 

@@ -128,7 +128,8 @@ pub(in crate::output) fn advice_for_files(gaps: &NotChecked, least: GapWeight) -
 
 /// Says how to settle the deploy commands whose stacks were not checked.
 pub(in crate::output) fn advice_for_commands(gaps: &NotChecked) -> Option<String> {
-    let commands = gaps.stacks().filter(|(kind, _)| *kind == GapKind::UnreadParts);
+    let commands =
+        gaps.stacks().filter(|(kind, it)| *kind == GapKind::UnreadParts && it.limit.is_none());
     let names: Vec<_> = commands.map(|(_, it)| &it.name).collect();
     (!names.is_empty()).then(|| {
         let commands = join_at_most(&names, 1, "and");

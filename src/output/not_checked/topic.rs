@@ -179,7 +179,7 @@ impl UncheckedTopic<'_> {
                 format!("stack files that were not found (deployed by {names})")
             }
             Gap::UNKNOWN_PLACEHOLDERS => format!("the placeholders in {names} ({})", gap.remedy?),
-            cause @ Gap::SCRIPT_TOO_LONG => format!("parts of {names} ({cause})"),
+            cause if gap.limit.is_some() => format!("parts of {names} ({cause})"),
             _ => return None,
         })
     }

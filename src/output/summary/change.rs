@@ -6,6 +6,7 @@ use swarm_plan_core::plural::format_count;
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::output::doubts::UnknownEffects;
 use crate::output::needs::{self, required_variables};
+use crate::output::not_checked::STACKS_BEYOND_LIMIT;
 use crate::output::paragraph::Paragraph;
 use crate::output::summary::{existing_findings, finding_counts, printed, threshold};
 use crate::output::text::join_abbreviated;
@@ -67,7 +68,9 @@ impl ChangeOmissions {
         };
         let repairs = (self.repaired > 0)
             .then(|| format!("this change fixes {}", format_count(self.repaired, "problem")));
-        let parts: Vec<_> = [verdict].into_iter().chain(doubts.count().or(repairs)).collect();
+        let unchecked = gaps.has_stacks_beyond_limit().then(|| STACKS_BEYOND_LIMIT.to_owned());
+        let parts: Vec<_> =
+            [verdict].into_iter().chain(doubts.count().or(unchecked).or(repairs)).collect();
 
         let mut sentences = Vec::from_iter(failure.map(|it| format!("Also, {it}.")));
         sentences

@@ -22,6 +22,7 @@ use crate::analysis::not_checked::{GapKind, GapWeight, NotChecked};
 use crate::analysis::verdict::{Effect, FailureReason, Objection, ProblemAssessment};
 use crate::output::check::ListedFinding;
 use crate::output::doubts::UnknownEffects;
+use crate::output::not_checked::STACKS_BEYOND_LIMIT;
 use crate::output::paragraph::Paragraph;
 use crate::output::text::{join_abbreviated, join_at_most};
 use crate::output::{CheckReport, CheckScope, ReportedStack, StatusSymbol, masked, not_checked};
@@ -113,7 +114,9 @@ fn verdict_on_all(report: &CheckReport, doubts: &UnknownEffects) -> String {
 
 /// Returns the part of the verdict that counts the stacks which were not checked.
 fn unchecked_stacks(report: &CheckReport) -> Option<String> {
-    match report.not_checked.as_ref()?.stacks().count() {
+    let gaps = report.not_checked.as_ref()?;
+    match gaps.stacks().count() {
+        _ if gaps.has_stacks_beyond_limit() => Some(STACKS_BEYOND_LIMIT.to_owned()),
         0 => None,
         1 => Some("1 more stack was not checked".to_owned()),
         many => Some(format!("{many} more stacks were not checked")),

@@ -70,7 +70,7 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashSet;
 
-use crate::analysis::not_checked::{Gap, GapWeight, UnreadFilePart};
+use crate::analysis::not_checked::{Gap, GapWeight, UnreadFilePart, UnreadReason};
 use crate::deploy_tools::{SourceCode, Tool};
 use crate::repository::discovery::assembling::reused_files;
 use crate::repository::discovery::choosing::heuristics::RepositoryContext;
@@ -342,6 +342,7 @@ fn resolve_deploys<'f>(
     let mut missing_bases = MissingBases::new();
     let mut unresolved = Vec::new();
     let mut lines_with_file = BTreeSet::new();
+    let mut cut_lines = BTreeSet::new();
 
     for deploy in &facts.deploys {
         let resolved = resolve::resolve(world, facts, steps, deploy);
@@ -357,6 +358,10 @@ fn resolve_deploys<'f>(
             lines_with_file.insert((&deploy.path, deploy.line));
         }
 
+        if deploy.evidence == DeployEvidence::Deployed {
+            let cut_line = |limit| UnreadFilePart::beyond(limit, &deploy.path, Some(deploy.line));
+            cut_lines.extend(resolved.cuts.all().into_iter().map(cut_line));
+        }
         candidates.extend(resolved.deployments);
         for (files, missing) in resolved.incomplete {
             missing_bases.extend(files.into_iter().map(|it| (it, missing.clone())));
@@ -368,9 +373,10 @@ fn resolve_deploys<'f>(
         weight: GapWeight::Usual,
         path: path.clone(),
         line: Some(line),
-        reason: Gap::DEPLOYED_FILE_NOT_FOUND,
+        reason: UnreadReason::Other(Gap::DEPLOYED_FILE_NOT_FOUND),
     });
-    let mut given_up: Vec<_> = lost.chain(facts.given_up.iter().cloned()).collect();
+    let mut given_up: Vec<_> =
+        lost.chain(cut_lines).chain(facts.given_up.iter().cloned()).collect();
 
     // If the settings list all stacks, a command that was not followed cannot hide one.
     given_up.retain(|it| !declarations.are_complete_at(&it.path));

@@ -2,6 +2,7 @@
 
 use std::cell::OnceCell;
 
+use swarm_plan_core::limit::Limit;
 use swarm_plan_core::plan::Shortage;
 use swarm_plan_core::rollout::{Containers, DeadEnd, DeadEndKind, Settled, dead_ends};
 use swarm_plan_core::scheduler::{Schedule, Scheduled, TaskDisposition, TieBreaker};
@@ -20,9 +21,6 @@ use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::placement::placing::first_obstacle;
 use crate::rules::placement::tried_help::tried_help;
 use crate::rules::placement::unknown::{disturbs_others, has_unknown_placement};
-
-/// The maximum total number of tasks for which updates are simulated, to bound the running time.
-const MOST_TASKS: usize = 20_000;
 
 /// Reports each `start-first` update that waits forever for one of `causes`, such as a lack of memory for its
 /// additional task. Several rules share this, and each passes the services that it checks (`should_check`) and its own
@@ -113,7 +111,11 @@ fn find_dead_end<'a>(
 
     let settled = settled.get_or_init(|| {
         let tasks: usize = schedule.services.iter().map(|it| it.tasks.len()).sum();
-        (tasks <= MOST_TASKS)
+        deployment
+            .stack
+            .context
+            .cuts
+            .allows(Limit::UpdatedTasks, tasks)
             .then(|| Settled::new(deployment.cluster, schedule, deployment.networks))
     });
     dead_end(settled.as_ref()?, scheduled)

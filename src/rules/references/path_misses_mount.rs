@@ -37,6 +37,7 @@
 //!
 //! Docker's manual, "Bind mounts".
 
+use swarm_plan_core::limit::Limit;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::{has_unknown, known_items};
@@ -90,15 +91,13 @@ const OF_SYSTEM: &[&str] = &[
 /// Extensions of files from which a start script of the image may write the real one.
 const TEMPLATES: &[&str] = &["dist", "in", "j2", "template", "tmpl", "tpl"];
 
-/// The most paths and the most mounts of one service that are compared.
-const MOST: usize = 100;
-
 /// Reports a path in a variable or a command that narrowly misses a mount. It either names the node's side, such as
 /// `/srv/app` with the mount `/srv/app:/data`, or resembles the path of a mounted file.
-fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    let cuts = &stack.context.cuts;
     let mounts = service.volumes.len() + service.configs.len();
-    // Each path is compared with each mount, so `MOST` limits both numbers.
-    if mounts == 0 || mounts > MOST {
+    // Each path is compared with each mount, so both numbers are limited.
+    if mounts == 0 || !cuts.allows(Limit::ServicePaths, mounts) {
         return;
     }
 
@@ -111,8 +110,9 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let texts = texts.filter(|it| !it.place.is_interpolated());
     let named_paths = texts.flat_map(|text| paths(text).map(move |it| (text, it)));
 
-    for (written, wanted) in
-        named_paths.take(MOST).filter(|(_, wanted)| !may_exist(service, wanted))
+    for (written, wanted) in cuts
+        .take(Limit::ServicePaths, named_paths)
+        .filter(|(_, wanted)| !may_exist(service, wanted))
     {
         let name = backticked_name(service);
         if let Some((source, target)) = of_node(service, wanted) {
@@ -195,7 +195,7 @@ fn paths(text: &str) -> impl Iterator<Item = &str> {
         |it: &&str| it.starts_with('/') && !it.contains(['$', '*', '{', ':', ',', '(', '|']);
     let is_written =
         |path: &str| text.match_indices(path).any(|(at, _)| text[..at].trim_end().ends_with('>'));
-    words.filter(is_path).take(MOST).filter(move |it| !is_written(it))
+    words.filter(is_path).take(Limit::ServicePaths.most() + 1).filter(move |it| !is_written(it))
 }
 
 /// Returns the source and the target of the bind mount that a path is in, or next to, on the node.

@@ -49,6 +49,7 @@
 use std::collections::BTreeSet;
 
 use swarm_plan_core::image::recognize_image;
+use swarm_plan_core::limit::Limit;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::{FieldValue, has_unknown, known_items};
 use swarm_plan_core::stack::file_support::file_reader;
@@ -215,13 +216,10 @@ fn meant_path(path: &str, is_declared: bool, service: &Service, stack: &Stack) -
     })
 }
 
-/// The most paths of one service that are compared with its secrets.
-const MAX_PATHS: usize = 100;
-
 /// Reports a path such as `/run/secrets/db_password` in the entrypoint, the command or the health check, if the
 /// service has no such file.
 ///
-/// The finding is never certain, because we don't see the files of the image. At most `MAX_PATHS` paths are checked.
+/// The finding is never certain, because we don't see the files of the image.
 fn check_commands(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let test = service.healthcheck.iter().flat_map(|it| &it.test);
     let words = || command_line(service).chain(test.clone());
@@ -236,7 +234,7 @@ fn check_commands(service: &Named<Service>, stack: &Stack, context: &mut RuleCon
         known_items(words()).flat_map(|word| absolute_paths(word).map(move |it| (word, it)));
     let paths =
         paths.filter(|(_, path)| is_secret_path(path) || has_wrong_directory(path, service));
-    for (word, path) in paths.take(MAX_PATHS) {
+    for (word, path) in stack.context.cuts.take(Limit::ServicePaths, paths) {
         // The path may exist through a mount, or be a directory that holds one of the secrets.
         let may_be_there =
             may_exist(service, path) || mounted.iter().any(|it| path_contains(path, it));
@@ -282,7 +280,7 @@ fn absolute_paths(text: &str) -> impl Iterator<Item = &str> {
 
 /// Whether a script tests for a file, creates it, or goes on without it.
 fn is_optional(path: &str, script: &str) -> bool {
-    script.match_indices(path).take(MAX_PATHS).any(|(at, _)| {
+    script.match_indices(path).take(Limit::ServicePaths.most()).any(|(at, _)| {
         let before = script[..at].rsplit([';', '&', '|', '(', '\n']).next().unwrap_or_default();
         let after = script[at + path.len()..]
             .split([';', '&', '\n'])

@@ -43,7 +43,7 @@ use indexmap::IndexSet;
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::verdict::{Blame, Effect, Entry, Policy, Verdict};
 use crate::output::PlanFormat;
-use crate::output::diff::{JsonShape, UndeclaredObjects, View};
+use crate::output::diff::{JsonShape, SwarmTrouble, UndeclaredObjects, View};
 use crate::output::finding::{FindingBlock, drop_repeated_notes, group_by_remedy};
 use crate::output::not_checked;
 use crate::rules;
@@ -73,13 +73,15 @@ pub(crate) struct ComparedChange {
     /// The problems that count in the verdict, but that the caller lists itself.
     pub listed_elsewhere: Vec<Entry>,
     /// The parts of a swarm that need attention. Each has a row.
-    pub troubles: Vec<Entry>,
+    pub troubles: Vec<SwarmTrouble>,
     /// The revision, the file or the swarm that the stacks are compared with.
     pub old_side: String,
     /// The date and the commit of the new side, for the footer of a page.
     pub origin: Option<String>,
     pub shape: JsonShape,
     pub undeclared: UndeclaredObjects,
+    /// Whether it describes a whole swarm, so that the command can fail although no stack shows why.
+    pub is_of_whole_swarm: bool,
 }
 
 /// A report, in the order of its parts in a terminal. Its texts are masked, but not escaped.
@@ -119,7 +121,11 @@ impl ComparedChange {
     /// Returns the list from which the verdict follows.
     pub(crate) fn entries(&self) -> Vec<Entry> {
         let own = self.problems().map(|(stack, problem)| problem.entry(stack));
-        own.chain(self.listed_elsewhere.iter().chain(&self.troubles).cloned()).collect()
+        let troubles = self.troubles.iter().map(|it| Entry::of_trouble(&it.name));
+        // The change might affect a stack that a limit hides.
+        let cuts = self.gaps.stacks().filter(|(_, it)| it.limit.is_some());
+        let unchecked = cuts.map(|(_, it)| Entry::of_unchecked_stack(&it.name));
+        own.chain(self.listed_elsewhere.iter().cloned()).chain(troubles).chain(unchecked).collect()
     }
 
     /// Returns each problem with the label of its stack.
@@ -135,6 +141,13 @@ impl ComparedChange {
     pub(super) fn all_gaps(&self) -> NotChecked {
         let deployed = self.stacks.iter().filter(|it| !it.is_hypothetical());
         deployed.map(|it| &it.all_gaps).chain([&self.gaps]).collect()
+    }
+
+    /// Puts a `sentence` before the steps of each deploy that has some.
+    pub(crate) fn introduce_steps(&mut self, sentence: &str) {
+        for stack in self.stacks.iter_mut().filter(|it| it.details.has_steps) {
+            stack.details.listings.insert(0, sentence.to_owned().into());
+        }
     }
 
     /// Whether the change does something to a stack, or adds a problem.
@@ -179,6 +192,7 @@ impl<'a> DiffReport<'a> {
             orphans: counted.iter().filter(|it| it.is_orphaned_service()).count(),
             findings: &findings,
             troubles: change.troubles.len(),
+            has_unchecked_stacks: change.gaps.has_stacks_beyond_limit(),
             doubts: &doubts,
             names_threshold: !options.is_of_job,
         };
@@ -204,8 +218,9 @@ impl<'a> DiffReport<'a> {
         if !view.shows_all() {
             closing.extend(undeployed::sentences(&mentioned, &main_stacks));
             closing.extend(untouched::rejections(change, policy));
-            closing
-                .extend(not_checked::sentence(&stacks.iter().map(|it| &it.hiding_gaps).collect()));
+            let cuts = change.all_gaps().cuts();
+            let hiding = stacks.iter().map(|it| &it.hiding_gaps).chain([&cuts]);
+            closing.extend(not_checked::sentence(&hiding.collect()));
         }
 
         let with_rows = if view.shows_all() { stacks.iter().collect() } else { main_stacks };

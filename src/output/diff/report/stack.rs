@@ -10,6 +10,8 @@ use swarm_plan_core::plural::plural;
 
 use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
 use crate::analysis::outcome::DeployStatus;
+use crate::analysis::verdict::Blame;
+use crate::analysis::verdict::ProblemAssessment;
 use crate::analysis::verdict::{Entry, Policy, Verdict};
 use crate::deploy::StackDeploy;
 use crate::deploy::outside_values::ReleaseVariable;
@@ -99,6 +101,8 @@ pub(crate) struct Details {
     pub timeline: Option<UpdateChart>,
     /// Sentences, some of which introduce a list or commands.
     pub listings: Vec<CaptionedLines>,
+    /// Whether the `listings` start with the steps of the deploy.
+    pub has_steps: bool,
     /// Where the tasks will run.
     pub placement: Option<ColumnTable>,
     /// The plan for an HTML page.
@@ -263,13 +267,26 @@ impl ComparedStack {
     /// Removes the row of a service that only changes if these `variables` do, and the doubt about them.
     pub(crate) fn assume_same_values(&mut self, service: &str, variables: &BTreeSet<String>) {
         self.rows.retain(|it| !it.is_of_service(service));
-        self.problems.retain(|problem| {
-            !problem
-                .finding
-                .as_ref()
-                .is_some_and(|it| matches!(it.cause.doubt, ChangeDoubt::ShownInRows))
-        });
+        self.forget_doubts_in_rows(|_| true);
         self.assumed_variables.extend(variables.iter().cloned());
+    }
+
+    /// Removes the problems that only say that the effect of a row is unknown, if their weight `is_unwanted`.
+    pub(crate) fn forget_doubts_in_rows(
+        &mut self,
+        is_unwanted: impl Fn(ProblemAssessment) -> bool,
+    ) {
+        self.problems.retain(|problem| {
+            let doubt = problem.finding.as_ref().map(|it| &it.cause.doubt);
+            !(matches!(doubt, Some(ChangeDoubt::ShownInRows)) && is_unwanted(problem.weight))
+        });
+    }
+
+    /// Keeps its failures from failing a command that describes a swarm on which the stack doesn't run.
+    pub(crate) fn excuse_as_undeployed(&mut self) {
+        for problem in self.problems.iter_mut().filter(|it| it.weight.effect().is_failure()) {
+            problem.weight = problem.weight.with_blame(Blame::Undeployed);
+        }
     }
 
     /// Records the `services` that restart if their images are rebuilt, unless the rows say more about them.
@@ -528,6 +545,8 @@ fn optional_sections(reviewed: &ReviewedComparison, options: ReportOptions) -> D
     Details {
         timeline: review.order.timeline.clone(),
         listings,
+        has_steps: review.order.shows_steps
+            && review.order.listings.iter().any(|it| !it.lines.is_empty()),
         placement: plan.map(|it| {
             placement_table(it, &review.facts, &review.connections.entrances, &reviewed.broken())
         }),

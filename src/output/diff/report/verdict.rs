@@ -11,6 +11,7 @@ use crate::analysis::verdict::{
 use crate::output::diff::report::counts;
 use crate::output::diff::report::stack::{ComparedStack, StackState};
 use crate::output::doubts::UnknownEffects;
+use crate::output::not_checked::STACKS_BEYOND_LIMIT;
 use crate::output::summary::finding_counts;
 use crate::output::text::{join_at_most, join_with_and};
 use crate::rules::framework::diagnostic::Severity;
@@ -30,6 +31,8 @@ pub(super) struct Counts<'a> {
     pub orphans: usize,
     /// The number of rows about the state of a swarm.
     pub troubles: usize,
+    /// Whether a limit of ours has hidden stacks.
+    pub has_unchecked_stacks: bool,
     pub doubts: &'a UnknownEffects,
     /// Whether the user has chosen the level of `--fail-on` for `diff`. A CI job always has one.
     pub names_threshold: bool,
@@ -126,6 +129,9 @@ fn clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
     }
     clauses.extend(counts::of_undeployed(&undeployed));
     clauses.extend(counts.doubts.unknown_effects());
+    if counts.has_unchecked_stacks {
+        clauses.push(STACKS_BEYOND_LIMIT.to_owned());
+    }
 
     // A count of findings alone would not say what happens.
     let is_bare_count = clauses.len() == 1

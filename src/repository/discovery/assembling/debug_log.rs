@@ -5,6 +5,7 @@
 
 use log::{Level, debug, log_enabled};
 
+use crate::analysis::not_checked::Gap;
 use crate::repository::discovery::reading::script_format::detect_script_format;
 use crate::repository::discovery::{
     DeployEvidence, DeployFacts, ExcludedStackFile, Origin, Project, Reason, StackDefinition, Tree,
@@ -46,7 +47,8 @@ pub(crate) fn decisions(tree: &Tree, project: &Project, facts: &[DeployFacts]) {
 fn unfollowed_commands(tree: &Tree, project: &Project) {
     for part in &project.given_up {
         let line = part.line.map(|line| format!(":{line}")).unwrap_or_default();
-        debug!("discovery cannot follow {}{line}: {}", shown(tree, &part.path), part.reason);
+        let reason = Gap::from(part.clone()).reason().unwrap_or_default();
+        debug!("discovery cannot follow {}{line}: {reason}", shown(tree, &part.path));
     }
     for command in project.overview.gaps.iter().filter(|it| !it.reads.is_empty()) {
         debug!(

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use swarm_plan_core::limit::Limit;
 use swarm_plan_core::stack::environment::DeployTimeVariables;
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 
@@ -11,7 +12,7 @@ use crate::repository::discovery::completing::stack_inputs::is_always_set;
 use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
 use crate::repository::discovery::{DeployEvidence, DeployFacts, StackDefinition, Tree};
 
-/// The most deploys, or commands of one deploy, that are compared with each other.
+/// The most commands of one deploy that are compared with each other.
 const MAX_COMPARED: usize = 32;
 
 /// The file and the one-based line in which each variable is assigned.
@@ -113,7 +114,7 @@ pub(crate) fn record_environments(
     // Stacks without a name all have this key, but are unrelated.
     groups.remove(&(None, None));
     // A comparison needs two deploys. The upper limit bounds the work.
-    groups.retain(|_, group| (2..=MAX_COMPARED).contains(&group.len()));
+    groups.retain(|_, group| (2..=Limit::EnvFiles.most()).contains(&group.len()));
 
     for ((file, _), group) in &groups {
         let assigned_by = |&index: &usize| {

@@ -7,10 +7,11 @@ use std::sync::Arc;
 
 use indexmap::IndexSet;
 use rustc_hash::{FxBuildHasher, FxHashMap, FxHashSet};
+use swarm_plan_core::limit::{Cuts, Limit};
 use swarm_plan_core::shell::deploy::CommandRefusal;
 use swarm_plan_core::stack::Object;
 
-use crate::analysis::not_checked::{GapWeight, UnreadFilePart};
+use crate::analysis::not_checked::UnreadFilePart;
 use crate::deploy_tools::{DeployMethod, DockerLogin, StackRemoval};
 use crate::repository::discovery::DeployEvidence;
 use crate::repository::discovery::builds::BuildFacts;
@@ -28,8 +29,8 @@ use crate::repository::discovery::shell::{
     ShellState,
 };
 
-/// The most versions of one generated file that are followed.
-const MAX_VERSIONS: usize = 16;
+/// The versions of one generated file that are followed even if many commands share the limit.
+const MIN_VERSIONS: usize = 16;
 
 /// The deploys and related commands found so far, in the order in which they were read.
 #[derive(Debug, Default)]
@@ -425,6 +426,7 @@ impl ScriptFacts {
         &'f self,
         last: &'f GeneratedFile,
         deploy: &DeployCommand,
+        cuts: &Cuts,
     ) -> Vec<&'f ProgramOutput> {
         // Versions differ in the values that replace their variables, as in `envsubst`, which is called a *rendering*.
         // A file that is not rendered, such as a plain copy, has one version. So does one without a `moment`, the point
@@ -462,8 +464,15 @@ impl ScriptFacts {
             writes.retain(|it| it.from.sources == last_write.from.sources);
         }
 
-        // Each version is resolved separately, so their number is limited. The last ones stay.
-        let excess = writes.len().saturating_sub(MAX_VERSIONS);
+        // Each version is resolved separately, so their number is limited. The last ones stay. All the
+        // ways in which a script reaches the command share the limit.
+        let ways =
+            self.deploys.iter().filter(|it| it.line == deploy.line && it.path == deploy.path);
+        let most = (Limit::FileVersions.most() / ways.count().max(1)).max(MIN_VERSIONS);
+        let excess = writes.len().saturating_sub(most);
+        if excess > 0 {
+            cuts.record(Limit::FileVersions);
+        }
         writes.into_iter().skip(excess).map(|it| &it.from).collect()
     }
 
@@ -635,12 +644,7 @@ impl ScriptFacts {
             if place.is_document { format!("{}:{line}", place.path) } else { self.run.clone() };
         let is_described = place.is_document || self.is_example;
         if state.stands_for_dropped_paths && !is_described {
-            let unread = UnreadFilePart {
-                weight: GapWeight::Usual,
-                path: place.path.clone(),
-                line: Some(line),
-                reason: "this line can deploy more combinations of files than are followed",
-            };
+            let unread = UnreadFilePart::beyond(Limit::ScriptPaths, &place.path, Some(line));
             if !self.given_up.contains(&unread) {
                 self.given_up.push(unread);
             }

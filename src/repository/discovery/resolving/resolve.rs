@@ -3,6 +3,7 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::rc::Rc;
 use std::sync::Arc;
+use swarm_plan_core::limit::{Cuts, Limit};
 use swarm_plan_core::stack::environment::DeployTimeVariables;
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 use swarm_plan_core::stack::unknown::{Doubt, PartialStack};
@@ -36,9 +37,6 @@ use crate::repository::discovery::shell::{
 };
 use crate::repository::disk::discover::kind_of;
 
-/// The maximum number of file combinations for one command.
-const MAX_COMBINATIONS: usize = 600;
-
 /// The maximum length of a chain of files that are generated from each other.
 const MAX_DEPTH: usize = 6;
 
@@ -49,6 +47,8 @@ pub(crate) struct Resolved {
     /// The combinations that cannot be checked, each with the missing or generated file that it
     /// needs.
     pub(crate) incomplete: Vec<(Vec<String>, String)>,
+    /// The limits beyond which the command can deploy further stacks.
+    pub(crate) cuts: Cuts,
 }
 
 /// One possible interpretation of the command's file arguments so far.
@@ -83,8 +83,8 @@ pub(crate) fn resolve(
     steps: &UnreadSteps,
     deploy: &DeployCommand,
 ) -> Resolved {
-    let reader = Resolver { world, facts, deploy };
     let mut resolved = Resolved::default();
+    let reader = Resolver { world, facts, deploy, cuts: resolved.cuts.clone() };
     for reading in reader.readings() {
         let lacks_base = reading.is_unusable || reader.lacks_images(&reading.files);
         if lacks_base && let Some(missing) = reading.missing.clone() {
@@ -104,7 +104,7 @@ pub(crate) fn with_files(
     deploy: &DeployCommand,
     files: &[String],
 ) -> DiscoveredStack {
-    let reader = Resolver { world, facts, deploy };
+    let reader = Resolver { world, facts, deploy, cuts: Cuts::default() };
     // Even a reading without files has the programs through which they pass.
     let reading = reader.readings().into_iter().next().unwrap_or_default();
     reader.deployment(Reading { files: files.to_vec(), ..reading }, DeployEvidence::Deployed, steps)
@@ -114,6 +114,7 @@ struct Resolver<'r, 't> {
     world: &'r DiscoveryFiles<'t>,
     facts: &'r ScriptFacts,
     deploy: &'r DeployCommand,
+    cuts: Cuts,
 }
 
 impl Resolver<'_, '_> {
@@ -122,7 +123,6 @@ impl Resolver<'_, '_> {
         let mut readings = vec![Reading { others: self.deploy.others, ..Reading::default() }];
         for wanted in &self.deploy.files {
             readings = self.wanted(readings, wanted, 0);
-            readings.truncate(MAX_COMBINATIONS);
         }
         readings
     }
@@ -142,7 +142,7 @@ impl Resolver<'_, '_> {
                 vec![Reading { files, ..reading }]
             }
         });
-        all.collect()
+        self.cuts.take(Limit::FileCombinations, all).collect()
     }
 
     /// Resolves one file argument of the deploy command, `source`, to files of the repository.
@@ -415,8 +415,16 @@ impl Resolver<'_, '_> {
 
     /// Finds stack files that discovery did not read, such as those with an unusual extension.
     fn unread_stack_files(&self, source: &ScriptPath, wanted: &str) -> Vec<PathMatch> {
+        // A path without an extension, such as `"$1"`, can match any file, and only a few are worth reading.
+        const MAX_GUESSES: usize = 20;
+
         let mut found = self.find(source, wanted, SearchAmong::Files);
-        found.truncate(20);
+        let extension = path::name(wanted).rsplit_once('.').map(|(_, it)| it);
+        if extension.is_some_and(|it| placeholder::is_known(it) && !is_yaml(wanted)) {
+            found = self.cuts.take(Limit::FileCombinations, found).collect();
+        } else {
+            found.truncate(MAX_GUESSES);
+        }
         found.retain(|it| !is_disabled(&it.path));
         found.retain(|file| {
             let text = self.world.tree.text(&file.path);
@@ -522,9 +530,13 @@ impl Resolver<'_, '_> {
 
     /// Extends `reading` with each version of a generated file.
     fn generated(&self, reading: &Reading, made: &GeneratedFile, depth: usize) -> Vec<Reading> {
-        let limit = if depth > 2 { 1 } else { usize::MAX };
-        let versions = self.facts.versions(made, self.deploy).into_iter().take(limit);
-        versions.flat_map(|it| self.printed(reading.clone(), it, depth)).collect()
+        let mut versions = self.facts.versions(made, self.deploy, &self.cuts);
+        // The versions of each step in a chain multiply.
+        if depth > 2 && versions.len() > 1 {
+            versions.truncate(1);
+            self.cuts.record(Limit::FileVersions);
+        }
+        versions.into_iter().flat_map(|it| self.printed(reading.clone(), it, depth)).collect()
     }
 
     /// Like [`Self::generated`], but `None` unless the sources add a file or name a missing one. Otherwise they explain
@@ -572,7 +584,7 @@ impl Resolver<'_, '_> {
         for source in &output.sources {
             let next =
                 readings.into_iter().flat_map(|it| self.program_input(it, output, source, depth));
-            readings = next.take(MAX_COMBINATIONS).collect();
+            readings = self.cuts.take(Limit::FileCombinations, next).collect();
         }
 
         for reading in &mut readings {

@@ -5,8 +5,10 @@
 
 use std::cell::Cell;
 
+use swarm_plan_core::limit::{Cuts, Limit};
+
 /// The units for one script, including the scripts that it runs.
-const PER_SCRIPT: usize = 32 << 20;
+const PER_SCRIPT: usize = Limit::ScriptWork.most();
 
 /// The units for all scripts of a repository.
 const TOTAL: usize = 8 * PER_SCRIPT;
@@ -39,6 +41,8 @@ pub(crate) struct ScriptBudget {
     spent_in_total: Cell<usize>,
     /// The units that the earlier scripts have spent.
     spent_before: usize,
+    /// The other limits that the script has exceeded.
+    pub(in crate::repository::discovery) cuts: Cuts,
 }
 
 impl Default for ScriptBudget {
@@ -54,6 +58,7 @@ impl ScriptBudget {
             left: Cell::new(Some(Self::share_after(spent))),
             spent_in_total: Cell::new(spent),
             spent_before: spent,
+            cuts: Cuts::default(),
         }
     }
 
@@ -69,7 +74,7 @@ impl ScriptBudget {
 
     /// Returns a separate budget for a second interpretation of the script.
     pub(in crate::repository::discovery) fn for_another_attempt(&self) -> Self {
-        Self::after(self.spent_in_total.get())
+        Self { cuts: self.cuts.clone(), ..Self::after(self.spent_in_total.get()) }
     }
 
     /// Counts the `units` of such an attempt towards the total of all scripts.

@@ -35,9 +35,10 @@ use memchr::memmem;
 
 pub(super) use text::read_script;
 
+use swarm_plan_core::limit::Limit;
 use swarm_plan_core::yaml::{Entry, Node, Value};
 
-use crate::analysis::not_checked::{Gap, GapWeight, UnreadFilePart};
+use crate::analysis::not_checked::UnreadFilePart;
 use crate::repository::discovery::interpreting::script_facts::{
     DeployCommand, ScriptFacts, ScriptSource,
 };
@@ -185,21 +186,25 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
         }
     }
 
+    // A pipeline is never taken for auxiliary, so only its commands show that it deploys.
+    let may_call_deploy = !facts.is_auxiliary && script.kind != ScriptFormat::Yaml;
+
     // The part that was not followed may log in or export variables, so neither is known for certain.
     if facts.budget.is_exceeded() {
+        facts.budget.cuts.record(Limit::ScriptWork);
         facts.logins.clear();
         // `others` says that the environment may have variables whose names we do not know.
         facts.deploys.iter_mut().for_each(|it| it.others = true);
         find_plain_deploys(world, script, facts);
-        if script.kind != ScriptFormat::Document && mentions_deploy(&script.text) {
-            facts.given_up.push(UnreadFilePart {
-                weight: GapWeight::Usual,
-                path: script.path.clone(),
-                line: None,
-                reason: Gap::SCRIPT_TOO_LONG,
-            });
-        }
     }
+
+    let may_deploy =
+        || may_call_deploy || !facts.deploys.is_empty() || mentions_deploy(&script.text);
+    let mut cuts = facts.budget.cuts.all();
+    cuts.retain(|_| script.kind != ScriptFormat::Document && may_deploy());
+    facts
+        .given_up
+        .extend(cuts.into_iter().map(|it| UnreadFilePart::beyond(it, &script.path, None)));
 }
 
 /// Adds the deploys of a script that exceeded its budget, by interpreting single lines in isolation.

@@ -1,5 +1,6 @@
 //! Finds the inputs with which other workflows call a reusable workflow or a composite action of GitHub.
 
+use swarm_plan_core::limit::Limit;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Node};
 
@@ -12,9 +13,6 @@ use crate::repository::discovery::script::scope::{
 };
 use crate::repository::discovery::script::{entries, read_script, scalar};
 use crate::repository::discovery::shell::ShellState;
-
-/// The maximum number of calls for which a reusable workflow is read.
-const MAX_CALLS: usize = 64;
 
 /// GitHub's limit for the levels of workflows that call each other.
 const MAX_LEVELS: usize = 10;
@@ -54,9 +52,9 @@ pub(super) fn with_inputs(
     // The callers are searched for in this directory.
     let directory = if is_action { ".github/workflows" } else { path::folder(own_file) };
     let mut states = Vec::new();
-    for (file, text) in possible_callers(world, directory, uses_path, chain, budget) {
+    'callers: for (file, text) in possible_callers(world, directory, uses_path, chain, budget) {
         // Parsing a caller counts towards the work limit, by a rough estimate of 32 units for each byte.
-        if states.len() >= MAX_CALLS || !budget.spend(32 * text.len()) {
+        if !budget.spend(32 * text.len()) {
             break;
         }
 
@@ -71,7 +69,11 @@ pub(super) fn with_inputs(
             let passed_inputs = levels.last().and_then(|it| it.get("with"));
             let turns =
                 caller_states.iter().flat_map(|state| turns_within(&levels, state, world, budget));
-            for turn in turns.take(MAX_CALLS - states.len()) {
+            for turn in turns {
+                if !budget.cuts.allows(Limit::WorkflowCalls, states.len() + 1) {
+                    break 'callers;
+                }
+
                 // Only an action inherits the variables of its caller.
                 let mut state = if is_action { turn.clone() } else { defaults.clone() };
                 // An earlier step of the caller may have changed any variable through `$GITHUB_ENV`.

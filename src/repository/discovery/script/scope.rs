@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use swarm_plan_core::limit::Limit;
 use swarm_plan_core::yaml::{Entry, Map, Node, Value};
 
 use crate::deploy_tools::loaded_env_files::EnvFileSyntax;
@@ -20,12 +21,6 @@ use crate::repository::discovery::shell::CiRunner;
 use crate::repository::discovery::shell::ProgramOutput;
 use crate::repository::discovery::shell::ShellState;
 use crate::repository::discovery::shell::ssh_address;
-
-/// The maximum number of combinations of the values of matrices and loops.
-pub(super) const TURNS: usize = 300;
-
-/// The maximum number of directories in which a command can run.
-const MAX_DIRECTORIES: usize = 64;
 
 /// The context of a command.
 #[derive(Clone, Default)]
@@ -206,10 +201,11 @@ impl CommandScope {
     }
 
     /// Changes the working directory. The earlier ones stay as less likely candidates.
-    fn enter_directory(&mut self, folder: &str) {
+    fn enter_directory(&mut self, folder: &str, budget: &ScriptBudget) {
         let before = &self.state.folders;
         let inside = before.iter().map(|it| path::join(it, folder));
-        let all: Vec<_> = inside.chain(before.iter().cloned()).take(MAX_DIRECTORIES).collect();
+        let all = budget.cuts.take(Limit::Directories, inside.chain(before.iter().cloned()));
+        let all: Vec<_> = all.collect();
         self.state.folders = all.into();
     }
 
@@ -269,8 +265,8 @@ impl CommandScope {
             )
         });
 
-        // The iterations are stored like the rows of a CI matrix. `TURNS` limits their number.
-        let rows = files.take(TURNS).map(|it| MatrixRow {
+        // The iterations are stored like the rows of a CI matrix.
+        let rows = budget.cuts.take(Limit::Repetitions, files).map(|it| MatrixRow {
             values: [("item".to_owned(), path::rooted(&it.path))].into(),
             ..MatrixRow::default()
         });
@@ -322,7 +318,7 @@ fn apply_scope_entry(key: &str, node: &Node, scope: &mut CommandScope, budget: &
         "vars" => set_template_variables(node, &mut scope.state),
         "working-directory" | "chdir" | "dir" | "directory" => {
             if let Some(folder) = node.as_text() {
-                scope.enter_directory(&replace_template_expressions(folder));
+                scope.enter_directory(&replace_template_expressions(folder), budget);
             }
         }
         // These nest the settings, as in Ansible's `args.chdir` and GitHub's `defaults.run.working-directory`.
@@ -349,10 +345,11 @@ fn apply_scope_entry(key: &str, node: &Node, scope: &mut CommandScope, budget: &
             }
         }
         "strategy" => {
-            add_loop_rows(node.get("matrix").map(matrix::rows).unwrap_or_default(), scope);
+            let rows = node.get("matrix").map(|it| matrix::rows(it, &budget.cuts));
+            add_loop_rows(rows.unwrap_or_default(), scope);
         }
         "loop" | "with_items" | "with_list" => {
-            let items = node.as_list().unwrap_or_default().iter().take(TURNS);
+            let items = budget.cuts.take(Limit::Repetitions, node.as_list().unwrap_or_default());
             let rows = items.map(|it| MatrixRow {
                 values: matrix::flatten("item", it),
                 ..MatrixRow::default()
@@ -384,8 +381,10 @@ pub(super) fn turns(scope: &CommandScope, budget: &ScriptBudget) -> Vec<ShellSta
     for rows in &scope.choices {
         let pairs = states.iter().flat_map(|state| rows.iter().map(move |row| (state, row)));
         let size = |row: &MatrixRow| row.values.values().map(|it| 64 + it.len()).sum::<usize>();
-        let pairs =
-            pairs.take(TURNS).take_while(|(state, row)| budget.spend(state.size() + size(row)));
+        let pairs = budget
+            .cuts
+            .take(Limit::Repetitions, pairs)
+            .take_while(|(state, row)| budget.spend(state.size() + size(row)));
         states = pairs.map(|(state, row)| with_row(state.clone(), row)).collect();
     }
 

@@ -1,10 +1,13 @@
 //! Commands of the shell itself, and small programs whose output is known.
 
+use swarm_plan_core::limit::Limit;
+
 use crate::repository::discovery::interpreting::placeholder::{self, StringPart};
 use crate::repository::discovery::interpreting::programs::only_reads;
 use crate::repository::discovery::reading::path;
 use crate::repository::discovery::resolving::file_matching::has_glob;
 use crate::repository::discovery::shell::environment::MAX_PATH;
+use crate::repository::discovery::shell::merge::distinct;
 use crate::repository::discovery::shell::output::ProgramOutput;
 use crate::repository::discovery::shell::run::{NESTING, ShellInterpreter};
 use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
@@ -139,8 +142,7 @@ impl ShellInterpreter<'_, '_> {
     /// Interprets the command `words` once for each item of `found`, and returns the states after the last one.
     ///
     /// This models `find -exec` and `xargs -I {}`, where `mark` is the `{}` that stands for the item. If no word has
-    /// the mark, the item is appended, as with a plain `xargs`. To bound the work, only 300 items and 8 states are
-    /// followed. Each state is one possible path through the script.
+    /// the mark, the item is appended, as with a plain `xargs`. Each state is one possible path through the script.
     pub(super) fn for_each(
         &mut self,
         state: &ShellState,
@@ -150,7 +152,7 @@ impl ShellInterpreter<'_, '_> {
     ) -> Vec<ShellState> {
         let mut states = vec![state.clone()];
         self.nesting += 1;
-        for item in found.iter().take(300) {
+        for item in self.facts.budget.cuts.take(Limit::Repetitions, found) {
             // The command can be another `find -exec`. Give up on the script if it nests too deeply.
             if self.nesting >= NESTING {
                 self.facts.budget.exceed();
@@ -164,7 +166,8 @@ impl ShellInterpreter<'_, '_> {
             } else {
                 words.iter().chain([item]).cloned().collect()
             };
-            states = states.into_iter().flat_map(|it| self.program(it, &command)).take(8).collect();
+            states =
+                distinct(states.into_iter().flat_map(|it| self.program(it, &command)).collect());
         }
         self.nesting -= 1;
         states

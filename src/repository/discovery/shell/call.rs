@@ -1,5 +1,6 @@
 //! Follows the calls of other scripts and of Makefiles in the repository.
 
+use swarm_plan_core::limit::Limit;
 use swarm_plan_core::shell::{
     UnwrappedCommand, WrapperEnvironment, WrapperTarget, is_shell_identifier,
 };
@@ -15,9 +16,6 @@ use crate::repository::discovery::shell::docker::{options, positionals};
 use crate::repository::discovery::shell::output::StandardStream;
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::ShellState;
-
-/// The maximum depth of scripts and targets that call each other.
-const MAX_CALL_DEPTH: usize = 8;
 
 impl ShellInterpreter<'_, '_> {
     /// Interprets the script or Makefile that a command such as `./deploy.sh prod` or `make deploy` runs, so that its
@@ -76,7 +74,8 @@ impl ShellInterpreter<'_, '_> {
         // A Makefile can call itself for another target, so only the same arguments count as recursion.
         let call = if is_make { format!("{path} {}", arguments.join(" ")) } else { path.clone() };
         let is_recursive = call == self.place.path || self.facts.calls.contains(&call);
-        if is_recursive || self.facts.calls.len() >= MAX_CALL_DEPTH {
+        let depth = self.facts.calls.len() + 1;
+        if is_recursive || !self.facts.budget.cuts.allows(Limit::CallDepth, depth) {
             log_skipped("it is recursive or nested too deeply");
             return true;
         }

@@ -1,5 +1,6 @@
 //! The ways in which a deploy loads variables from files: `source`, `eval`, `export $(…)` and tools for env files.
 
+use swarm_plan_core::limit::Limit;
 use swarm_plan_core::shell::command::ShellCommand;
 use swarm_plan_core::shell::is_shell_identifier;
 use swarm_plan_core::stack::loader::Misreading;
@@ -21,8 +22,8 @@ use crate::repository::discovery::shell::output::ProgramOutput;
 use crate::repository::discovery::shell::run::{DEPTH, ShellInterpreter};
 use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
 
-/// The most files that one path stands for, and the most absent files that a state remembers.
-const MAX_FILES: usize = 16;
+/// The most absent files that a state remembers.
+const MAX_ABSENT_FILES: usize = 16;
 
 /// What a script does with the text that it has read from files.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -58,8 +59,11 @@ impl ShellInterpreter<'_, '_> {
             return vec![state];
         }
 
-        let all = found.iter().take(MAX_FILES).flat_map(|file| {
-            let state = state.bound(&file.values, &self.facts.budget);
+        let all = self.facts.budget.cuts.take(Limit::EnvFiles, &found).flat_map(|file| {
+            let mut state = state.bound(&file.values, &self.facts.budget);
+            if found.len() > 1 && !state.chosen_files.contains(&file.path) {
+                state.chosen_files.push(file.path.clone());
+            }
             load(self, state, file)
         });
         distinct(all.collect())
@@ -233,7 +237,7 @@ impl ShellInterpreter<'_, '_> {
         };
         // A path such as `$STAGE.env` can mean several files, each of which gives a state of its own.
         let mut states = vec![state];
-        for path in paths.iter().take(MAX_FILES) {
+        for path in self.facts.budget.cuts.take(Limit::EnvFiles, &paths) {
             for path in self.expanded_glob(&states, path) {
                 let next = states
                     .into_iter()
@@ -356,7 +360,7 @@ impl ShellState {
     pub(in crate::repository::discovery) fn miss_env_file(&mut self, path: &str) {
         self.others = true;
         if let Some(file) = self.absent_env_file(path)
-            && self.absent_env_files.len() < MAX_FILES
+            && self.absent_env_files.len() < MAX_ABSENT_FILES
         {
             self.absent_env_files.push(file);
         }

@@ -1,13 +1,23 @@
 //! Keeps the number of paths through a script small.
 //!
 //! Each condition that cannot be decided doubles the paths. Beyond a limit, similar paths are joined, and the variables
-//! in which they differ become unknown. Paths that choose different stack files are never joined.
+//! in which they differ become unknown. Paths that choose different stack files are never joined. Neither are
+//! those that have chosen different env files, as for `customers/$1.env`, and each such choice raises the limit.
+
+use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::limit::Limit;
 
 use crate::repository::discovery::interpreting::placeholder;
 use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
 
 /// The maximum number of paths that are followed at once.
-const MAX_STATES: usize = 16;
+const MAX_STATES: usize = Limit::ScriptPaths.most();
+
+/// If there are many choices of env files, the paths of each above which similar ones are joined.
+const USUAL_PER_CHOICE: usize = 2;
+
+/// Likewise, the paths of each choice above which the others are dropped.
+const MAX_PER_CHOICE: usize = 4;
 
 /// How far apart two paths can be in the list to be joined. The latest condition has made its paths neighbors.
 const MAX_DISTANCE: usize = 4;
@@ -15,21 +25,49 @@ const MAX_DISTANCE: usize = 4;
 /// Merges equivalent states, and then similar ones until they are within the limit.
 pub(super) fn distinct(states: Vec<ShellState>) -> Vec<ShellState> {
     let mut states = merged(states, ShellState::is_equivalent);
-    while states.len() > MAX_STATES && join_most_similar(&mut states) {
+    if states.len() <= MAX_STATES {
+        return states;
+    }
+
+    let choices: FxHashSet<_> = states.iter().map(|it| &it.chosen_files).collect();
+    let choices = choices.len().min(Limit::EnvFiles.most());
+    let usual = MAX_STATES.max(USUAL_PER_CHOICE * choices);
+    while states.len() > usual && join_most_similar(&mut states) {
         states = merged(states, ShellState::is_equivalent);
     }
 
-    if states.len() > MAX_STATES {
-        states.sort_by_key(|it| it.flow == ShellFlow::Ended);
-        for dropped in states.split_off(MAX_STATES) {
-            for kept in &mut states {
-                // A value is certain only if the dropped path has it too.
-                kept.intersect(&dropped);
-                kept.stands_for_dropped_paths |= dropped.flow != ShellFlow::Ended;
-            }
-        }
+    let most = MAX_STATES.max(MAX_PER_CHOICE * choices);
+    if states.len() > most { first_of_each_choice(states, most) } else { states }
+}
+
+/// Drops all but `most` states. The choices of env files take turns in keeping one, and running paths come first.
+fn first_of_each_choice(states: Vec<ShellState>, most: usize) -> Vec<ShellState> {
+    let mut counts = FxHashMap::default();
+    let with_rank = |state: ShellState| {
+        let count = counts.entry(state.chosen_files.clone()).or_insert(0_usize);
+        *count += 1;
+        ((state.flow == ShellFlow::Ended, *count), state)
+    };
+    let mut ranked: Vec<_> = states.into_iter().map(with_rank).collect();
+    ranked.sort_by_key(|(rank, _)| *rank);
+
+    let excess = ranked.split_off(most);
+    let drops_running_path = excess.iter().any(|(_, it)| it.flow != ShellFlow::Ended);
+    let mut dropped: FxHashMap<_, Vec<_>> = FxHashMap::default();
+    for (_, state) in &excess {
+        dropped.entry(&state.chosen_files).or_default().push(state);
     }
-    states
+
+    let mut kept: Vec<_> = ranked.into_iter().map(|(_, state)| state).collect();
+    for state in &mut kept {
+        // A value is certain only if the dropped paths have it too.
+        let choice = state.chosen_files.clone();
+        for other in dropped.get(&choice).into_iter().flatten() {
+            state.intersect(other);
+        }
+        state.stands_for_dropped_paths |= drops_running_path;
+    }
+    kept
 }
 
 /// Merges each state into the first for which `is_same` holds.

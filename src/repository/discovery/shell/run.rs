@@ -150,7 +150,8 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         initial_run_state: &CopyOnWrite<RunState>,
     ) {
         /// The number of paths through the script from which each function starts. It limits the work, since a script
-        /// can have many functions, and each is interpreted once for each path.
+        /// can have many functions, and each is interpreted once for each path. A further path counts only if it has
+        /// other env files, because it then leads to another deploy.
         const MAX_START_STATES: usize = 2;
 
         // If another script or a Make target called this one, the caller has chosen which functions run.
@@ -169,8 +170,11 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
                 continue;
             }
 
-            let mut start_states: Vec<_> =
-                final_states.iter().take(MAX_START_STATES).cloned().collect();
+            let mut seen = FxHashSet::default();
+            let starts = final_states.iter().enumerate().filter(|&(index, state)| {
+                seen.insert((&state.chosen_files, &state.env_files)) || index < MAX_START_STATES
+            });
+            let mut start_states: Vec<_> = starts.map(|(_, state)| state.clone()).collect();
             for state in &mut start_states {
                 // The path may have ended with `exit`, as after printing the usage.
                 state.flow = ShellFlow::On;
@@ -239,7 +243,9 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
     /// Runs one command in each state. A state that skips commands, as after `exit`, is passed on unchanged, and so is
     /// every state once the budget is spent.
     fn run_in_each(&mut self, states: Vec<ShellState>, command: &ShellCommand) -> Vec<ShellState> {
-        let other_states = states.len().saturating_sub(1);
+        // States that have chosen different env files are told apart at once.
+        let choices = states.chunk_by(|one, other| one.chosen_files == other.chosen_files).count();
+        let other_states = (states.len() / choices.max(1)).saturating_sub(1);
         let mut next = Vec::new();
         for state in states {
             // Charge for `distinct`, which compares each state with the others.

@@ -49,6 +49,8 @@ pub(crate) struct ShellState {
     pub(in crate::repository::discovery) absent_env_files: CopyOnWrite<Vec<String>>,
     /// The possible working directories, the most likely first.
     pub(in crate::repository::discovery) folders: CopyOnWrite<Vec<String>>,
+    /// The env files that this path has taken for paths that can mean several, such as `customers/$1.env`.
+    pub(super) chosen_files: CopyOnWrite<Vec<String>>,
     /// Whether `set -a` is in effect, which exports every assignment.
     pub(super) exports_all: bool,
     pub(super) input: StandardStream,
@@ -278,14 +280,15 @@ impl ShellState {
     /// Returns whether two states differ at most in their literals and their past, which affect no command.
     pub(super) fn is_equivalent(&self, other: &Self) -> bool {
         self.others == other.others
+            && self.has_surroundings_of(other)
             && self.variables == other.variables
             && self.given == other.given
-            && self.has_surroundings_of(other)
     }
 
     /// Returns whether two states differ at most in their variables and their past.
     pub(super) fn has_surroundings_of(&self, other: &Self) -> bool {
         self.flow == other.flow
+            && self.chosen_files == other.chosen_files
             && self.exports_all == other.exports_all
             && self.run_state.context == other.run_state.context
             && self.env_files == other.env_files

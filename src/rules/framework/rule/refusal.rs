@@ -20,6 +20,11 @@ pub(super) fn add_docker_notes(problem: &Problem, finding: &mut Finding) {
         return;
     }
 
+    // Docker has no error for a limit of our parser.
+    if matches!(&problem.fact, StackProblemDetails::Syntax { docker, .. } if docker.is_empty()) {
+        return;
+    }
+
     let Some(refusal) = &problem.refusal else { return };
     // The note names the release only if it is not the newest.
     let release = refusal.release;

@@ -1,5 +1,6 @@
 //! No node can match two placement constraints of a service at the same time.
 
+use swarm_plan_core::limit::Limit;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -7,15 +8,11 @@ use crate::models::constraints::{ParsedConstraint, parsed_constraints};
 use crate::models::message_format::backticked;
 use crate::rules::framework::rule::RuleContext;
 
-/// The maximum number of earlier constraints that each one is compared with, to bound the time on
-/// huge inputs.
-const MAX_COMPARED: usize = 500;
-
-pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
+pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let all = parsed_constraints(service);
     for (at, second) in all.iter().enumerate() {
-        let earlier = &all[..at.min(MAX_COMPARED)];
-        let Some(first) = earlier.iter().find(|first| contradict(first, second)) else { continue };
+        let mut earlier = stack.context.cuts.take(Limit::Constraints, &all[..at]);
+        let Some(first) = earlier.find(|first| contradict(first, second)) else { continue };
 
         let message = format!(
             "no node matches both {} and {}",

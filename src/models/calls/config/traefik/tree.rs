@@ -4,6 +4,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use swarm_plan_core::image::traefik::{TraefikKey, TraefikKeyType, TraefikValueKind};
+use swarm_plan_core::limit::Limit;
 use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::value::duration;
 
@@ -11,7 +12,7 @@ use swarm_plan_core::value::duration;
 pub(crate) const MAX_DEPTH: usize = 24;
 
 /// The number of labels, flags or variables of one service that are read.
-pub(crate) const MAX_SETTINGS: usize = 4000;
+pub(crate) const MAX_SETTINGS: usize = Limit::TraefikSettings.most();
 
 /// Where a key or a value is written.
 #[derive(Clone, Debug, Default)]

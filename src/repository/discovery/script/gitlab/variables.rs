@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use regex::{Captures, Regex};
+use swarm_plan_core::limit::Limit;
 use swarm_plan_core::yaml::{Entry, Map, Node};
 
 use crate::repository::discovery::interpreting::placeholder;
@@ -15,8 +16,8 @@ use crate::repository::discovery::script::written::OverwrittenVariables;
 use crate::repository::discovery::script::{entries, scalar};
 use crate::repository::discovery::shell::ShellState;
 
-/// The most sets of variables with which one job is read.
-const MAX_VARIANTS: usize = 64;
+/// GitLab's limit for the jobs of one `parallel:matrix`.
+const MAX_MATRIX_JOBS: usize = 200;
 
 /// The most variables that refer to each other in a chain.
 const MAX_CHAIN: usize = 4;
@@ -100,7 +101,9 @@ pub(super) fn of_job(
     let pairs = rules.iter().flat_map(|rule| combinations.iter().map(move |it| (rule, it)));
 
     let mut variants = Vec::new();
-    for (rule, combination) in pairs.take_while(|_| budget.spend(cost)) {
+    for (rule, combination) in
+        budget.cuts.take(Limit::Repetitions, pairs).take_while(|_| budget.spend(cost))
+    {
         let mut variant = base.clone();
         for (name, value) in combination {
             variant.set(name, value.clone());
@@ -115,7 +118,7 @@ pub(super) fn of_job(
             variant.doubtful.extend(variant.values.keys().cloned());
         }
 
-        if !variants.contains(&variant) && variants.len() < MAX_VARIANTS {
+        if !variants.contains(&variant) {
             variants.push(variant);
         }
     }
@@ -139,8 +142,9 @@ pub(super) fn below(
     budget: &ScriptBudget,
 ) -> Vec<JobVariables> {
     let pairs = trigger.iter().flat_map(|outer| own.iter().map(move |it| (it.clone(), outer)));
-    let pairs = pairs
-        .take(MAX_VARIANTS)
+    let pairs = budget
+        .cuts
+        .take(Limit::Repetitions, pairs)
         .take_while(|(inner, outer)| budget.spend(64 * (inner.values.len() + outer.values.len())));
 
     let all = pairs.map(|(mut inner, outer)| {
@@ -159,7 +163,7 @@ fn combinations(matrix: Option<&Node>) -> Vec<Vec<(&str, Option<String>)>> {
     let mut found = Vec::new();
     for row in &rows {
         found.extend(combinations_of_row(row));
-        if found.len() > MAX_VARIANTS {
+        if found.len() > MAX_MATRIX_JOBS {
             found.clear();
             break;
         }
@@ -172,13 +176,13 @@ fn combinations(matrix: Option<&Node>) -> Vec<Vec<(&str, Option<String>)>> {
     found
 }
 
-/// Returns each way to choose one value for every key of a row, up to one more than [`MAX_VARIANTS`].
+/// Returns each way to choose one value for every key of a row, up to one more than [`MAX_MATRIX_JOBS`].
 fn combinations_of_row(row: &Node) -> Vec<Vec<(&str, Option<String>)>> {
     let mut partial = vec![Vec::new()];
     for Entry { key, node } in entries(Some(row)) {
         let values = one_or_more(Some(node));
         let pairs = partial.iter().flat_map(|start| values.iter().map(move |value| (start, value)));
-        let longer = pairs.take(MAX_VARIANTS + 1).map(|(start, value): (&Vec<_>, _)| {
+        let longer = pairs.take(MAX_MATRIX_JOBS + 1).map(|(start, value): (&Vec<_>, _)| {
             start.iter().cloned().chain([(key.text.as_str(), scalar(value))]).collect()
         });
         partial = longer.collect();

@@ -1,11 +1,13 @@
 //! Expands the variables and functions of Make.
 
+use swarm_plan_core::limit::Limit;
+
 use crate::repository::discovery::interpreting::placeholder;
 use crate::repository::discovery::interpreting::script_facts::{ScriptFacts, ScriptSource};
 use crate::repository::discovery::reading::path;
 use crate::repository::discovery::resolving::file_matching::SearchAmong;
 use crate::repository::discovery::script::budget::{MAX_VALUE, SEARCH, ScriptBudget};
-use crate::repository::discovery::script::make::{DEPTH, IncludedAssignment, MakeScope, TARGETS};
+use crate::repository::discovery::script::make::{DEPTH, IncludedAssignment, MakeScope};
 use crate::repository::discovery::shell::{ShellInterpreter, is_shell_identifier};
 
 impl MakeScope<'_, '_> {
@@ -216,7 +218,7 @@ impl MakeScope<'_, '_> {
         let shadowed = self.automatic.get(name).cloned();
 
         let mut results = Vec::new();
-        for word in list.split_whitespace().take(TARGETS) {
+        for word in self.budget.cuts.take(Limit::Repetitions, list.split_whitespace()) {
             if !self.budget.spend(64 + name.len() + word.len()) {
                 break;
             }

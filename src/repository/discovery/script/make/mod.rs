@@ -14,6 +14,8 @@ pub(super) use parse::rules;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use swarm_plan_core::limit::Limit;
+
 use crate::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
 use crate::deploy_tools::shell_file::UnexpandedValue;
 use crate::repository::discovery::interpreting::placeholder;
@@ -28,9 +30,6 @@ use crate::repository::discovery::shell::{ShellInterpreter, ShellState, is_shell
 
 /// The maximum depth of variables that refer to each other.
 const DEPTH: usize = 12;
-
-/// The maximum number of targets of one rule, and of words of one `foreach`.
-const TARGETS: usize = 300;
 
 /// An assignment in an included env file.
 #[derive(Clone)]
@@ -189,7 +188,8 @@ impl<'s, 't> MakeScope<'s, 't> {
 
         for rule in &self.make.rules {
             let targets = self.expand(&rule.targets, 0);
-            for target in targets.split_whitespace().filter(|it| !is_special(it)).take(TARGETS) {
+            let targets = targets.split_whitespace().filter(|it| !is_special(it));
+            for target in self.budget.cuts.take(Limit::Repetitions, targets) {
                 let rules = self.rules.entry(target.to_owned()).or_default();
                 if rules.is_empty() {
                     self.targets.push(target.to_owned());
@@ -249,9 +249,8 @@ impl<'s, 't> MakeScope<'s, 't> {
         let mut are_prerequisites_idle = true;
         facts.calls.push(target.to_owned());
         // A `|` only separates the order-only prerequisites from the others.
-        for prerequisite in
-            prerequisite_list.split_whitespace().filter(|it| *it != "|").take(TARGETS)
-        {
+        let prerequisites = prerequisite_list.split_whitespace().filter(|it| *it != "|");
+        for prerequisite in self.budget.cuts.take(Limit::Repetitions, prerequisites) {
             self.build(prerequisite, depth + 1, facts);
             are_prerequisites_idle &= self.idle.contains(prerequisite);
         }

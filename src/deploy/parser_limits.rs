@@ -1,0 +1,22 @@
+//! Refuses to read a stack file that Docker might accept, but that is beyond the limits of our YAML parser.
+//!
+//! Such a file is an unreadable input, like one that is too large. As a finding, it would count as Docker's rejection.
+
+use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::yaml;
+
+use crate::deploy::{InputError, relativize_path};
+use crate::repository::disk::path_for_display;
+
+/// Fails if one of the stack `files` cannot be parsed in full for a reason that Docker does not have.
+pub(super) fn check(files: &[SourceId], sources: &Sources) -> Result<(), InputError> {
+    for &id in files {
+        let file = sources.get(id);
+        if let Some(error) = yaml::exceeded_limit(id, &file.text) {
+            let input = path_for_display(&relativize_path((&file.name).into()));
+            let help = error.help.map(|it| format!("; {it}")).unwrap_or_default();
+            return Err(InputError::Invalid { input, details: error.message + &help });
+        }
+    }
+    Ok(())
+}
