@@ -3,7 +3,7 @@
 //! The rules see the real values. The rule itself is in [`swarm_plan_core::private`].
 
 use std::cell::LazyCell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use swarm_plan_core::cluster::running::DeployedState;
@@ -84,12 +84,37 @@ fn add_files(private: &mut PrivateText, stack: &Stack, sources: &Sources, contex
         }
     }
 
+    if private.origin() == TextOrigin::SwarmAndFiles {
+        add_env_files(private, stack, sources, context);
+    }
     for piece in committed_pieces(stack, &public) {
         private.add_public(&piece);
     }
     if private.has_outside_variables() {
         for call in ServiceCalls::new(stack, sources).connections() {
             private.add_public(&call.host);
+        }
+    }
+}
+
+/// Adds the values in the `env_file` of each service, which are public only if Git stores that file.
+fn add_env_files(
+    private: &mut PrivateText,
+    stack: &Stack,
+    sources: &Sources,
+    context: &DeployContext,
+) {
+    let Some(origins) = context.variable_origins else { return };
+    let entries = stack.services.iter().flat_map(|it| &it.environment);
+    let of_files = entries.filter(|it| it.env_file.is_some() && !it.from_shell);
+
+    let mut is_stored = BTreeMap::new();
+    for value in of_files.filter_map(|it| it.value.as_ref()) {
+        let file = value.span().source;
+        if *is_stored.entry(file).or_insert_with(|| origins.is_stored(&sources.get(file).name)) {
+            private.add_public(&value.value);
+        } else {
+            private.add_outside_value(&value.value);
         }
     }
 }

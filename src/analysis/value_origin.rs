@@ -37,6 +37,9 @@ pub(crate) trait VariableOrigins: Sync {
     /// Whether the shell that runs this program sets a variable.
     fn is_from_shell(&self, name: &str) -> bool;
 
+    /// Whether Git stores the source file with this name.
+    fn is_stored(&self, file: &str) -> bool;
+
     /// Returns the variables whose values need no proof in text of this `origin`. The shell's are never among them. Beside a
     /// swarm, neither are those of an env file that Git doesn't store.
     fn public_variables(&self, origin: TextOrigin) -> Environment;

@@ -9,7 +9,7 @@ use std::ops::Range;
 use std::sync::{Arc, OnceLock};
 
 use crate::memo::{Memo, MultiSearchMode, searcher};
-use crate::private::PrivateText;
+use crate::private::{PrivateText, has_common_piece};
 use crate::secret::repeated::is_repetition;
 use crate::secret::{self, Context};
 use crate::source::{SourceId, Sources, Span};
@@ -361,10 +361,16 @@ impl MaskingClues {
         known.extend(values.iter().map(String::as_str).filter(|it| is_masked(it)));
 
         let mut secrets = self.running.secrets(&known);
-        let passwords = self.running.passwords().iter();
-        secrets.extend(
-            passwords.filter(|it| secret::is_distinctive(it) && !self.names.contains(*it)).cloned(),
-        );
+        let is_searched = |password: &&String| {
+            let passes_as_public =
+                has_common_piece(password) && !password.chars().all(char::is_alphabetic);
+            (secret::is_distinctive(password) || passes_as_public)
+                && !self.names.contains(*password)
+        };
+        secrets.extend(self.running.passwords().iter().filter(is_searched).cloned());
+        // Each word of a passphrase can be an argument of its own.
+        let words = secrets.iter().flat_map(|it| it.split(' ')).filter(|it| has_common_piece(it));
+        secrets.extend(words.map(str::to_owned).collect::<Vec<_>>());
         secrets.retain(|it| is_masked(it));
         secrets.extend(private.in_exported_file().cloned());
         secrets

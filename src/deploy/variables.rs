@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
 use swarm_plan_core::private::TextOrigin;
-use swarm_plan_core::source::{Files, SourceId, Sources, Span};
+use swarm_plan_core::source::{Files, SourceId, Sources, Span, normalize_path};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::{DeployScript, Environment};
 use swarm_plan_core::stack::unknown::UnknownDeployInputs;
@@ -309,6 +309,11 @@ impl VariableOrigins for DeployInputs {
 
     fn is_from_shell(&self, name: &str) -> bool {
         of_process().contains_key(name)
+    }
+
+    fn is_stored(&self, file: &str) -> bool {
+        let path = normalize_path(&self.working_dir.join(file));
+        self.tree().is_tracked(&path) && !self.tree().is_ignored(&path)
     }
 
     fn public_variables(&self, origin: TextOrigin) -> Environment {

@@ -21,8 +21,8 @@ pub(crate) struct ServiceHistory {
     pub uncommitted_fields: Option<BTreeSet<String>>,
     /// Whether a commit has the running image.
     pub has_image: Option<bool>,
-    /// The values of its variables that a commit has in plain text, and that are no secrets, by their hashes. We only
-    /// keep the hashes of running values, because any of them could be a password that was never in the repository.
+    /// The values of its variables that a commit has in plain text, and that are no secrets. Other running values
+    /// stay hashed, because any of them could be a password that was never in the repository.
     pub committed_values: BTreeSet<String>,
 }
 

@@ -84,6 +84,9 @@ impl CommittedVersion {
         self.pieces.get_or_init(|| {
             let LoadedStack { inputs, sources, stack } = &self.loaded;
             let mut found = committed_pieces(stack, &inputs.environment);
+            // Docker rewrites some text, such as a date or a command with quotes.
+            found
+                .extend(self.texts().outside_environment().flat_map(pieces::of).map(str::to_owned));
             // The values of a service's `env_file` are in no stack file.
             for service in &stack.services {
                 let values = committed_values(service, stack, inputs, sources);

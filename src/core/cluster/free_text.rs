@@ -57,8 +57,16 @@ impl<'a> Strings<'a> {
 
 /// Whether the strings under `key` in the object `parent` are free text. The entries of `Env` are too, after their names.
 pub(super) fn is_free_text(key: &str, parent: &str) -> bool {
-    let is_entry = matches!(parent, "Labels" | "Options" | "DriverOpts" | "Sysctls");
-    if is_entry { !key.starts_with("com.docker.stack.") } else { COMMANDS.contains(&key) }
+    if has_own_keys(parent) {
+        !key.starts_with("com.docker.stack.")
+    } else {
+        COMMANDS.contains(&key)
+    }
+}
+
+/// Whether the user chooses the keys of this `object`.
+pub(super) fn has_own_keys(object: &str) -> bool {
+    matches!(object, "Labels" | "Options" | "DriverOpts" | "Sysctls")
 }
 
 /// Returns the hosts that the label or variable with this `name` asks Traefik, Caddy or nginx-proxy to serve.

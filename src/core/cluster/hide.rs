@@ -1,7 +1,7 @@
 //! Removes possible secrets from Engine API responses. Each is replaced by its hash, so that values can still be
 //! compared. Docker's messages are never compared, and get a mask instead.
 
-use crate::cluster::free_text::{self, MESSAGES, is_free_text};
+use crate::cluster::free_text::{self, MESSAGES, has_own_keys, is_free_text};
 use crate::hidden::looks_like_password;
 use crate::private::{MASK, PrivateText, Salt, StoredHash, looks_generated, pieces};
 use crate::secret::repeated::may_be_word;
@@ -33,7 +33,7 @@ pub struct Hashing<'a> {
     pub salt: Option<&'a Salt>,
     /// Adds each private piece of free text.
     pub private: Option<&'a PrivateText>,
-    /// The secrets that are also hashed wherever a free text repeats them.
+    /// The secrets that are also hashed wherever a text or a key repeats them.
     pub known: &'a [String],
 }
 
@@ -234,7 +234,10 @@ impl Hashing<'_> {
             Value::String(text) if is_free_text(key, parent) => {
                 self.hide_in_free_text(text, in_scalar(text, key, parent), repeated);
             }
-            Value::String(text) if MESSAGES.contains(&key) => *text = in_message(text),
+            Value::String(text) if MESSAGES.contains(&key) => {
+                let known = occurrences(text, self.known).collect();
+                *text = in_message(&replaced(text, known, |_| MASK.to_owned()));
+            }
             Value::String(text) => {
                 let found =
                     in_scalar(text, key, parent).into_iter().chain(occurrences(text, self.known));
@@ -261,8 +264,12 @@ impl Hashing<'_> {
                 if is_spec {
                     content(entries);
                 }
-                for (name, it) in entries {
+                for (name, it) in &mut *entries {
                     self.hide_in_value(it, name, key, depth, repeated);
+                }
+                if has_own_keys(key) && !self.known.is_empty() {
+                    let named = std::mem::take(entries).into_iter();
+                    *entries = named.map(|(name, it)| (self.without_known(&name), it)).collect();
                 }
             }
         }
@@ -282,11 +289,17 @@ impl Hashing<'_> {
         *text = replaced(text, found, |it| self.hash(it));
     }
 
-    /// Hashes the value of a `NAME=value` entry. An entry without a value is left unchanged.
+    /// Hashes the value of a `NAME=value` entry, unless it is empty.
     fn hide_variable(self, entry: &mut String) {
-        if let Some((name, value)) = entry.split_once('=').filter(|(_, value)| !value.is_empty()) {
-            *entry = format!("{name}={}", self.hash(value));
-        }
+        *entry = match entry.split_once('=').filter(|(_, value)| !value.is_empty()) {
+            Some((name, value)) => format!("{}={}", self.without_known(name), self.hash(value)),
+            None => self.without_known(entry),
+        };
+    }
+
+    /// Hashes the known secrets in the name of a label, an option or a variable.
+    fn without_known(self, name: &str) -> String {
+        replaced(name, occurrences(name, self.known).collect(), |it| self.hash(it))
     }
 
     /// Returns the hash of a value. Without a salt, a hash stays as it is, so that hiding a state again doesn't change it.

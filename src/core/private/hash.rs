@@ -75,6 +75,11 @@ impl<'a> StoredHash<'a> {
         !self.salt.is_empty()
     }
 
+    /// The salt of the snapshot that has this hash.
+    pub(crate) fn salt(self) -> Salt {
+        Salt(self.salt.to_owned())
+    }
+
     /// The digits after the salt.
     pub(super) fn digest(self) -> &'a str {
         self.digest

@@ -13,6 +13,7 @@ mod shape;
 mod tests;
 
 pub use hash::{Salt, StoredHash};
+pub(crate) use shape::has_common_piece;
 pub use shape::looks_generated;
 
 use std::collections::BTreeSet;
@@ -53,6 +54,12 @@ pub enum TextOrigin {
 struct OutsideVariable {
     name: String,
     value: String,
+}
+
+impl OutsideVariable {
+    fn reference(&self) -> String {
+        format!("${{{}}}", self.name)
+    }
 }
 
 /// What is known to be public in one stack. All other free text is private.
@@ -96,13 +103,10 @@ impl PrivateText {
 
     /// Records a variable of the deploy whose value Git doesn't have.
     pub fn add_outside_variable(&mut self, name: &str, value: &str) {
-        // Docker removes the backslashes of a command.
-        let fragments = pieces::of(value).flat_map(|it| it.split('\\'));
-        let mut telling = fragments.filter(|it| !is_common(it, "")).map(str::to_owned).peekable();
-        if telling.peek().is_none() {
+        if telling_pieces(value).next().is_none() {
             return;
         }
-        self.outside_pieces.extend(telling);
+        self.add_outside_value(value);
 
         let variable = OutsideVariable { name: name.to_owned(), value: value.to_owned() };
         // If one value contains another, the longer one names their place.
@@ -110,7 +114,12 @@ impl PrivateText {
         self.outside.insert(index, variable);
     }
 
-    /// Whether one of these variables has a value that is not common.
+    /// Records a value that the deploy sends, and that Git doesn't have.
+    pub fn add_outside_value(&mut self, value: &str) {
+        self.outside_pieces.extend(telling_pieces(value).map(str::to_owned));
+    }
+
+    /// Whether an outside variable has a value that is not common.
     pub fn has_outside_variables(&self) -> bool {
         !self.outside.is_empty()
     }
@@ -199,14 +208,26 @@ impl PrivateText {
 
     /// Returns the byte ranges of the private pieces of the stack, or the generated ones of its swarm, that a `message` quotes.
     pub fn quoted_in(&self, message: &str) -> Vec<Range<usize>> {
-        let quoted = pieces::ranges(message).filter_map(|range| {
-            let piece = &message[range.clone()];
+        let mut quoted = Vec::new();
+        for Range { start, end } in pieces::ranges(message) {
+            let piece = &message[start..end];
             // A sentence, or Go's escape of a quote, can add punctuation.
             let forms = [piece, piece.trim_end_matches(['.', ';', '!', '\\'])];
-            let form = forms.into_iter().find(|it| self.is_quotable(it))?;
-            Some(range.start..range.start + form.len())
-        });
-        quoted.collect()
+            if let Some(form) = forms.into_iter().find(|it| self.is_quotable(it)) {
+                quoted.push(start..start + form.len());
+            } else if looks_generated(piece) && !self.is_known(piece) {
+                quoted.extend(self.keys_inside(piece).map(|it| start + it.start..start + it.end));
+            }
+        }
+        pieces::merged(quoted)
+    }
+
+    /// Returns the byte ranges of the generated private pieces that a longer `piece` contains, as `/run/app-KEY.sock` does.
+    fn keys_inside(&self, piece: &str) -> impl Iterator<Item = Range<usize>> {
+        let private = self.quotable.iter().chain(&self.swarm.generated);
+        let keys =
+            private.filter(|it| piece.contains(*it) && looks_generated(it) && !self.is_known(it));
+        keys.flat_map(|key| piece.match_indices(key)).map(|(at, key)| at..at + key.len())
     }
 
     fn is_quotable(&self, piece: &str) -> bool {
@@ -231,18 +252,28 @@ impl PrivateText {
             .collect()
     }
 
-    /// Returns a private `part` as the stack file writes it, as in `app-${STAGE}`, if it comes from the deploy's variables.
-    pub fn as_written(&self, part: &str) -> Option<String> {
-        let mut written = part.to_owned();
-        for OutsideVariable { name, value } in &self.outside {
-            let reference = format!("${{{name}}}");
+    /// Returns `${NAME}` if a private `part` comes from only that variable of the deploy.
+    pub fn as_variable(&self, part: &str) -> Option<String> {
+        let supplies = |OutsideVariable { value, .. }: &&OutsideVariable| {
             // Of `https://example.org/key`, only the end may be private.
             let own_parts = pieces::joined(value, self.private_pieces(value));
-            if own_parts.into_iter().any(|it| value[it] == *part) {
-                return Some(reference);
-            }
-            written = written.replace(value, &reference);
-        }
-        (written != part && pieces::of(&written).all(|it| self.is_known(it))).then_some(written)
+            value == part || own_parts.into_iter().any(|it| value[it] == *part)
+        };
+        self.outside.iter().find(supplies).map(OutsideVariable::reference)
     }
+
+    /// Returns a private `part` as the stack file writes it, as in `app-${STAGE}`, if it comes from the deploy's variables.
+    pub fn as_written(&self, part: &str) -> Option<String> {
+        self.as_variable(part).or_else(|| {
+            let variables = self.outside.iter();
+            let written = variables
+                .fold(part.to_owned(), |text, it| text.replace(&it.value, &it.reference()));
+            (written != part && pieces::of(&written).all(|it| self.is_known(it))).then_some(written)
+        })
+    }
+}
+
+/// Returns the pieces by which a value is recognized in a spec. Docker removes the backslashes of a command.
+fn telling_pieces(value: &str) -> impl Iterator<Item = &str> {
+    pieces::of(value).flat_map(|it| it.split('\\')).filter(|it| !is_common(it, ""))
 }

@@ -4,6 +4,8 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 
+use crate::private::pieces;
+
 /// A number with this many digits can be a PIN.
 const SHORTEST_PRIVATE_NUMBER: usize = 6;
 
@@ -30,6 +32,11 @@ pub(super) fn is_common(piece: &str, following: &str) -> bool {
         || is_quantity(piece)
         || is_option_name(piece, following)
         || COMMON_WORDS.split(' ').any(|it| it.eq_ignore_ascii_case(piece))
+}
+
+/// Whether the rule alone would show a part of a text, as it does of `4711/0815` and `--pebble`.
+pub(crate) fn has_common_piece(text: &str) -> bool {
+    pieces::of(text).any(|it| is_common(it, ""))
 }
 
 /// Whether a piece is a short number, with or without units, as in `8080`, `512MiB` and `1m30s`.

@@ -126,10 +126,17 @@ impl Mask {
         private: Vec<Range<usize>>,
         reader: Reader,
     ) -> String {
+        let secret_texts: Vec<_> = secrets.iter().filter_map(|it| text.get(it.clone())).collect();
         secrets.extend(pieces::joined(text, private));
+
+        let rule = self.private.as_ref().filter(|_| reader == Reader::Person).map(|it| &it.rule);
         pieces::replaced(text, &with_joints(text, secrets), |part| {
-            let private = self.private.as_ref().filter(|_| reader == Reader::Person);
-            private.and_then(|it| it.rule.as_written(part)).unwrap_or_else(|| MASK.to_owned())
+            let written = rule.and_then(|rule| {
+                // In `hunter2${STAGE}`, the text beside the variable is a part of the password.
+                let has_secret = secret_texts.iter().any(|it| part.contains(it));
+                if has_secret { rule.as_variable(part) } else { rule.as_written(part) }
+            });
+            written.unwrap_or_else(|| MASK.to_owned())
         })
     }
 }

@@ -2,11 +2,10 @@
 //!
 //! Each release hashes the secrets that it recognizes, so this tests the stored hashes instead of hashing the new spec.
 
-use std::collections::BTreeSet;
-
+use rustc_hash::FxHashMap;
 use serde_json::Value;
 
-use crate::private::{StoredHash, looks_generated, pieces};
+use crate::private::{Salt, StoredHash, looks_generated, pieces};
 use crate::swarm::spec::ServiceSpec;
 
 /// Returns `spec` with each hash replaced by the matching value from `new`. Other hashes stay.
@@ -27,8 +26,8 @@ pub fn revealed(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
 
     let new = json(new);
     let mut known = reveal(&old, &new);
-    if holds_salted_piece(&known) {
-        reveal_pieces(&mut known, &generated_pieces(&new));
+    if let Some(salt) = salt_of_pieces(&known) {
+        reveal_pieces(&mut known, &generated_pieces(&new, &salt));
     }
     serde_json::from_value(known).unwrap_or_else(|_| spec.clone())
 }
@@ -45,25 +44,25 @@ fn strings(value: &Value) -> Vec<&str> {
     }
 }
 
-fn holds_salted_piece(spec: &Value) -> bool {
-    strings(spec).into_iter().flat_map(StoredHash::all_in).any(|(_, it)| it.is_salted())
+/// Returns the salt of the snapshot, if a spec has any of its hashes outside `environment`.
+fn salt_of_pieces(spec: &Value) -> Option<Salt> {
+    let mut hashes = strings(spec).into_iter().flat_map(StoredHash::all_in);
+    hashes.find(|(_, it)| it.is_salted()).map(|(_, it)| it.salt())
 }
 
-/// Returns the pieces of a spec that a snapshot would hash.
-fn generated_pieces(spec: &Value) -> BTreeSet<&str> {
-    strings(spec).into_iter().flat_map(pieces::of).filter(|it| looks_generated(it)).collect()
+/// Returns the pieces of a spec that a snapshot with this `salt` would hash, by their hashes.
+fn generated_pieces<'a>(spec: &'a Value, salt: &Salt) -> FxHashMap<String, &'a str> {
+    let generated = strings(spec).into_iter().flat_map(pieces::of).filter(|it| looks_generated(it));
+    generated.map(|it| (salt.hash(it), it)).collect()
 }
 
 /// Restores the hashes of these `known` pieces in the strings that differ elsewhere, as by an edit or an unknown variable.
-fn reveal_pieces(value: &mut Value, known: &BTreeSet<&str>) {
+fn reveal_pieces(value: &mut Value, known: &FxHashMap<String, &str>) {
     match value {
         Value::String(text) => {
             let hashes: Vec<_> = StoredHash::all_in(text).map(|(range, _)| range).collect();
-            *text = pieces::replaced(text, &hashes, |stored| {
-                let is_original =
-                    |it: &&str| StoredHash::read(stored).is_some_and(|hash| hash.is_of(it));
-                known.iter().copied().find(is_original).unwrap_or(stored).to_owned()
-            });
+            let original = |stored: &str| known.get(stored).copied().unwrap_or(stored).to_owned();
+            *text = pieces::replaced(text, &hashes, original);
         }
         Value::Array(items) => items.iter_mut().for_each(|it| reveal_pieces(it, known)),
         Value::Object(map) => {
@@ -78,7 +77,9 @@ fn holds_hash(value: &Value, key: &str) -> bool {
     match value {
         Value::String(it) if key != "Image" => hash_in(it).is_some(),
         Value::Array(items) => items.iter().any(|it| holds_hash(it, key)),
-        Value::Object(map) => map.iter().any(|(key, it)| holds_hash(it, key)),
+        Value::Object(map) => {
+            map.iter().any(|(key, it)| StoredHash::occurs_in(key) || holds_hash(it, key))
+        }
         _ => false,
     }
 }
@@ -92,8 +93,14 @@ pub(super) fn hash_in(text: &str) -> Option<std::ops::Range<usize>> {
 pub(super) fn reveal(old: &Value, new: &Value) -> Value {
     match (old, new) {
         (Value::String(stored), Value::String(text)) if is_hashed_form(stored, text) => new.clone(),
-        (Value::Object(old), Value::Object(_)) => {
-            old.iter().map(|(key, value)| (key.clone(), reveal(value, &new[key]))).collect()
+        (Value::Object(old), Value::Object(entries)) => {
+            let entry = |(stored, value): (&String, &Value)| {
+                let original = hash_in(stored)
+                    .and_then(|_| entries.keys().find(|it| is_hashed_form(stored, it)));
+                let key = original.unwrap_or(stored);
+                (key.clone(), reveal(value, &new[key]))
+            };
+            old.iter().map(entry).collect()
         }
         (Value::Array(old), Value::Array(new)) => reveal_items(old, new),
         _ => old.clone(),

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::stack::placeholder::Placeholders;
-use crate::stack::running_text::fields::TextField;
+use crate::stack::running_text::fields::{FieldKind, TextField};
 use crate::stack::running_text::pattern::{Capture, Pattern};
 
 /// A service or network, with its name in the swarm.
@@ -30,6 +30,12 @@ impl WrittenTexts {
     /// Adds the `fields` of an object.
     pub(crate) fn add(&mut self, object: ObjectName, fields: Vec<TextField>) {
         self.objects.insert(object, fields);
+    }
+
+    /// Returns the commands, labels and options. The entries of `environment` can come from files that Git doesn't store.
+    pub fn outside_environment(&self) -> impl Iterator<Item = &str> {
+        let fields = self.objects.values().flatten();
+        fields.filter(|it| it.kind != FieldKind::Variable).map(|it| it.text.as_str())
     }
 
     /// Returns the fields that an object has in the place of a `running` one.
