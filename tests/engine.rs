@@ -11,6 +11,7 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 use swarm_plan::cluster::snapshot::Snapshot;
+use swarm_plan_core::private::{Salt, StoredHash, pieces};
 
 use crate::support::{Repository, expect_file, read, root};
 
@@ -188,6 +189,15 @@ fn failure_message(output: &Output) -> String {
     message
 }
 
+/// Replaces each hash of a snapshot with the same one, because their salt is random.
+fn with_fixed_hashes(snapshot: &str) -> String {
+    let hashes: Vec<_> = StoredHash::all_in(snapshot)
+        .filter(|(_, it)| it.is_salted())
+        .map(|(range, _)| range)
+        .collect();
+    pieces::replaced(snapshot, &hashes, |_| Salt::new(0).hash(""))
+}
+
 #[test]
 fn a_snapshot_contains_the_swarm_but_no_secrets() {
     let server = Server::start(engine(swarm()));
@@ -195,7 +205,11 @@ fn a_snapshot_contains_the_swarm_but_no_secrets() {
         (run(&["snapshot", "-H", &server.socket()]), run(&["snapshot", "--host", &server.tcp()]));
     let text = out(&by_socket);
     assert_eq!(by_socket.status.code(), Some(0), "{}", String::from_utf8_lossy(&by_socket.stderr));
-    assert_eq!(out(&by_tcp).replace(&server.tcp(), &server.socket()), text);
+    let of_tcp = out(&by_tcp).replace(&server.tcp(), &server.socket());
+    assert_ne!(of_tcp, text);
+    assert!(StoredHash::all_in(&text).any(|(_, it)| it.is_of("Kx9vTq27LmW")), "{text}");
+    let text = with_fixed_hashes(&text);
+    assert_eq!(with_fixed_hashes(&of_tcp), text);
     assert!(!text.contains("Kx9vTq27LmW"), "{text}");
     expect_file(
         "fixtures/engine/snapshot.json",
@@ -229,11 +243,12 @@ fn output_files_are_written_atomically_and_are_private() {
     let server = Server::start(engine(swarm()));
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("swarm.json");
-    std::fs::write(&file, "old").unwrap();
+    std::fs::write(&file, r#"{"schema": "swarm-plan/snapshot/1"}"#).unwrap();
     let path = file.to_str().unwrap();
     let written = run(&["snapshot", "-H", &server.socket(), "-o", path]);
     assert_eq!((written.status.code(), out(&written).as_str()), (Some(0), ""));
-    assert_eq!(read(&file), out(&run(&["snapshot", "-H", &server.socket()])));
+    let printed = out(&run(&["snapshot", "-H", &server.socket()]));
+    assert_eq!(with_fixed_hashes(&read(&file)), with_fixed_hashes(&printed));
     assert_eq!(std::fs::metadata(&file).unwrap().permissions().mode() & 0o777, 0o600);
     // If the swarm cannot be read, the existing file is kept.
     failure_message(&run(&["snapshot", "-H", "unix:///nonexistent", "-o", path]));

@@ -197,7 +197,10 @@ impl PreparedDeploy<'_> {
         // The JSON of `diff` also says what happens to the services that already run.
         let running: Vec<_> =
             plan.services.iter().filter(|it| it.key.is_none()).map(|it| it.name).collect();
-        Some(in_swarm.rows(plan, simulation, &running))
+        let mut plan = in_swarm.rows(plan, simulation, &running);
+        let private = self.stack.context.private_text.as_ref();
+        super::private_text::hide_in_plan(&mut plan, self.context.request.stack_name, private);
+        Some(plan)
     }
 }
 

@@ -45,7 +45,7 @@ pub(crate) mod partial;
 pub(crate) mod pending_tasks;
 pub(crate) mod policy;
 pub(crate) mod prepare;
-mod private_text;
+pub(crate) mod private_text;
 mod problems;
 pub(crate) mod removed_services;
 pub(crate) mod requests;

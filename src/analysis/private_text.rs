@@ -6,8 +6,9 @@ use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use swarm_plan_core::cluster::running::DeployedState;
-use swarm_plan_core::hidden;
+use swarm_plan_core::cluster::running::{DeployedState, belongs_to_stack};
+use swarm_plan_core::hidden::{self, Redactions};
+use swarm_plan_core::plan::Plan;
 use swarm_plan_core::private::{PrivateText, TextOrigin};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
@@ -87,6 +88,7 @@ fn add_files(private: &mut PrivateText, stack: &Stack, sources: &Sources, contex
     if private.origin() == TextOrigin::SwarmAndFiles {
         add_env_files(private, stack, sources, context);
     }
+    #[expect(clippy::iter_over_hash_type, reason = "the pieces go into another set")]
     for piece in committed_pieces(stack, &public) {
         private.add_public(&piece);
     }
@@ -145,4 +147,20 @@ pub(super) fn hide_in_findings(
     report.redact(|text| {
         if private.quoted_in(text).is_empty() { text.to_owned() } else { mask.redact(text) }
     });
+}
+
+/// Masks the `private` text of a `stack` in the errors that a plan quotes from its tasks.
+pub(crate) fn hide_in_plan(plan: &mut Plan, stack: &str, private: Option<&Arc<PrivateText>>) {
+    if private.is_none() || stream::shows_secrets() {
+        return;
+    }
+
+    let mask = LazyCell::new(|| {
+        let hidden = Redactions { private: private.cloned(), ..Redactions::default() };
+        Mask::new([(&Sources::default(), &hidden)].into_iter(), &VOCABULARY)
+    });
+    let own = plan.services.iter_mut().filter(|it| belongs_to_stack(&it.spec.labels, stack));
+    for error in own.filter_map(|it| it.down.as_mut()?.error.as_mut()) {
+        *error = mask.redact(error);
+    }
 }

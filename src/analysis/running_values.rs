@@ -11,7 +11,7 @@ use swarm_plan_core::stack::{Stack, VariableUse};
 use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::defaults::with_unknown_variables;
-use crate::analysis::{DeployContext, PreparationDepth, Request, emptied_secrets};
+use crate::analysis::{DeployContext, PreparationDepth, PreparedDeploy, Request, emptied_secrets};
 
 /// Finds the strings, such as commands and labels, in which the `running` swarm differs from the `specs` of a stack, and
 /// the variables that they came from. The commits that this reads make their text public in `private`.
@@ -63,7 +63,11 @@ pub(crate) fn texts_with_unknown(
 ) -> Option<WrittenTexts> {
     let request = Request { cluster: None, ..context.request };
     let context = DeployContext { request, depth: PreparationDepth::Specs, ..*context };
-    with_unknown_variables(variables, sources, &context, |marked, _| {
-        Some(WrittenTexts::new(&marked.specs, &marked.stack.unknown_values.names))
-    })
+    with_unknown_variables(variables, sources, &context, |marked, _| Some(written_texts(marked)))
+}
+
+/// Returns the strings of a deploy's specs, with `${NAME}` for each unknown value.
+pub(crate) fn written_texts(prepared: &PreparedDeploy) -> WrittenTexts {
+    let PreparedDeploy { specs, stack, facts, .. } = prepared;
+    WrittenTexts::new(specs, &stack.unknown_values.names).with_unknown_constraints(specs, facts)
 }

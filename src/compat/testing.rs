@@ -14,6 +14,7 @@ use crate::output::{
 };
 use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Options};
 
 pub use crate::rules::framework::rule::{Absence, Group, Preset, Rule};
@@ -30,7 +31,7 @@ pub fn findings_of_problem(problem: &Problem, sources: &Sources) -> Vec<Diagnost
             rule.check_stack(&stack, &OnceLock::new(), sources, &Options::default(), &mut findings);
         }
     }
-    findings.listed.iter().map(|it| it.to_diagnostic()).collect()
+    findings.listed.iter().map(Finding::to_diagnostic).collect()
 }
 
 /// Returns the fingerprints of a report's findings, by stack.

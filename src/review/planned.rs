@@ -5,6 +5,8 @@ use std::sync::Arc;
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::hidden::Redactions;
+use swarm_plan_core::plan::Plan;
+use swarm_plan_core::private::PrivateText;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::swarm::spec::Specs;
@@ -13,6 +15,7 @@ use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::outcome::{DeployStatus, StatusFinding};
+use crate::analysis::private_text::hide_in_plan;
 use crate::analysis::swarm::{SwarmMember, SwarmModel};
 use crate::deploy::judged_swarm::{JudgedStack, RejectedStack, SwarmDeploys, missing_object};
 use crate::deploy::not_checked::nodes_without_size;
@@ -52,6 +55,8 @@ pub(crate) struct Accepted {
     pub status: DeployStatus,
     status_findings: Vec<ReportedFinding>,
     not_checked: NotChecked,
+    /// What may be shown of its text in a real swarm.
+    private_text: Option<Arc<PrivateText>>,
 }
 
 /// A swarm, and the judgments of its chosen stacks.
@@ -127,7 +132,16 @@ impl PlannedSwarm {
                 missing.extend(objects.map(|(kind, name)| (kind, name.to_owned())));
             }
             let label = inputs.deploy.label();
-            accepted.push(Accepted { member, label, index, status, status_findings, not_checked });
+            let private_text = prepared.stack.context.private_text.clone();
+            accepted.push(Accepted {
+                member,
+                label,
+                index,
+                status,
+                status_findings,
+                not_checked,
+                private_text,
+            });
         })?;
 
         // The names only served to count an object once if several stacks lack it.
@@ -153,6 +167,13 @@ impl PlannedSwarm {
         let warning = StatusFinding::of_risk(finding);
         stack.status = stack.status.max(warning.status);
         stack.status_findings.extend(status_findings::shown(&[warning], &sources, None, false));
+    }
+
+    /// Masks the private text of the accepted stacks in their `plan`.
+    pub(crate) fn hide_private_text(&self, plan: &mut Plan) {
+        for Accepted { member, private_text, .. } in &self.accepted {
+            hide_in_plan(plan, &member.name, private_text.as_ref());
+        }
     }
 
     /// The names of the accepted stacks, each once.

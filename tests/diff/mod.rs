@@ -319,7 +319,13 @@ fn saved_diff_is_refused_after_the_swarm_changes() {
     };
     text(&diff(&["-o", "plan.json"]));
     let saved = fs::read_to_string(folder.path().join("plan.json")).unwrap();
-    assert_eq!(saved, text(&diff(&["--format", "json"])));
+    // Only the file has a hash of its hidden values.
+    let mut document: Value = serde_json::from_str(&saved).unwrap();
+    assert!(document.as_object_mut().unwrap().shift_remove("hidden_values").is_some());
+    assert_eq!(
+        document,
+        serde_json::from_str::<Value>(text(&diff(&["--format", "json"]))).unwrap()
+    );
     assert_eq!(text(&diff(&["--check", "plan.json"])), text(&diff(&[])));
     let swarm = fs::read_to_string(folder.path().join("swarm.json")).unwrap();
     let moved = swarm.replacen("\"Index\": 43", "\"Index\": 99", 1);

@@ -119,6 +119,7 @@ fn writes_a_tidy_file_with_variables_for_passwords() {
         ("DB_PASSWORD", "Zr5cJm9x$Wd3KqL7t"),
         ("REPORTS_DB_PASSWORD", "Gp8sYv2nFe6RuC4h"),
         ("CACHE_PASSWORD", "Tk4wHb7eNq2Ms9Xd"),
+        ("COPY", "before-Zr5cJm9x$Wd3KqL7t"),
     ];
     let environment =
         variables.iter().map(|(name, it)| ((*name).to_owned(), (*it).to_owned())).collect();

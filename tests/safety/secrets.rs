@@ -135,7 +135,7 @@ fn a_secret_in_any_position_appears_in_no_format() {
         if arguments.ends_with("json") && !said.out.is_empty() {
             assert!(serde_json::from_str::<Value>(&said.out).is_ok(), "{context}");
         }
-        starred += usize::from(text.contains("*******"));
+        starred += usize::from(text.contains("***"));
     };
 
     let mut dice = Dice::new(number("SEED").unwrap_or(1) as u64);
@@ -192,7 +192,7 @@ fn secrets_without_digits_and_from_env_files_are_hidden() {
         let arguments = "diff --git HEAD --env-file prod.env --format json";
         assert!(repository.run(&format!("{arguments} --show-secrets")).out.contains(&shown));
         let said = both(&repository.run(arguments));
-        assert!(said.contains("*****") && !said.contains(&shown), "{said}");
+        assert!(said.contains("`x***`") && !said.contains(&shown), "{said}");
     }
 }
 
@@ -269,7 +269,7 @@ fn task_errors_in_a_snapshot_lose_the_secrets_of_their_service() {
         Snapshot { services: Some(vec![service]), tasks: Some(vec![task]), ..Snapshot::default() };
     let tasks = snapshot.without_secrets().tasks.unwrap();
     let error = tasks[0]["Status"]["Err"].as_str().unwrap();
-    assert!(error.starts_with("postgres:16: unknown capability CAP_sha256:"), "{error}");
+    assert!(error.starts_with("postgres:16: unknown capability CAP_***,"), "{error}");
     assert!(error.ends_with(": not found") && !error.contains("vts9Rq"), "{error}");
 }
 

@@ -198,6 +198,7 @@ fn simulate<'p>(
     };
     let mut shown = planned.swarm.plan(&accepted, question, &show);
     shown.plan.stack = title;
+    planned.hide_private_text(&mut shown.plan);
     Ok(shown)
 }
 

@@ -3,6 +3,7 @@
 use std::sync::LazyLock;
 
 use regex::Regex;
+use rustc_hash::FxHashSet;
 use serde::Serialize;
 use serde_json::Value;
 
@@ -21,6 +22,8 @@ pub(super) const MESSAGES: [&str; 3] = ["Err", "Error", "Message"];
 struct Strings<'a> {
     /// The names, the typed fields, and the hosts that a proxy serves.
     public: Vec<&'a str>,
+    /// The paths and the hostnames of containers. They are public too, but a variable can have put a key into them.
+    places: Vec<&'a str>,
     free: Vec<&'a str>,
 }
 
@@ -40,8 +43,9 @@ impl<'a> Strings<'a> {
                 }
             }
             Value::String(text) if is_free_text(key, parent) => self.add_free(key, text),
+            Value::String(text) if is_place(key, parent) => self.places.push(text),
             Value::String(text) if key != "Data" && !MESSAGES.contains(&key) => {
-                self.public.push(text)
+                self.public.push(text);
             }
             Value::Array(items) => items.iter().for_each(|it| self.add(it, key, parent)),
             Value::Object(fields) => fields.iter().for_each(|(name, it)| self.add(it, name, key)),
@@ -64,6 +68,10 @@ pub(super) fn is_free_text(key: &str, parent: &str) -> bool {
     }
 }
 
+fn is_place(key: &str, parent: &str) -> bool {
+    parent == "Mounts" || (parent == "ContainerSpec" && matches!(key, "Hostname" | "Dir"))
+}
+
 /// Whether the user chooses the keys of this `object`.
 pub(super) fn has_own_keys(object: &str) -> bool {
     matches!(object, "Labels" | "Options" | "DriverOpts" | "Sysctls")
@@ -78,12 +86,12 @@ fn served_hosts<'a>(name: &str, value: &'a str) -> Vec<&'a str> {
     let is_caddy_site = name
         .strip_prefix("caddy")
         .is_some_and(|number| number.trim_start_matches('_').bytes().all(|it| it.is_ascii_digit()));
-    if name.starts_with("traefik.") && name.ends_with(".rule") {
+    if name.starts_with("traefik.") && name.rsplit('.').next() == Some("rule") {
         let arguments = MATCHER.captures_iter(value).filter_map(|it| it.get(1).or(it.get(2)));
         arguments.map(|it| it.as_str()).collect()
     } else if is_caddy_site || name == "VIRTUAL_HOST" {
         let addresses =
-            value.split([',', ' ']).map(|it| it.split_once("://").map_or(it, |it| it.1));
+            value.split([',', ' ']).map(|url| url.split_once("://").map_or(url, |(_, rest)| rest));
         addresses.filter_map(|it| it.split('/').next()).collect()
     } else {
         Vec::new()
@@ -116,12 +124,13 @@ impl SwarmPieces {
         Self::of_strings(Strings::of(services))
     }
 
-    fn of_strings(Strings { public, free }: Strings) -> Self {
+    fn of_strings(Strings { public, places, free }: Strings) -> Self {
         let generated = free.into_iter().flat_map(pieces::of).filter(|it| looks_generated(it));
-        Self {
-            names: public.into_iter().flat_map(pieces::of).map(str::to_owned).collect(),
-            generated: generated.map(str::to_owned).collect(),
-        }
+        let generated: FxHashSet<String> = generated.map(str::to_owned).collect();
+        let of_places =
+            places.into_iter().flat_map(pieces::of).filter(|it| !generated.contains(*it));
+        let names = public.into_iter().flat_map(pieces::of).chain(of_places);
+        Self { names: names.map(str::to_owned).collect(), generated }
     }
 }
 
@@ -135,9 +144,11 @@ impl PrivateText {
         objects.extend(secrets);
         objects.extend(specs.configs.iter().map(|it| to_json(&(&it.name, labelled(&it.labels)))));
 
-        let Strings { public, free } = Strings::of(&objects);
-        public.into_iter().for_each(|it| self.add_public(it));
-        free.into_iter().for_each(|it| self.add_sent(it));
+        let Strings { public, places, free } = Strings::of(&objects);
+        public.into_iter().chain(places).for_each(|it| self.add_public(it));
+        for text in free {
+            self.add_sent(text);
+        }
     }
 
     /// Records the objects of a `stack` in a real swarm, in every version that it remembers. Returns the passwords that the
@@ -158,7 +169,9 @@ impl PrivateText {
 
         Strings::of(&objects).free.into_iter().for_each(|it| self.add_running(it));
         let passwords: Vec<String> = objects.iter().flat_map(hide::secrets_of).collect();
-        passwords.iter().for_each(|it| self.add_running_password(it));
+        for password in &passwords {
+            self.add_running_password(password);
+        }
         passwords
     }
 }

@@ -121,8 +121,10 @@ fn quoted_pieces<'t>(
     let mut found = Vec::new();
     for piece in texts.flat_map(|text| private.private_pieces(text).into_iter().map(|it| &text[it]))
     {
-        let matches = error.match_indices(piece).map(|(at, _)| at..at + piece.len());
-        found.extend(matches.filter(|it| looks_generated(piece) || is_quoted_value(error, it)));
+        let is_repeated = |at: &Range<usize>| {
+            looks_generated(piece) || (error[at.clone()] == *piece && is_quoted_value(error, at))
+        };
+        found.extend(pieces::find_in_any_case(error, piece).filter(is_repeated));
     }
     pieces::joined(error, found)
 }

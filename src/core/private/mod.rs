@@ -23,7 +23,7 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashSet;
 
-use crate::private::shape::is_common;
+use crate::private::shape::{SHORTEST_RUN, is_common};
 
 /// What a report prints in the place of a private part, whatever its length is.
 pub const MASK: &str = "***";
@@ -215,19 +215,31 @@ impl PrivateText {
             let forms = [piece, piece.trim_end_matches(['.', ';', '!', '\\'])];
             if let Some(form) = forms.into_iter().find(|it| self.is_quotable(it)) {
                 quoted.push(start..start + form.len());
-            } else if looks_generated(piece) && !self.is_known(piece) {
+            } else if may_contain_key(piece) && !self.is_known(piece) {
                 quoted.extend(self.keys_inside(piece).map(|it| start + it.start..start + it.end));
             }
         }
         pieces::merged(quoted)
     }
 
-    /// Returns the byte ranges of the generated private pieces that a longer `piece` contains, as `/run/app-KEY.sock` does.
+    /// Returns the byte ranges of the generated private pieces that a `piece` contains, as `/run/app-KEY.sock` does. Their
+    /// letter case doesn't matter, because an error about a host has it in small letters.
     fn keys_inside(&self, piece: &str) -> impl Iterator<Item = Range<usize>> {
         let private = self.quotable.iter().chain(&self.swarm.generated);
-        let keys =
-            private.filter(|it| piece.contains(*it) && looks_generated(it) && !self.is_known(it));
-        keys.flat_map(|key| piece.match_indices(key)).map(|(at, key)| at..at + key.len())
+        private.flat_map(move |key| {
+            let places = pieces::find_in_any_case(piece, key);
+            places.filter(move |_| looks_generated(key) && !self.is_known(key))
+        })
+    }
+
+    /// Returns the private parts of a free text. A short number or a common word between two private pieces of one word
+    /// belongs to them, as in a password with slashes.
+    pub fn private_parts(&self, text: &str) -> Vec<Range<usize>> {
+        pieces::merged_if(self.private_pieces(text), |last, next| {
+            let between = &text[last.end..next.start];
+            between.chars().all(|it| it.is_alphanumeric() || "=,/:@?&".contains(it))
+                && !pieces::of(between).any(|it| self.is_known(it))
+        })
     }
 
     fn is_quotable(&self, piece: &str) -> bool {
@@ -276,4 +288,10 @@ impl PrivateText {
 /// Returns the pieces by which a value is recognized in a spec. Docker removes the backslashes of a command.
 fn telling_pieces(value: &str) -> impl Iterator<Item = &str> {
     pieces::of(value).flat_map(|it| it.split('\\')).filter(|it| !is_common(it, ""))
+}
+
+/// Whether a piece can have a generated key in it, even in another letter case.
+fn may_contain_key(piece: &str) -> bool {
+    looks_generated(piece)
+        || (piece.len() >= SHORTEST_RUN && piece.contains(|it: char| it.is_ascii_digit()))
 }

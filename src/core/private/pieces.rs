@@ -22,6 +22,14 @@ pub fn of(text: &str) -> impl Iterator<Item = &str> {
     text.split(is_separator).filter(|it| !it.is_empty())
 }
 
+/// Returns the byte ranges at which a `text` has a `piece`, whatever the case of its ASCII letters is.
+pub fn find_in_any_case(text: &str, piece: &str) -> impl Iterator<Item = Range<usize>> {
+    let places = text.as_bytes().windows(piece.len().max(1)).enumerate();
+    places
+        .filter(|(_, it)| it.eq_ignore_ascii_case(piece.as_bytes()))
+        .map(|(at, it)| at..at + it.len())
+}
+
 /// Sorts some ranges, and merges those that overlap.
 pub fn merged(ranges: Vec<Range<usize>>) -> Vec<Range<usize>> {
     merged_if(ranges, |last, next| next.start < last.end)

@@ -9,6 +9,9 @@ use crate::private::pieces;
 /// A number with this many digits can be a PIN.
 const SHORTEST_PRIVATE_NUMBER: usize = 6;
 
+/// The fewest letters and digits in a row that can look generated.
+pub(super) const SHORTEST_RUN: usize = 8;
+
 /// The longest piece of only punctuation that counts as syntax, such as `||` or the `*` of a schedule.
 const LONGEST_OPERATOR: usize = 3;
 
@@ -18,13 +21,13 @@ const COMMON_WORDS: &str = "true false yes no on off none null auto default alwa
 
 /// The functions of Traefik's rules.
 const MATCHERS: &str = "ALPN ClientIP Header HeaderRegexp Headers HeadersRegexp Host HostHeader HostRegexp \
-    HostSNI HostSNIRegexp Method Path PathPrefix PathRegexp Query QueryRegexp";
+    HostSNI HostSNIRegexp Method Path PathPrefix PathPrefixStrip PathRegexp Query QueryRegexp";
 
 /// Whether a piece is public in any stack: a short number, a size, a duration, a common word, or the name of an option or
 /// a matcher. `following` is the text after it.
 pub(super) fn is_common(piece: &str, following: &str) -> bool {
     let is_operator = piece.len() <= LONGEST_OPERATOR && !piece.contains(char::is_alphanumeric);
-    let is_matcher = following.starts_with('(')
+    let is_matcher = following.starts_with(['(', ':'])
         && MATCHERS.split(' ').any(|it| it == piece.trim_start_matches('!'));
 
     is_operator
@@ -62,12 +65,18 @@ fn is_option_name(piece: &str, following: &str) -> bool {
 
 /// Whether a piece might be a generated key, and does not read as plain words.
 pub fn looks_generated(piece: &str) -> bool {
-    const SHORTEST_RUN: usize = 8;
+    !is_round_number(piece)
+        && piece.split(['-', '_', '.']).filter(|it| it.len() >= SHORTEST_RUN).any(|run| {
+            let run = run.as_bytes();
+            changes_class_often(run) || has_long_stretch(run) || is_long_code(run)
+        })
+}
 
-    piece.split(['-', '_', '.']).filter(|it| it.len() >= SHORTEST_RUN).any(|run| {
-        let run = run.as_bytes();
-        changes_class_often(run) || has_long_stretch(run) || is_long_code(run)
-    })
+/// Whether a piece is a whole number of kibibytes, hours or millions, such as `31536000` for a year in seconds.
+fn is_round_number(piece: &str) -> bool {
+    piece
+        .parse::<u64>()
+        .is_ok_and(|number| [1024, 3600, 1_000_000].iter().any(|it| number.is_multiple_of(*it)))
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -132,7 +141,7 @@ mod tests {
             assert!(looks_generated(key), "{key}");
         }
         let words = "letsencrypt utf8mb4_unicode_ci eu-central-1 AspNetCore maxPoolSize2 RabbitMQ Summer2024 \
-            X-Forwarded-Proto 192.168.100.200 customrequestheaders überwachung-東京都千代田区丸の内一丁目";
+            31536000 1073741824 X-Forwarded-Proto 192.168.100.200 customrequestheaders überwachung-東京都千代田区丸の内一丁目";
         for word in words.split(' ') {
             assert!(!looks_generated(word), "{word}");
         }

@@ -9,6 +9,9 @@ use crate::stack::environment::Environment;
 use crate::value::interpolation::substitute;
 use crate::yaml::{Node, Value};
 
+/// Returns the value of a variable.
+type Lookup<'a> = &'a dyn Fn(&str) -> Option<String>;
+
 /// Returns the pieces of all values in the files of a `stack`, given only the `tracked` variables and the defaults.
 ///
 /// `${LEVEL:-notice}` proves `notice`, unless `LEVEL` is tracked. The value of a variable that sounds secret proves nothing.
@@ -25,13 +28,12 @@ pub fn committed_pieces(stack: &Stack, tracked: &Environment) -> FxHashSet<Strin
     while let Some(node) = pending.pop() {
         match &node.value {
             Value::Text(text) if text.contains('$') => {
-                let lookups: [&dyn Fn(&str) -> Option<String>; 3] =
-                    [&tracked_value, &value_or_reference, &reference];
+                let lookups: [Lookup; 3] = [&tracked_value, &value_or_reference, &reference];
                 lookups.iter().flat_map(|it| substitute(text, it).result).for_each(|it| add(&it));
             }
             // Docker removes the backslashes of a command.
             Value::Text(text) if text.contains('\\') => {
-                add(&format!("{text} {}", text.replace('\\', "")))
+                add(&format!("{text} {}", text.replace('\\', "")));
             }
             Value::Text(text) => add(text),
             Value::Int(number) => add(&number.to_string()),

@@ -112,7 +112,7 @@ impl ExtractedVariables {
         }
         let private =
             if context == Context::Other { Vec::new() } else { self.private_parts(value) };
-        value::scalar(self.replace(name, value, ranges, private))
+        value::scalar(self.replace(name, value, ranges, &private))
     }
 
     /// Returns a mapping of labels or options.
@@ -142,7 +142,7 @@ impl ExtractedVariables {
                 ranges.extend(secret::in_deployed(&text));
             }
             let private = self.private_parts(word);
-            self.replace("", word, ranges, private)
+            self.replace("", word, ranges, &private)
         });
         value::command(words.collect())
     }
@@ -162,7 +162,7 @@ impl ExtractedVariables {
         name: &str,
         value: &str,
         mut ranges: Vec<Range<usize>>,
-        private: Vec<Range<usize>>,
+        private: &[Range<usize>],
     ) -> String {
         // Add what is recognizable by format, such as `postgres://user:PASSWORD@db`, and passwords from other values.
         ranges.extend(secret::shapes(value));
@@ -174,7 +174,7 @@ impl ExtractedVariables {
         );
         // A range that is out of bounds or splits a character cannot be replaced.
         ranges.retain(|range| !range.is_empty() && value.get(range.clone()).is_some());
-        let all = pieces::merged([&ranges[..], &private].concat());
+        let all = pieces::merged([&ranges[..], private].concat());
 
         let mut text = String::new();
         let mut copied_up_to = 0;

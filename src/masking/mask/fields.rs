@@ -22,8 +22,13 @@ impl Mask {
                 return MASK.to_owned();
             }
             secrets.extend(self.secrets_in(text, TextKind::Value));
-            let private = self.private.as_ref().filter(|_| is_free_text(path));
-            let private = private.map(|it| it.in_free_text(text)).unwrap_or_default();
+            let private = self.private.as_ref().map_or_else(Vec::new, |private| {
+                if is_free_text(path) {
+                    private.in_free_text(text)
+                } else {
+                    private.in_typed_field(text)
+                }
+            });
             self.with_masks(
                 text,
                 secrets.into_iter().chain(self.hashes_in(path, text)).collect(),

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::ops::Range;
 use std::sync::Arc;
 
-use swarm_plan_core::private::PrivateText;
+use swarm_plan_core::private::{PrivateText, looks_generated};
 
 use crate::masking::mask::Vocabulary;
 use crate::masking::mask::public::{MatchedSecretPart, PublicText, TextKind};
@@ -22,8 +22,15 @@ impl PrivateMask {
 
     /// Returns the byte ranges of all that is not known to be public in the value of a variable, label, option or command.
     pub(super) fn in_free_text(&self, text: &str) -> Vec<Range<usize>> {
-        let mut ranges = self.rule.private_pieces(text);
+        let mut ranges = self.rule.private_parts(text);
         ranges.extend(self.rule.hashes_in(text));
+        ranges
+    }
+
+    /// Returns the byte ranges of the keys from free text that another field repeats, as the path of a mount can.
+    pub(super) fn in_typed_field(&self, text: &str) -> Vec<Range<usize>> {
+        let mut ranges = self.rule.quoted_in(text);
+        ranges.retain(|it| looks_generated(&text[it.clone()]));
         ranges
     }
 

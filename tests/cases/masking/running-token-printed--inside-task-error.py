@@ -14,4 +14,5 @@ for error in (f"cannot open /run/x-{TOKEN}.sock", f'exec: "hi\\n{TOKEN}": cannot
         engine.add_task("shop_agent", "failed", "shutdown", error=error)
     for command in ("diff --live --images=false", "diff --live --images=false shop"):
         run(command).says(r"cannot\s+open").hides(TOKEN)
-    run("plan --live --images=false").says("agent").hides(TOKEN)
+    for command in ("plan", "plan --format json", "plan --format html", "diff --format json shop"):
+        run(f"{command} --live --images=false").says("agent").hides(TOKEN)

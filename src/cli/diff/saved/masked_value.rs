@@ -49,11 +49,11 @@ pub(super) fn has_hash(value: &Value) -> bool {
     })
 }
 
-fn any_text(value: &Value, test: &dyn Fn(&str) -> bool) -> bool {
+fn any_text(value: &Value, holds: &dyn Fn(&str) -> bool) -> bool {
     match value {
-        Value::String(text) => test(text),
-        Value::Array(items) => items.iter().any(|it| any_text(it, test)),
-        Value::Object(map) => map.iter().any(|(key, it)| test(key) || any_text(it, test)),
+        Value::String(text) => holds(text),
+        Value::Array(items) => items.iter().any(|it| any_text(it, holds)),
+        Value::Object(map) => map.iter().any(|(key, it)| holds(key) || any_text(it, holds)),
         _ => false,
     }
 }
@@ -100,8 +100,8 @@ impl MaskMeaning {
 fn has_segments(text: &[char], segments: &[Vec<Option<char>>]) -> bool {
     let is_at = |segment: &[Option<char>], at: usize| {
         let place = text.get(at..at + segment.len());
-        place.is_some_and(|it| {
-            it.iter().zip(segment).all(|(real, saved)| saved.is_none_or(|it| it == *real))
+        place.is_some_and(|found| {
+            found.iter().zip(segment).all(|(real, saved)| saved.is_none_or(|it| it == *real))
         })
     };
     let [first, middle @ .., last] = segments else {

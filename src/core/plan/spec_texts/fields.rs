@@ -48,10 +48,11 @@ pub(super) fn of_service(spec: &ServiceSpec) -> Vec<TextField> {
     let single =
         [("user", &container.user), ("dir", &container.dir), ("name", &container.hostname)];
     let hosts = container.hosts.iter().map(|it| ("host", it));
-    let constraints = task.placement.iter().flat_map(|it| &it.constraints);
-    for (place, text) in single.into_iter().chain(hosts).chain(constraints.map(|it| ("node", it))) {
+    for (place, text) in single.into_iter().chain(hosts) {
         fields.add(FieldKind::Other, place.to_owned(), text);
     }
+    let constraints = task.placement.iter().flat_map(|it| &it.constraints);
+    fields.0.extend(of_constraints(constraints.map(String::as_str)));
 
     let dns = container.dns_config.iter();
     let dns = dns.flat_map(|it| it.nameservers.iter().chain(&it.search).chain(&it.options));
@@ -80,6 +81,13 @@ pub(super) fn of_service(spec: &ServiceSpec) -> Vec<TextField> {
         }
         fields.add(FieldKind::Other, place, &mount.source);
     }
+    fields.0
+}
+
+/// Returns the fields for some placement `constraints`.
+pub(super) fn of_constraints<'a>(constraints: impl Iterator<Item = &'a str>) -> Vec<TextField> {
+    let mut fields = Fields::default();
+    constraints.for_each(|it| fields.add(FieldKind::Other, "node".to_owned(), it));
     fields.0
 }
 

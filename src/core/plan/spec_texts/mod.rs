@@ -15,7 +15,9 @@ use crate::stack::running_text::{
     DifferingObject, ObjectName, RunningTexts, TextField, WrittenTexts,
 };
 use crate::swarm::convert::IMAGE_LABEL;
+use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{ServiceSpec, Specs};
+use crate::swarm::unknown::ServiceUnknowns;
 
 impl RunningTexts {
     /// Compares the `specs` of a `stack`, in which some variables are `unknown`, with the `running` swarm. Unless the
@@ -94,6 +96,16 @@ impl WrittenTexts {
             texts.add(ObjectName::Network(name.clone()), fields::of_network(spec));
         }
         texts
+    }
+
+    /// Adds the constraints with unknown values, which only the `facts` about the `specs` have.
+    #[must_use]
+    pub fn with_unknown_constraints(mut self, specs: &Specs, facts: &SpecFacts) -> Self {
+        for spec in specs.services.values() {
+            let constraints = facts.of(spec).unknown.iter().flat_map(ServiceUnknowns::constraints);
+            self.add(ObjectName::Service(spec.name.clone()), fields::of_constraints(constraints));
+        }
+        self
     }
 
     /// Whether other values of single variables are enough to explain the strings that an update changed in a spec.

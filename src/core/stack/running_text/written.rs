@@ -29,7 +29,7 @@ impl WrittenTexts {
 
     /// Adds the `fields` of an object.
     pub(crate) fn add(&mut self, object: ObjectName, fields: Vec<TextField>) {
-        self.objects.insert(object, fields);
+        self.objects.entry(object).or_default().extend(fields);
     }
 
     /// Returns the commands, labels and options. The entries of `environment` can come from files that Git doesn't store.

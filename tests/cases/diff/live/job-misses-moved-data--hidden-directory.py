@@ -1,4 +1,4 @@
-"""No commit has the running data directory, so the finding about it masks the path, and suggests a comment that needs none."""
+"""No commit has the running data directory, so the finding about it masks the path. It offers no comment, which would accept any path."""
 from mocks import Engine, commit, put, run
 
 STACK = """
@@ -21,7 +21,7 @@ commit()
 Engine().deploy(STACK)
 for form in ("human", "human -v", "json", "markdown", "html"):
     run(f"{JOB} --format {form}", SWARM_PLAN_LOG="debug").exits(1).says("data-left-behind").hides("tenant4711")
-run(JOB).says(r"ignore\[data-left-behind\]")
+run(JOB).says(r"shop_data/\*\*\*").lacks(r"ignore\[")
 run(f"{JOB} --show-secrets").says("tenant4711")
 put("stack.yml", MOVED.replace("    volumes: [", "    # swarm-plan: ignore[data-left-behind] copied\n    volumes: ["))
 run(JOB).exits(0).hides("tenant4711")

@@ -54,4 +54,4 @@ edit 's/forwardAuth.*"/compress: {/' proxy/routes.yml
 says 'wiki.example.org will lose its authentication'; lacks '✓'
 edit 's/blog.example.org/${SECRET_TOKEN}.example.org/'
 SECRET_TOKEN=Zq81xKp4Vw77 run diff --git HEAD
-says '\+ route: '; lacks Zq81xKp4Vw77
+says 'SECRET_TOKEN\}\.example\.org'; lacks Zq81xKp4Vw77

@@ -15,7 +15,7 @@ sed -i s/1.4/1.5/ shop.yml wiki.yml; git add -A
 run diff HEAD --changed; exits 1
 hook wiki.yml; exits 0; says '^!.*will still fail'
 run diff HEAD --changed --new; exits 0
-run diff --git HEAD --changed --new --engine 29.7 shop.yml wiki.yml; exits 0; says wiki
+run diff --git HEAD --changed --new shop.yml wiki.yml; exits 0; says wiki
 echo two > site.conf
 run diff HEAD --changed --new; exits 1
 git checkout -q site.conf; sed -i 's/wiki:1.5"/&, deploy: {resources: {reservations: {memory: 8G}}}/' wiki.yml
