@@ -45,7 +45,7 @@ pub(super) fn run(
     // Stars would later count as a change, so the text is not masked again.
     let text = serde_json::to_string_pretty(&snapshot).map_err(std::io::Error::from)? + "\n";
     match &args.written.output {
-        Some(path) => write::private_verbatim(path, &text)?,
+        Some(path) => write::output(path, &text)?,
         None => terminal.out().write_all(stream::defused_json(&text).as_bytes())?,
     }
     Ok(Outcome::Clean)

@@ -1,5 +1,6 @@
 //! Writes the files that commands produce, with errors for the command line.
 
+use std::fs;
 use std::path::Path;
 
 use crate::cli::error::Error;
@@ -11,6 +12,27 @@ pub(super) use crate::repository::disk::write::{check_inside, create, derived, p
 /// existing file.
 pub(super) fn private(path: &Path, text: &str) -> Result<(), Error> {
     private_verbatim(path, &stream::without_secrets(text))
+}
+
+/// Like [`private_verbatim`], for the path of `--output`, which can also be a device or a pipe.
+pub(super) fn output(path: &Path, text: &str) -> Result<(), Error> {
+    if is_stream(path) {
+        fs::write(path, text).map_err(|source| Error::Create { path: path.to_owned(), source })
+    } else {
+        private_verbatim(path, text)
+    }
+}
+
+#[cfg(unix)]
+fn is_stream(path: &Path) -> bool {
+    use std::os::unix::fs::FileTypeExt;
+
+    path.metadata().is_ok_and(|it| it.file_type().is_char_device() || it.file_type().is_fifo())
+}
+
+#[cfg(not(unix))]
+fn is_stream(_: &Path) -> bool {
+    false
 }
 
 /// Like [`private`], but nothing is hidden. For a file that is deployed, which stars would corrupt.

@@ -1,5 +1,6 @@
 //! Finds the variables and options that named a path on a mount before a change, and name a path on none after it.
 
+use swarm_plan_core::limit::Limit;
 use swarm_plan_core::plan::is_scratch;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
@@ -41,9 +42,6 @@ const LOG_OF_DATA: [&str; 15] = [
 
 /// The endings that are joined to such a word, as in `TMPDIR`.
 const PLACE_ENDINGS: [&str; 5] = ["DIR", "DIRECTORY", "DIRS", "FOLDER", "PATH"];
-
-/// The most paths of one service that are compared.
-const MAX_PATHS: usize = 100;
 
 /// A setting whose path is no longer on a mount.
 pub(crate) struct UnmountedPath<'a> {
@@ -93,7 +91,7 @@ impl<'a> UnmountedPath<'a> {
 /// Keeps the variables and options whose value is one absolute path.
 fn path_settings(mut settings: Vec<ProgramSetting>) -> Vec<ProgramSetting> {
     settings.retain(|it| it.is_path() && it.is_known() && !it.name.is_empty());
-    settings.truncate(MAX_PATHS);
+    settings.truncate(Limit::ServicePaths.most());
     settings
 }
 

@@ -5,6 +5,7 @@
 use std::path::Path;
 
 use crate::repository::disk::ask_git;
+use crate::repository::disk::history::commit_of;
 
 /// The options whose value is the next word.
 const OPTIONS_WITH_VALUE: [&str; 6] =
@@ -51,7 +52,7 @@ impl PushCommand {
         Some(command)
     }
 
-    /// Returns the references that the command names, or else the current branch.
+    /// Returns the references that the command names, or else those that the configuration of Git does.
     pub(super) fn references(&self, root: &Path) -> Vec<PushedReference> {
         if self.has(&["-d", "--delete"]) {
             return Vec::new();
@@ -64,10 +65,22 @@ impl PushCommand {
         if self.has(&["--tags", "--mirror"]) {
             refspecs.push("refs/tags/*");
         }
-        if refspecs.is_empty() {
-            refspecs.push("HEAD");
-        }
+        let configured = refspecs.is_empty().then(|| self.configured_refspecs(root));
+        refspecs.extend(configured.iter().flat_map(|it| it.lines()));
         refspecs.into_iter().flat_map(|it| self.expand(it, root)).collect()
+    }
+
+    /// Returns the refspecs of a push that names none, one per line.
+    fn configured_refspecs(&self, root: &Path) -> String {
+        let of_remote = format!("remote.{}.push", self.remote());
+        ask_git(root, &["config", "--get-all", &of_remote]).unwrap_or_else(|| {
+            let mode = ask_git(root, &["config", "push.default"]);
+            if mode.is_some_and(|it| it == "matching") { ":" } else { "HEAD" }.to_owned()
+        })
+    }
+
+    fn remote(&self) -> &str {
+        self.operands.first().map_or("origin", String::as_str)
     }
 
     fn has(&self, options: &[&str]) -> bool {
@@ -77,6 +90,13 @@ impl PushCommand {
     /// Returns the references of a refspec, such as `staging`, `+topic:main` or `refs/heads/*`.
     fn expand(&self, refspec: &str, root: &Path) -> Vec<PushedReference> {
         let refspec = refspec.trim_start_matches('+');
+        // This stands for the branches that the remote has too.
+        if refspec == ":" {
+            let mut branches = self.expand("refs/heads/*", root);
+            branches.retain(|it| commit_of(root, &it.tracking).is_some());
+            return branches;
+        }
+
         let (source, destination) = refspec.split_once(':').unwrap_or((refspec, refspec));
         let Some((prefix, suffix)) = source.split_once('*') else {
             return vec![self.reference(source, destination)];
@@ -91,7 +111,7 @@ impl PushCommand {
     }
 
     fn reference(&self, source: &str, destination: &str) -> PushedReference {
-        let remote = self.operands.first().map_or("origin", String::as_str);
+        let remote = self.remote();
         let tracking = match destination {
             "HEAD" | "@" => "@{push}".to_owned(),
             _ => format!("refs/remotes/{remote}/{}", destination.trim_start_matches("refs/heads/")),

@@ -88,7 +88,8 @@ fn correction(
     }
 
     let title = match fault.cause {
-        SyntaxErrorCause::Unknown => return None,
+        SyntaxErrorCause::Unknown
+        | SyntaxErrorCause::StrayText(StrayText { is_certain: false, .. }) => return None,
         SyntaxErrorCause::Slip(slip) => {
             return TypingSlip::new(source, text, slip, &fault.edits).repair;
         }
@@ -96,7 +97,6 @@ fn correction(
         SyntaxErrorCause::OpenQuote(_) => "close the quote".to_owned(),
         SyntaxErrorCause::OpenBracket { .. } => "close the bracket".to_owned(),
         SyntaxErrorCause::NeedsQuotes { .. } => "put the value in quotes".to_owned(),
-        SyntaxErrorCause::StrayText(StrayText { is_certain: false, .. }) => return None,
         SyntaxErrorCause::StrayText(StrayText { width, lines, .. })
         | SyntaxErrorCause::Indentation { width, lines, .. } => move_lines(width, lines),
     };

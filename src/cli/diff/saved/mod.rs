@@ -65,7 +65,7 @@ pub(super) fn check_and_save(
     }
 
     if let Some(path) = &args.output {
-        write::private_verbatim(path, &with_hash_of_hidden_values(document)?)?;
+        write::output(path, &with_hash_of_hidden_values(document)?)?;
     }
     Ok(true)
 }

@@ -3,7 +3,7 @@
 //! Such a line ends the block, and then looks like an item without its dash, or a key without its colon. Adding either
 //! can give a valid file whose script lacks that line, so the block is considered before any other repair.
 
-use std::iter::{once, successors};
+use std::iter::successors;
 
 use super::SyntaxErrorCause;
 use super::indentation::{USUAL_STEP, is_entry, parent_of_text};
@@ -50,8 +50,9 @@ impl<'t> LostLines<'t> {
         let above = failed.above().take(MAX_DISTANCE).take_while(|it| !is_entry(*it));
         let comments = successors(failed.previous(), RecoveryLine::previous)
             .take_while(|it| !it.has_content())
-            .filter(|it| !is_empty(it) && it.indent() < failed.indent() && !is_entry(failed));
-        once(failed).chain(comments.last()).chain(above).find_map(Self::starting_at)
+            .filter(|it| !is_empty(it) && it.indent() <= failed.indent() && !is_entry(failed));
+        // A comment that has slipped too ends the block, so the lost lines start there.
+        comments.last().into_iter().chain([failed]).chain(above).find_map(Self::starting_at)
     }
 
     fn starting_at(first: RecoveryLine<'t>) -> Option<Self> {

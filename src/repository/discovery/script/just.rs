@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use swarm_plan_core::limit::Limit;
+
 use crate::deploy_tools::loaded_env_files::EnvFileSyntax;
 use crate::repository::discovery::interpreting::placeholder;
 use crate::repository::discovery::interpreting::script_facts::{ScriptFacts, ScriptSource};
@@ -14,9 +16,6 @@ use crate::repository::discovery::shell::{ShellInterpreter, ShellState};
 
 /// The maximum depth of variables that refer to each other.
 const MAX_DEPTH: usize = 12;
-
-/// The maximum number of recipes that are followed in one run.
-const MAX_DEPENDENCIES: usize = 300;
 
 #[derive(Default)]
 struct Justfile<'t> {
@@ -82,7 +81,7 @@ impl<'t> Justfile<'t> {
         order: &mut Vec<&'j Recipe<'t>>,
         budget: &ScriptBudget,
     ) {
-        if seen.contains(&recipe.name) || seen.len() > MAX_DEPENDENCIES {
+        if seen.contains(&recipe.name) || !budget.cuts.allows(Limit::Repetitions, seen.len() + 1) {
             return;
         }
         seen.push(recipe.name);

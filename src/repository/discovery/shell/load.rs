@@ -61,8 +61,8 @@ impl ShellInterpreter<'_, '_> {
 
         let all = self.facts.budget.cuts.take(Limit::EnvFiles, &found).flat_map(|file| {
             let mut state = state.bound(&file.values, &self.facts.budget);
-            if found.len() > 1 && !state.chosen_files.contains(&file.path) {
-                state.chosen_files.push(file.path.clone());
+            if found.len() > 1 && !state.choices.contains(&file.path) {
+                state.choices.push(file.path.clone());
             }
             load(self, state, file)
         });

@@ -2,7 +2,10 @@
 //!
 //! Each condition that cannot be decided doubles the paths. Beyond a limit, similar paths are joined, and the variables
 //! in which they differ become unknown. Paths that choose different stack files are never joined. Neither are
-//! those that have chosen different env files, as for `customers/$1.env`, and each such choice raises the limit.
+//! those that have chosen different env files, as for `customers/$1.env`, or different arms of a long `case`. Each such
+//! choice raises the limit.
+
+use std::collections::BTreeMap;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::limit::Limit;
@@ -13,7 +16,7 @@ use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
 /// The maximum number of paths that are followed at once.
 const MAX_STATES: usize = Limit::ScriptPaths.most();
 
-/// If there are many choices of env files, the paths of each above which similar ones are joined.
+/// If there are many choices, the paths of each above which similar ones are joined.
 const USUAL_PER_CHOICE: usize = 2;
 
 /// Likewise, the paths of each choice above which the others are dropped.
@@ -29,7 +32,7 @@ pub(super) fn distinct(states: Vec<ShellState>) -> Vec<ShellState> {
         return states;
     }
 
-    let choices: FxHashSet<_> = states.iter().map(|it| &it.chosen_files).collect();
+    let choices: FxHashSet<_> = states.iter().map(|it| &it.choices).collect();
     let choices = choices.len().min(Limit::EnvFiles.most());
     let usual = MAX_STATES.max(USUAL_PER_CHOICE * choices);
     while states.len() > usual && join_most_similar(&mut states) {
@@ -40,11 +43,48 @@ pub(super) fn distinct(states: Vec<ShellState>) -> Vec<ShellState> {
     if states.len() > most { first_of_each_choice(states, most) } else { states }
 }
 
-/// Drops all but `most` states. The choices of env files take turns in keeping one, and running paths come first.
+/// Like [`distinct`], for the `states` after a `case`. If it is a table that gives a variable many values, such as the
+/// names of customers, each value is a choice.
+pub(super) fn distinct_arms(mut states: Vec<ShellState>) -> Vec<ShellState> {
+    if let Some(name) = variable_of_table(&states) {
+        let prefix = format!("{name}=");
+        for state in states.iter_mut().filter(|it| it.flow != ShellFlow::Ended) {
+            let choice = format!("{prefix}{}", state.variables.get(&name).unwrap_or_default());
+            // In a loop, the later row replaces the earlier one.
+            state.choices.retain(|it| !it.starts_with(&prefix));
+            state.choices.push(choice);
+        }
+    }
+    distinct(states)
+}
+
+/// Returns the variable with the most values in these `states`, if joining would soon lose some. Options don't count,
+/// because a script that parses them combines all.
+fn variable_of_table(states: &[ShellState]) -> Option<String> {
+    const SHORTEST_TABLE: usize = MAX_STATES / 2 + 1;
+
+    let running: Vec<_> = states.iter().filter(|it| it.flow != ShellFlow::Ended).collect();
+    if running.len() < SHORTEST_TABLE {
+        return None;
+    }
+
+    let mut values: BTreeMap<&str, FxHashSet<&str>> = BTreeMap::new();
+    for pair in running.windows(2) {
+        for name in differing_variables(pair[0], pair[1]) {
+            let own = pair.iter().filter_map(|it| it.variables.get(name));
+            let known = own.filter(|it| placeholder::is_known(it) && !it.starts_with('-'));
+            values.entry(name).or_default().extend(known);
+        }
+    }
+    let (name, all) = values.into_iter().max_by_key(|(_, all)| all.len())?;
+    (all.len() >= SHORTEST_TABLE).then(|| name.to_owned())
+}
+
+/// Drops all but `most` states. The choices take turns in keeping one, and running paths come first.
 fn first_of_each_choice(states: Vec<ShellState>, most: usize) -> Vec<ShellState> {
     let mut counts = FxHashMap::default();
     let with_rank = |state: ShellState| {
-        let count = counts.entry(state.chosen_files.clone()).or_insert(0_usize);
+        let count = counts.entry(state.choices.clone()).or_insert(0_usize);
         *count += 1;
         ((state.flow == ShellFlow::Ended, *count), state)
     };
@@ -55,13 +95,13 @@ fn first_of_each_choice(states: Vec<ShellState>, most: usize) -> Vec<ShellState>
     let drops_running_path = excess.iter().any(|(_, it)| it.flow != ShellFlow::Ended);
     let mut dropped: FxHashMap<_, Vec<_>> = FxHashMap::default();
     for (_, state) in &excess {
-        dropped.entry(&state.chosen_files).or_default().push(state);
+        dropped.entry(&state.choices).or_default().push(state);
     }
 
     let mut kept: Vec<_> = ranked.into_iter().map(|(_, state)| state).collect();
     for state in &mut kept {
         // A value is certain only if the dropped paths have it too.
-        let choice = state.chosen_files.clone();
+        let choice = state.choices.clone();
         for other in dropped.get(&choice).into_iter().flatten() {
             state.intersect(other);
         }

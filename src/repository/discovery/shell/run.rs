@@ -16,7 +16,7 @@ use crate::repository::discovery::resolving::unread_steps::is_understood;
 use crate::repository::discovery::script::budget::{COMMAND, FOR_ALL_PATHS, FOR_ONE_PATH};
 use crate::repository::discovery::shell::RunState;
 use crate::repository::discovery::shell::condition::asks_for_stack;
-use crate::repository::discovery::shell::merge::{distinct, merged};
+use crate::repository::discovery::shell::merge::{distinct, distinct_arms, merged};
 use crate::repository::discovery::shell::output::{ProgramOutput, StandardStream};
 use crate::repository::discovery::shell::state::{CopyOnWrite, ShellFlow, ShellState};
 use crate::repository::discovery::shell::table::VariableTable;
@@ -172,7 +172,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
 
             let mut seen = FxHashSet::default();
             let starts = final_states.iter().enumerate().filter(|&(index, state)| {
-                seen.insert((&state.chosen_files, &state.env_files)) || index < MAX_START_STATES
+                seen.insert((&state.choices, &state.env_files)) || index < MAX_START_STATES
             });
             let mut start_states: Vec<_> = starts.map(|(_, state)| state.clone()).collect();
             for state in &mut start_states {
@@ -244,7 +244,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
     /// every state once the budget is spent.
     fn run_in_each(&mut self, states: Vec<ShellState>, command: &ShellCommand) -> Vec<ShellState> {
         // States that have chosen different env files are told apart at once.
-        let choices = states.chunk_by(|one, other| one.chosen_files == other.chosen_files).count();
+        let choices = states.chunk_by(|one, other| one.choices == other.choices).count();
         let other_states = (states.len() / choices.max(1)).saturating_sub(1);
         let mut next = Vec::new();
         for state in states {
@@ -552,7 +552,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
                 end_states.extend(self.run_commands(vec![arm_state], body));
             }
             if has_certain_match {
-                return distinct(end_states);
+                return distinct_arms(end_states);
             }
         }
 
@@ -562,7 +562,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
             state.run_state.take(condition, "*");
             end_states.push(state);
         }
-        distinct(end_states)
+        distinct_arms(end_states)
     }
 
     /// Runs a function of the script.

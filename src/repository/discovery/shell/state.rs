@@ -49,8 +49,8 @@ pub(crate) struct ShellState {
     pub(in crate::repository::discovery) absent_env_files: CopyOnWrite<Vec<String>>,
     /// The possible working directories, the most likely first.
     pub(in crate::repository::discovery) folders: CopyOnWrite<Vec<String>>,
-    /// The env files that this path has taken for paths that can mean several, such as `customers/$1.env`.
-    pub(super) chosen_files: CopyOnWrite<Vec<String>>,
+    /// What this path has taken from long lists: its env file for `customers/$1.env`, or `NAME=shop` for a row of a `case`.
+    pub(super) choices: CopyOnWrite<Vec<String>>,
     /// Whether `set -a` is in effect, which exports every assignment.
     pub(super) exports_all: bool,
     pub(super) input: StandardStream,
@@ -288,7 +288,7 @@ impl ShellState {
     /// Returns whether two states differ at most in their variables and their past.
     pub(super) fn has_surroundings_of(&self, other: &Self) -> bool {
         self.flow == other.flow
-            && self.chosen_files == other.chosen_files
+            && self.choices == other.choices
             && self.exports_all == other.exports_all
             && self.run_state.context == other.run_state.context
             && self.env_files == other.env_files
