@@ -22,7 +22,7 @@ use crate::analysis::problems::lacks_file_object;
 use crate::analysis::simulation::Simulation;
 use crate::analysis::swarm::StackInSwarm;
 use crate::analysis::unparsed::UnparsedLines;
-use crate::analysis::{JudgmentScope, PreparedDeploy, manual_changes};
+use crate::analysis::{JudgmentScope, PreparedDeploy};
 use crate::models::message_format::backticked_short_list;
 use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change;
@@ -80,8 +80,8 @@ pub(super) fn run(
     let partial_diff = if diff.is_none() { runner.diff_of_rest() } else { None };
     if let Some(diff) = diff.or(partial_diff.as_ref()) {
         // The Git history shows which running values are newer than the files, and which were changed by hand.
-        let reverts = super::history::reverts(prepared, diff);
-        let histories = manual_changes::search(prepared, diff, &reverts, scope);
+        let (histories, reverts) = super::history::search(prepared, diff, scope);
+        let added_later = super::history::added_beyond_head(&histories, diff);
         let facts = ChangeFacts {
             lost_image_variables: super::lost_defaults::find(prepared, diff, &reverts, sources),
             reverts,
@@ -94,6 +94,7 @@ pub(super) fn run(
         found.change = Some(facts.into());
         let deployment = StackOnCluster { diff: Some(diff), ..deployment };
         runner.run(rules::checking(Subjects::CHANGES), deployment, view.as_ref(), found);
+        drop_removals(&added_later, found);
     }
 
     // Whether tasks stay pending also depends on the other stacks, and on the order of the deploys.
@@ -106,6 +107,17 @@ pub(super) fn run(
         }
         // Add the shortages that this stack would have if it were deployed after the other stacks.
         runner.check_as_last(in_swarm, deployment, found);
+    }
+}
+
+/// Removes the commands that remove one of these `services` from all helps.
+fn drop_removals(services: &[String], found: &mut CollectedFindings) {
+    let is_removal = |command: &str| {
+        command.contains("service rm ")
+            && command.split(' ').any(|word| services.iter().any(|it| it == word))
+    };
+    if !services.is_empty() {
+        found.listed.iter_mut().for_each(|it| it.drop_commands(is_removal));
     }
 }
 

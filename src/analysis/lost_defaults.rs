@@ -11,7 +11,8 @@ use swarm_plan_core::value::interpolation;
 
 use crate::analysis::PreparedDeploy;
 use crate::analysis::emptied_secrets::emptied_variables;
-use crate::models::manual_change::{IMAGE_PATH, is_same_image};
+use crate::analysis::history::ImageSource;
+use crate::models::manual_change::{IMAGE_PATH, is_same_image, tag_of};
 use crate::models::revert::Reverts;
 use crate::rules::framework::change::LostImageVariable;
 
@@ -31,25 +32,47 @@ pub(super) fn find(
         return Vec::new();
     }
 
+    let environment = prepared.context.request.environment;
+    let is_in_deploy_job = environment.unknown().is_strict || environment.contains_key("CI");
+
     let mut lost = Vec::new();
     for change in diff.changes() {
-        // The clone of an older commit can lack the one that has raised the default.
-        let Some(key) = change.key.as_ref().filter(|it| !reverts.is_stale(it)) else { continue };
-        let Some(running) = replaced_release(change, diff) else { continue };
+        let Some(key) = &change.key else { continue };
+        let Some([running, new]) = replaced_release(change, diff) else { continue };
 
         let mut uses: Vec<_> = with_defaults.iter().filter(|it| it.path[1] == *key).collect();
         uses.retain(|it| !has_default_of(it, running, sources));
 
         let names: BTreeSet<String> = uses.iter().map(|it| it.name.clone()).collect();
-        if !names.is_empty() && history.lacks_image(key, running, &names) {
-            lost.extend(uses.into_iter().map(|it| LostImageVariable {
-                used: VariableUse::clone(it),
-                service: key.clone(),
-                running_image: running.to_owned(),
-            }));
+        if names.is_empty() {
+            continue;
         }
+        let is_certain = match history.source_of_image(key, running, &names) {
+            // The clone of an older commit can lack the one that has raised the default.
+            ImageSource::Variable => !reverts.is_stale(key),
+            ImageSource::Unknown if !is_upgrade(running, new) => false,
+            ImageSource::Unknown | ImageSource::Commit => continue,
+        };
+        lost.extend(uses.into_iter().map(|it| LostImageVariable {
+            used: VariableUse::clone(it),
+            service: key.clone(),
+            running_image: running.to_owned(),
+            is_certain,
+            is_in_deploy_job,
+        }));
     }
     lost
+}
+
+/// Whether the `new` image is a later version of the same form as the `running` one, as after an edit of its default from
+/// `2.4` to `2.5`. The default of a variable that a job sets is rarely ahead of what the job deploys.
+fn is_upgrade(running: &str, new: &str) -> bool {
+    let [running, new] = [running, new].map(tag_of);
+    let form = |tag: &str| tag.replace(|it: char| it.is_ascii_digit(), "");
+    let numbers = |tag: &str| -> Vec<u64> {
+        tag.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok()).collect()
+    };
+    form(running) == form(new) && numbers(running) < numbers(new)
 }
 
 /// Returns the uses of variables in images that take their defaults, unless the deploy may still set them.
@@ -68,15 +91,15 @@ fn image_variables_without_value<'a>(prepared: &'a PreparedDeploy) -> Vec<&'a Va
         .collect()
 }
 
-/// Returns the image that the last deploy gave a service, if it still runs, and this `change` replaces it with another.
-fn replaced_release<'a>(change: &Change, diff: &'a Diff) -> Option<&'a str> {
+/// Returns the image that the last deploy gave a service, if it still runs, and the one that this `change` replaces it with.
+fn replaced_release<'a>(change: &Change, diff: &'a Diff) -> Option<[&'a str; 2]> {
     change.fields.iter().find(|it| it.path == IMAGE_PATH && it.outcome != Outcome::Unknown)?;
     let running = &diff.running.services.get(&change.name)?.spec;
     let deployed = running.labels.get(IMAGE_LABEL)?;
     let new = diff.specs.services.get(change.key.as_ref()?)?.labels.get(IMAGE_LABEL)?;
 
     let was_set_by_hand = !is_same_image(deployed, &running.task_template.container_spec.image);
-    (deployed != new && !was_set_by_hand).then_some(deployed)
+    (deployed != new && !was_set_by_hand).then_some([deployed, new])
 }
 
 /// Whether the `running` image has the default of a variable in its place, as `docker.io/app:1.4` has for the first in

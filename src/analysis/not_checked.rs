@@ -75,6 +75,8 @@ pub(crate) enum GapKind {
     UnsetGiven,
     /// The effect of changing variables whose old values a snapshot has only as hashes. The names are those variables.
     HashedValues,
+    /// Which commit runs, if the clone or Git is the obstacle. The names are stacks, each with the reason and its cure.
+    RunningCommit,
 }
 
 impl GapKind {
@@ -120,6 +122,7 @@ impl GapKind {
             Self::NodeLabels => "not in `docker node ls`; use `swarm-plan nodes export`",
             Self::UnsetGiven => "listed under `given`, but not set here",
             Self::HashedValues => "the snapshot has only hashes of the old values; use --live",
+            Self::RunningCommit => "give the job a clone with the whole history",
             Self::NewerEngine => "update swarm-plan",
             Self::RequiredPorts => "describe each `firewall` in nodes.yml",
             Self::Ports => "set the values, or use --env-file",

@@ -16,6 +16,7 @@ use crate::change::existing_failures::{
 use crate::change::old_state::{OldStack, OldState};
 use crate::deploy::StackDeploy;
 use crate::repository::discovery::DeployEvidence;
+use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::TrackedFinding;
 use crate::rules::framework::rule::FailureScope;
@@ -225,7 +226,8 @@ impl<'o> Scale<'o> {
             candidates.iter().map(|it| std::ptr::from_ref(it.finding)).collect();
         for finding in &outcome.report.findings {
             let is_listed = listed.contains(&std::ptr::from_ref(finding));
-            if finding.is_new() && finding.severity >= self.least && !is_listed {
+            let is_shown = finding.severity >= self.least || rules::is_always_shown(finding.rule);
+            if finding.is_new() && is_shown && !is_listed {
                 candidates.push(StatusFinding::without_effect(finding));
             }
         }

@@ -5,7 +5,7 @@ use swarm_plan_core::plan::diff::{self, Diff, Object};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
-use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
 use crate::analysis::outcome::starts_tasks;
 use crate::change::history::FixedRejection;
 use crate::change::old_state::OldState;
@@ -13,6 +13,7 @@ use crate::deploy::{DeployInputs, lookups};
 use crate::models::calls::ServiceCalls;
 use crate::models::listening::may_set_port;
 use crate::models::program_settings::ProgramSetting;
+use crate::models::running_commit::RunningCommit;
 use crate::models::service_update::ServiceUpdate;
 use crate::models::traefik::is_traefik;
 use crate::remote::engine::may_hide_objects;
@@ -64,6 +65,15 @@ pub(crate) fn not_checked(
     gaps.add(GapKind::ChangedFiles, files_with_unknown_effect);
     gaps.add(GapKind::ChangedFiles, configs_not_reloaded);
     gaps.add_lost(&change.lost, &inputs.deploy.label());
+
+    let mut reasons = change.histories.values().filter_map(|it| match &it.commit {
+        RunningCommit::Unknown(reason) => reason.with_cure(),
+        _ => None,
+    });
+    gaps.add(
+        GapKind::RunningCommit,
+        reasons.next().map(|it| Gap::new(inputs.name.clone(), it, None)),
+    );
 
     // If Docker rejects the old stack files, they were never deployed, and we do not know what runs instead.
     if is_rejected_version(old) {

@@ -1,33 +1,18 @@
 //! Decides which fields of a running service were changed manually, as with `docker service update`.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use serde_json::Value;
 use swarm_plan_core::cluster::running::{RunningService, VersionState};
 use swarm_plan_core::image::image_repository_name;
 use swarm_plan_core::plan::diff::{Change, Diff, Field, FieldNote, Object, Outcome};
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 
+use crate::models::running_commit::ServiceHistories;
+
 /// The API path of a service's image.
 pub(crate) const IMAGE_PATH: &str = "TaskTemplate.ContainerSpec.Image";
 
 /// The API path of a service's number of replicas.
 pub(crate) const REPLICAS_PATH: &str = "Mode.Replicated.Replicas";
-
-/// What the Git history says about a running service. A field is `None` if the history cannot tell.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct ServiceHistory {
-    /// The API paths of the fields, except for the image, in which it differs from the commit that is most like it.
-    pub uncommitted_fields: Option<BTreeSet<String>>,
-    /// Whether a commit has the running image.
-    pub has_image: Option<bool>,
-    /// The values of its variables that a commit has in plain text, and that are no secrets. Other running values
-    /// stay hashed, because any of them could be a password that was never in the repository.
-    pub committed_values: BTreeSet<String>,
-}
-
-/// The histories of services, by their names in the swarm.
-pub(crate) type ServiceHistories = BTreeMap<String, ServiceHistory>;
 
 /// Returns the fields of a service in which a deploy overwrites a manual change.
 pub(crate) fn overwritten<'a>(
@@ -50,8 +35,14 @@ pub(crate) fn overwritten<'a>(
     fields
 }
 
-/// Returns the changed fields that might hold a manual change worth keeping. Only these need a search of the history.
-pub(crate) fn candidates<'a>(change: &'a Change, diff: &Diff) -> Vec<&'a Field> {
+/// Whether a deploy overwrites a manual change to the service with this `key`.
+pub(crate) fn has_overwritten(key: &str, diff: &Diff, histories: &ServiceHistories) -> bool {
+    let mut changes = diff.changes().filter(|it| it.key.as_deref() == Some(key));
+    changes.any(|it| !overwritten(it, diff, histories).is_empty())
+}
+
+/// Returns the changed fields that might hold a manual change worth keeping.
+fn candidates<'a>(change: &'a Change, diff: &Diff) -> Vec<&'a Field> {
     let is_of_real_service = diff.running.is_real_swarm() && change.object == Object::Service;
     let Some(service) = diff.running.services.get(&change.name).filter(|_| is_of_real_service)
     else {
@@ -132,11 +123,15 @@ pub(crate) fn without_digest(image: &str) -> &str {
     image.split_once('@').map_or(image, |(name, _)| name)
 }
 
+/// Returns the tag of an image, which is `latest` if it has none.
+pub(crate) fn tag_of(image: &str) -> &str {
+    let tag = without_digest(image).rsplit_once(':').map(|(_, tag)| tag);
+    tag.filter(|it| !it.contains('/')).unwrap_or("latest")
+}
+
 /// Whether two images have the same repository and tag, however they are spelled.
 pub(crate) fn is_same_image(one: &str, other: &str) -> bool {
-    let [one, other] = [one, other].map(without_digest).map(|image| {
-        let tag = image.rsplit_once(':').map(|(_, tag)| tag).filter(|it| !it.contains('/'));
-        (image_repository_name(image), tag.unwrap_or("latest"))
-    });
+    let [one, other] =
+        [one, other].map(|image| (image_repository_name(without_digest(image)), tag_of(image)));
     one == other
 }

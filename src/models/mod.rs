@@ -20,6 +20,7 @@ pub(crate) mod program_settings;
 pub(crate) mod proxy_networks;
 pub(crate) mod recreated_objects;
 pub(crate) mod revert;
+pub(crate) mod running_commit;
 pub(crate) mod scripted_networks;
 pub(crate) mod service_update;
 pub(crate) mod services;

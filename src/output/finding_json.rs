@@ -3,6 +3,7 @@
 use serde::{Serialize, Serializer};
 
 use crate::output::ReportedFinding;
+use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 
 /// A finding that affects the verdict on a deploy.
@@ -31,7 +32,9 @@ pub(super) struct StatusFindingJson {
 impl StatusFindingJson {
     /// Converts the errors and warnings among some findings.
     pub(super) fn all<'a>(findings: impl Iterator<Item = &'a ReportedFinding>) -> Vec<Self> {
-        findings.filter(|it| it.severity >= Severity::Warning).map(Self::from).collect()
+        let listed = findings
+            .filter(|it| it.severity >= Severity::Warning || rules::is_always_shown(it.rule));
+        listed.map(Self::from).collect()
     }
 }
 

@@ -99,7 +99,7 @@ impl Mask {
 
     /// Masks a help, as [`Self::diagnostic`] masks its text.
     pub(crate) fn help(&self, mut help: Help) -> Help {
-        help.drop_masked_commands(|it| self.message(it));
+        help.drop_commands(|it| self.message(it) != it);
         for text in help.texts_mut() {
             *text = self.message(text);
         }

@@ -62,7 +62,6 @@ use swarm_plan_core::source::{Columns, Sources, Span};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::suppression::Silenced;
 
-pub use crate::change::history::Origin;
 pub use crate::compat::check::{CheckFormat, CheckView, Show};
 pub use crate::masking::escape::escape_control_chars;
 pub(crate) use check::{

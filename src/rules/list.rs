@@ -345,6 +345,7 @@ pub static BUILT_IN: &[Rule] = &[
     entry!(placement::swarm_api_not_on_manager),
     entry!(inventory::swarm_port_open_to_all),
     entry!(swarm::swarm_reserved_port),
+    entry!(rollout::swarm_runs_newer_commit),
     entry!(compose::sysctl_not_namespaced),
     entry!(references::tasks_of_no_service),
     folder!(swarm::template_not_filled),

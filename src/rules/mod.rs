@@ -210,12 +210,18 @@ pub(crate) mod id {
     pub(crate) const YAML_SYNTAX: &str = refusals::YAML_SYNTAX.id;
 }
 
-/// The rules that need the Git history to tell manual changes from earlier deploys.
-pub(crate) static ABOUT_MANUAL_CHANGES: [&Rule; 3] = [
+/// The rules that need to know the commit of every service that a deploy changes.
+pub(crate) static ABOUT_RUNNING_COMMIT: [&Rule; 4] = [
     &rollout::image_overwritten::RULE,
     &rollout::manual_change_overwritten::RULE,
     &rollout::scale_overwritten::RULE,
+    &rollout::swarm_runs_newer_commit::RULE,
 ];
+
+/// Whether `diff` shows the findings of a `rule` at any level, because they say what the deploy as a whole is.
+pub(crate) fn is_always_shown(rule: &str) -> bool {
+    rule == rollout::swarm_runs_newer_commit::RULE.id
+}
 
 /// The rules that compare a stack with the versions of Docker on its nodes, and need nothing else of a node.
 pub(crate) static ABOUT_ENGINES: [&Rule; 4] = [

@@ -30,7 +30,7 @@ import revert
 
 MINUTE, HOUR = 60, 3600
 RECENT, LONG_AGO = 3 * HOUR, 48 * HOUR
-# A full clone has `origin/main` at the newest commit. The others have it at the job's commit, so only the dates tell.
+# Like `actions/checkout`, each clone has `origin/main` at the job's commit. Only a full one has fetched the newer commit first.
 FULL, CUT, SHALLOW = "full clone", "full clone without the newer commit", "shallow clone"
 # Nobody has changed anything by hand, so these findings are no reason to stop.
 BY_HAND = {"manual-change-overwritten", "scale-overwritten"}
@@ -74,8 +74,10 @@ def check_out(commit: Commit, clone: str) -> None:
     enter_empty(Path.home() / "shop")
     git("init", "-q", "-b", "main")
     git("remote", "add", "origin", (Path.home() / "origin").as_uri())
-    git("fetch", "-q", *["--depth=1"] * (clone == SHALLOW), "origin", f"+{'main' if clone == FULL else commit.id}:refs/remotes/origin/main")
-    git("checkout", "-q", "--detach", commit.id)
+    if clone == FULL:
+        git("fetch", "-q", "origin", "+refs/heads/*:refs/remotes/origin/*")
+    git("fetch", "-q", *["--depth=1"] * (clone == SHALLOW), "origin", f"+{commit.id}:refs/remotes/origin/main")
+    git("checkout", "-q", "-B", "main", "origin/main")
     agree.write_tree(Path.cwd(), commit.files)  # The job also has the files that Git ignores.
 
 

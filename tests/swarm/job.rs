@@ -70,7 +70,7 @@ fn the_job_stops_for_an_older_commit_and_passes_a_revert() {
 
     git("checkout --quiet HEAD~1");
     let stale = job();
-    let parts = ["route-removed", "The swarm is newer than this commit"];
+    let parts = ["route-removed", "the swarm runs the newer commit"];
     assert!(stale.code == 1 && parts.iter().all(|it| stale.out.contains(it)), "{}", stale.text());
     assert!(!stale.out.contains("manual"), "{}", stale.text());
 

@@ -11,6 +11,7 @@ use swarm_plan_core::source::{Sources, Span, normalize_path};
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
+use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::analysis::{DeployContext, PreparationDepth, PreparedDeploy, prepare};
 use crate::change::history::filled_keys;
@@ -51,6 +52,8 @@ pub(super) struct CommitComparison {
     pub differs_outside_git: bool,
     /// See `ServiceHistory::committed_values`.
     pub committed_values: BTreeSet<String>,
+    /// What a deploy of the commit sends, if the object is a service.
+    pub spec: Option<ServiceSpec>,
 }
 
 impl CommitComparison {
@@ -157,6 +160,7 @@ fn compare_object(
         committed_values: service
             .map(|it| committed_values(it, &prepared.stack, inputs, sources))
             .unwrap_or_default(),
+        spec: service.and_then(|it| diff.specs.services.get(&it.name.value)).cloned(),
         other_fields: fields_in_git,
         image: match image {
             _ if would_change_image => ImageMatch::Other,

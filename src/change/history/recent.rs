@@ -7,15 +7,15 @@ use std::sync::{Arc, Mutex, PoisonError};
 use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::environment::Environment;
 
-use crate::change::history::Origin;
 use crate::change::history::commits::{OpenCommit, OpenCommits, deploy_files, input_files};
 use crate::change::read::{self, OrLog};
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::{DeployInputs, SharedFileSource, StackDeploy, Workspace, full_path};
+use crate::models::running_commit::CommitLabel;
 use crate::repository::discovery;
 use crate::repository::disk::Disk;
-use crate::repository::disk::history::is_shallow;
-use crate::repository::disk::revision::{Revision, recent};
+use crate::repository::disk::history::{CommitRange, commits_changing};
+use crate::repository::disk::revision::Revision;
 
 /// The maximum number of commits to open for one stack.
 pub(super) const MAX_REVISIONS: usize = 30;
@@ -23,13 +23,6 @@ pub(super) const MAX_REVISIONS: usize = 30;
 /// The number of commits to list at first. The swarm usually runs one of them, and listing more can make Git read the
 /// whole history.
 const FIRST_REVISIONS: usize = 2;
-
-/// The short hash and the date of a commit.
-#[derive(Clone)]
-pub(super) struct CommitLabel {
-    pub id: String,
-    pub day: String,
-}
 
 /// A repository whose commits all share the Git processes of `head`.
 pub(super) struct SearchedRepository {
@@ -67,6 +60,11 @@ impl SearchedRepository {
         self.head.differs(path)
     }
 
+    /// Whether Git has failed to give a file or a commit.
+    pub(super) fn has_met_failure(&self) -> bool {
+        self.head.has_met_failure()
+    }
+
     /// Opens the commit `id`, if it exists.
     pub(super) fn open(&self, id: &str) -> Option<Arc<OpenCommit>> {
         self.commits.get(id, || self.head.other_commit(id))
@@ -100,6 +98,20 @@ enum Listing {
     Incomplete,
     /// All remaining commits that touch the known inputs are pending.
     Complete,
+    /// Git cannot list them.
+    Failed,
+}
+
+/// Why a walk through the ancestors has ended.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum WalkEnd {
+    /// It has read all commits of the clone that touch the stack.
+    FirstCommit,
+    /// It has opened [`MAX_REVISIONS`] commits.
+    Limit,
+    /// No commit has the stack.
+    NoVersion,
+    GitFailed,
 }
 
 /// The versions of a stack in the commits that touch its inputs, newest first.
@@ -168,16 +180,16 @@ impl RecentVersions {
         self.files.iter().filter(|it| it.starts_with(self.repository.root())).cloned().collect()
     }
 
-    /// Returns the origin of a service that matches none of the versions, once all have been read.
-    pub(super) fn origin_of_unmatched(&self) -> Origin {
-        if !self.has_version {
-            Origin::Unknown
+    /// Returns why the walk has ended, once all versions have been read.
+    pub(super) fn end(&self) -> WalkEnd {
+        if self.listing == Listing::Failed {
+            WalkEnd::GitFailed
+        } else if !self.has_version {
+            WalkEnd::NoVersion
         } else if self.seen.len() >= MAX_REVISIONS {
-            Origin::NotIn(MAX_REVISIONS)
-        } else if is_shallow(&self.repository.commits.root) {
-            Origin::Unknown
+            WalkEnd::Limit
         } else {
-            Origin::ByHand
+            WalkEnd::FirstCommit
         }
     }
 
@@ -186,7 +198,7 @@ impl RecentVersions {
             if self.listing == Listing::Complete {
                 self.follow_renames();
             }
-            if self.listing == Listing::Complete {
+            if self.listing != Listing::Incomplete {
                 return None;
             }
             self.list_commits();
@@ -196,15 +208,16 @@ impl RecentVersions {
 
     fn list_commits(&mut self) {
         let limit = if self.seen.is_empty() { FIRST_REVISIONS } else { MAX_REVISIONS };
-        let commits = recent(self.repository.root(), &self.tracked_inputs(), limit)
-            .or_log("Git cannot list the commits of a stack")
-            .unwrap_or_default();
+        let (root, inputs) = (self.repository.root(), self.tracked_inputs());
+        let Some(commits) = commits_changing(root, CommitRange::Ancestors, &inputs, limit) else {
+            self.listing = Listing::Failed;
+            return;
+        };
 
         if commits.len() < limit || limit == MAX_REVISIONS {
             self.listing = Listing::Complete;
         }
-        let unseen = commits.into_iter().filter(|(id, _)| !self.seen.contains(id));
-        self.pending = unseen.map(|(id, day)| CommitLabel { id, day }).collect();
+        self.pending = commits.into_iter().filter(|it| !self.seen.contains(&it.id)).collect();
     }
 
     fn add_input(&mut self, file: PathBuf) {

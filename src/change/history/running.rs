@@ -1,33 +1,23 @@
 //! Answers the questions that the analysis of a deploy has about the past of a running swarm.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::private::PrivateText;
 use swarm_plan_core::stack::running_text::RunningTexts;
 
-use crate::analysis::history::{RevisionHistory, UpdatedService};
-use crate::change::history::{provenance, running_text, stale, supplied_image};
+use crate::analysis::history::{AskedService, ImageSource, RevisionHistory};
+use crate::change::history::{running_commit, running_text, supplied_image};
 use crate::deploy::DeployInputs;
-use crate::models::manual_change::ServiceHistories;
-use crate::models::revert::NewerInSwarm;
+use crate::models::running_commit::ServiceHistories;
 
 impl RevisionHistory for DeployInputs {
-    fn of_services(&self, swarm: &Cluster, services: &[&str]) -> ServiceHistories {
-        let found = provenance::search(&self.deploy, swarm, services);
-        found.into_iter().map(|(name, it)| (name, it.history)).collect()
+    fn running_commits(&self, swarm: &Cluster, services: &[AskedService]) -> ServiceHistories {
+        running_commit::find(&self.deploy, swarm, services)
     }
 
-    fn newer_in_swarm(
-        &self,
-        swarm: &Cluster,
-        services: &[UpdatedService],
-    ) -> BTreeMap<String, NewerInSwarm> {
-        stale::newer_in_swarm(&self.deploy, swarm, services)
-    }
-
-    fn lacks_image(&self, key: &str, image: &str, variables: &BTreeSet<String>) -> bool {
-        supplied_image::is_in_no_commit(&self.deploy, key, image, variables)
+    fn source_of_image(&self, key: &str, image: &str, variables: &BTreeSet<String>) -> ImageSource {
+        supplied_image::source_of(&self.deploy, key, image, variables)
     }
 
     fn add_commits(&self, texts: &mut RunningTexts, private: &mut PrivateText) {

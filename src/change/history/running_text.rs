@@ -22,8 +22,7 @@ pub(super) fn add_commits(
     }
     let Some(versions) = StackVersions::of(deploy) else { return };
 
-    // In the job of an older commit, the swarm runs a later one.
-    let mut candidates = versions.ancestors().chain(versions.all_later());
+    let mut candidates = versions.all();
     while texts.lacks_commit(private)
         && let Some(version) = candidates.next()
     {
@@ -37,7 +36,7 @@ pub(super) fn add_commits(
             let removes = |piece: &String| edit.removed.iter().any(|line| line.contains(piece));
             unproved.iter().any(removes) || renames_secret(edit)
         };
-        for version in versions.before_edits(is_telling).chain(versions.all_later()) {
+        for version in versions.before_edits(is_telling).chain(versions.later()) {
             add_version(&version, texts, private);
         }
     }

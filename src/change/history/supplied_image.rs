@@ -5,20 +5,21 @@ use std::collections::BTreeSet;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::text;
 
-use crate::change::history::Origin;
+use crate::analysis::history::ImageSource;
 use crate::change::history::versions::{CommittedVersion, StackVersions};
 use crate::deploy::StackDeploy;
-use crate::models::manual_change::is_same_image;
+use crate::models::manual_change::{is_same_image, tag_of};
+use crate::models::running_commit::WhyUnknown;
 
-/// Whether the whole history of a `deploy` shows that no commit gives the service with this `key` the `running` image,
-/// unless one of the `variables` comes from outside Git.
-pub(super) fn is_in_no_commit(
+/// Returns whether a commit of a `deploy` gives the service with this `key` the `running` image even if none of the
+/// `variables` comes from outside Git.
+pub(super) fn source_of(
     deploy: &StackDeploy,
     key: &str,
     running: &str,
     variables: &BTreeSet<String>,
-) -> bool {
-    let Some(versions) = StackVersions::of(deploy) else { return false };
+) -> ImageSource {
+    let Some(versions) = StackVersions::of(deploy) else { return ImageSource::Unknown };
     let gives_image = |stack: &Stack| {
         let image = text(stack.service(key).and_then(|it| it.image.as_ref()));
         let unknown = &stack.unknown_values.names;
@@ -29,15 +30,17 @@ pub(super) fn is_in_no_commit(
         Some(stack) => gives_image(&stack),
         None => gives_image(&version.loaded.stack),
     };
-    if versions.ancestors().chain(versions.all_later()).any(|it| has_image(&it)) {
-        return false;
+    if versions.all().any(|it| has_image(&it)) {
+        return ImageSource::Commit;
     }
 
-    match versions.origin_of_unmatched() {
-        Origin::ByHand => true,
-        // Only the recent commits were read. A default, a literal or an env file in an older one would have the tag.
-        Origin::NotIn(_) => versions.never_had(running.rsplit(':').next().unwrap_or(running)),
-        Origin::Unknown | Origin::Revision { .. } => false,
+    match versions.why_incomplete() {
+        None => ImageSource::Variable,
+        // A default, a literal or an env file in an older commit would have the tag.
+        Some(WhyUnknown::SearchCut(_)) if versions.never_had(tag_of(running)) => {
+            ImageSource::Variable
+        }
+        Some(_) => ImageSource::Unknown,
     }
 }
 

@@ -1,7 +1,9 @@
 //! Keeps the committed versions of a stack for all questions about a running swarm, so that a run reads each only once.
 
+use std::cell::LazyCell;
 use std::collections::BTreeMap;
-use std::path::PathBuf;
+use std::iter::once_with;
+use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
 use rustc_hash::FxHashSet;
@@ -11,25 +13,25 @@ use swarm_plan_core::stack::committed_text::committed_pieces;
 use swarm_plan_core::stack::running_text::WrittenTexts;
 use swarm_plan_core::stack::{VariableUse, exposure};
 
-use crate::analysis::running_values::texts_with_unknown;
+use crate::analysis::running_values::{texts_with_unknown, written_texts};
 use crate::analysis::{DeployContext, PreparationDepth, prepare};
-use crate::change::history::Origin;
 use crate::change::history::commits::deploy_files;
 use crate::change::history::comparison::{ComparedSwarm, Comparisons, committed_values, compare};
 use crate::change::history::head::HeadCommit;
-use crate::change::history::recent::{
-    CommitLabel, MAX_REVISIONS, RecentVersions, SearchedRepository,
-};
+use crate::change::history::recent::{MAX_REVISIONS, RecentVersions, SearchedRepository, WalkEnd};
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::outside_values::text_at;
 use crate::deploy::{DeployInputs, StackDeploy, full_path};
+use crate::models::running_commit::{CommitLabel, WhyUnknown};
 use crate::repository::disk::history::{
-    EditedLines, LaterCommit, descendants_of_head, ever_had, is_shallow, recent_edits,
+    CommitRange, EditedLines, commits_changing, ever_had, recent_edits, stashed_commits,
 };
+
+/// The number of commits of other branches that are listed. Those of bots can outnumber the ones that are opened.
+const MAX_UNMERGED: usize = 1_000;
 
 /// A stack as one commit deploys it.
 pub(super) struct CommittedVersion {
-    pub commit: CommitLabel,
     pub loaded: LoadedStack,
     /// How it compares with each swarm so far, by [`ComparedSwarm::key`].
     comparisons: Mutex<BTreeMap<u64, Arc<Comparisons>>>,
@@ -39,9 +41,8 @@ pub(super) struct CommittedVersion {
 }
 
 impl CommittedVersion {
-    fn new(commit: CommitLabel, loaded: LoadedStack) -> Arc<Self> {
+    fn new(loaded: LoadedStack) -> Arc<Self> {
         Arc::new(Self {
-            commit,
             loaded,
             comparisons: Mutex::default(),
             texts: OnceLock::new(),
@@ -72,8 +73,7 @@ impl CommittedVersion {
                     let depth = PreparationDepth::Specs;
                     let context =
                         DeployContext { loaded: Some(&loaded), depth, ..inputs.context() };
-                    let prepared = prepare(&mut sources.clone(), context);
-                    WrittenTexts::new(&prepared.specs, &prepared.stack.unknown_values.names)
+                    written_texts(&prepare(&mut sources.clone(), context))
                 },
             )
         })
@@ -111,11 +111,14 @@ impl CommittedVersion {
 /// The versions of one stack. Git is asked for each on first use.
 pub(super) struct StackVersions {
     repository: Arc<SearchedRepository>,
+    pub head: Arc<HeadCommit>,
     today: DeployInputs,
     /// The absolute paths of today's inputs in the repository.
     inputs: Vec<PathBuf>,
     ancestors: Mutex<Ancestors>,
-    descendants: OnceLock<Vec<LaterCommit>>,
+    /// Like `other_branches`, it is `None` if Git fails.
+    descendants: OnceLock<Option<Vec<CommitLabel>>>,
+    other_branches: OnceLock<Option<Vec<CommitLabel>>>,
     /// The recent edits of the files that give the stack its text, newest first.
     edits: OnceLock<Vec<EditedLines>>,
     /// The versions that were asked for by the hash of their commit.
@@ -125,9 +128,7 @@ pub(super) struct StackVersions {
 /// The walk back from `HEAD`, and the versions that it has read.
 struct Ancestors {
     walk: RecentVersions,
-    read: Vec<Arc<CommittedVersion>>,
-    /// The origin of a service that matches none of them, once that was asked.
-    unmatched: Option<Origin>,
+    read: Vec<(CommitLabel, Arc<CommittedVersion>)>,
 }
 
 impl StackVersions {
@@ -151,58 +152,117 @@ impl StackVersions {
     fn new(walk: RecentVersions) -> Self {
         Self {
             repository: Arc::clone(walk.repository()),
+            head: HeadCommit::of(walk.repository().root()),
             today: walk.last_read().clone(),
             inputs: walk.tracked_inputs(),
-            ancestors: Mutex::new(Ancestors { walk, read: Vec::new(), unmatched: None }),
+            ancestors: Mutex::new(Ancestors { walk, read: Vec::new() }),
+            other_branches: OnceLock::new(),
             descendants: OnceLock::new(),
             edits: OnceLock::new(),
             by_commit: Mutex::default(),
         }
     }
 
-    /// Returns the version of `HEAD`, and then the earlier ones.
-    pub(super) fn ancestors(&self) -> impl Iterator<Item = Arc<CommittedVersion>> {
+    /// The absolute path of the repository.
+    pub(super) fn root(&self) -> &Path {
+        self.repository.root()
+    }
+
+    /// Returns the version of `HEAD`, and then the earlier ones, each with the commit that has made it.
+    pub(super) fn ancestors(&self) -> impl Iterator<Item = (CommitLabel, Arc<CommittedVersion>)> {
         (0..).map_while(|index| {
             let mut ancestors = locked(&self.ancestors);
             if index == ancestors.read.len() {
                 let (commit, loaded) = ancestors.walk.next()?;
-                ancestors.read.push(CommittedVersion::new(commit, loaded));
+                let mut known = locked(&self.by_commit);
+                let version = known.entry(commit.id.clone()).or_default();
+                let version = version.get_or_insert_with(|| CommittedVersion::new(loaded));
+                ancestors.read.push((commit, Arc::clone(version)));
             }
-            Some(Arc::clone(&ancestors.read[index]))
+            Some(ancestors.read[index].clone())
         })
     }
 
-    /// Returns the origin of a service that matches none of the [`Self::ancestors`], after all have been read.
-    pub(super) fn origin_of_unmatched(&self) -> Origin {
-        let Ancestors { walk, unmatched, .. } = &mut *locked(&self.ancestors);
-        unmatched.get_or_insert_with(|| walk.origin_of_unmatched()).clone()
+    /// Returns the version of `HEAD`.
+    pub(super) fn of_head(&self) -> Option<Arc<CommittedVersion>> {
+        self.ancestors().next().map(|(_, version)| version)
     }
 
-    /// Returns the commits after `HEAD` that change the stack, newest first.
-    pub(super) fn descendants(&self) -> &[LaterCommit] {
-        self.descendants.get_or_init(|| {
-            if HeadCommit::of(self.repository.root()).has_descendants() {
-                descendants_of_head(self.repository.root(), &self.inputs, MAX_REVISIONS)
-            } else {
-                Vec::new()
+    /// Returns the commits after `HEAD` that change the stack, newest first, or `None` if Git fails.
+    pub(super) fn descendants(&self) -> Option<&[CommitLabel]> {
+        let list = || {
+            if !self.head.has_descendants()? {
+                return Some(Vec::new());
             }
-        })
+            let mut commits = self.commits_in(CommitRange::Descendants)?;
+            let stashed = LazyCell::new(|| stashed_commits(self.root()));
+            commits.retain(|it| !stashed.contains(&it.id));
+            Some(commits)
+        };
+        self.descendants.get_or_init(list).as_deref()
     }
 
-    /// Reads the version of one of the [`Self::descendants`].
-    pub(super) fn later(&self, commit: &LaterCommit) -> Option<Arc<CommittedVersion>> {
-        self.at(CommitLabel { id: commit.id.clone(), day: commit.day.clone() })
+    /// Returns the commits of other branches that change the stack, newest first, or `None` if Git fails.
+    pub(super) fn other_branches(&self) -> Option<&[CommitLabel]> {
+        let list = || {
+            // In a shallow clone, a branch that was merged long ago seems to be unmerged.
+            if self.head.is_shallow() {
+                return Some(Vec::new());
+            }
+            let descendants = self.descendants()?;
+            let mut unmerged =
+                commits_changing(self.root(), CommitRange::Unmerged, &self.inputs, MAX_UNMERGED)?;
+            unmerged.retain(|it| !descendants.contains(it));
+            Some(unmerged)
+        };
+        self.other_branches.get_or_init(list).as_deref()
     }
 
-    /// Returns the versions of all [`Self::descendants`]. Git is only asked once the first is needed.
-    pub(super) fn all_later(&self) -> impl Iterator<Item = Arc<CommittedVersion>> {
-        std::iter::once_with(|| self.descendants()).flatten().filter_map(|it| self.later(it))
+    /// Returns the newest commits of a `range` that change the stack, or `None` if Git fails.
+    pub(super) fn commits_in(&self, range: CommitRange) -> Option<Vec<CommitLabel>> {
+        commits_changing(self.root(), range, &self.inputs, MAX_REVISIONS)
+    }
+
+    /// Returns the versions of `HEAD` and its ancestors, of its descendants, and of other branches.
+    pub(super) fn all(&self) -> impl Iterator<Item = Arc<CommittedVersion>> {
+        let others = once_with(|| self.other_branches()).flatten().flatten().take(MAX_REVISIONS);
+        let ancestors = self.ancestors().map(|(_, version)| version);
+        ancestors.chain(self.later()).chain(others.filter_map(|it| self.at(&it.id)))
+    }
+
+    /// Returns the versions of the [`Self::descendants`]. Git is only asked once the first is needed.
+    pub(super) fn later(&self) -> impl Iterator<Item = Arc<CommittedVersion>> {
+        once_with(|| self.descendants()).flatten().flatten().filter_map(|it| self.at(&it.id))
+    }
+
+    /// Returns why the swarm can run a commit that is not among [`Self::all`], once those have been read.
+    pub(super) fn why_incomplete(&self) -> Option<WhyUnknown> {
+        let end = locked(&self.ancestors).walk.end();
+        let Some((descendants, other_branches)) = self.descendants().zip(self.other_branches())
+        else {
+            return Some(self.head.why_git_failed());
+        };
+
+        if end == WalkEnd::GitFailed || self.repository.has_met_failure() {
+            Some(self.head.why_git_failed())
+        } else if end == WalkEnd::NoVersion {
+            Some(WhyUnknown::OutsideGit)
+        } else if end == WalkEnd::Limit || descendants.len() + other_branches.len() >= MAX_REVISIONS
+        {
+            Some(WhyUnknown::SearchCut(MAX_REVISIONS))
+        } else {
+            self.head.is_shallow().then_some(WhyUnknown::ShallowClone)
+        }
     }
 
     /// Whether the clone has the whole history, and no version of today's input files contains the string `text`.
     pub(super) fn never_had(&self, text: &str) -> bool {
-        let root = self.repository.root();
-        !is_shallow(root) && ever_had(root, &self.inputs, text) == Some(false)
+        !self.head.is_shallow() && ever_had(self.root(), &self.inputs, text) == Some(false)
+    }
+
+    /// Whether one of the stack's inputs differs from its version in `HEAD`.
+    pub(super) fn has_uncommitted_edits(&self) -> bool {
+        self.inputs.iter().any(|it| self.repository.is_edited(it))
     }
 
     /// Returns the version before each recent edit of the stack files, scripts or env files that `is_wanted`, and that of `HEAD` if the files
@@ -215,22 +275,21 @@ impl StackVersions {
         let files =
             deploy.source.files.iter().chain(deploy.all_env_files()).map(|it| full_path(it));
         let files = files.chain(deploy_files(deploy));
-        let files: Vec<_> = files.filter(|it| it.starts_with(self.repository.root())).collect();
-        let edits = self.edits.get_or_init(|| recent_edits(self.repository.root(), &files));
-        let has_uncommitted_edits = files.iter().any(|it| self.repository.is_edited(it));
+        let files: Vec<_> = files.filter(|it| it.starts_with(self.root())).collect();
+        let edits = self.edits.get_or_init(|| recent_edits(self.root(), &files));
+        let is_edited = files.iter().any(|it| self.repository.is_edited(it));
 
         let wanted = edits.iter().filter(move |it| is_wanted(it)).take(MAX_REVISIONS);
-        let earlier = wanted.filter_map(|edit| {
-            self.at(CommitLabel { id: edit.parent.clone(), day: edit.day.clone() })
-        });
-        self.ancestors().take(has_uncommitted_edits.into()).chain(earlier)
+        let head = is_edited.then(|| self.of_head()).flatten();
+        head.into_iter().chain(wanted.filter_map(|edit| self.at(&edit.parent)))
     }
 
-    fn at(&self, commit: CommitLabel) -> Option<Arc<CommittedVersion>> {
+    /// Returns the version of the commit with this short hash.
+    pub(super) fn at(&self, id: &str) -> Option<Arc<CommittedVersion>> {
         let mut known = locked(&self.by_commit);
-        let version = known.entry(commit.id.clone()).or_insert_with(|| {
-            let loaded = self.repository.read(&*self.repository.open(&commit.id)?, &self.today)?;
-            Some(CommittedVersion::new(commit, loaded))
+        let version = known.entry(id.to_owned()).or_insert_with(|| {
+            let commit = self.repository.open(id)?;
+            self.repository.read(&commit, &self.today).map(CommittedVersion::new)
         });
         version.clone()
     }

@@ -13,8 +13,9 @@ use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
+use crate::analysis::history::AskedService;
 use crate::analysis::verdict::Policy;
-use crate::change::history::provenance;
+use crate::change::history::running_commit;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::compare::Comparer;
 use crate::cli::diff::pair::{OldSideSource, StackPair};
@@ -25,6 +26,7 @@ use crate::deploy::StackDeploy;
 use crate::deploy::drift::{self, DriftedKeys};
 use crate::deploy_tools::command::SwarmSelection;
 use crate::masking::mask::Mask;
+use crate::models::running_commit::ServiceHistory;
 use crate::output::{
     ComparedChange, ComparedStack, NO_NETWORKS, ReviewedComparison, StackDescription, StackState,
     SwarmTrouble, UndeclaredObjects, join_abbreviated,
@@ -159,14 +161,14 @@ impl SwarmOverview {
             return Ok(None);
         }
 
-        let compared = comparer.compare(pair, false, &mut |_, _| {});
+        let outcome = comparer.compare(pair, false, &mut |_, _| {});
         if self.is_gate {
-            let stack = compared?;
+            let stack = outcome?;
             let fails = stack.entries().any(|it| self.policy.rejects(it.weight));
             return Ok((fails || detail != Detail::Overview).then_some(stack));
         }
 
-        match compared {
+        match outcome {
             Ok(mut stack) => {
                 stack.excuse_as_undeployed();
                 return Ok(Some(stack));
@@ -288,7 +290,7 @@ fn add_origins(
     differences: &DriftedKeys,
 ) -> Result<(), Error> {
     let existing = differences.iter().filter(|(_, keys)| !keys.is_empty());
-    let differing: Vec<_> = existing.map(|(name, _)| name.as_str()).collect();
+    let differing: Vec<_> = existing.map(|(name, _)| AskedService::named(name)).collect();
     if differing.is_empty() {
         return Ok(());
     }
@@ -298,12 +300,12 @@ fn add_origins(
     let inputs = on_swarm.read()?;
     let mut deploy = deploy.clone();
     deploy.swarm.adopt_facts(&inputs.deploy.swarm.inventory);
-    let origins = provenance::search(&deploy, &inputs.cluster.unwrap_or_default(), &differing);
+    let origins = running_commit::find(&deploy, &inputs.cluster.unwrap_or_default(), &differing);
     let stack_name = deploy.stack_name();
-    for name in differing {
+    for AskedService { name, .. } in differing {
         let key = Namespace(&stack_name).strip(name);
         // A variable that the last deploy had explains why no commit has the running value.
-        if let Some(sentence) = origins.get(name).and_then(|it| it.origin.sentence())
+        if let Some(sentence) = origins.get(name).and_then(ServiceHistory::sentence)
             && !stack.lacks_input_of(key)
         {
             stack.annotate(key, sentence);

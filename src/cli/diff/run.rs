@@ -46,7 +46,10 @@ pub(super) fn report(
         compare_all(sides, args, global, options)?;
     change.origin =
         (options.format == PlanFormat::Html).then(|| page_origin::describe("compared", new_side));
-    if let Checkout::Side(tree) = new_side {
+    if let Checkout::Side(tree) = new_side
+        && change.has_steps()
+        && !tree.is_in_work_tree()
+    {
         change.introduce_steps(&note_for_steps(tree.commit()));
     }
 

@@ -56,11 +56,6 @@ pub struct Snapshot {
     pub configs: Option<Vec<Value>>,
 }
 
-/// Whether the last update of an item of `GET /services` changed its spec. Each deploy updates all services of its stack.
-fn was_changed(service: &Value) -> bool {
-    service.get("PreviousSpec").is_some_and(|it| !it.is_null() && *it != service["Spec"])
-}
-
 /// Returns the variables and arguments of a container that name an absolute path, such as `PGDATA=/data/pg`.
 fn paths(container: &Value) -> impl Iterator<Item = &str> {
     let lists = ["Env", "Args"].into_iter().filter_map(|it| container[it].as_array());
@@ -153,8 +148,8 @@ impl Snapshot {
     /// was deployed while a task was pending.
     ///
     /// This is one step of reducing the Engine's answers to what a snapshot needs. A task's `CreatedAt` stays if its
-    /// service has a task that is not simply running, and a service's `UpdatedAt` if it has a pending one, or if a deploy
-    /// can undo its last update.
+    /// service has a task that is not simply running, and a service's `UpdatedAt` if it has a pending one, or if it was
+    /// ever updated, which a deploy can undo.
     fn keep_needed_times(&mut self) {
         let waiting = self.services_with_task(|it| it["Status"]["State"] == "pending");
         // The task of a dead node is still listed as running after Swarm has replaced it.
@@ -175,7 +170,7 @@ impl Snapshot {
 
         for service in self.services.iter_mut().flatten() {
             if !waiting.contains(&text(service, "/ID"))
-                && !was_changed(service)
+                && service["PreviousSpec"].is_null()
                 && let Value::Object(fields) = service
             {
                 fields.shift_remove("UpdatedAt");

@@ -265,9 +265,9 @@ impl Help {
         steps.filter(|it| self.is_shared(it)).chain(self.last_steps.iter().map(String::as_str))
     }
 
-    /// Removes the options with a command or a line to copy that `mask` would change.
-    pub(crate) fn drop_masked_commands(&mut self, mask: impl Fn(&str) -> String) {
-        self.options.retain(|option| option.commands().iter().all(|it| mask(it) == *it));
+    /// Removes the options with a command or a line to copy that `is_unwanted`.
+    pub(crate) fn drop_commands(&mut self, is_unwanted: impl Fn(&str) -> bool) {
+        self.options.retain(|option| !option.commands().iter().any(|it| is_unwanted(it)));
     }
 
     /// Returns each text that a report can print, so that its secrets can be masked.

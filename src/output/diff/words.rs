@@ -4,8 +4,8 @@ use swarm_plan_core::plan::diff::{
     Change, Diff, Field, FieldNote, Halt, Outcome, Reach, Remark, Stage,
 };
 
-use crate::change::history::Origin;
 use crate::deploy::relativize_path;
+use crate::models::running_commit::{RunningCommit, ServiceHistory, WhyUnknown};
 use crate::output::plan::resumes;
 use crate::output::service_note;
 use crate::output::text::join_abbreviated;
@@ -210,17 +210,27 @@ pub(super) fn halt(diff: &Diff, halt: Halt) -> Vec<String> {
     [stop.to_owned()].into_iter().chain(changed).collect()
 }
 
-impl Origin {
+impl ServiceHistory {
     /// Says where the running version of a service comes from, if that is known.
     pub(crate) fn sentence(&self) -> Option<String> {
-        Some(match self {
-            Self::Unknown => return None,
-            Self::Revision { id, day } => format!("It runs revision {id} of {day}."),
-            Self::ByHand => "It was changed by hand: no commit has the running value.".to_owned(),
-            Self::NotIn(count) => {
-                format!("None of the last {count} revisions has the running value.")
+        // If a value from an ignored env file differs, the commit alone did not produce what runs.
+        if self.differs_outside_git {
+            return None;
+        }
+        match &self.commit {
+            RunningCommit::Ancestor(commit)
+            | RunningCommit::Descendant(commit)
+            | RunningCommit::OtherBranch(commit) => {
+                Some(format!("It runs revision {} of {}.", commit.id, commit.day))
             }
-        })
+            RunningCommit::NoCommit => {
+                Some("It was changed by hand: no commit has the running value.".to_owned())
+            }
+            RunningCommit::Unknown(WhyUnknown::SearchCut(count)) => {
+                Some(format!("None of the last {count} revisions has the running value."))
+            }
+            RunningCommit::Unknown(_) => None,
+        }
     }
 }
 

@@ -60,6 +60,7 @@ fn place(kind: GapKind) -> Place {
         | GapKind::NodeLabels
         | GapKind::UnsetGiven
         | GapKind::HashedValues
+        | GapKind::RunningCommit
         | GapKind::RefusedStacks
         | GapKind::StackName
         | GapKind::NewerEngine

@@ -51,9 +51,11 @@ pub(super) fn topics(not_checked: &NotChecked, coverage: Coverage) -> Vec<Unchec
 /// Returns the reason for a gap, if it is more useful than the usual remedy for its kind.
 fn own_reason(kind: GapKind, gap: &Gap) -> Option<String> {
     match kind {
-        GapKind::ImageLookups | GapKind::UnreadParts | GapKind::SkippedFiles | GapKind::Files => {
-            gap.reason()
-        }
+        GapKind::ImageLookups
+        | GapKind::UnreadParts
+        | GapKind::SkippedFiles
+        | GapKind::Files
+        | GapKind::RunningCommit => gap.reason(),
         _ => None,
     }
 }
@@ -70,6 +72,7 @@ fn rank(kind: GapKind) -> u8 {
         | GapKind::PartialStack
         | GapKind::RunningState
         | GapKind::HashedValues
+        | GapKind::RunningCommit
         | GapKind::ChangedFiles => 0,
         GapKind::ExternalNetworks
         | GapKind::ExternalSecrets
@@ -265,6 +268,7 @@ impl UncheckedTopic<'_> {
                 format!("the deployed {} of {names}", plural(self.gaps.len(), "value"))
             }
             GapKind::HashedValues => format!("the effect of changing {names}"),
+            GapKind::RunningCommit => format!("the deployed commit of {names}"),
             GapKind::AssumedNodes => "the effect of adding nodes".to_owned(),
             GapKind::RefusedStacks => noun("rejected stack"),
             GapKind::ConfigCalls => format!("hostnames in {names}"),

@@ -9,6 +9,7 @@ use std::time::Duration;
 use swarm_plan_core::value::day::Day;
 use swarm_plan_core::value::shell;
 
+use crate::models::running_commit::CommitLabel;
 use crate::repository::disk::git::{answer, command, folder};
 use crate::repository::disk::listing::TreeChanges;
 use crate::repository::disk::{clock, git_process, read_regular};
@@ -86,36 +87,90 @@ pub(crate) fn steps_changing(
     Some(steps.collect())
 }
 
-/// A commit that contains `HEAD`.
-pub(crate) struct LaterCommit {
-    /// The short hash.
-    pub id: String,
-    pub day: String,
-    /// When it was committed, as the time since 1970.
-    pub time: Duration,
+/// The commits among which a search looks.
+#[derive(Clone, Copy)]
+pub(crate) enum CommitRange<'a> {
+    /// `HEAD` and its ancestors.
+    Ancestors,
+    /// The descendants of `HEAD`. The reflogs count too, because a job that runs again can move its branch back.
+    Descendants,
+    /// All that a local or remote branch or a tag has, and `HEAD` lacks.
+    Unmerged,
+    /// All that `HEAD` has, and this commit lacks.
+    Since(&'a str),
+    /// A commit and its first parents, so that a merge counts as one change.
+    MainLineOf(&'a str),
 }
 
-/// Returns up to `most` descendants of `HEAD` that change one of the `files`, or any file if there are none, newest
-/// first. It looks on all local and remote branches, and in the reflogs, because a job that runs again can move its branch back.
-pub(crate) fn descendants_of_head(root: &Path, files: &[PathBuf], most: usize) -> Vec<LaterCommit> {
-    const LOG: &str = "-c log.follow=false log --no-show-signature --ancestry-path --branches --remotes --reflog ^HEAD \
-        --format=%h%x20%cs%x20%ct";
+/// The options of `git log` that print what [`label_of`] reads, whatever the user has configured.
+const LOG_OF_LABELS: &str =
+    "-c log.follow=false log --no-show-signature --format=%h%x20%cs%x20%ct%x20%H";
 
-    let log = log_of_files(root, LOG, &format!("--max-count={most}"), files).unwrap_or_default();
-    let commits = log.lines().filter_map(|line| {
-        let mut words = line.split(' ').map(str::to_owned);
-        let (id, day) = words.next().zip(words.next())?;
-        Some(LaterCommit { id, day, time: Duration::from_secs(words.next()?.parse().ok()?) })
-    });
-    commits.collect()
+/// Returns a commit with its full hash.
+fn label_of(line: &str) -> Option<(CommitLabel, &str)> {
+    let [id, day, seconds, hash] = line.split(' ').collect::<Vec<_>>()[..] else { return None };
+    let time = Duration::from_secs(seconds.parse().ok()?);
+    Some((CommitLabel { id: id.to_owned(), day: day.to_owned(), time }, hash))
+}
+
+/// Returns up to `most` commits of a `range` that change one of the `files`, or any file if there are none, newest first.
+/// Returns `None` if Git fails.
+pub(crate) fn commits_changing(
+    root: &Path,
+    range: CommitRange,
+    files: &[PathBuf],
+    most: usize,
+) -> Option<Vec<CommitLabel>> {
+    let command = match range {
+        CommitRange::Ancestors => format!("{LOG_OF_LABELS} HEAD"),
+        CommitRange::Descendants => {
+            format!("{LOG_OF_LABELS} --ancestry-path --branches --remotes --tags --reflog ^HEAD")
+        }
+        CommitRange::Unmerged => format!("{LOG_OF_LABELS} --branches --remotes --tags ^HEAD"),
+        CommitRange::Since(base) => format!("{LOG_OF_LABELS} HEAD ^{base}"),
+        CommitRange::MainLineOf(tip) => format!("{LOG_OF_LABELS} --first-parent {tip}"),
+    };
+    let log = log_of_files(root, &command, &format!("--max-count={most}"), files)?;
+    Some(log.lines().filter_map(label_of).map(|(commit, _)| commit).collect())
+}
+
+/// Returns the commits of the clone whose hashes start with one of these `prefixes`, each with its full hash.
+pub(crate) fn commits_with_prefixes(
+    root: &Path,
+    prefixes: &BTreeSet<&str>,
+) -> Option<Vec<(CommitLabel, String)>> {
+    // A partial clone would ask its remote for each hash that it doesn't know.
+    let command = format!("-c protocol.allow=never {LOG_OF_LABELS} --no-walk --ignore-missing");
+    let names: Vec<_> = prefixes.iter().map(|it| format!("{it}^{{commit}}")).collect();
+    let args = command.split(' ').chain(names.iter().map(String::as_str)).chain(["--"]);
+
+    let log = answer(root, &args.collect::<Vec<_>>())?;
+    let commits = log.lines().filter_map(label_of);
+    let wanted = commits.filter(|(_, hash)| prefixes.iter().any(|it| hash.starts_with(it)));
+    Some(wanted.map(|(commit, hash)| (commit, hash.to_owned())).collect())
+}
+
+/// Whether a local or remote branch, or a tag, contains a `commit`.
+pub(crate) fn is_referenced(root: &Path, commit: &str) -> bool {
+    let command =
+        format!("for-each-ref --count=1 --contains {commit} refs/heads refs/remotes refs/tags");
+    answer(root, &command.split(' ').collect::<Vec<_>>()).is_some_and(|it| !it.is_empty())
+}
+
+/// Returns the short hashes of the commits that `git stash` has made, which the reflogs list too.
+pub(crate) fn stashed_commits(root: &Path) -> BTreeSet<String> {
+    // The first parent is the commit that was checked out, and the others hold the index and the untracked files.
+    let entries = answer(root, &["stash", "list", "--no-show-signature", "--format=%h %p"])
+        .unwrap_or_default();
+    let own =
+        entries.lines().flat_map(|line| line.split(' ').take(1).chain(line.split(' ').skip(2)));
+    own.map(str::to_owned).collect()
 }
 
 /// The lines that one commit removes from some files, and adds to them.
 pub(crate) struct EditedLines {
     /// The short hash of the commit before the edit.
     pub parent: String,
-    /// The day of the edit.
-    pub day: String,
     pub removed: Vec<String>,
     pub added: Vec<String>,
 }
@@ -124,18 +179,17 @@ pub(crate) struct EditedLines {
 pub(crate) fn recent_edits(root: &Path, files: &[PathBuf]) -> Vec<EditedLines> {
     // With `--sparse`, the limit counts all commits, so that Git does not search a long history for further edits.
     const LOG: &str = "-c log.diffMerges=separate -c log.follow=false log --first-parent -m --sparse --patch --unified=0 \
-        --no-renames --no-color --no-ext-diff --no-textconv --no-show-signature --format=%x00%cs%x20%p";
+        --no-renames --no-color --no-ext-diff --no-textconv --no-show-signature --format=%x00%p";
 
     let log =
         log_of_files(root, LOG, &format!("--max-count={MAX_LOOK_BACK}"), files).unwrap_or_default();
     let edits = log.split('\0').filter_map(|entry| {
         let (header, patch) = entry.split_once('\n')?;
-        let mut words = header.split_whitespace().map(str::to_owned);
-        let (day, parent) = words.next().zip(words.next())?;
+        let parent = header.split_whitespace().next()?.to_owned();
         let lines = |sign: char| -> Vec<String> {
             patch.lines().filter_map(|it| it.strip_prefix(sign)).map(str::to_owned).collect()
         };
-        Some(EditedLines { parent, day, removed: lines('-'), added: lines('+') })
+        Some(EditedLines { parent, removed: lines('-'), added: lines('+') })
     });
     edits.collect()
 }
@@ -154,11 +208,10 @@ fn log_of_files(root: &Path, command: &str, option: &str, files: &[PathBuf]) -> 
     answer(root, &words.collect::<Vec<_>>())
 }
 
-/// Returns when `HEAD` was committed, as the time since 1970.
-pub(crate) fn time_of_head(root: &Path) -> Option<Duration> {
-    let seconds =
-        answer(root, &["log", "--no-show-signature", "-1", "--format=%ct", "HEAD", "--"])?;
-    seconds.parse().ok().map(Duration::from_secs)
+/// Returns `HEAD` with its full hash, or `None` if there is no commit, or Git fails.
+pub(crate) fn head_commit(root: &Path) -> Option<(CommitLabel, String)> {
+    let log = log_of_files(root, &format!("{LOG_OF_LABELS} HEAD"), "--max-count=1", &[])?;
+    label_of(&log).map(|(commit, hash)| (commit, hash.to_owned()))
 }
 
 /// Returns the first line of a commit's message.
@@ -294,6 +347,12 @@ const UNSHALLOW: &str = "run `git fetch --unshallow`";
 /// Returns whether the clone lacks older commits.
 pub(crate) fn is_shallow(root: &Path) -> bool {
     answer(root, &["rev-parse", "--is-shallow-repository"]).is_some_and(|it| it == "true")
+}
+
+/// Returns whether the clone fetches the files of other commits only when they are needed.
+pub(crate) fn is_partial(root: &Path) -> bool {
+    let settings = r"^(remote\..*\.promisor|extensions\.partialclone)$";
+    answer(root, &["config", "--get-regexp", settings]).is_some()
 }
 
 /// Returns a message that says why Git cannot read a revision, and what helps.

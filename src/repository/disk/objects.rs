@@ -2,6 +2,7 @@
 
 use std::io::{self, BufRead, ErrorKind, Read};
 use std::path::{Path, PathBuf};
+use std::sync::atomic::AtomicBool;
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
 use ring::digest::{Context, SHA256};
@@ -25,6 +26,8 @@ pub(super) struct GitObjects {
     /// The sizes in bytes of the objects that were too large to read, by their hashes.
     oversized: Mutex<FxHashMap<String, u64>>,
     converts_line_ends: OnceLock<bool>,
+    /// Whether an object that a tree has was missing.
+    pub has_lacked: AtomicBool,
 }
 
 /// An object in the database of Git.

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
+use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex, OnceLock};
 
 use rustc_hash::FxHashMap;
@@ -15,8 +16,8 @@ use crate::repository::disk::history::CommitChanges;
 use crate::repository::disk::listing::{self, EntryKind, TreeChanges, TreeEntry, TreeListing};
 use crate::repository::disk::objects::{CheckoutConversion, GitObjects, has_hash, locked};
 use crate::repository::disk::{
-    Checkout, DirectoryOverlay, Disk, below, git_process, ignores, is_tidy, normalize_path,
-    read_regular, touched,
+    Checkout, DirectoryOverlay, Disk, ask_git, below, git_process, ignores, is_tidy,
+    normalize_path, read_regular, touched,
 };
 
 /// The most symbolic links that one path can lead through, as on Linux.
@@ -460,8 +461,25 @@ impl Revision {
         listing::undo(&listing::of_merged_index(self.compared_index.get()?)?, &[staged])
     }
 
+    /// Whether it is a commit whose files the work tree has unchanged.
+    pub(crate) fn is_in_work_tree(&self) -> bool {
+        let compare = |commit| {
+            ask_git(
+                &self.root,
+                &["diff", "--quiet", "--no-ext-diff", "--no-textconv", commit, "--"],
+            )
+        };
+        self.commit().and_then(compare).is_some()
+    }
+
+    /// Whether Git has failed to give a part of this tree, or of another one that shares its processes.
+    pub(crate) fn has_met_failure(&self) -> bool {
+        self.objects.has_lacked.load(Ordering::Relaxed) || self.objects.failure().is_some()
+    }
+
     /// Returns the error for something that the tree has, and that Git cannot give.
     pub(crate) fn lacks(&self, what: &str) -> io::Error {
+        self.objects.has_lacked.store(true, Ordering::Relaxed);
         let tree = self.commit().map_or("the index".to_owned(), |hash| format!("{hash:.8}"));
         let failure = self.objects.failure();
         let reason = failure.as_ref().map(|it| format!(": {it}")).unwrap_or_default();
@@ -860,20 +878,4 @@ impl Files for Revision {
             Ok(Origin::Missing) | Err(_) => self.has_pattern_for(path),
         }
     }
-}
-
-/// Returns the short hashes and dates of up to `most` commits that changed any of these files,
-/// newest first.
-///
-/// # Errors
-///
-/// Git cannot be run.
-pub fn recent(root: &Path, files: &[PathBuf], most: usize) -> io::Result<Vec<(String, String)>> {
-    let most = format!("--max-count={most}");
-    let args = ["log", &most, "--format=%h %cs", "--"];
-    let output = git_process::output(git(root).args(args).args(files))?;
-
-    let text = String::from_utf8_lossy(&output.stdout).into_owned();
-    let commit = |it: &str| it.split_once(' ').map(|(id, day)| (id.to_owned(), day.to_owned()));
-    Ok(text.lines().filter_map(commit).collect())
 }

@@ -9,8 +9,8 @@ use swarm_plan_core::swarm::spec::Specs;
 
 use crate::models::calls::route::RouteChange;
 use crate::models::calls::stale::StaleCall;
-use crate::models::manual_change::ServiceHistories;
 use crate::models::revert::Reverts;
+use crate::models::running_commit::ServiceHistories;
 use crate::rules::framework::unchecked_reason::UncheckedReason;
 
 /// The facts about the change of one stack that its [`Diff`](swarm_plan_core::plan::diff::Diff) cannot show.
@@ -58,7 +58,7 @@ pub(crate) struct ChangeFacts {
     pub would_removal_be_new: bool,
     /// Whether the inventory has a part that was not understood.
     pub is_inventory_half_read: bool,
-    /// What Git says about the running services that might have been changed manually.
+    /// What Git says about the running services that the deploy changes or lacks.
     pub histories: ServiceHistories,
     /// What the deploy does to the last update of the running services.
     pub reverts: Reverts,
@@ -73,6 +73,10 @@ pub(crate) struct LostImageVariable {
     /// The key of the service.
     pub service: String,
     pub running_image: String,
+    /// False if a commit that could not be searched may have had the running image as its default.
+    pub is_certain: bool,
+    /// Whether this run has the variables of the deploy, so that no later step can set it.
+    pub is_in_deploy_job: bool,
 }
 
 /// A stack under its old name. Docker cannot rename a stack, so its services keep their ports and their data.

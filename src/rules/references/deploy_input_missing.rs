@@ -177,7 +177,7 @@ fn check_emptied_secrets(_: &Diff, deployment: &StackOnCluster, context: &mut Ru
 fn check_lost_releases(_: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
     let facts = context.change_facts();
     let mut by_name: IndexMap<&str, Vec<&LostImageVariable>> = IndexMap::new();
-    for lost in &facts.lost_image_variables {
+    for lost in facts.lost_image_variables.iter().filter(|it| it.is_certain) {
         by_name.entry(&lost.used.name).or_default().push(lost);
     }
 
@@ -194,7 +194,7 @@ fn check_lost_releases(_: &Diff, _: &StackOnCluster, context: &mut RuleContext) 
         let mut help = Help::from(format!(
             "set {variable} to the value that you want to deploy, even if that is the default"
         ));
-        if !first.used.is_set {
+        if !first.used.is_set && !first.is_in_deploy_job {
             help = help.or("list it under `given` in the settings if only the deploy sets it");
         }
         let finding = context

@@ -111,6 +111,28 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     }
     check_unset_variables(diff, stack, context);
     check_unseen_objects(diff, top, context);
+    check_image_defaults(context);
+}
+
+/// Reports each variable whose default replaces a running image, if the history cannot tell whether the job has lost it.
+fn check_image_defaults(context: &mut RuleContext) {
+    let change = context.change_facts();
+    let mut seen = BTreeSet::new();
+    let doubtful = change.lost_image_variables.iter().filter(|it| !it.is_certain);
+    for lost in doubtful.filter(|it| seen.insert(&it.used.name)) {
+        let state = if lost.used.is_set { "empty" } else { "not set" };
+        let variable = backticked(&lost.used.name);
+        let message = format!(
+            "{variable} is {state}, so its default might replace a release that had a value"
+        );
+        context
+            .draft()
+            .with_subject(FindingSubject::named(&lost.used.name))
+            .report_known_part(lost.used.span, message)
+            .help(format!(
+                "set {variable} to the value that you want to deploy, even if that is the default"
+            ));
+    }
 }
 
 /// Reports the edits whose effect comparing the specs can't show, so that the change doesn't pass as harmless.

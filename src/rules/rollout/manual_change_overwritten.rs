@@ -70,9 +70,9 @@
 //!
 //! ## Details
 //!
-//! This rule needs your Git history. It considers a setting to be a manual change if it appears in none of the last 30
-//! commits that changed the stack's files. It doesn't report values that come from outside Git, or a version whose
-//! tasks are failing.
+//! This rule needs your Git history. It considers a setting to be a manual change if the service matches no commit on
+//! any branch. It searches the last 30 commits that changed the stack's files, and reports nothing if the last deployment
+//! may be older. It doesn't report values that come from outside Git, or a version whose tasks are failing.
 //!
 //! Images and replica counts have their own rules, `image-overwritten` and `scale-overwritten`.
 //!

@@ -44,6 +44,7 @@ pub(super) mod stack_removed_before_deploy;
 pub(super) mod stateful_short_grace;
 pub(super) mod stop_first_gap;
 pub(super) mod stop_grace_over_minute;
+pub(super) mod swarm_runs_newer_commit;
 pub(super) mod update_monitor_too_short;
 pub(super) mod update_no_failure_action;
 pub(super) mod update_parallelism_all;

@@ -47,6 +47,7 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::message_format::backticked;
+use crate::models::running_commit::ServiceHistory;
 use crate::models::services::{services_key_span, unconfirmed_stack_name};
 use crate::rules::advice::{SuggestedAction, remove_service};
 use crate::rules::framework::diagnostic::Severity;
@@ -70,7 +71,12 @@ pub(crate) const RULE: Rule = Rule {
 /// prune.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let top = services_key_span(deployment.stack);
+    let facts = context.change_facts();
     for orphan in diff.left.iter().filter(|it| it.object == Object::Service) {
+        // Nobody has removed a service that a newer commit or another branch has added.
+        if facts.histories.get(&orphan.name).is_some_and(ServiceHistory::is_beyond_head) {
+            continue;
+        }
         let is_rename_of_orphan = |remark: &Remark| matches!(remark, Remark::RenamedFrom { old, .. } if *old == orphan.name);
         let renamed = diff.changes().find(|change| change.remarks.iter().any(is_rename_of_orphan));
         // The service has no line any more, so point at its new name, or else at `services`.

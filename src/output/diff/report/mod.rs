@@ -150,6 +150,11 @@ impl ComparedChange {
         }
     }
 
+    /// Whether the report prints the steps of a deploy.
+    pub(crate) fn has_steps(&self) -> bool {
+        self.stacks.iter().any(|it| it.details.has_steps)
+    }
+
     /// Whether the change does something to a stack, or adds a problem.
     pub(crate) fn has_effect(&self) -> bool {
         self.stacks.iter().any(|it| !it.rows.is_empty() || it.state == StackState::Gone)
@@ -266,7 +271,8 @@ fn shown_problems<'a>(
         let mut explained = IndexSet::new();
         problems.retain(|(stack, problem @ Problem { weight, .. })| {
             if weight.is_of_change() {
-                weight.is_notable() || policy.rejects(*weight)
+                let is_always_shown = problem.block.rule.is_some_and(rules::is_always_shown);
+                weight.is_notable() || policy.rejects(*weight) || is_always_shown
             } else {
                 has_room
                     && !problem.rejects_untouched_stack()

@@ -39,8 +39,9 @@ use crate::repository::discovery::{EnvironmentSet, Qualifier};
 use crate::rules::framework::change::ChangeDoubt;
 
 /// The gaps that could hide an effect of this very deploy. They only arise with a swarm, a registry or a deploy tool.
-const HIDING: [GapKind; 7] = [
+const HIDING: [GapKind; 8] = [
     GapKind::HashedValues,
+    GapKind::RunningCommit,
     GapKind::NodeSizes,
     GapKind::ImageLookups,
     GapKind::HiddenObjects,

@@ -116,11 +116,16 @@ impl Finding {
         if self.acceptance_keys.iter().any(|it| mask(it) != *it) {
             self.withhold_ignore_comment();
         }
-        for help in self.first_deploy_help.as_deref_mut().into_iter().chain([&mut self.help]) {
-            help.drop_masked_commands(mask);
-        }
+        self.drop_commands(|it| mask(it) != it);
         for text in self.printed_texts_mut() {
             *text = mask(text);
+        }
+    }
+
+    /// Removes the options of its help with a command or a line to copy that `is_unwanted`.
+    pub(crate) fn drop_commands(&mut self, is_unwanted: impl Fn(&str) -> bool + Copy) {
+        for help in self.first_deploy_help.as_deref_mut().into_iter().chain([&mut self.help]) {
+            help.drop_commands(is_unwanted);
         }
     }
 

@@ -1,7 +1,7 @@
 """The job of an older commit would take a host name offline. It stops in every kind of clone, and blames nobody's hand."""
 
 from mocks import put, run
-from past import HOUR, JOB, deploy_in_turn, enter_shallow_clone, git, new_repository, release
+from past import HOUR, JOB, check_out, deploy_in_turn, enter_shallow_clone, new_repository, release
 
 SITE = """
 services:
@@ -18,10 +18,9 @@ WIDER = SITE.replace("org`)", "org`) || Host(`www.example.org`)")
 new_repository()
 older, newer = release(SITE, 5 * HOUR), release(WIDER, 4 * HOUR)
 deploy_in_turn(SITE, WIDER)
-git("update-ref", "refs/remotes/origin/main", newer)
-git("reset", "-q", "--hard", older)
+check_out(older)
 report = run(JOB).exits(1).says("route-removed").lacks("manual|by hand|undoes")
-report.says(f"The swarm is newer than this commit: commit {newer} has changed site").says("revert that commit")
+report.says(f"the swarm runs the newer commit {newer} in `site`").says("revert the newer commits")
 
 enter_shallow_clone()
 run(JOB).exits(1).says("route-removed").says("The swarm is newer than this commit")

@@ -19,7 +19,7 @@ WIDER = SITE.replace("org`)", "org`) || Host(`www.example.org`)")
 
 
 def passes_as_revert() -> None:
-    run(JOB).exits(0).says("undoes the last one").lacks("swarm is newer")
+    run(JOB).exits(0).says("undoes the last one").lacks("newer")
 
 
 new_repository()
