@@ -123,56 +123,37 @@
 
 #![cfg_attr(test, expect(clippy::disallowed_methods, reason = "tests read recorded answers"))]
 
-// Each folder uses only those above it. The re-exports are for users of the library: our own code names
-// the folder or the crate that has a module. `tests/conventions/` enforces both.
-#[doc(inline)]
-pub use swarm_plan_core::{
-    cluster, hidden, image, plan, ports, rollout, scheduler, secret, sentence, source, stack,
-    swarm, unused, value, watch, yaml,
-};
-
+// Each folder uses only those above it, and our own code never uses the paths of `api`. `tests/conventions/` enforces both.
 mod masking;
 
 mod deploy_tools;
 
 mod models;
 
-pub mod rules;
-#[doc(inline)]
-pub use rules::framework::{diagnostic, edit, found, suppression};
+mod rules;
 
 pub mod analysis;
-#[doc(inline)]
-pub use analysis::{fix, settings};
 
 mod repository;
-#[doc(inline)]
-pub use repository::{discovery as project, disk};
 
 #[expect(clippy::disallowed_methods, reason = "requests have a time limit, and need logins")]
 mod remote;
-#[doc(inline)]
-pub use remote::engine;
 
 mod deploy;
 
 mod change;
 
 pub mod output;
-#[doc(inline)]
-pub use output::explain;
 
 mod review;
 
 #[expect(clippy::disallowed_methods, reason = "the server reads the files of a workspace")]
-pub mod lsp;
+mod lsp;
 
+#[doc(hidden)]
 #[expect(clippy::disallowed_methods, reason = "commands read and write files")]
 pub mod cli;
 
-mod compat;
+mod api;
 #[doc(inline)]
-pub use compat::side;
-
-#[doc(hidden)]
-pub use compat::testing;
+pub use api::*;

@@ -3,7 +3,8 @@
 use std::process::ExitCode;
 use std::thread;
 
-use swarm_plan::{cli, yaml};
+use swarm_plan::cli;
+use swarm_plan_core::yaml;
 
 /// A stack consists of many small strings. With the system allocator, they take a quarter of the
 /// run time.

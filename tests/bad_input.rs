@@ -13,8 +13,8 @@ use tempfile::TempDir;
 
 use crate::support::{Case, formats_of, report};
 use swarm_plan::diagnostic::Severity;
-use swarm_plan::found::MOST;
 use swarm_plan::output::CheckFormat;
+use swarm_plan::testing::MOST;
 
 const GOOD: &str = "services:\n  web:\n    image: nginx:1.27\n";
 const BAD: &str = "services:\n  web:\n    imaeg: nginx:1.27\n    image: nginx:1.27\n";

@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use serde_json::{Value, json};
-use swarm_plan::stack::keys::{self, NEWEST, Shape, Type};
+use swarm_plan_core::stack::keys::{self, NEWEST, Shape, Type};
 
 use crate::support::repository;
 use crate::support::{Repository, read, root};

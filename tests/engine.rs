@@ -10,7 +10,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
-use swarm_plan::cluster::snapshot::Snapshot;
+use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::private::{Salt, StoredHash, pieces};
 
 use crate::support::{Repository, expect_file, read, root};

@@ -5,11 +5,12 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 use swarm_plan::diagnostic::Severity;
-use swarm_plan::explain::{ENTRIES, Explanation, explain};
-use swarm_plan::stack::Object;
-use swarm_plan::stack::refused::{Amount, Choice, HealthTime, NameFault, Refused};
+use swarm_plan::explain::{Explanation, explain};
 use swarm_plan::testing;
+use swarm_plan::testing::ENTRIES;
 use swarm_plan::testing::findings_of_problem;
+use swarm_plan_core::stack::Object;
+use swarm_plan_core::stack::refused::{Amount, Choice, HealthTime, NameFault, Refused};
 
 use crate::command_line::{code, err, folder, out, run, with_input};
 use crate::conformance;

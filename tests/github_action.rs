@@ -9,8 +9,8 @@ use std::sync::{Arc, LazyLock, Mutex};
 use std::thread;
 
 use serde_json::{Value, json};
-use swarm_plan::source::SourceId;
-use swarm_plan::yaml::{self, Node};
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::yaml::{self, Node};
 use tempfile::TempDir;
 
 use crate::support::Sweep;

@@ -7,10 +7,10 @@ use std::process::Command;
 use std::sync::LazyLock;
 
 use swarm_plan::diagnostic::Diagnostic;
-use swarm_plan::hidden::hidden;
 use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
-use swarm_plan::stack::environment::Environment;
 use swarm_plan::testing;
+use swarm_plan_core::hidden::hidden;
+use swarm_plan_core::stack::environment::Environment;
 use termcolor::NoColor;
 
 use crate::support::Sweep;

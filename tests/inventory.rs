@@ -1,6 +1,6 @@
 //! Checks that the published schema of inventories is up to date.
 
-use swarm_plan::cluster::inventory;
+use swarm_plan_core::cluster::inventory;
 
 use crate::support::expect_file;
 

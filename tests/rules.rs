@@ -5,14 +5,15 @@ use std::fmt::Write;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
 
-use swarm_plan::analysis::{self, Request, Subject};
+use swarm_plan::analysis::{self, Request};
 use swarm_plan::diagnostic::{Diagnostic, Severity};
-use swarm_plan::source::{NoFiles, SourceId, Sources};
-use swarm_plan::stack::StackProblemDetails;
-use swarm_plan::stack::environment::Environment;
+use swarm_plan::testing;
 use swarm_plan::testing::Preset;
+use swarm_plan::testing::Subject;
 use swarm_plan::testing::findings_of_problem;
-use swarm_plan::{rules, testing};
+use swarm_plan_core::source::{NoFiles, SourceId, Sources};
+use swarm_plan_core::stack::StackProblemDetails;
+use swarm_plan_core::stack::environment::Environment;
 
 use crate::support::{Case, Example, Findings, Repository, examples, read, root, rule_fixtures};
 
@@ -120,7 +121,7 @@ fn batch_analysis_matches_separate_analysis() {
     let mut together = sources();
     let subjects =
         together.iter_mut().map(|sources| Subject { sources, request, neighbors: &neighbors });
-    let together = analysis::analyze_all(subjects);
+    let together = testing::analyze_all(subjects);
     let mut count = 0;
     for (together, mut sources) in together.iter().zip(sources()) {
         let alone = analysis::analyze(&mut sources, &request);
@@ -255,7 +256,7 @@ fn rules_with_spelling_suggestions_are_listed_in_guessing() {
     let guesses = all_findings()
         .filter(|finding| finding.help.as_ref().is_some_and(|help| help.contains("did you mean")));
     let silent: BTreeSet<_> =
-        guesses.map(|it| it.rule).filter(|it| !rules::GUESSING.contains(it)).collect();
+        guesses.map(|it| it.rule).filter(|it| !testing::GUESSING.contains(it)).collect();
     assert!(silent.is_empty(), "set `suggests_spelling` in the `RULE` of: {silent:?}");
 }
 
@@ -325,13 +326,13 @@ fn former_rule_ids_keep_working() {
         assert_eq!(Case::of(&silenced).check().rules(), Vec::<&str>::new(), "{id}");
         assert_eq!(testing::lookup(id).unwrap().id, "command-in-one-word");
     }
-    for id in rules::GONE {
+    for id in testing::GONE {
         let silenced = format!("# swarm-plan: ignore-file[{id}] as agreed\n{text}");
         assert_eq!(Case::of(&silenced).check().rules(), ["command-in-one-word"], "{id}");
         assert!(testing::lookup(id).is_none(), "{id} is gone");
     }
     let mut ids: Vec<_> = testing::BUILT_IN.iter().map(|it| it.id).collect();
-    ids.extend(testing::BUILT_IN.iter().flat_map(|it| it.formerly).chain(rules::GONE));
+    ids.extend(testing::BUILT_IN.iter().flat_map(|it| it.formerly).chain(testing::GONE));
     let all = ids.len();
     ids.sort_unstable();
     ids.dedup();

@@ -2,10 +2,10 @@
 
 use serde_json::Value;
 use swarm_plan::diagnostic::Severity::{Error, Hint, Warning};
-use swarm_plan::settings::{self, Settings};
-use swarm_plan::source::{Columns, Sources};
 use swarm_plan::testing::{Preset, Rule, lookup};
-use swarm_plan::value::release::Release;
+use swarm_plan::testing::{Settings, parse_settings};
+use swarm_plan_core::source::{Columns, Sources};
+use swarm_plan_core::value::release::Release;
 
 use crate::support::{read, root};
 
@@ -36,7 +36,7 @@ rules = { secret-in-label = "hint", key-ignored = "error" }
 fn parse(text: &str) -> Result<Settings, Vec<String>> {
     let mut sources = Sources::default();
     let id = sources.add("swarm-plan.toml", text);
-    let (settings, mistakes) = settings::parse(id, text);
+    let (settings, mistakes) = parse_settings(id, text);
     let errors = mistakes.into_iter().map(|it| {
         let line = sources.get(id).position(it.span.start(), Columns::Chars).line + 1;
         let part = &text[it.span.range()];

@@ -1,9 +1,9 @@
 //! Tests for suppression comments.
 
 use swarm_plan::diagnostic::Severity;
-use swarm_plan::source::{SourceId, Sources, Span};
-use swarm_plan::suppression;
-use swarm_plan::yaml::Comment;
+use swarm_plan::testing::directives;
+use swarm_plan_core::source::{SourceId, Sources, Span};
+use swarm_plan_core::yaml::Comment;
 
 use crate::command_line::{BAD, code, err, folder, out, run};
 use crate::support::Case;
@@ -12,7 +12,7 @@ use crate::support::Case;
 fn lines(text: &str) -> Vec<usize> {
     let mut sources = Sources::default();
     let id = sources.add("stack.yml", text);
-    let directives = suppression::directives(id, sources.get(id), &comments(id, text));
+    let directives = directives(id, sources.get(id), &comments(id, text));
     assert!(!directives.is_empty(), "{text}");
     directives.into_iter().flat_map(|it| it.lines).map(|it| it + 1).collect()
 }

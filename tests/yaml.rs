@@ -4,7 +4,7 @@ use std::error::Error;
 use std::path::PathBuf;
 
 use serde_json::{Value, json};
-use swarm_plan::yaml::{Step, trace};
+use swarm_plan_core::yaml::{Step, trace};
 
 /// Returns the directory of the recorded cases.
 fn conformance() -> PathBuf {

@@ -71,7 +71,6 @@ use crate::repository::phase::Phase;
 pub use crate::repository::disk::Disk;
 pub use error::Error;
 pub use outcome::Outcome;
-#[doc(hidden)]
 pub use version::{last_commit, set_commit};
 
 /// The exit code if a command cannot run.

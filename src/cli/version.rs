@@ -9,7 +9,6 @@ static WITH_COMMIT: OnceLock<String> = OnceLock::new();
 /// Returns the start of the second word in the last line of a reflog, whose lines are `OLD NEW AUTHOR …`.
 ///
 /// The executable calls this in a constant, so that it does not contain the whole reflog.
-#[doc(hidden)]
 pub const fn last_commit(reflog: &[u8]) -> Option<[u8; 8]> {
     let mut start = reflog.len().saturating_sub(1);
     while start > 0 && reflog[start - 1] != b'\n' {
@@ -27,7 +26,6 @@ pub const fn last_commit(reflog: &[u8]) -> Option<[u8; 8]> {
 }
 
 /// Adds a commit to the version. The executable passes it in, so that a new commit does not recompile the library.
-#[doc(hidden)]
 pub fn set_commit(commit: &str) {
     WITH_COMMIT.get_or_init(|| format!("{RELEASE} ({commit})"));
 }

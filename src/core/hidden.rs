@@ -21,7 +21,6 @@ use crate::stack::running_text::RunningTexts;
 use crate::stack::{Service, Stack, StackProblemDetails};
 use crate::yaml::{Document, Node, Value};
 
-#[doc(hidden)]
 pub use crate::secret::unmistakable::is_unmistakable;
 pub use crate::secret::unmistakable::looks_like_password;
 
@@ -75,7 +74,6 @@ impl StackSecrets {
 }
 
 /// Finds what to mask in an inventory. It needs no secrets, but one that is copied from another tool can have some.
-#[doc(hidden)]
 pub fn in_inventory(source: SourceId, sources: &Sources) -> Redactions {
     static FOUND: Memo<Vec<Range<usize>>> = Memo::new();
 
@@ -110,7 +108,6 @@ fn whole_scalar(text: &str, word: Range<usize>) -> Range<usize> {
 }
 
 /// The information from a stack that masking needs, so that the stack itself can be dropped.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct MaskingClues {
     /// The spans of the known secrets.
@@ -620,7 +617,6 @@ fn assignments(text: &str, secrets: &BTreeSet<&str>) -> Vec<Range<usize>> {
 }
 
 /// Sorts spans and merges those that overlap or touch.
-#[doc(hidden)]
 pub fn merge_spans(mut spans: Vec<Span>) -> Vec<Span> {
     spans.sort_unstable();
     spans.dedup_by(|next, last| {

@@ -13,26 +13,21 @@ pub mod source;
 pub mod sentence;
 
 /// Counts and short lists in sentences.
-#[doc(hidden)]
 pub mod plural;
 
 /// The limits at which the search for stacks and the analysis stop.
-#[doc(hidden)]
 pub mod limit;
 
 /// Parsers for scalar values, such as images, ports, durations and constraints.
 pub mod value;
 
 /// Amounts of CPUs, memory and time in sentences and files.
-#[doc(hidden)]
 pub mod amount;
 
 /// Results that stacks with the same input share.
-#[doc(hidden)]
 pub mod memo;
 
 /// The syntax of shells, and the wrappers of commands.
-#[doc(hidden)]
 pub mod shell;
 
 /// Knowledge about popular images, such as where they store data and which files they read.
@@ -48,7 +43,6 @@ pub mod secret;
 pub mod private;
 
 /// Runs work on all CPUs.
-#[doc(hidden)]
 pub mod parallel;
 
 /// Loading of stack files into a typed model, with the location of every value.

@@ -39,14 +39,12 @@ pub fn join_at_most(names: &[impl AsRef<str>], most: usize, word: &str) -> Strin
 }
 
 /// Like [`join_at_most`], but a complete list has only commas, such as `w1, w2, w3`.
-#[doc(hidden)]
 pub fn comma_list_at_most(names: &[impl AsRef<str>], most: usize) -> String {
     abridged(names, most, |rest| format!(" and {rest} more")).unwrap_or_else(|| with_commas(names))
 }
 
 /// Lists `most` names, followed by the `ending` for the number of the others. Returns `None` unless
 /// that is shorter than the whole list.
-#[doc(hidden)]
 pub fn abridged(
     names: &[impl AsRef<str>],
     most: usize,

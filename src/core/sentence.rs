@@ -32,7 +32,6 @@ impl Sentence {
     }
 
     /// Borrows a `String` as a message, without copying it.
-    #[doc(hidden)]
     #[ref_cast_custom]
     pub const fn of(text: &String) -> &Self;
 

@@ -79,7 +79,7 @@ use crate::lsp::worker::{FinishedCheck, PreviewResult};
 
 /// The startup options of the server.
 #[derive(Clone, Debug, Default)]
-pub struct Options {
+pub(crate) struct Options {
     /// The absolute path of a settings file to use instead of the nearest `swarm-plan.toml`.
     pub settings: Option<PathBuf>,
     /// The environment variables that Docker would see.
@@ -90,7 +90,7 @@ pub struct Options {
 
 /// How the session with the client ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ending {
+pub(crate) enum Ending {
     /// The client sent `shutdown` and then `exit`.
     Orderly,
     /// The client disconnected, or sent `exit` without `shutdown`.
@@ -112,7 +112,7 @@ enum ServerEvent {
 }
 
 /// Runs the server until the client exits or disconnects.
-pub fn serve(
+pub(crate) fn serve(
     input: impl BufRead + Send + 'static,
     output: impl Write + 'static,
     options: Options,

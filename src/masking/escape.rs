@@ -7,7 +7,7 @@ use std::io;
 use serde::Serialize;
 
 /// Replaces control and invisible characters, including line breaks, with escapes such as `\u{1b}`.
-pub fn escape_control_chars(text: &str) -> Cow<'_, str> {
+pub(crate) fn escape_control_chars(text: &str) -> Cow<'_, str> {
     if text.chars().all(|it| !is_dangerous(it)) {
         return Cow::Borrowed(text);
     }

@@ -6,7 +6,7 @@ use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::Unreadable;
 
 /// The candidate that a misspelled word most likely meant.
-pub fn closest_spelling<'a>(
+pub(crate) fn closest_spelling<'a>(
     word: &str,
     candidates: impl IntoIterator<Item = &'a str>,
 ) -> Option<&'a str> {

@@ -43,7 +43,7 @@ pub(super) fn findings(stack: &StackDiagnostics) -> Option<MaskedFindings> {
 }
 
 /// Masks the secrets of a stack in a message, such as Docker's error.
-pub fn masked(stack: &StackDiagnostics, text: &str) -> String {
+pub(crate) fn masked(stack: &StackDiagnostics, text: &str) -> String {
     Mask::of(Some(&[*stack])).redact(text)
 }
 

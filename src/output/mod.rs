@@ -15,7 +15,7 @@ mod convert;
 mod diagnosis;
 mod doubts;
 mod excerpt;
-pub mod explain;
+pub(crate) mod explain;
 pub(crate) mod finding;
 mod finding_metadata;
 mod fingerprint;
@@ -46,7 +46,7 @@ mod summary;
 mod swarm_report;
 mod table;
 mod text;
-mod unified_diff;
+pub(crate) mod unified_diff;
 mod unused;
 mod uri;
 mod watch;
@@ -62,12 +62,12 @@ use swarm_plan_core::source::{Columns, Sources, Span};
 use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 use crate::rules::framework::suppression::Silenced;
 
-pub use crate::compat::check::{CheckFormat, CheckView, Show};
-pub use crate::masking::escape::escape_control_chars;
+pub(crate) use crate::masking::escape::escape_control_chars;
+pub use check::view::{CheckFormat, CheckView, Show};
 pub(crate) use check::{
     CheckOptions, CheckReport, CheckScope, ReportFormat, ReportedDeploy, ReportedStack, Secrets,
 };
-pub use check::{RerunArgs, StackDescription};
+pub(crate) use check::{RerunArgs, StackDescription};
 pub(crate) use connections::{CallingStack, Connections};
 pub(crate) use convert::ConversionReport;
 pub(crate) use diagnosis::{TaskLog, WatchEvidence, abbreviated, has_log};
@@ -77,36 +77,36 @@ pub(crate) use diff::{
     RejectedComparison, ReplacedContent, ReportOptions, ReviewedComparison, SafeDeployOrder,
     StackState, SwarmTrouble, UndeclaredObjects, WrittenVersions,
 };
-pub use diff::{Comparison, View, service_lines};
+pub(crate) use diff::{Comparison, View};
 pub(crate) use diff::{GateReport, SAVED_AS_HASH};
 pub(crate) use finding_metadata::FindingMetadata;
-pub use fingerprint::Prints;
+pub(crate) use fingerprint::Prints;
 pub(crate) use mask::hidden_in_settings;
-pub use mask::masked;
+pub(crate) use mask::masked;
 pub(crate) use needs::required_variables;
 pub(crate) use outline::Outlines;
 pub(crate) use plan::{
     AssumedNodes, MaintenanceReport, ManagerFacts, NodeRefusal, PlanReport, ShownSections,
     SwarmMaintenance, SwarmPlan, UpdateChart, node_refusals, order_sentence,
 };
-pub use plan::{PlanFormat, PlanSection, write_nodes};
-pub use ports::{Clients, Firewall, Peers, PortsFormat};
+pub(crate) use plan::{PlanFormat, PlanSection, write_nodes};
+pub(crate) use ports::{Clients, Firewall, Peers, PortsFormat};
 pub(crate) use ports::{PortFindings, PortsNodes, PortsReport, SwarmPorts};
 pub(crate) use reported_finding::{DisprovedPart, ReportedFinding};
 pub(crate) use service_note::missing_tasks;
-pub use status_symbols::{Signs, StatusSymbol};
+pub(crate) use status_symbols::{Signs, StatusSymbol};
 pub(crate) use summary::{ChangeOmissions, Corrections, OldFailure};
 pub(crate) use swarm_report::{Rejection, SwarmSection, Swarms};
 pub(crate) use text::{join_abbreviated, join_at_most, wrap_to};
+pub(crate) use unified_diff::starred;
 pub(crate) use unified_diff::write_starred_diff;
-pub use unified_diff::{starred, write_diff};
-pub use unused::UnusedReport;
+pub(crate) use unused::UnusedReport;
 pub(crate) use watch::NO_NETWORKS;
 pub(crate) use watch::note::WatchNote;
 pub(crate) use watch::release::WatchedRelease;
 pub(crate) use watch::undo::SwarmState;
 pub(crate) use watch::without_secrets as masked_task_error;
-pub use watch::{WatchEnd, WatchView};
+pub(crate) use watch::{WatchEnd, WatchView};
 
 /// Returns a path with `/` as separator, relative to `folder` if it is inside that directory.
 pub(crate) fn from_folder<'a>(folder: &Path, name: &'a str) -> Cow<'a, str> {
@@ -117,7 +117,7 @@ pub(crate) fn from_folder<'a>(folder: &Path, name: &'a str) -> Cow<'a, str> {
 }
 
 /// The default line width, which fits any terminal.
-pub const WIDTH: usize = 80;
+pub(crate) const WIDTH: usize = 80;
 
 /// A stack and its findings.
 #[derive(Clone, Copy, Debug)]
@@ -188,28 +188,8 @@ impl<'a> StackDiagnostics<'a> {
 }
 
 /// Returns the findings of a stack with secrets masked.
-pub fn without_secrets(stack: &StackDiagnostics) -> Vec<Diagnostic> {
+pub(crate) fn without_secrets(stack: &StackDiagnostics) -> Vec<Diagnostic> {
     mask::findings(stack).map_or_else(|| stack.diagnostics.to_vec(), |it| it.diagnostics)
-}
-
-/// Counts severities, such as `2 errors, 1 warning`. Returns an empty string if there are none.
-pub fn counted(severities: impl Iterator<Item = Severity>) -> String {
-    let mut counts = [0_usize; Severity::ALL.len()];
-    for severity in severities {
-        counts[severity as usize] += 1;
-    }
-
-    let present = Severity::ALL.into_iter().rev().filter(|it| counts[*it as usize] > 0);
-    let words = present.map(|severity| {
-        let count = counts[severity as usize];
-        // "info" has no plural.
-        if severity == Severity::Info {
-            format!("{count} info")
-        } else {
-            plural::format_count(count, severity.word())
-        }
-    });
-    words.collect::<Vec<_>>().join(", ")
 }
 
 /// Returns the line and column of byte `at`, counted from one. Columns count characters.

@@ -6,7 +6,7 @@ use termcolor::{Color, ColorSpec, WriteColor};
 
 /// A status sign. The text next to it has the same meaning, so the sign is never the only cue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum StatusSymbol {
+pub(crate) enum StatusSymbol {
     /// The plan or the check succeeds.
     Works,
     /// The deploy succeeds, but has a risk.
@@ -27,7 +27,7 @@ pub enum StatusSymbol {
 
 impl StatusSymbol {
     /// The sign itself, one column wide.
-    pub fn sign(self) -> &'static str {
+    pub(crate) fn sign(self) -> &'static str {
         match self {
             Self::Works => "✓",
             Self::Risk => "!",
@@ -37,20 +37,6 @@ impl StatusSymbol {
             Self::Restart => "↻",
             Self::Remove => "-",
             Self::Unknown => "?",
-        }
-    }
-
-    /// Returns the word that follows the sign in a row about one object.
-    pub fn word(self) -> &'static str {
-        match self {
-            Self::Works => "works",
-            Self::Risk => "risk",
-            Self::Fails => "refused",
-            Self::Create => "create",
-            Self::Update => "update",
-            Self::Restart => "restart",
-            Self::Remove => "remove",
-            Self::Unknown => "unknown",
         }
     }
 
@@ -64,7 +50,7 @@ impl StatusSymbol {
         }
     }
 
-    pub fn color(self) -> Color {
+    pub(crate) fn color(self) -> Color {
         match self {
             Self::Works | Self::Create | Self::Update => Color::Green,
             Self::Risk | Self::Restart | Self::Unknown => Color::Yellow,
@@ -73,17 +59,12 @@ impl StatusSymbol {
     }
 
     /// Writes the sign in its color.
-    pub fn write(self, out: &mut dyn WriteColor) -> io::Result<()> {
+    pub(crate) fn write(self, out: &mut dyn WriteColor) -> io::Result<()> {
         self.color_text(self.sign(), out)
     }
 
-    /// Writes the sign and its word in the sign's color: `↻ restart`.
-    pub fn write_word(self, out: &mut dyn WriteColor) -> io::Result<()> {
-        self.color_text(&format!("{} {}", self.sign(), self.word()), out)
-    }
-
     /// Writes any text in the sign's color.
-    pub fn color_text(self, text: &str, out: &mut dyn WriteColor) -> io::Result<()> {
+    pub(crate) fn color_text(self, text: &str, out: &mut dyn WriteColor) -> io::Result<()> {
         out.set_color(ColorSpec::new().set_fg(Some(self.color())))?;
         write!(out, "{text}")?;
         out.reset()
@@ -109,7 +90,7 @@ fn plain(c: char) -> Option<&'static str> {
 
 /// A writer that can replace our symbols with ASCII. To keep tables aligned, it shortens the next
 /// run of spaces after a longer replacement.
-pub struct Signs<W> {
+pub(crate) struct Signs<W> {
     out: W,
     /// Whether to replace symbols with ASCII.
     pub plain: bool,
@@ -121,7 +102,7 @@ pub struct Signs<W> {
 
 impl<W> Signs<W> {
     /// Creates a writer that passes everything through until `plain` is set.
-    pub fn new(out: W) -> Self {
+    pub(crate) fn new(out: W) -> Self {
         Self { out, plain: false, excess: 0, last: '\n' }
     }
 

@@ -141,7 +141,7 @@ fn header(hunk: &[Row]) -> String {
 }
 
 /// Returns the text of a file with its `hidden` spans replaced by `***`.
-pub fn starred(sources: &Sources, file: SourceId, hidden: &[Span]) -> String {
+pub(crate) fn starred(sources: &Sources, file: SourceId, hidden: &[Span]) -> String {
     let text = &sources.get(file).text;
     let mut shown = String::with_capacity(text.len());
     let mut done = 0;

@@ -23,7 +23,7 @@ use crate::output::text::{join_abbreviated, join_abbreviated_with_or, join_with_
 
 /// The unused objects of a swarm, with the context that the output needs.
 #[derive(Clone, Copy, Debug)]
-pub struct UnusedReport<'a> {
+pub(crate) struct UnusedReport<'a> {
     /// The address of the Engine.
     pub source: &'a str,
     pub unused: &'a [Unused],
@@ -113,10 +113,6 @@ impl UnusedReport<'_> {
         ))
     }
 
-    pub fn json(&self, out: &mut dyn WriteColor) -> io::Result<()> {
-        self.json_for(SwarmSelection::DEFAULT, out)
-    }
-
     /// Like [`Self::json`], with commands that reach `swarm`.
     pub(crate) fn json_for(
         &self,
@@ -142,11 +138,6 @@ impl UnusedReport<'_> {
 
         write_json(out, &document)?;
         writeln!(out)
-    }
-
-    /// Writes the report as text, in lines of `width` columns.
-    pub fn human(&self, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
-        self.human_for(SwarmSelection::DEFAULT, None, width, out)
     }
 
     /// Writes the report of `unused` for a terminal: how many configs, secrets and networks nothing uses, the commands

@@ -3,7 +3,7 @@
 //! `disk` provides the files of the work tree, the index or a commit. `discovery` reads them to learn which stacks
 //! there are, and how each is deployed. Start with `Project::open_before` in `discovery/project.rs`.
 
-pub mod discovery;
+pub(crate) mod discovery;
 #[expect(clippy::disallowed_methods, reason = "this module reads the disk for the others")]
-pub mod disk;
+pub(crate) mod disk;
 pub(crate) mod phase;

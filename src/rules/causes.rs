@@ -30,7 +30,7 @@ macro_rules! ids_with {
 
 /// Rules whose findings have one cause if they have the same message, such as a missing file. They
 /// are merged into one finding with several locations.
-pub const ONE_CAUSE: &[&str] = ids_with!(|rule| matches!(rule.grouping, Grouping::OneCause));
+pub(crate) const ONE_CAUSE: &[&str] = ids_with!(|rule| matches!(rule.grouping, Grouping::OneCause));
 
 /// Rules that can suggest a spelling. Their findings are not grouped, because each suggestion is
 /// different.

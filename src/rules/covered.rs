@@ -4,7 +4,7 @@ use crate::rules::list::BUILT_IN;
 
 /// Pairs of rule IDs. A finding of the second rule is dropped if the first reports the same span
 /// with at least the same severity.
-pub const COVERED: &[(&str, &str)] = &pairs();
+pub(crate) const COVERED: &[(&str, &str)] = &pairs();
 
 const COUNT: usize = {
     let mut count = 0;

@@ -22,11 +22,11 @@ pub const GONE: &[&str] = &[
 ];
 
 /// Returns whether `id` belongs to a rule that was removed without a replacement.
-pub fn is_gone(id: &str) -> bool {
+pub(crate) fn is_gone(id: &str) -> bool {
     GONE.contains(&id)
 }
 
 /// Maps a former rule ID to the current one. Other IDs are returned unchanged.
-pub fn current(id: &str) -> &str {
+pub(crate) fn current(id: &str) -> &str {
     rules::lookup(id).map_or(id, |it| it.id)
 }

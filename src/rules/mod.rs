@@ -65,12 +65,14 @@ use rustc_hash::FxHashMap;
 use crate::rules::framework::rule::{Rule, Subjects};
 
 pub(crate) use crate::rules::shared::lifetime::ended_server;
-pub use causes::{GUESSING, ONE_CAUSE};
-pub use covered::COVERED;
-pub use former_ids::{GONE, current, is_gone};
+pub use causes::GUESSING;
+pub(crate) use causes::ONE_CAUSE;
+pub(crate) use covered::COVERED;
+pub use former_ids::GONE;
+pub(crate) use former_ids::{current, is_gone};
 pub use list::BUILT_IN;
 pub(crate) use network::traefik_network_unshared::cut_off_from_traefik;
-pub use override_file::is_part;
+pub(crate) use override_file::is_part;
 pub(crate) use placement::min_available_policy::unmatched_requirement;
 pub(crate) use placement::placing::nodes_matching_constraints;
 pub(crate) use placement::swarm_api_not_on_manager::needs_manager;
@@ -79,7 +81,7 @@ pub(crate) use references::deploy_input_missing::of_command as missing_stack_fil
 pub(crate) use refusals::causes::{is_typo, may_need_compose, needs_compose};
 pub(crate) use refusals::is_compose_key;
 pub(crate) use refusals::is_compose_only;
-pub use refusals::is_refusal;
+pub(crate) use refusals::is_refusal;
 pub(crate) use refusals::misspelled_keys;
 pub(crate) use rollout::change_effect_unknown::{
     is_doubt, is_unchecked_input, of_file as unknown_effect,
@@ -254,10 +256,10 @@ pub(crate) fn has_check(id: &str, matches: impl Fn(&framework::rule::Check) -> b
 }
 
 /// The candidate that is closest to a misspelled word.
-pub use crate::models::message_format::closest_spelling as near;
+pub(crate) use crate::models::message_format::closest_spelling as near;
 
 /// The id of the rule that is closest to a misspelled name.
-pub fn nearest(name: &str) -> Option<&'static str> {
+pub(crate) fn nearest(name: &str) -> Option<&'static str> {
     near(name, BUILT_IN.iter().map(|it| it.id))
 }
 

@@ -5,7 +5,7 @@ use swarm_plan_core::yaml::Node;
 
 /// Returns whether a stack looks like an override file: one file with several services, none of
 /// which has `image` or `build`. With only one service, the image may simply be forgotten.
-pub fn is_part<'a>(mut files: impl Iterator<Item = &'a Node>) -> bool {
+pub(crate) fn is_part<'a>(mut files: impl Iterator<Item = &'a Node>) -> bool {
     let (Some(file), None) = (files.next(), files.next()) else { return false };
     let services = file.get("services").and_then(Node::as_map).map_or(&[][..], |it| &it.entries);
     // A typo such as `images` counts as an image, and another rule reports it.

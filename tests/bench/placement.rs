@@ -9,10 +9,12 @@ use std::time::{Duration, Instant};
 use divan::Bencher;
 use divan::counter::ItemsCount;
 use serde_json::json;
-use swarm_plan::cluster::{Cluster, Node};
-use swarm_plan::scheduler::{Demand, Live, NetworkDrivers, Options, State, TieBreaker, schedule};
-use swarm_plan::source::{Named, Spanned};
-use swarm_plan::swarm::spec::ServiceSpec;
+use swarm_plan_core::cluster::{Cluster, Node};
+use swarm_plan_core::scheduler::{
+    Demand, Live, NetworkDrivers, Options, State, TieBreaker, schedule,
+};
+use swarm_plan_core::source::{Named, Spanned};
+use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::mode::{is_measuring, sized};
 

@@ -20,10 +20,10 @@ use divan::Bencher;
 use divan::counter::BytesCount;
 use swarm_plan::analysis::{self, Request};
 use swarm_plan::settings::Levels;
-use swarm_plan::source::{NoFiles, SourceId, Sources};
-use swarm_plan::stack::environment::Environment;
-use swarm_plan::swarm::convert::Existing;
-use swarm_plan::{stack, yaml};
+use swarm_plan_core::source::{NoFiles, SourceId, Sources};
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::swarm::convert::Existing;
+use swarm_plan_core::{stack, yaml};
 
 use crate::mode::sized;
 

@@ -5,8 +5,8 @@ mod mode;
 
 use divan::Bencher;
 use divan::counter::BytesCount;
-use swarm_plan::source::SourceId;
-use swarm_plan::yaml;
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::yaml;
 
 use crate::mode::sized;
 

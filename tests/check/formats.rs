@@ -5,10 +5,11 @@ use std::collections::BTreeSet;
 use quick_xml::Reader;
 use quick_xml::events::{BytesStart, Event};
 use serde_json::Value;
-use swarm_plan::diagnostic::{Diagnostic, Edit, Effect, Fix, Safety, Severity};
+use swarm_plan::diagnostic::{Diagnostic, Severity};
 use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
-use swarm_plan::source::{Sources, Span};
 use swarm_plan::testing::fingerprints;
+use swarm_plan::testing::{Edit, Effect, Fix, Safety};
+use swarm_plan_core::source::{Sources, Span};
 
 use crate::support::{Case, Findings, expect_file, read, report, root};
 

@@ -6,9 +6,9 @@ use std::process::Command;
 
 use serde_json::Value;
 use swarm_plan::diagnostic::{Diagnostic, Severity};
-use swarm_plan::edit::Patch;
 use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
-use swarm_plan::source::{Sources, Span};
+use swarm_plan::testing::Patch;
+use swarm_plan_core::source::{Sources, Span};
 use tempfile::TempDir;
 use termcolor::NoColor;
 

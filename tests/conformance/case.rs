@@ -5,12 +5,12 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 use swarm_plan::disk::Disk;
-use swarm_plan::source::{self, Sources};
-use swarm_plan::stack::environment::Environment;
-use swarm_plan::stack::{self, Stack};
-use swarm_plan::swarm::convert::{self, Existing};
-use swarm_plan::swarm::spec::Specs;
-use swarm_plan::value::release::Release;
+use swarm_plan_core::source::{self, Sources};
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::{self, Stack};
+use swarm_plan_core::swarm::convert::{self, Existing};
+use swarm_plan_core::swarm::spec::Specs;
+use swarm_plan_core::value::release::Release;
 
 pub struct Case {
     pub name: String,

@@ -6,7 +6,7 @@ use std::fs::File;
 use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};
 
-use swarm_plan::value::release::Release;
+use swarm_plan_core::value::release::Release;
 use tempfile::TempDir;
 
 use crate::conformance::case::Case;

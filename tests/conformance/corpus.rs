@@ -4,10 +4,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use serde_json::Value;
-use swarm_plan::source::{self, NoFiles, SourceId, Sources};
-use swarm_plan::stack::environment::Environment;
-use swarm_plan::value::release::Release;
-use swarm_plan::{stack, yaml};
+use swarm_plan_core::source::{self, NoFiles, SourceId, Sources};
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::value::release::Release;
+use swarm_plan_core::{stack, yaml};
 
 use crate::conformance::Tally;
 

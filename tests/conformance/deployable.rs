@@ -4,12 +4,12 @@ use std::path::Path;
 
 use serde_json::json;
 use swarm_plan::disk::Disk;
-use swarm_plan::source::Sources;
-use swarm_plan::stack::environment::Environment;
-use swarm_plan::swarm::convert::{self, Existing};
-use swarm_plan::swarm::spec::Specs;
-use swarm_plan::value::release::Release;
+use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack;
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::swarm::convert::{self, Existing};
+use swarm_plan_core::swarm::spec::Specs;
+use swarm_plan_core::value::release::Release;
 
 use crate::conformance::case::Case;
 use crate::conformance::{Tally, folder, stacks};

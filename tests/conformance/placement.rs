@@ -4,15 +4,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value, json};
-use swarm_plan::cluster::{
+use swarm_plan_core::cluster::{
     self, Amount, Availability, Cluster, Csi, Generic, NodeStatus, Platform, Plugin, Sharing,
     TaskState, Volume, VolumeAvailability,
 };
-use swarm_plan::scheduler::{self, Deploy, Failure, Options, Schedule, Scheduled, TaskDisposition};
-use swarm_plan::source::{Named, Span, Spanned};
-use swarm_plan::swarm::spec::{ServiceSpec, Specs};
-use swarm_plan::swarm::validate;
-use swarm_plan::value::constraint::Role;
+use swarm_plan_core::scheduler::{
+    self, Deploy, Failure, Options, Schedule, Scheduled, TaskDisposition,
+};
+use swarm_plan_core::source::{Named, Span, Spanned};
+use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
+use swarm_plan_core::swarm::validate;
+use swarm_plan_core::value::constraint::Role;
 
 use crate::conformance::{Tally, judge_all};
 
@@ -267,7 +269,7 @@ pub(super) fn service(doc: &Value) -> ServiceSpec {
 }
 
 fn plain<T>(value: T) -> Spanned<T> {
-    Spanned { value, place: swarm_plan::source::ValueLocation::default() }
+    Spanned { value, place: swarm_plan_core::source::ValueLocation::default() }
 }
 
 /// The plugins built into dockerd.

@@ -5,8 +5,8 @@ use std::fs;
 use std::path::Path;
 
 use serde_json::{Map, Value, json};
-use swarm_plan::source::SourceId;
-use swarm_plan::yaml;
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::yaml;
 
 use crate::conformance::case::Case;
 use crate::conformance::client::{Client, ClientOutput};

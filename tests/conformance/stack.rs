@@ -6,13 +6,13 @@ use std::panic;
 use std::path::Path;
 
 use serde_json::{Map, Value, json};
-use swarm_plan::cluster::running::DeployedState;
-use swarm_plan::plan::diff::{self, Object};
-use swarm_plan::source::SourceId;
-use swarm_plan::stack::StackProblemDetails;
-use swarm_plan::swarm::spec::{ServiceSpec, Specs};
-use swarm_plan::value::release::Release;
-use swarm_plan::yaml;
+use swarm_plan_core::cluster::running::DeployedState;
+use swarm_plan_core::plan::diff::{self, Object};
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::stack::StackProblemDetails;
+use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
+use swarm_plan_core::value::release::Release;
+use swarm_plan_core::yaml;
 
 use crate::conformance::case::{Answer, Case};
 use crate::conformance::{Tally, stacks};

@@ -4,14 +4,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value, json};
-use swarm_plan::cluster::TaskState;
-use swarm_plan::rollout::{
+use swarm_plan_core::cluster::TaskState;
+use swarm_plan_core::rollout::{
     self, Action, Behaviour, Containers, Event, Fault, FaultKind, RolloutEventKind, RolloutSummary,
     Scenario, Step, Timeline, UpdateState,
 };
-use swarm_plan::scheduler::NetworkDrivers;
-use swarm_plan::swarm::spec::ServiceSpec;
-use swarm_plan::value::duration;
+use swarm_plan_core::scheduler::NetworkDrivers;
+use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_core::value::duration;
 
 use crate::conformance::{Tally, judge_all, placement};
 

@@ -9,7 +9,7 @@ use std::path::Path;
 use std::time::SystemTime;
 
 use swarm_plan::testing;
-use swarm_plan::value::day::Day;
+use swarm_plan_core::value::day::Day;
 
 use crate::support::{expect_file, files, read, root};
 
@@ -58,8 +58,8 @@ fn modules_use_only_modules_above_them() {
                     !is_below_rules || used != "rules" || is_shared,
                     "{place}: this is below the rules"
                 );
-                // The library's types are re-exported from `compat`.
-                if used == "compat" {
+                // The first baselines have the fingerprints of a report, which only `output` computes.
+                if used == "output" && path.ends_with("without_subjects.rs") {
                     continue;
                 }
                 let Some(other) = order.get(used) else {

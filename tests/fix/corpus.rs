@@ -6,10 +6,10 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
 use serde_json::Value;
-use swarm_plan::diagnostic::{Effect, Safety};
-use swarm_plan::source;
-use swarm_plan::stack::config_verdict;
-use swarm_plan::value::release::Release;
+use swarm_plan::testing::{Effect, Safety};
+use swarm_plan_core::source;
+use swarm_plan_core::stack::config_verdict;
+use swarm_plan_core::value::release::Release;
 
 use crate::support::Case;
 
@@ -78,7 +78,7 @@ fn corpus_files_stay_accepted_when_fixed() {
                     .filter_map(|it| it.fix.as_ref())
                     .collect::<Vec<_>>()
             };
-            let keeps = |applied: &swarm_plan::fix::Applied| {
+            let keeps = |applied: &swarm_plan::testing::Applied| {
                 let offers = offered(applied.rule);
                 !offers.is_empty() && offers.iter().all(|it| it.effect == Effect::None)
             };

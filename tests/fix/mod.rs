@@ -9,11 +9,12 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::path::PathBuf;
 
-use swarm_plan::diagnostic::{Safety, Severity};
-use swarm_plan::fix::Fixed;
-use swarm_plan::output::write_diff;
+use swarm_plan::diagnostic::Severity;
 use swarm_plan::testing;
+use swarm_plan::testing::Fixed;
 use swarm_plan::testing::Preset;
+use swarm_plan::testing::Safety;
+use swarm_plan::testing::write_diff;
 
 use crate::rules::checked_cases;
 use crate::support::{Case, Sweep, examples, expect_file, root, rule_fixtures};

@@ -1,8 +1,8 @@
 //! Fixes every example of every rule page, and compares the result with what the manual promises.
 
-use swarm_plan::diagnostic::Safety;
-use swarm_plan::stack::verdict;
 use swarm_plan::testing;
+use swarm_plan::testing::Safety;
+use swarm_plan_core::stack::verdict;
 
 use crate::rules::CHECKED_EXAMPLES;
 use crate::support::{read, root};

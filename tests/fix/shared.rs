@@ -1,6 +1,6 @@
 //! Tests for fixes that involve YAML anchors, several files or suppression comments.
 
-use swarm_plan::diagnostic::Safety;
+use swarm_plan::testing::Safety;
 
 use crate::support::Case;
 

@@ -1,7 +1,7 @@
 //! `diff --live` and `plan --live` ask the manager for the images that the deploy asks for.
 
 use serde_json::{Value, json};
-use swarm_plan::value::sha256::hashed;
+use swarm_plan_core::value::sha256::hashed;
 
 use crate::engine::swarm;
 use crate::images::project_with;

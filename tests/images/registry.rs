@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Mutex;
 
 use serde_json::{Value, json};
-use swarm_plan::value::sha256::hashed;
+use swarm_plan_core::value::sha256::hashed;
 
 use super::server::{Request, Response};
 

@@ -13,7 +13,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use serde_json::Value;
-use swarm_plan::stack::keys::{SERVICE, Usage};
+use swarm_plan_core::stack::keys::{SERVICE, Usage};
 use tempfile::TempDir;
 
 use self::examples::{blocks, run, run_page};

@@ -8,11 +8,11 @@ use std::{env, fs};
 
 use regex::{Captures, Regex};
 use serde_json::Value;
-use swarm_plan::diagnostic::Safety;
-use swarm_plan::hidden::hidden;
 use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
 use swarm_plan::testing;
+use swarm_plan::testing::Safety;
 use swarm_plan::testing::{Preset, Rule};
+use swarm_plan_core::hidden::hidden;
 use termcolor::NoColor;
 
 use crate::rules::{CHECKED_EXAMPLES, all_findings};

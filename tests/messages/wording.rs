@@ -4,21 +4,21 @@
 use std::collections::BTreeSet;
 
 use swarm_plan::diagnostic::Diagnostic;
-use swarm_plan::source::Unreadable;
-use swarm_plan::source::{Sources, Span, ValueLocation};
-use swarm_plan::stack::check::{Segment, Violation, ViolationKind};
-use swarm_plan::stack::fact::Other;
-use swarm_plan::stack::fault::{CredentialFault, Misread, MountFault, Undecodable};
-use swarm_plan::stack::keys::{NEWEST, Names, ROOT, SERVICE, Type};
-use swarm_plan::stack::refused::{
+use swarm_plan::testing::findings_of_problem;
+use swarm_plan_core::source::Unreadable;
+use swarm_plan_core::source::{Sources, Span, ValueLocation};
+use swarm_plan_core::stack::check::{Segment, Violation, ViolationKind};
+use swarm_plan_core::stack::fact::Other;
+use swarm_plan_core::stack::fault::{CredentialFault, Misread, MountFault, Undecodable};
+use swarm_plan_core::stack::keys::{NEWEST, Names, ROOT, SERVICE, Type};
+use swarm_plan_core::stack::refused::{
     Amount, Choice, HealthTime, NameFault, Refused, TemplateFault, Templated,
 };
-use swarm_plan::stack::{Object, Problem, StackProblemDetails, Step};
-use swarm_plan::swarm::spec::ServiceSpec;
-use swarm_plan::swarm::validate;
-use swarm_plan::testing::findings_of_problem;
-use swarm_plan::value::release::Release;
-use swarm_plan::value::{
+use swarm_plan_core::stack::{Object, Problem, StackProblemDetails, Step};
+use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_core::swarm::validate;
+use swarm_plan_core::value::release::Release;
+use swarm_plan_core::value::{
     cast, constraint, cpus, duration, env_file, image, mount, restart, shlex, size,
 };
 

@@ -3,15 +3,15 @@
 use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
-use swarm_plan::cluster::running::DeployedState;
 use swarm_plan::disk::Disk;
-use swarm_plan::plan::diff::{self, Object};
-use swarm_plan::source::Sources;
-use swarm_plan::stack::environment::Environment;
-use swarm_plan::stack::{self, Step};
-use swarm_plan::swarm::convert::{self, Existing};
-use swarm_plan::swarm::spec::Specs;
-use swarm_plan::swarm::validate;
+use swarm_plan_core::cluster::running::DeployedState;
+use swarm_plan_core::plan::diff::{self, Object};
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::{self, Step};
+use swarm_plan_core::swarm::convert::{self, Existing};
+use swarm_plan_core::swarm::spec::Specs;
+use swarm_plan_core::swarm::validate;
 
 use crate::running_swarm::manager::{Manager, expect};
 use crate::support::{Sweep, expect_file, folders, read, root};

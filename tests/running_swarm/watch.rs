@@ -1,8 +1,10 @@
 //! Tests that `watch` ends with the right verdict when tasks or nodes fail.
 
 use serde_json::json;
-use swarm_plan::value::sha256::sha256;
-use swarm_plan::watch::{self, Answers, Progress, ProgressDetails, State, Watch, WatchContext};
+use swarm_plan_core::value::sha256::sha256;
+use swarm_plan_core::watch::{
+    self, Answers, Progress, ProgressDetails, State, Watch, WatchContext,
+};
 
 use crate::running_swarm::manager::{Manager, expect};
 

@@ -43,7 +43,7 @@ fn ignore_files_apply_as_in_git() {
     repository.write("b/c/.gitignore", "!stack.yml\n");
     repository.write(".git/info/exclude", "d/\n");
     repository.write(".ignore", "e\n");
-    let (files, _) = swarm_plan::disk::walk::files(&repository.file(""));
+    let (files, _) = swarm_plan::testing::walk_files(&repository.file(""));
     let stacks: Vec<_> = files.iter().filter(|it| it.ends_with("stack.yml")).collect();
     assert_eq!(stacks, ["b/c/stack.yml", "stack.yml"]);
 }

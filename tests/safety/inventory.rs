@@ -1,8 +1,8 @@
 //! Inventories are read completely and as written.
 
 use serde_json::{Value, json};
-use swarm_plan::cluster::{Cluster, inventory};
-use swarm_plan::source::SourceId;
+use swarm_plan_core::cluster::{Cluster, inventory};
+use swarm_plan_core::source::SourceId;
 
 use crate::support::{read, root};
 

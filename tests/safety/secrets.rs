@@ -3,9 +3,9 @@
 use std::ops::Range;
 
 use serde_json::{Value, json};
-use swarm_plan::cluster::snapshot::Snapshot;
-use swarm_plan::source::SourceId;
-use swarm_plan::yaml::{self, Node};
+use swarm_plan_core::cluster::snapshot::Snapshot;
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::yaml::{self, Node};
 
 use super::{NODES, Repository, STACK, Servers, both, committed};
 use crate::engine::{Server, engine};

@@ -2,9 +2,9 @@
 
 use std::path::Path;
 
-use swarm_plan::source::Sources;
-use swarm_plan::stack::{self, Input};
-use swarm_plan::value::path::{resolve, resolve_bind};
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::{self, Input};
+use swarm_plan_core::value::path::{resolve, resolve_bind};
 
 use crate::support::Case;
 

@@ -5,8 +5,8 @@ use std::path::Path;
 
 use swarm_plan::analysis::Analysis;
 use swarm_plan::diagnostic::{Diagnostic, Severity};
-use swarm_plan::source::{Sources, Span};
 use swarm_plan::testing;
+use swarm_plan_core::source::{Sources, Span};
 
 use crate::support::{Case, FOLDER, Findings, Repository, repository};
 

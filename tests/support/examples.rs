@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use swarm_plan::value::shlex;
+use swarm_plan_core::value::shlex;
 
 use crate::support::{Case, FOLDER};
 

@@ -15,19 +15,21 @@ use std::{env, fs, io};
 
 use serde_json::Value;
 use swarm_plan::analysis::{self, Analysis, Request};
-use swarm_plan::cluster;
-use swarm_plan::cluster::running::DeployedState;
-use swarm_plan::diagnostic::{Diagnostic, Safety};
-use swarm_plan::fix::{self, Fixed};
+use swarm_plan::diagnostic::Diagnostic;
 use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
-use swarm_plan::project::{Project, Tree};
-use swarm_plan::settings::{self, Levels};
-use swarm_plan::source::{Files, SourceId, Sources};
-use swarm_plan::stack;
-use swarm_plan::stack::environment::Environment;
-use swarm_plan::stack::neighbors::{Neighbor, Neighbors, SameSwarmEvidence, of_stack};
-use swarm_plan::swarm::convert::{self, Existing};
+use swarm_plan::settings::Levels;
+use swarm_plan::testing::Fixed;
 use swarm_plan::testing::Preset;
+use swarm_plan::testing::Safety;
+use swarm_plan::testing::parse_settings;
+use swarm_plan::testing::{Project, Tree};
+use swarm_plan_core::cluster;
+use swarm_plan_core::cluster::running::DeployedState;
+use swarm_plan_core::source::{Files, SourceId, Sources};
+use swarm_plan_core::stack;
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::neighbors::{Neighbor, Neighbors, SameSwarmEvidence, of_stack};
+use swarm_plan_core::swarm::convert::{self, Existing};
 
 pub use dice::Dice;
 pub use examples::{Example, examples};
@@ -248,7 +250,7 @@ impl Case {
                 let loaded = read.all().filter(|it| it.1.name.ends_with("production.env"));
                 files.extend(loaded.take(1).map(|it| sources.add(&it.1.name, it.1.text.as_str())));
             }
-            fix::fix(&sources, &files, max_safety, analyze)
+            swarm_plan::testing::fix(&sources, &files, max_safety, analyze)
         })
     }
 
@@ -305,7 +307,9 @@ impl Case {
             inventory: &inventory,
         };
         let neighbors = Arc::new(Neighbors(self.blog.iter().map(|it| self.neighbor(it)).collect()));
-        work(sources, &files, &mut |sources| analysis::analyze_among(sources, &request, &neighbors))
+        work(sources, &files, &mut |sources| {
+            swarm_plan::testing::analyze_among(sources, &request, &neighbors)
+        })
     }
 
     /// Returns the environment as the script `deploy.sh` changes it, if there is one.
@@ -365,7 +369,7 @@ impl Case {
     fn levels(&self, names: &[&String]) -> Levels {
         let mut sources = Sources::default();
         let id = sources.add("swarm-plan.toml", self.settings.as_str());
-        let (settings, mistakes) = settings::parse(id, &self.settings);
+        let (settings, mistakes) = parse_settings(id, &self.settings);
         assert!(mistakes.is_empty(), "{mistakes:?}");
         let mut levels = settings.levels(names);
         levels.preset = levels.preset.max(self.preset);

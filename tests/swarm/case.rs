@@ -6,7 +6,7 @@ use std::process::Command;
 use std::{env, fs};
 
 use serde::Deserialize;
-use swarm_plan::rollout;
+use swarm_plan_core::rollout;
 
 use crate::support::{read, root};
 use crate::swarm::docker::Swarm;

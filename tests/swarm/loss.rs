@@ -3,9 +3,9 @@
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use swarm_plan::cluster::NodeStatus;
-use swarm_plan::scheduler::{self, Options};
-use swarm_plan::swarm::spec::ServiceSpec;
+use swarm_plan_core::cluster::NodeStatus;
+use swarm_plan_core::scheduler::{self, Options};
+use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::conformance::Tally;
 use crate::swarm::case::{Case, Kind, LossKind, NodeLoss};

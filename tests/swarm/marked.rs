@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use serde_json::Value;
-use swarm_plan::plan::effect::{self, Row};
+use swarm_plan_core::plan::effect::{self, Row};
 
 use crate::support::{read, root};
 use crate::swarm::docker::{list, text};

@@ -3,9 +3,9 @@
 use std::fs;
 
 use serde_json::{Value, json};
-use swarm_plan::stack::Step;
-use swarm_plan::swarm::spec::{Mode, ServiceSpec, Specs};
-use swarm_plan::swarm::validate::{self, Refusal};
+use swarm_plan_core::stack::Step;
+use swarm_plan_core::swarm::spec::{Mode, ServiceSpec, Specs};
+use swarm_plan_core::swarm::validate::{self, Refusal};
 
 use crate::conformance::Tally;
 use crate::conformance::mutants::Mutants;

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use swarm_plan::cluster::Cluster;
-use swarm_plan::scheduler::{self, Deploy, Options, Schedule, TaskDisposition};
-use swarm_plan::swarm::spec::ServiceSpec;
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::scheduler::{self, Deploy, Options, Schedule, TaskDisposition};
+use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::swarm::docker::{self, TURNED_AWAY};
 

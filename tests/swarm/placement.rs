@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Instant;
 
 use serde_json::{Value, json};
-use swarm_plan::scheduler::{self, Options};
-use swarm_plan::swarm::spec::ServiceSpec;
+use swarm_plan_core::scheduler::{self, Options};
+use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::conformance::Tally;
 use crate::swarm::case::{Case, Kind};

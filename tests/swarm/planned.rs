@@ -35,7 +35,7 @@ impl Speed {
     /// Returns the total time to stop a task, in milliseconds. A node waits two seconds before
     /// sending the signal, so that other nodes can stop routing to the task.
     pub fn gone(self) -> u64 {
-        swarm_plan::plan::WITHDRAWAL + self.stop
+        swarm_plan_core::plan::WITHDRAWAL + self.stop
     }
 }
 

@@ -3,15 +3,15 @@
 use std::fs;
 use std::path::Path;
 
-use swarm_plan::cluster::{Cluster, inventory};
 use swarm_plan::disk::Disk;
-use swarm_plan::source::Sources;
-use swarm_plan::stack;
-use swarm_plan::stack::environment::Environment;
-use swarm_plan::swarm::convert::{self, Existing};
-use swarm_plan::swarm::manager;
-use swarm_plan::swarm::spec::Specs;
-use swarm_plan::swarm::validate;
+use swarm_plan_core::cluster::{Cluster, inventory};
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack;
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::swarm::convert::{self, Existing};
+use swarm_plan_core::swarm::manager;
+use swarm_plan_core::swarm::spec::Specs;
+use swarm_plan_core::swarm::validate;
 
 /// The result of loading and converting a stack file.
 pub struct Stack {

@@ -6,9 +6,9 @@ use std::slice;
 use std::thread::{self, sleep};
 use std::time::{Duration, Instant};
 
-use swarm_plan::rollout::{self, Action, Behaviour, Containers, Scenario, Step, Timeline};
-use swarm_plan::scheduler::{self, NetworkDrivers, TieBreaker};
-use swarm_plan::swarm::spec::ServiceSpec;
+use swarm_plan_core::rollout::{self, Action, Behaviour, Containers, Scenario, Step, Timeline};
+use swarm_plan_core::scheduler::{self, NetworkDrivers, TieBreaker};
+use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::conformance::Tally;
 use crate::swarm::case::{Case, Fault, Kind};

@@ -1,6 +1,7 @@
 //! Unsafe fixes do no harm, and refused values with one likely correction have a fix.
 
-use swarm_plan::diagnostic::{Safety, Severity};
+use swarm_plan::diagnostic::Severity;
+use swarm_plan::testing::Safety;
 
 use crate::support::Case;
 

@@ -4,12 +4,13 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::PathBuf;
 
-use swarm_plan::diagnostic::{Diagnostic, Safety, Severity};
-use swarm_plan::source::{SourceId, Span};
-use swarm_plan::stack::unknown::{Elsewhere, PartialStack, UnknownDeployInputs};
-use swarm_plan::stack::{Stack, config_verdict};
+use swarm_plan::diagnostic::{Diagnostic, Severity};
 use swarm_plan::testing;
-use swarm_plan::yaml::{self, Node, Value};
+use swarm_plan::testing::Safety;
+use swarm_plan_core::source::{SourceId, Span};
+use swarm_plan_core::stack::unknown::{Elsewhere, PartialStack, UnknownDeployInputs};
+use swarm_plan_core::stack::{Stack, config_verdict};
+use swarm_plan_core::yaml::{self, Node, Value};
 
 use crate::support::{Case, Dice, Sweep, examples, files, number, root, rule_fixtures};
 

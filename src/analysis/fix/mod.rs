@@ -185,20 +185,6 @@ pub(crate) fn fix_reviewed(
     (Fixed { sources: current.loaded, analysis: current.analysis, applied, refused }, refusals)
 }
 
-/// Returns whether the fix of the finding at index `at` makes its declared changes and no others.
-/// `analyze` must return the analysis of the stack with the given edits applied.
-pub fn is_sound(
-    before: &Analysis,
-    at: usize,
-    analyze: &mut dyn FnMut(&[Edit]) -> Analysis,
-) -> bool {
-    let Some(finding) = before.diagnostics.get(at) else { return false };
-    let files: Vec<SourceId> = before.stack.files.iter().map(|it| it.source).collect();
-    let chosen = select::select(std::slice::from_ref(finding), &files, Safety::Unsafe);
-    let Some(edits) = chosen.first().map(|it| &it.edits) else { return false };
-    guard::check(before, &analyze(edits), &chosen).is_ok()
-}
-
 /// Removes each fix from `analysis` that [`fix_reviewed`] would not make, and corrects the safety of the others. A report
 /// uses this to avoid offering a fix that `--fix` would then withhold. The number of tries is limited, and a fix that
 /// remains untried is removed too.

@@ -7,7 +7,7 @@ use crate::analysis::settings::parse;
 
 /// Returns the settings file `text`, which can be empty, with these variables added to `given`.
 /// Returns `None` if the file cannot be parsed or edited safely.
-pub fn declare_given(text: &str, names: &[String]) -> Option<String> {
+pub(crate) fn declare_given(text: &str, names: &[String]) -> Option<String> {
     let (before, mistakes) = parse(SourceId::default(), text);
     let new = names.iter().filter(|it| before.given.iter().all(|own| own.value != **it));
     let new: Vec<String> = new.map(|it| format!("{it:?}")).collect();

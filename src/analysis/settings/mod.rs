@@ -25,7 +25,7 @@ use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Group, Options, Preset, Rule};
 
-pub use declare::declare_given;
+pub(crate) use declare::declare_given;
 pub(crate) use deploys::{DeploySettings, StackDeploySettings, WILDCARD};
 pub use read::parse;
 pub(crate) use read::{parse_all, spelling_fixes};

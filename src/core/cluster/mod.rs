@@ -17,7 +17,6 @@ pub mod inspect;
 pub mod inventory;
 mod node;
 mod object;
-#[doc(hidden)]
 pub mod pairing;
 mod problem;
 pub mod quorum;
@@ -26,7 +25,6 @@ pub mod snapshot;
 pub mod subnet;
 pub(crate) mod update_state;
 
-#[doc(hidden)]
 pub use encoded::{Reachability, TaskError};
 pub use firewall::Firewall;
 pub use node::{Amount, Availability, Csi, Generic, Node, NodeStatus, Platform, Plugin};
@@ -34,7 +32,6 @@ pub use object::{
     Defaults, Network, Service, Settings, Sharing, Task, TaskState, Volume, VolumeAvailability,
 };
 pub use problem::{Kind, Problem, Twice};
-#[doc(hidden)]
 pub use update_state::UpdateState;
 
 use crate::cluster::running::DeployedState;
@@ -45,7 +42,6 @@ use crate::value::constraint::Role;
 use crate::value::release::{Release, Version};
 
 /// The networks that exist on every Docker host.
-#[doc(hidden)]
 pub const BUILT_IN_NETWORKS: [&str; 3] = ["bridge", "host", "none"];
 
 /// The state of a swarm before a deploy.

@@ -65,7 +65,6 @@ impl Twice {
 
 impl Kind {
     /// Whether the inventory says something that was not understood.
-    #[doc(hidden)]
     pub fn loses_value(&self) -> bool {
         self.is_unreadable() || matches!(self, Self::UnknownKey { .. })
     }

@@ -4,7 +4,6 @@ use crate::cluster::Node;
 use crate::source::Spanned;
 
 /// A kind of place whose nodes can fail together.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FailureDomain {
     Zone,
@@ -30,7 +29,6 @@ impl FailureDomain {
 }
 
 /// A zone or host without which the managers have no quorum.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct WeakSpot<'a> {
     pub domain: FailureDomain,

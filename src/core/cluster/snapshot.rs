@@ -81,7 +81,6 @@ impl Snapshot {
 
     /// Reduces the tasks that a manager has listed to what a snapshot needs. `now` is its time, in milliseconds
     /// since 1970.
-    #[doc(hidden)]
     pub fn reduce_tasks(&mut self, now: u64) {
         self.drop_unstarted_tasks();
         mark_tasks(self, now);

@@ -30,7 +30,6 @@ impl Subnet {
     }
 
     /// Returns this subnet, and all that contain it.
-    #[doc(hidden)]
     pub fn enclosing(self) -> impl Iterator<Item = Self> {
         std::iter::successors(Some(self), |it| {
             let hosts = it.last - it.first;

@@ -33,13 +33,11 @@ impl UpdateState {
     }
 
     /// Whether Swarm has paused the update or its rollback.
-    #[doc(hidden)]
     pub fn is_paused(self) -> bool {
         matches!(self, Self::Paused | Self::RollbackPaused)
     }
 
     /// Whether a rollback has started, even if it has since paused or completed.
-    #[doc(hidden)]
     pub fn is_rollback(self) -> bool {
         matches!(self, Self::RollbackStarted | Self::RollbackPaused | Self::RollbackCompleted)
     }

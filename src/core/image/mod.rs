@@ -10,59 +10,44 @@
 
 mod agent;
 mod base;
-#[doc(hidden)]
 pub mod build;
 mod completions;
-#[doc(hidden)]
 pub mod dockerfile;
-#[doc(hidden)]
 pub mod drives;
 mod end_of_life;
-#[doc(hidden)]
 pub mod facts;
 mod file_variable;
 mod mirror;
 mod official;
 mod product;
-#[doc(hidden)]
 pub mod program;
-#[doc(hidden)]
 pub mod quirks;
 mod settings;
 mod table;
-#[doc(hidden)]
 pub mod traefik;
 mod unauthenticated;
 mod unchecked;
-#[doc(hidden)]
 pub mod upgrade;
 mod version;
 
 pub use agent::{is_node_agent, is_socket_proxy};
-#[doc(hidden)]
 pub use base::absent_programs;
 pub use end_of_life::{checked, ended_by};
 
 pub use completions::{names, variables, versions};
 pub use file_variable::{Both, FileVariable, file_variable, file_variables};
 pub(crate) use file_variable::{depends_on_version, later_version, plain_variable};
-#[doc(hidden)]
 pub use file_variable::{secret_format, secret_reference, takes_secret_name};
-#[doc(hidden)]
 pub use mirror::upstream;
 pub use official::is_official;
-#[doc(hidden)]
 pub use product::recognized;
 pub use product::{
     Kind, Product, RecognizedImage, Tool, keeping, newest, recognize_image, serving,
 };
-#[doc(hidden)]
 pub use product::{has_role, program_for_image};
-#[doc(hidden)]
 pub use settings::config_location;
 pub use settings::{Unread, unread, wants_executable, writes_settings};
 pub use traefik::{Unknown, labels as traefik_labels, options as traefik_options, unknown_option};
-#[doc(hidden)]
 pub use unauthenticated::page_port;
 pub use unauthenticated::{is_open, is_open_page};
 pub use unchecked::accepts_any_certificate;

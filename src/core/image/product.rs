@@ -177,7 +177,6 @@ pub fn keeping(folder: &str) -> Option<RecognizedImage<'static>> {
 
 /// Returns the single-writer product that stores its data in `folder`, and that one of the `variables` sets up. This
 /// identifies a database in an image with any name.
-#[doc(hidden)]
 pub fn recognized(folder: &str, variables: &[&str]) -> Option<RecognizedImage<'static>> {
     copy_with_data(folder, &|program| {
         program.first_start.iter().any(|it| variables.contains(&it.as_str()))
@@ -225,26 +224,22 @@ impl<'a> RecognizedImage<'a> {
     }
 
     /// Returns its row in the table of programs.
-    #[doc(hidden)]
     pub fn program(&self) -> &'static Program {
         self.program
     }
 
     /// Returns the name of the program for messages.
-    #[doc(hidden)]
     pub fn title(&self) -> &'static str {
         self.program.title.as_deref().unwrap_or(self.name)
     }
 
     /// Returns the same product for an image that is built on this one.
-    #[doc(hidden)]
     #[must_use]
     pub fn as_base(self) -> Self {
         Self { is_copy: true, ..self }
     }
 
     /// Returns the image that a pull got on a past `day`. In December 2023, `postgres:latest` was version 16.
-    #[doc(hidden)]
     #[must_use]
     pub fn as_of(self, day: Option<Day>) -> Self {
         let (Some(day), Some(_)) = (day, self.newest) else { return self };
@@ -252,19 +247,16 @@ impl<'a> RecognizedImage<'a> {
     }
 
     /// Returns the newest major version, if the tag follows it.
-    #[doc(hidden)]
     pub fn newest(&self) -> Option<u32> {
         self.newest
     }
 
     /// Returns the name of the public image, such as `postgres`.
-    #[doc(hidden)]
     pub fn name(&self) -> &'static str {
         self.name
     }
 
     /// Whether the image is in a private registry, where it may have been changed.
-    #[doc(hidden)]
     pub fn is_copy(&self) -> bool {
         self.is_copy
     }
@@ -290,7 +282,6 @@ impl<'a> RecognizedImage<'a> {
     }
 
     /// Returns how the image starts, unless a copy or an unknown tag may start in another way.
-    #[doc(hidden)]
     pub fn start(&self) -> Option<&'static Start> {
         let may_differ = self.is_copy || self.may_differ_in(|it| it.program.start.as_ref());
         // Projects add such a variant to their usual image.

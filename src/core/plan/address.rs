@@ -57,7 +57,6 @@ impl Addresses {
     }
 
     /// Whether neither the cluster nor the deploy of `specs` decides the subnet.
-    #[doc(hidden)]
     pub fn has_unknown_subnet(&self, specs: &Specs) -> bool {
         self.subnet.is_none() && self.name != INGRESS && !specs.networks.contains_key(&self.name)
     }
@@ -69,7 +68,6 @@ impl Addresses {
 }
 
 /// The addresses that the services of a swarm use on each network.
-#[doc(hidden)]
 #[derive(Debug, Default)]
 pub struct AddressUsage {
     /// By the name of the network. Only the services, the tasks, the virtual IPs and the nodes are set.
@@ -169,11 +167,6 @@ pub(super) fn addresses(services: &[Service], specs: &Specs, cluster: &Cluster) 
         }
     }
     networks
-}
-
-/// Returns the address usage of the stack's overlay networks from a schedule, without a full plan.
-pub fn addresses_of(schedule: &Schedule, specs: &Specs, cluster: &Cluster) -> Vec<Addresses> {
-    AddressUsage::of(schedule).around(specs.services.values(), specs, cluster)
 }
 
 /// Returns the networks of a service, including `ingress` if it publishes through the routing mesh.

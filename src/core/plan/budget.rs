@@ -54,7 +54,6 @@ impl Plan<'_> {
 const MAX_TASKS: u64 = 500_000;
 
 /// Returns a message that names the largest service if a plan would have too many tasks to fit in memory.
-#[doc(hidden)]
 pub fn too_many_tasks(specs: Vec<&ServiceSpec>, cluster: &Cluster) -> Option<String> {
     let mut counts: BTreeMap<&str, u64> = BTreeMap::new();
     for task in cluster.tasks.iter().flatten() {

@@ -64,7 +64,6 @@ pub fn refusal(wanted: &ServiceSpec, cluster: &Cluster) -> Option<&'static str> 
 }
 
 /// Returns whether deploying `wanted` replaces every task that the cluster lists for it.
-#[doc(hidden)]
 pub fn replaces_all_tasks(wanted: &ServiceSpec, cluster: &Cluster) -> bool {
     let existing = existing_services(&[wanted], cluster, SpecFacts::NONE).remove(&wanted.name);
     existing.is_some_and(|it| it.refused.is_none() && it.effect == Effect::Replace)

@@ -79,7 +79,6 @@ pub enum Outcome {
 }
 
 /// Why no node accepts the replacement of a task.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PendingCause {
     NoEligibleNode,
@@ -107,7 +106,6 @@ impl DisplacedTask {
     ///
     /// Swarm tests resources before constraints, so its message can blame the memory of a node that the task could not
     /// use anyway. Ports and the limit of replicas are tested after both, and therefore take precedence.
-    #[doc(hidden)]
     pub fn pending_cause(&self) -> Option<PendingCause> {
         let Outcome::Pending(message, has_eligible_node) = &self.outcome else { return None };
         Some(if !has_eligible_node {

@@ -52,7 +52,6 @@ impl Outage {
 
 impl DisplacedTask {
     /// Whether it is replaced on a node that lacks its data.
-    #[doc(hidden)]
     pub fn leaves_data(&self) -> bool {
         matches!(self.outcome, Outcome::To(_)) && !self.left_behind.is_empty()
     }

@@ -7,7 +7,6 @@ use crate::plan::{Plan, Update};
 use crate::rollout::{DeadEnd, Left, RolloutSummary, Stuck};
 
 /// Returns a new copy of a value on each call.
-#[doc(hidden)]
 pub type FrozenValue<'a, T> = Box<dyn Fn() -> T + Send + Sync + 'a>;
 
 /// Freezes a struct. The fields before the semicolon are cloned, and each other is frozen by its function.

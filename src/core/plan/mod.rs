@@ -30,20 +30,15 @@ pub mod effect;
 mod existing;
 mod explain_placement;
 mod failure;
-#[doc(hidden)]
 pub mod failure_effect;
 mod fix;
 mod frozen;
-#[doc(hidden)]
 pub mod host_ports;
 mod job;
 mod load;
 mod lookup;
-#[doc(hidden)]
 pub mod maintenance;
-#[doc(hidden)]
 pub mod moved;
-#[doc(hidden)]
 pub mod needs;
 mod one_shot;
 mod order;
@@ -58,7 +53,6 @@ mod rejected;
 mod search;
 mod service;
 mod spec_texts;
-#[doc(hidden)]
 pub mod spreading;
 mod stacks;
 mod stored_spec;
@@ -66,7 +60,6 @@ mod subnet;
 #[cfg(test)]
 mod tests;
 mod timeline_index;
-#[doc(hidden)]
 pub mod undo;
 mod unhealthy;
 mod update;
@@ -74,38 +67,28 @@ mod update_fixes;
 mod update_simulation;
 mod what_if;
 
-#[doc(hidden)]
 pub use crate::swarm::local_data::{
     data_mounts, host_directory, is_data_directory, is_scratch, is_system_path, is_transient,
     local_volumes, moved_directory, network_file_system, node_local_storage, path_contains,
 };
-#[doc(hidden)]
 pub use address::AddressUsage;
-pub use address::{Addresses, INGRESS, addresses_of};
-#[doc(hidden)]
+pub use address::{Addresses, INGRESS};
 pub use after_loss::after_loss;
-#[doc(hidden)]
 pub use assume::assume;
-#[doc(hidden)]
 pub use assume::hash_assumed_values;
 pub use assumptions::{Assumptions, WITHDRAWAL, usual};
-#[doc(hidden)]
 pub use budget::too_many_tasks;
 pub use capacity::{Capacity, Limit};
 pub use crash::Crash;
 pub use deploy::refusal;
-#[doc(hidden)]
 pub use deploy::replaces_all_tasks;
 pub use explain_placement::{Spread, Why};
-#[doc(hidden)]
 pub use failure::PendingCause;
 pub use failure::{DisplacedTask, Failure, Hit, Lost, Outcome};
 pub use fix::{Fix, Remedy};
-#[doc(hidden)]
 pub use frozen::FrozenValue;
 pub use job::Job;
 pub use load::{Load, Share};
-#[doc(hidden)]
 pub use one_shot::OneShot;
 pub use order::Waits;
 pub use pending::{Pending, Reason, grouped};
@@ -113,11 +96,8 @@ pub use policy::{Breach, Policy, Survive};
 pub use problem::{Cause, Problem};
 pub use quorum::Quorum;
 pub use service::{Change, Down, Service, is_pending, is_running};
-#[doc(hidden)]
 pub use stacks::{DeployedStacks, can_compete, reserves};
-#[doc(hidden)]
 pub use subnet::subnet_size;
-#[doc(hidden)]
 pub use unhealthy::unhealthy_release;
 pub use update::{Happens, Step, Track, Update};
 pub use what_if::{WhatIf, add_nodes};
@@ -203,7 +183,6 @@ pub fn watched<'a>(request: &Request<'a>, watch: &dyn Fn(Progress)) -> Plan<'a> 
 /// `facts` has what the specs can't express, such as unknown values. `search` has the best order in which to deploy
 /// the services. `is_shown` takes the full name of a service, and says whether its update is simulated. `watch`
 /// receives the progress. For a very large swarm the plan is *abridged*: it skips the slower simulations.
-#[doc(hidden)]
 pub fn full<'a>(
     request: &Request<'a>,
     facts: &SpecFacts,
@@ -233,7 +212,6 @@ pub fn full<'a>(
 }
 
 /// Like [`full`], with only the parts that explain and remedy a shortage. Rules take their helps from it.
-#[doc(hidden)]
 pub fn with_remedies<'a>(
     request: &Request<'a>,
     facts: &SpecFacts,
@@ -254,7 +232,6 @@ pub fn with_remedies<'a>(
 }
 
 /// When tasks find no node.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shortage {
     /// They stay pending after the deploy.
@@ -276,7 +253,6 @@ pub fn deployed(specs: &Specs, cluster: Cluster) -> Cluster {
 /// If possible, the tasks are placed so that the `upcoming` services of a later deploy fit too. A *trial* is one
 /// order of the services, with one way to break ties between nodes. `known_search` is the result of
 /// [`DeployedStacks::search`], if the caller has it.
-#[doc(hidden)]
 pub fn after_deploys(
     stacks: &DeployedStacks,
     specs: &Specs,
@@ -364,7 +340,6 @@ pub fn brief<'a>(request: &Request<'a>) -> Plan<'a> {
 }
 
 /// Like [`brief`], with the arguments of [`full`].
-#[doc(hidden)]
 pub fn brief_with<'a>(
     request: &Request<'a>,
     facts: &SpecFacts,

@@ -11,7 +11,6 @@ const LONGEST_BACKOFF: u64 = 120_000;
 const CERTAIN_SCHEDULE: u64 = 3_600_000;
 
 /// A service that does its work and ends. It has no downtime, and nothing waits for it to be running.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OneShot {
     /// It has the mode `replicated-job` or `global-job`.

@@ -130,7 +130,6 @@ fn reasons(schedule: &Schedule, service: &Scheduled, nodes: &[u32]) -> Vec<Reaso
 }
 
 /// Groups nodes with identical refusals, in order of first appearance.
-#[doc(hidden)]
 pub fn grouped(verdicts: impl IntoIterator<Item = Verdict>) -> Vec<Reason> {
     let mut reasons: Vec<Reason> = Vec::new();
     let mut known: FxHashMap<Vec<Refusal>, usize> = FxHashMap::default();

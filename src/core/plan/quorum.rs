@@ -85,7 +85,6 @@ impl Quorum {
     }
 
     /// Returns the zones and hosts that have several managers, and whose failure breaks the quorum.
-    #[doc(hidden)]
     pub fn weak_spots(&self) -> Vec<WeakSpot<'_>> {
         let mut spots = Vec::new();
         for (domain, all) in

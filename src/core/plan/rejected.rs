@@ -51,20 +51,17 @@ fn starts_tasks(service: &Service) -> bool {
 
 impl Service<'_> {
     /// Returns whether the new tasks need an image that the registry does not have.
-    #[doc(hidden)]
     pub fn lacks_image(&self, facts: &SpecFacts) -> bool {
         let is_recorded = self.message.as_deref() == Some(NO_SUCH_IMAGE);
         is_recorded || (facts.of(self.spec).lacks_image && starts_tasks(self))
     }
 
     /// Returns whether the nodes reject every new task, because of its spec or its image.
-    #[doc(hidden)]
     pub fn is_rejected(&self, facts: &SpecFacts) -> bool {
         self.rejected.is_some() || self.lacks_image(facts)
     }
 
     /// Returns the error with which the nodes reject the new tasks, if they do.
-    #[doc(hidden)]
     pub fn rejection_message(&self, facts: &SpecFacts) -> Option<String> {
         let of_spec = self.rejected.as_ref().map(ToString::to_string);
         of_spec.or_else(|| self.lacks_image(facts).then(|| NO_SUCH_IMAGE.to_owned()))

@@ -136,7 +136,6 @@ impl<'a> Service<'a> {
     }
 
     /// Returns in which way its tasks are meant to end, if they are. `all` are the services that might connect to it.
-    #[doc(hidden)]
     pub fn one_shot(&self, all: &[Self]) -> Option<OneShot> {
         OneShot::of(self.spec, all.iter().map(|it| it.spec))
     }

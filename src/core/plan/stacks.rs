@@ -9,7 +9,6 @@ use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{ServiceSpec, Specs};
 
 /// The services that are deployed to a swarm.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct DeployedStacks<'a> {
     /// The services of each stack with their keys. An earlier stack takes its room before a later one.
@@ -122,13 +121,11 @@ fn clear_results(service: &mut Service) {
 }
 
 /// Whether the tasks of a service reserve CPUs, memory or other resources.
-#[doc(hidden)]
 pub fn reserves(spec: &ServiceSpec) -> bool {
     spec.task_template.resources.as_ref().is_some_and(|it| it.reservations.is_some())
 }
 
 /// Whether the tasks of a service hold resources, host ports or cluster volumes that others might need.
-#[doc(hidden)]
 pub fn can_compete(spec: &ServiceSpec) -> bool {
     Demand::of(spec, &NetworkDrivers::new()).can_compete()
 }

@@ -24,7 +24,6 @@ impl SubnetCapacity {
 }
 
 /// Returns the number of assignable addresses in a subnet such as `10.5.0.0/24`, or `None` if it is not valid IPv4.
-#[doc(hidden)]
 pub fn subnet_size(subnet: &str) -> Option<u64> {
     SubnetCapacity::of(subnet)?.size
 }

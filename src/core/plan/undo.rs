@@ -12,7 +12,6 @@ use crate::stack::Object;
 use crate::swarm::spec::{Mode, Platform, ServiceSpec, TaskSpec};
 
 /// The reason why a service has no version to return to.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UndoObstacle {
     /// No release has caused the failure, or Swarm remembers no version before it.
@@ -25,7 +24,6 @@ pub enum UndoObstacle {
 }
 
 /// A command that restores an earlier version.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UndoMethod {
     /// `docker service update --image`, which is safe to run twice.
@@ -35,7 +33,6 @@ pub enum UndoMethod {
 }
 
 /// The last version of a service that served, or else its previous one.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct UndoTarget<'a> {
     pub service: &'a RunningService,

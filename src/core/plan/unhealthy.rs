@@ -17,7 +17,6 @@ const UNHEALTHY_AFTER: u64 = 90_000;
 /// Returns how the update of a service with this many `tasks` ends if no new task ever counts as running.
 ///
 /// That follows from the service's update and restart settings, so it is simulated alone, on nodes that have room.
-#[doc(hidden)]
 pub fn unhealthy_release(spec: &ServiceSpec, tasks: u64) -> Crash {
     let tasks = tasks.clamp(1, MAX_TASKS);
     let old = with_only_update_settings(spec, tasks);

@@ -34,7 +34,6 @@ pub struct Row<'a> {
 
 impl Row<'_> {
     /// Whether firewalls cut off a node or a task. The routing mesh works as long as one node is open.
-    #[doc(hidden)]
     pub fn is_blocked(&self) -> bool {
         match self.purpose {
             Purpose::Ingress(_) => self.is_closed_everywhere(),
@@ -43,7 +42,6 @@ impl Row<'_> {
     }
 
     /// Whether each node that needs the ports blocks them.
-    #[doc(hidden)]
     pub fn is_closed_everywhere(&self) -> bool {
         !self.closed.is_empty() && self.closed.len() == self.to.len()
     }
@@ -76,7 +74,6 @@ pub enum Purpose<'a> {
 
 impl Purpose<'_> {
     /// Names the traffic, without its services or networks.
-    #[doc(hidden)]
     pub fn traffic(&self) -> &'static str {
         match self {
             Self::Control => "cluster management",
@@ -94,7 +91,6 @@ impl Purpose<'_> {
 }
 
 /// The range from which Swarm assigns published ports.
-#[doc(hidden)]
 pub const DYNAMIC_PORTS: std::ops::RangeInclusive<u16> = 30_000..=32_767;
 
 /// The maximum number of node pairs that are checked against firewalls. In a larger swarm, each
@@ -160,7 +156,6 @@ pub fn matrix<'a>(
 /// in host mode is needed. The `services` replace the scheduled ones of their names, and one that no schedule has
 /// may run on any node. In the result, `unforeseen` has the services whose host port Docker chooses when a task
 /// starts.
-#[doc(hidden)]
 pub fn matrix_of<'a>(
     stack: Option<&'a str>,
     specs: &'a Specs,
@@ -216,7 +211,6 @@ fn client_ports<'a>(
 }
 
 /// Returns the rows of a [`matrix`] for the traffic between nodes.
-#[doc(hidden)]
 pub fn between_nodes<'a>(specs: &'a Specs, cluster: &'a Cluster) -> Vec<Row<'a>> {
     let mut rows = node_ports(specs, cluster);
     for row in &mut rows {
@@ -314,7 +308,6 @@ fn closed(row: &Row, cluster: &Cluster) -> Vec<Closed> {
 }
 
 /// Whether `firewall` opens `ports` to a source that is not a node of the swarm.
-#[doc(hidden)]
 pub fn lets_clients_in(firewall: &Firewall, ports: &Ports, cluster: &Cluster) -> bool {
     if firewall.default.value == Policy::Allow {
         return true;
@@ -351,7 +344,6 @@ fn lets_in(firewall: &Firewall, from: &Named<Node>, ports: &Ports) -> bool {
 
 impl Matrix<'_> {
     /// Joins the rows of consecutive published ports that are alike in everything else, and have the same `key`.
-    #[doc(hidden)]
     pub fn join_ranges<K: PartialEq>(&mut self, key: impl Fn(&Row) -> K) {
         self.rows.dedup_by(|next, last| {
             let is_alike = !last.purpose.is_inner()

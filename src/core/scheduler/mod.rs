@@ -82,7 +82,6 @@ pub use schedule::{
     Deploy, Failure, Options, Schedule, Scheduled, Task, TaskDisposition, network_drivers,
 };
 pub(crate) use search::{DeployPosition, SchedulingTrial, SearchSpace};
-#[doc(hidden)]
 pub use search::{OrderCoverage, PlacementSearch, UnluckyDeploy};
 pub use search::{OrderMatters, order_matters};
 pub use sensitivity::{by_lot, varies};

@@ -168,7 +168,6 @@ fn is_matched_credential(name: &str, value: &str) -> bool {
 }
 
 /// Whether the name of a variable says that its value is secret.
-#[doc(hidden)]
 pub fn is_secret_name(name: &str) -> bool {
     name_sensitivity(name) >= NameSensitivity::Secret
 }

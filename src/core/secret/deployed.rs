@@ -7,7 +7,6 @@ use crate::secret::text::Text;
 use crate::secret::{find, find_in_words, login};
 
 /// Returns the byte ranges of the credentials in a value that Docker has already interpolated.
-#[doc(hidden)]
 pub fn in_deployed(text: &Text) -> Vec<Range<usize>> {
     let value = &escape_dollars(text.value);
     let leaks = find(&Text { value, ..*text });
@@ -18,7 +17,6 @@ pub fn in_deployed(text: &Text) -> Vec<Range<usize>> {
 }
 
 /// Like [`in_deployed`], for each argument of a command.
-#[doc(hidden)]
 pub fn in_deployed_words(words: &[&str]) -> Vec<Vec<Range<usize>>> {
     let mut credentials = leaks_by_word(words);
     add_logins(words, &mut credentials);

@@ -7,7 +7,6 @@ use crate::secret::segments::segments;
 use crate::secret::written::name_length;
 
 /// The prefixes of password hashes.
-#[doc(hidden)]
 pub const HASH_PREFIXES: &[&str] = &[
     "$1$", "$2a$", "$2b$", "$2y$", "$5$", "$6$", "$apr1$", "$argon2", "$pbkdf2", "$scrypt$", "$y$",
 ];
@@ -17,7 +16,6 @@ const CONTEXT: usize = 128;
 
 /// Returns the ranges of the `$name`s in `range` that look like a part of a password. The text around
 /// the range is their context. Escaped dollar signs are skipped.
-#[doc(hidden)]
 pub fn stray_variables(text: &str, range: Range<usize>) -> impl Iterator<Item = Range<usize>> {
     let bytes = text.as_bytes();
     let signs = memchr::memchr_iter(b'$', bytes.get(range.clone()).unwrap_or_default());

@@ -60,12 +60,9 @@ mod webhook;
 mod words;
 mod written;
 
-#[doc(hidden)]
 pub use caution::is_secret_name;
 pub use caution::{in_commands, in_variable, shapes, suspects};
-#[doc(hidden)]
 pub use deployed::{in_deployed, in_deployed_words};
-#[doc(hidden)]
 pub use dollar::{HASH_PREFIXES, stray_variables};
 pub(crate) use encrypted::is_encrypted;
 pub use leak::{Confidence, Leak, LeakKind, LeakSeverity};
@@ -73,12 +70,9 @@ pub(crate) use named::may_replace_path;
 pub(crate) use placeholder::is_instruction;
 pub(crate) use programs::entrypoint_of;
 pub(crate) use published::is_published_key;
-#[doc(hidden)]
 pub use purpose::takes_value;
 pub(crate) use purpose::{is_plain_setting, looks_like_name};
-#[doc(hidden)]
 pub use repeated::is_distinctive;
-#[doc(hidden)]
 pub use shell::with_joined_lines;
 pub(crate) use strength::is_sample;
 pub use text::{Context, Text};

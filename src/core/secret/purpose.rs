@@ -19,7 +19,6 @@ const SETTINGS: &[&str] =
     &["database", "db", "dsn", "email", "id", "login", "string", "uri", "url", "user", "username"];
 
 /// Whether the name of a variable asks for a value, such as a password, and not for a file.
-#[doc(hidden)]
 pub fn takes_value(name: &str) -> bool {
     let segments = segments(name);
     let words: Vec<&str> = segments.iter().collect();

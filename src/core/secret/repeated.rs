@@ -15,7 +15,6 @@ const MIN_PASSPHRASE: usize = 16;
 
 /// Whether another occurrence of a secret would reveal it. This is false for common words such as `postgres`, where
 /// masking every occurrence would reveal more.
-#[doc(hidden)]
 pub fn is_distinctive(secret: &str) -> bool {
     if !LENGTHS.contains(&secret.len()) {
         return false;

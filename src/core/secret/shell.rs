@@ -66,7 +66,6 @@ pub(super) fn commands(script: &UnquotedWord) -> Vec<Vec<UnquotedWord>> {
 ///
 /// No shell reads such a string. Docker splits it at line breaks as at spaces, so `-pSECRET` on a line of its own is
 /// still an argument of the `mysqldump` above it. In the quoted script of `sh -c`, a line break does end a command.
-#[doc(hidden)]
 pub fn with_joined_lines(command: &str) -> String {
     let mut joined = command.as_bytes().to_vec();
     let mut is_between_words = true;

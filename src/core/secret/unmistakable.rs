@@ -8,7 +8,6 @@ const MIN_SEARCH_LENGTH: usize = 8;
 const MAX_SEARCH_LENGTH: usize = 256;
 
 /// Whether a secret cannot also be a name or a word, so that it is hidden wherever it appears.
-#[doc(hidden)]
 pub fn is_unmistakable(text: &str) -> bool {
     let bytes = text.as_bytes();
     let is_token = bytes.iter().all(u8::is_ascii_alphanumeric)

@@ -147,11 +147,9 @@ pub enum Unreadable {
 
 impl Unreadable {
     /// The message for a file that exists, but of which this checkout has only the encrypted content.
-    #[doc(hidden)]
     pub const LOCKED: &str = "git-crypt has locked it; run `git-crypt unlock`";
 
     /// Whether the file is [locked](Self::LOCKED).
-    #[doc(hidden)]
     pub fn is_locked(&self) -> bool {
         matches!(self, Self::Other(message) if message == Self::LOCKED)
     }
@@ -186,7 +184,6 @@ pub fn is_ours(error: &io::Error) -> bool {
 }
 
 /// Returns an error's message without the `(os error N)` suffix.
-#[doc(hidden)]
 pub fn without_number(error: &dyn std::fmt::Display) -> String {
     error.to_string().split(" (os error").next().unwrap_or_default().to_owned()
 }

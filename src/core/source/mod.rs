@@ -5,7 +5,6 @@
 //! which the core reads all files. `conflict` finds the markers of unfinished merges, and `json` reads JSON
 //! inputs.
 
-#[doc(hidden)]
 pub mod conflict;
 mod files;
 mod json;

@@ -54,7 +54,6 @@ pub struct Beside {
 /// The analysis in the main crate sets the rest.
 ///
 /// [`Beside`] has a similar purpose, but is part of the released API, whereas this type is internal.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct StackContext {
     /// The name under which the stack is deployed.
@@ -181,7 +180,6 @@ fn read_within(limit: u64, path: &Path, disk: &dyn Files) -> Option<Vec<u8>> {
 
 /// Returns each mount whose target is inside a read-only bind mount, with that mount and the path of the target
 /// on the node.
-#[doc(hidden)]
 pub fn mounts_in_read_only(service: &Service) -> impl Iterator<Item = (&Mount, &Mount, PathBuf)> {
     let is_read_only = |it: &Mount| it.has_type(MountType::Bind) && is_true(&it.read_only);
     let is_relevant = service.volumes.len() <= MAX_MOUNTS
@@ -337,7 +335,6 @@ fn has_placeholders(content: &str) -> bool {
 }
 
 /// Returns the `.env` that [`read`] searches for the variables that are not set, if there are any.
-#[doc(hidden)]
 pub fn dotenv_path(stack: &Stack) -> Option<PathBuf> {
     stack.variables.iter().any(|it| !it.is_set).then(|| Path::new(&stack.working_dir).join(".env"))
 }

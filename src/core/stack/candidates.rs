@@ -274,7 +274,6 @@ fn needs(service: &Named<Service>) -> impl Iterator<Item = (&'static str, &Text)
 
 impl Service {
     /// Returns the top-level section and the key of each network, volume, secret and config that it uses.
-    #[doc(hidden)]
     pub fn used_objects(&self) -> impl Iterator<Item = (&'static str, &Text)> {
         let networks = self.networks.iter().map(|it| ("networks", &it.name));
         let mounts = self.volumes.iter().filter(|it| it.has_type(MountType::Volume));

@@ -32,7 +32,6 @@ pub struct Environment {
 }
 
 /// The script or pipeline that deploys a stack.
-#[doc(hidden)]
 #[derive(Debug)]
 pub struct DeployScript {
     /// Its absolute path.

@@ -59,7 +59,6 @@ impl<'a, T> FieldValue<'a, T> {
 /// Defines the methods that read the values of a service.
 macro_rules! accessors {
     ($($(#[$doc:meta])* $name:ident: $kind:ty = |$service:ident| $value:expr;)*) => {
-        #[doc(hidden)]
         impl Service {
             $(
                 $(#[$doc])*
@@ -132,7 +131,6 @@ accessors! {
     user: String = |it| it.user;
 }
 
-#[doc(hidden)]
 impl Service {
     /// Returns `deploy.mode` or its default, or `None` if the mode is unknown or invalid.
     pub fn known_mode(&self) -> Option<ServiceMode> {
@@ -144,14 +142,12 @@ impl Service {
     }
 
     /// Returns the keys of the networks that it is on. Without `networks`, that is `default`.
-    #[doc(hidden)]
     pub fn network_keys(&self) -> impl Iterator<Item = &str> + Clone {
         let listed = self.networks.iter().map(|it| it.name.value.as_str());
         listed.chain(self.networks.is_empty().then_some("default"))
     }
 
     /// Whether it is on the network with this key.
-    #[doc(hidden)]
     pub fn is_on_network(&self, key: &str) -> bool {
         self.network_keys().any(|it| it == key)
     }

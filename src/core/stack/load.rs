@@ -58,7 +58,6 @@ pub fn load(sources: &mut Sources, input: &Input) -> Stack {
 }
 
 /// Combines interpolated files into the one tree that Docker reads.
-#[doc(hidden)]
 pub type CombineFiles<'a> = &'a mut dyn FnMut(&[File], &Sources) -> Node;
 
 /// Builds a stack from parsed `documents`, instead of from the files of `input` as [`load`] does. It substitutes
@@ -66,7 +65,6 @@ pub type CombineFiles<'a> = &'a mut dyn FnMut(&[File], &Sources) -> Node;
 ///
 /// This is the entry point for deploy tools that rewrite or merge the files before Docker reads them. With `combine`,
 /// that function merges the documents, as by the rules of Compose, instead of Docker's rules.
-#[doc(hidden)]
 pub fn load_documents(
     sources: &mut Sources,
     input: &Input,

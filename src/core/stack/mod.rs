@@ -13,57 +13,42 @@
 //!   (`neighbors`, `neighborhood`) and nodes (`nodes`, `assumed_nodes`).
 //! - Output: `show` prints a stack as `docker stack config` does.
 
-#[doc(hidden)]
 pub mod assumed_nodes;
 pub mod beside;
-#[doc(hidden)]
 pub mod candidates;
 pub mod check;
 pub mod committed_text;
 mod decode;
-#[doc(hidden)]
 pub mod derived;
 mod docker_message;
-#[doc(hidden)]
 pub mod env_placeholders;
 pub mod environment;
 pub mod exposure;
 pub mod fact;
 pub mod fault;
-#[doc(hidden)]
 pub mod field;
-#[doc(hidden)]
 pub mod file_support;
 mod image;
-#[doc(hidden)]
 pub mod images;
 mod interpolate;
 pub mod keys;
 mod known_part;
 mod load;
-#[doc(hidden)]
 pub mod loader;
 mod merge;
 pub mod model;
-#[doc(hidden)]
 pub mod neighborhood;
 pub mod neighbors;
-#[doc(hidden)]
 pub mod nodes;
-#[doc(hidden)]
 pub mod placeholder;
 pub mod problem;
-#[doc(hidden)]
 pub mod public_names;
 pub mod refused;
-#[doc(hidden)]
 pub mod running_text;
 mod search;
 mod show;
-#[doc(hidden)]
 pub mod substitution_markers;
 mod support;
-#[doc(hidden)]
 pub mod unknown;
 mod unknown_text;
 mod verdict;
@@ -71,13 +56,11 @@ mod version;
 
 pub use fact::StackProblemDetails;
 pub use interpolate::VariableUse;
-#[doc(hidden)]
 pub use load::{CombineFiles, load_documents};
 pub use load::{Input, load};
 pub use model::{FileObject, Network, Service, Volume};
 pub use problem::{Object, Problem, Refusal, Step};
 pub use search::Search;
-#[doc(hidden)]
 pub use show::deployable::show_deployable;
 pub use show::show;
 pub use verdict::{Verdict, config_verdict, verdict};

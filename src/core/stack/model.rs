@@ -218,7 +218,6 @@ pub struct Mount {
     pub short: bool,
 }
 
-#[doc(hidden)]
 impl Mount {
     /// Returns the type, or `None` if it is empty or invalid.
     pub fn mount_type(&self) -> Option<MountType> {

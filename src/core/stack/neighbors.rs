@@ -77,7 +77,6 @@ pub struct NeighborStack {
 
 impl NeighborStack {
     /// Whether the deploy of this stack creates a network that one of its services is on.
-    #[doc(hidden)]
     pub fn creates(&self, network: &str) -> bool {
         let key = Namespace(&self.name).key_of(network);
         let mut attached = self.services.iter().flat_map(|it| &it.service.networks);
@@ -86,7 +85,6 @@ impl NeighborStack {
 
     /// Returns the stack with only the names of its services. This is all that is certain about
     /// another copy of a stack: its ports and labels usually come from variables.
-    #[doc(hidden)]
     #[must_use]
     pub fn names_only(&self) -> Self {
         let services = self.services.iter().map(|it| NeighborService {
@@ -150,7 +148,6 @@ fn of_service(service: &Named<Service>, stack: &Stack, stack_name: &str) -> Neig
 
 /// Whether a value is written out, or all of its variables have known values. A default is not certain,
 /// because the deploy may set the variable.
-#[doc(hidden)]
 pub fn is_certain(place: ValueLocation, stack: &Stack) -> bool {
     let mut uses = stack.variables.iter().filter(|it| it.place.span == place.span).peekable();
     !place.is_interpolated()

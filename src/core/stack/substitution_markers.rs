@@ -44,7 +44,6 @@ pub(super) fn masked(mark: &str) -> String {
 }
 
 /// Puts the marks back into a text from a parsed file, which has `__zone__` where the user wrote `{{zone}}`.
-#[doc(hidden)]
 pub fn restored(text: &str, marks: &[String]) -> String {
     // The stand-in for `{{a}}` is a part of that for `{{ a }}`, so the longer one goes first.
     let mut expressions: Vec<_> =

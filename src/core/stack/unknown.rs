@@ -68,7 +68,6 @@ impl UnknownDeployInputs {
     }
 
     /// Returns the name that stands for a mark in the specs: `site_domain` for `{{ site.domain }}`.
-    #[doc(hidden)]
     pub fn name_of_mark(mark: &str) -> String {
         super::substitution_markers::name(mark)
     }

@@ -64,7 +64,6 @@ pub fn platforms(facts: &ImageFacts) -> Vec<Platform> {
 
 /// Returns whether the registry lacks the image, the stack does not build it, and its name has no
 /// variable that can have a different value in the real deploy.
-#[doc(hidden)]
 pub fn is_certainly_missing(stack: &Stack, service: &Service) -> bool {
     let Some(image) = &service.image else { return false };
     let mut variables = stack.variables.iter().filter(|it| it.place.span == image.place.span);

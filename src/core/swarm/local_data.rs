@@ -40,7 +40,6 @@ const PACKAGES: &[&str] =
 ///
 /// A named volume exists to keep files, so it counts unless it is at a path such as `/tmp`. Most bind mounts supply
 /// configuration or a socket, so one counts only if its path suggests data, as `/srv/shop:/var/lib/mysql` does.
-#[doc(hidden)]
 pub fn data_mounts(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
     let mounts = spec.task_template.container_spec.mounts.iter();
     mounts.filter(|it| !it.read_only && !it.source.is_empty()).filter(|mount| {
@@ -78,7 +77,6 @@ fn is_bound_data(mount: &Mount, spec: &ServiceSpec) -> bool {
 }
 
 /// Returns the directory that a variable such as `PGDATA` names, or else the command.
-#[doc(hidden)]
 pub fn moved_directory<'a>(spec: &'a ServiceSpec, known: &RecognizedImage) -> Option<&'a str> {
     const UNKNOWN: &str = "${unknown}";
 
@@ -94,7 +92,6 @@ pub fn moved_directory<'a>(spec: &'a ServiceSpec, known: &RecognizedImage) -> Op
 }
 
 /// Whether a directory of a container has a name for data, or overlaps the `paths` in which its program keeps it.
-#[doc(hidden)]
 pub fn is_data_directory(target: &str, paths: &[&str]) -> bool {
     let target = target.trim_end_matches('/');
     paths.iter().any(|path| {
@@ -104,7 +101,6 @@ pub fn is_data_directory(target: &str, paths: &[&str]) -> bool {
 }
 
 /// Whether a directory of a container is for temporary files, sockets or packages. Some programs keep data below `/tmp`.
-#[doc(hidden)]
 pub fn is_scratch(target: &str) -> bool {
     matches!(target.trim_end_matches('/'), "/tmp" | "/var/tmp")
         || path_contains("/run", target)
@@ -113,7 +109,6 @@ pub fn is_scratch(target: &str) -> bool {
 }
 
 /// Whether the path `inner` is `outer`, or is below it.
-#[doc(hidden)]
 pub fn path_contains(outer: &str, inner: &str) -> bool {
     let outer = outer.trim_end_matches('/');
     inner.strip_prefix(outer).is_some_and(|it| it.is_empty() || it.starts_with('/'))
@@ -124,7 +119,6 @@ fn has_extension(path: &str) -> bool {
 }
 
 /// Returns the writable volumes and directories that stay on a node when a task moves away.
-#[doc(hidden)]
 pub fn node_local_storage(spec: &ServiceSpec, shared: &SharedPaths) -> Vec<String> {
     let mounts = data_mounts(spec).filter(|it| is_on_node(it));
     let places = mounts.map(|it| host_directory(it).unwrap_or(&it.source));
@@ -149,7 +143,6 @@ pub fn local_volumes(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
 }
 
 /// Returns the path on the node that a bind mount, or a volume with `o: bind`, mounts.
-#[doc(hidden)]
 pub fn host_directory(mount: &Mount) -> Option<&str> {
     if mount.has_type(MountType::Bind) {
         return Some(&mount.source);
@@ -162,7 +155,6 @@ pub fn host_directory(mount: &Mount) -> Option<&str> {
 }
 
 /// Whether a path of a node is its root, or is in one of its system directories.
-#[doc(hidden)]
 pub fn is_system_path(path: &str) -> bool {
     // A path below `/var/lib/docker/volumes` has the data of one volume.
     matches!(path.trim_end_matches('/'), "" | "/var/lib/docker" | "/var/lib/docker/volumes")

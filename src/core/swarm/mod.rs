@@ -9,13 +9,9 @@
 //! `local_data` interpret a spec, and `newer` lists the fields that older Engines ignore.
 
 pub mod convert;
-#[doc(hidden)]
 pub mod env_files;
-#[doc(hidden)]
 pub mod facts;
-#[doc(hidden)]
 pub mod images;
-#[doc(hidden)]
 pub mod lifetime;
 pub(crate) mod local_data;
 mod location;
@@ -23,6 +19,5 @@ pub mod manager;
 pub mod newer;
 pub mod node;
 pub mod spec;
-#[doc(hidden)]
 pub mod unknown;
 pub mod validate;

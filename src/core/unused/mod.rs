@@ -52,7 +52,6 @@ pub fn unused(swarm: &Swarm, declared: &Declared) -> Vec<Unused> {
 }
 
 /// All that can need a config, a secret or a network.
-#[doc(hidden)]
 #[derive(Debug)]
 pub struct ObjectUsers<'a> {
     /// The IDs in the specs of services and tasks.
@@ -111,7 +110,6 @@ impl<'a> ObjectUsers<'a> {
 }
 
 /// Returns the objects that a command can remove, whether or not they are used, sorted by kind and name.
-#[doc(hidden)]
 pub fn removable(swarm: &Swarm) -> Vec<Unused> {
     let lists = [
         (Object::Config, &swarm.configs),

@@ -74,7 +74,6 @@ impl BadLine {
 
 /// Returns the content of an env file, or the error of a file that is too large if it has more than
 /// 100,000 lines.
-#[doc(hidden)]
 pub fn within_limit(file: Vec<u8>) -> io::Result<Vec<u8>> {
     if memchr::memchr_iter(b'\n', &file).nth(MAX_LINES).is_some() {
         let text = "longer than the 100,000 lines that are read";

@@ -11,7 +11,6 @@ use std::ops::Range;
 pub mod capability;
 pub mod cast;
 pub(crate) mod cidr;
-#[doc(hidden)]
 pub mod client;
 pub mod constraint;
 pub mod cpus;
@@ -20,18 +19,14 @@ pub mod digest;
 pub mod duration;
 pub mod env_file;
 pub mod extra_host;
-#[doc(hidden)]
 pub mod file_system;
 pub mod image;
 pub mod interpolation;
-#[doc(hidden)]
 pub mod inventory_facts;
 pub mod key_value;
-#[doc(hidden)]
 pub mod keyword;
 pub mod mount;
 pub mod name;
-#[doc(hidden)]
 pub mod namespace;
 pub mod number;
 pub mod path;
@@ -40,7 +35,6 @@ pub mod quote;
 pub mod release;
 pub mod restart;
 pub mod sha256;
-#[doc(hidden)]
 pub mod shared_paths;
 pub mod shell;
 pub mod shlex;

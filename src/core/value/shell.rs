@@ -1,7 +1,6 @@
 //! Which programs are shells, and how to quote names so that suggested commands are safe to copy and run.
 
 /// Returns whether a program in a container, with or without its directory, is a POSIX shell.
-#[doc(hidden)]
 pub fn is_shell(program: &str) -> bool {
     matches!(program.rsplit('/').next(), Some("ash" | "bash" | "dash" | "ksh" | "sh" | "zsh"))
 }

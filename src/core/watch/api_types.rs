@@ -132,7 +132,6 @@ impl Service {
     }
 
     /// Returns the state of the last update, or `None` if Swarm reports one that we don't know.
-    #[doc(hidden)]
     pub fn update_state(&self) -> Option<UpdateState> {
         UpdateState::read(&self.update)
     }

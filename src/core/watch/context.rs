@@ -27,7 +27,6 @@ const HEALTH_RETRIES: u64 = 3;
 const SAME_DEPLOY: u64 = 10 * 60_000;
 
 /// Facts for [`Watch::observe`](super::Watch::observe) that [`Answers`](super::Answers) has no field for.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct WatchContext {
     down_nodes: BTreeSet<String>,

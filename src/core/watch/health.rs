@@ -7,7 +7,6 @@ use crate::watch::Task;
 use crate::watch::context::AllowedDelays;
 
 /// The life of a task that failed its health check. Times are in milliseconds.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HealthFailure {
     /// The time from its start to its end, including the time that it took to stop.

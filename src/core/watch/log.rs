@@ -32,7 +32,6 @@ static SENTENCE: LazyLock<Option<Regex>> = LazyLock::new(|| {
 });
 
 /// The end of the log of a task, without secrets.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TaskLogTail {
     pub lines: Vec<String>,
@@ -41,7 +40,6 @@ pub struct TaskLogTail {
 }
 
 /// The values that the log of a task must not show.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default)]
 pub struct LogSecrets<'a> {
     /// The versions of the `Spec` of its service. A rollback replaces the one that the task had.
@@ -61,7 +59,6 @@ impl TaskLogTail {
 
 /// Returns the name of a `LogDriver` from which Docker cannot read a log. For a remote driver, it keeps a
 /// local copy unless `cache-disabled` is set.
-#[doc(hidden)]
 pub fn unreadable_driver(driver: &Value) -> Option<&str> {
     let name = driver["Name"].as_str()?;
     let option = driver["Options"]["cache-disabled"].as_str().unwrap_or_default();

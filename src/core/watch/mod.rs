@@ -15,13 +15,9 @@ mod log;
 mod rollback;
 
 pub use api_types::{Kind, Restart, Service, Task};
-#[doc(hidden)]
 pub use context::WatchContext;
-#[doc(hidden)]
 pub use health::HealthFailure;
-#[doc(hidden)]
 pub use log::{LogSecrets, TaskLogTail, unreadable_driver};
-#[doc(hidden)]
 pub use rollback::RollbackEffect;
 
 use crate::swarm::spec::ServiceSpec;
@@ -112,7 +108,6 @@ pub struct Cause {
 }
 
 /// Facts about a service that [`Progress`] has no field for.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ProgressDetails {
     /// The current spec.
@@ -164,7 +159,6 @@ impl ProgressDetails {
 }
 
 /// The reason why a server has probably exited with 0.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EndedServer {
     /// It has a health check, and was never seen to pass it.
@@ -174,7 +168,6 @@ pub enum EndedServer {
 }
 
 /// The spec that a service had before its last update.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum PreviousSpecState {
     /// Swarm has none: the service is new, or Swarm has rolled it back.
@@ -187,7 +180,6 @@ pub enum PreviousSpecState {
 }
 
 /// A period without progress.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stall {
     /// Milliseconds since a task last changed.
@@ -199,7 +191,6 @@ pub struct Stall {
 }
 
 /// A task that has to start, stop or complete before a deploy can continue.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AwaitedTask {
     /// The name of the task, such as `shop_web.1`.
@@ -278,7 +269,6 @@ impl Watch {
     }
 
     /// Like [`Watch::see`], but also uses the status of nodes and the delays of services.
-    #[doc(hidden)]
     pub fn observe(
         &mut self,
         now: u64,

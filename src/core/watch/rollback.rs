@@ -5,7 +5,6 @@ use serde_json::Value;
 use crate::value::keyword::UpdateOrder;
 
 /// What `docker service rollback` would do to a service.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RollbackEffect {
     /// Whether it stops tasks before it replaces them, although updates are `start-first`.

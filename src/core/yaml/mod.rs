@@ -32,7 +32,6 @@ mod trace;
 pub use depth::{DEEP_STACK, deeply, usually};
 pub(crate) use node::is_same;
 pub use node::{Entry, Key, Map, Node, Timestamp, Value};
-#[doc(hidden)]
 pub use slip_advice::TypingSlip;
 pub use trace::{Step, trace};
 
@@ -46,7 +45,6 @@ use crate::yaml::recover::SyntaxRecovery;
 const MAX_RECOVERED: usize = 4 << 20;
 
 /// Returns the keys and values that do not belong in a tree. It decides between the repairs of a typing slip.
-#[doc(hidden)]
 pub type Schema<'s> = &'s dyn Fn(&Node) -> Vec<Span>;
 
 /// A parsed YAML file. As in Docker, only the first document is read.
@@ -186,7 +184,6 @@ pub struct Duplicate {
 }
 
 /// What happens if a mapping has a key, or the merge key `<<`, more than once. [`Document::duplicates`] always lists it.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RepeatedKeys {
     /// It is an error, as in Docker 28 and later. The tree has a guess at what was meant.
@@ -316,7 +313,6 @@ pub fn parse_json(source: SourceId, text: &str) -> Document {
 /// Returns the slip without which the value at `span` would fit `schema`, if that value starts a line of `text`.
 ///
 /// A slip can be valid YAML. For example, `replicas 2` is a string if no other key follows it.
-#[doc(hidden)]
 pub fn slip_in_value(text: &str, span: Span, schema: Schema) -> Option<TypingSlip> {
     let (slip, edits) = recover::slip_in_value(text, span.range(), schema)?;
     Some(TypingSlip::new(span.source, text, slip, &edits))

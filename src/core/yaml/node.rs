@@ -64,7 +64,6 @@ pub struct Key {
 impl Key {
     /// Returns the text of `source` that starts at the tag of the key's value. Trees do not keep tags, because
     /// Docker ignores those that it does not know.
-    #[doc(hidden)]
     pub fn tag<'s>(&self, source: &'s str) -> &'s str {
         let after = source.get(self.span.end()..).unwrap_or_default();
         let value =

@@ -7,7 +7,6 @@ use crate::yaml::Correction;
 use crate::yaml::recover::{Slip, SlipKind};
 
 /// A line with a missing or wrong dash, colon or space.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct TypingSlip {
     /// The text of the line.

@@ -146,7 +146,7 @@ impl Baseline {
         // release has none, so its entries are matched by fingerprint and location. A match of either kind is enough.
         if !self.without_subjects.is_empty() {
             let accepted =
-                crate::compat::baseline::accepted(&self.without_subjects, stacks, &self.folder);
+                super::without_subjects::accepted(&self.without_subjects, stacks, &self.folder);
             for (is_new, is_accepted) in are_new.iter_mut().zip(accepted) {
                 *is_new &= !is_accepted;
             }

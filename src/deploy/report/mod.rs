@@ -15,6 +15,7 @@ mod finding;
 pub(crate) mod requirements;
 mod shared_ignores;
 mod stack;
+mod without_subjects;
 
 pub(crate) use accessed_files::StackReads;
 pub(crate) use baseline::{Baseline, SavedFinding};

@@ -5,18 +5,20 @@
 //! Formats for programs, such as `sarif`, are in the parent folder.
 
 mod block;
+mod help;
 mod listing;
 pub(super) mod markdown;
 mod passwords;
 mod report;
 mod suggestion;
 mod terminal;
+pub(super) mod view;
 
 pub(super) use report::ListedFinding;
 pub(crate) use report::{
     CheckOptions, CheckReport, CheckScope, ReportedDeploy, ReportedStack, Secrets,
 };
-pub use report::{RerunArgs, StackDescription};
+pub(crate) use report::{RerunArgs, StackDescription};
 
 use std::io;
 

@@ -19,27 +19,6 @@ use crate::output::forecast::rounded_duration;
 use crate::output::plan::nowhere;
 use crate::output::text::join_abbreviated;
 
-/// Returns the summary of each service, keyed by its name in the stack file.
-pub fn service_lines(comparison: &Comparison) -> BTreeMap<String, String> {
-    // Finding the secrets is slow, so do it only when a message could contain one.
-    let mask = OnceCell::new();
-    let shown = |text: &str| mask.get_or_init(|| Mask::of(comparison.hidden)).redact(text);
-    let docker = |message: &str| {
-        format!("Docker will reject the deploy: {}", first_line(&shown(&words::docker(message))))
-    };
-    let stop = stop(comparison.diff).map(&docker);
-
-    let entry = |change: &Change| {
-        let refused = if change.outcome == Outcome::Fails { change.message() } else { None };
-        let refused = stop.clone().or_else(|| refused.map(|it| docker(it)));
-        Some((
-            change.key.clone()?,
-            refused.unwrap_or_else(|| line(change, comparison.plan, None, &shown)),
-        ))
-    };
-    comparison.diff.changes().filter(|it| it.object == Object::Service).filter_map(entry).collect()
-}
-
 impl ReviewedComparison<'_> {
     /// Returns the words of a service's row that replace the duration of its update, such as `down for 13s`.
     fn noticed(&self, change: &Change) -> Option<String> {
@@ -131,22 +110,6 @@ fn failure(change: &Change) -> String {
         Some(_) => format!("deploy will fail: {object} cannot change"),
         None => format!("deploy will fail at {object}"),
     }
-}
-
-/// Returns Docker's error if the deploy stops before it reaches the services.
-fn stop<'a>(diff: &'a Diff) -> Option<&'a str> {
-    let halt = diff.halt?;
-    if diff.reach(Stage::Services) != Reach::Not {
-        return None;
-    }
-
-    let step = diff.steps.iter().filter(|it| it.stage == halt.stage).flat_map(|it| &it.changes);
-    let mut refused = step.filter(|it| it.outcome == Outcome::Fails);
-    Some(refused.find_map(|it| it.message().map(AsRef::as_ref)).unwrap_or_default())
-}
-
-fn first_line(text: &str) -> &str {
-    text.trim().lines().next().unwrap_or_default()
 }
 
 /// Describes a change that Docker accepts. A `downtime` takes the place of the duration.

@@ -27,7 +27,6 @@ mod words;
 pub(crate) use documents::{JsonShape, SwarmTrouble, UndeclaredObjects};
 pub(crate) use gate::GateReport;
 pub(crate) use last::{CommitVerdict, LastCommits};
-pub use line::service_lines;
 pub(crate) use objects::{ExternalObject, ReplacedContent};
 pub(crate) use order::{CaptionedLines, SafeDeployOrder};
 pub(crate) use report::{
@@ -38,7 +37,7 @@ pub(crate) use review::{
     DiffReview, OldSideKind, OldSpecs, RejectedComparison, ReviewedComparison,
 };
 pub(crate) use value::SAVED_AS_HASH;
-pub use view::View;
+pub(crate) use view::View;
 
 use std::io;
 
@@ -53,7 +52,7 @@ use crate::output::{PlanFormat, StackDiagnostics};
 
 /// A diff with everything that is needed to print it.
 #[derive(Clone, Copy, Debug)]
-pub struct Comparison<'a> {
+pub(crate) struct Comparison<'a> {
     pub diff: &'a Diff<'a>,
     /// The simulation of the deploy, if the nodes are known.
     pub plan: Option<&'a Plan<'a>>,

@@ -2,7 +2,7 @@
 
 /// The optional sections and the width of a diff.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct View {
+pub(crate) struct View {
     /// The width of the terminal, or `None` to leave lines unwrapped.
     pub width: Option<usize>,
     /// Whether to list the unchanged objects.

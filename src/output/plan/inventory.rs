@@ -24,7 +24,7 @@ const MOST: usize = 100;
 const LABELS: usize = 3;
 
 /// Writes that the inventory `name` has no problems, followed by its nodes and its quorum.
-pub fn write_nodes(
+pub(crate) fn write_nodes(
     name: &str,
     cluster: &Cluster,
     width: usize,

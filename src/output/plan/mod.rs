@@ -18,7 +18,7 @@ mod wording;
 
 pub(crate) use chart::UpdateChart;
 pub(in crate::output) use html::{STYLE, SwarmPage, escaped as escaped_html};
-pub use inventory::write_nodes;
+pub(crate) use inventory::write_nodes;
 pub(in crate::output) use json::PlanJson;
 pub(crate) use maintenance::{MaintenanceReport, ManagerFacts, SwarmMaintenance};
 pub(in crate::output) use markdown::table as markdown_table;
@@ -26,7 +26,7 @@ pub(in crate::output) use page::TerminalPage;
 pub(crate) use refusal::{NodeRefusal, node_refusals};
 pub(crate) use report::PlanReport;
 pub(crate) use swarm::{AssumedNodes, SwarmPlan};
-pub use view::PlanSection;
+pub(crate) use view::PlanSection;
 pub(crate) use view::ShownSections;
 pub(crate) use wording::order_sentence;
 pub(in crate::output) use wording::{capitalized, left_out, nowhere, resumes};
@@ -73,7 +73,7 @@ pub(in crate::output) fn lost_managers(plan: &Plan) -> Option<String> {
 
 /// The output format of a plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PlanFormat {
+pub(crate) enum PlanFormat {
     Human,
     Json,
     Markdown,

@@ -2,7 +2,7 @@
 
 /// An optional section of a plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum PlanSection {
+pub(crate) enum PlanSection {
     /// How the tasks of each service are replaced.
     Updates,
     /// The effect of losing each node, zone and pair of managers.
@@ -17,19 +17,8 @@ pub enum PlanSection {
 
 impl PlanSection {
     /// All sections, in display order.
-    pub const ALL: [Self; 5] =
+    pub(crate) const ALL: [Self; 5] =
         [Self::Updates, Self::Failures, Self::Nodes, Self::Addresses, Self::Capacity];
-
-    /// Returns the section's name for `--show`.
-    pub fn word(self) -> &'static str {
-        match self {
-            Self::Updates => "updates",
-            Self::Failures => "failures",
-            Self::Nodes => "nodes",
-            Self::Addresses => "addresses",
-            Self::Capacity => "capacity",
-        }
-    }
 }
 
 /// The optional sections that a report has.

@@ -32,12 +32,12 @@ use crate::output::escape_control_chars;
 use crate::output::ports::access::ClientAccess;
 
 pub(crate) use objection::PortFindings;
-pub use peers::{Clients, Peers};
+pub(crate) use peers::{Clients, Peers};
 pub(crate) use report::{PortsNodes, PortsReport, SwarmPorts};
 
 /// The format of a report on the required ports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PortsFormat {
+pub(crate) enum PortsFormat {
     Human,
     Json,
     Markdown,
@@ -45,7 +45,7 @@ pub enum PortsFormat {
 
 /// A firewall for which rules can be generated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Firewall {
+pub(crate) enum Firewall {
     Ufw,
     Nftables,
     Firewalld,
@@ -55,18 +55,6 @@ pub enum Firewall {
 }
 
 impl Firewall {
-    /// Writes rules that allow the required traffic. If the firewall supports it, they close these
-    /// ports to everyone else.
-    pub fn write(
-        self,
-        matrix: &Matrix,
-        peers: &Peers,
-        clients: &Clients,
-        out: &mut dyn WriteColor,
-    ) -> io::Result<()> {
-        self.write_with(matrix, &PortFindings::default(), peers, clients, out)
-    }
-
     /// Writes the rules of this firewall for the ports in `matrix`. `peers` are the addresses of the nodes, and
     /// `clients` the networks that may use the published ports. If it is empty, each port keeps the sources that the
     /// inventory allows.
@@ -140,7 +128,7 @@ impl Firewall {
     }
 
     /// Returns whether the rules contain the addresses of the nodes.
-    pub fn needs_addresses(self) -> bool {
+    pub(crate) fn needs_addresses(self) -> bool {
         !matches!(self, Self::DockerUser | Self::TerraformAws)
     }
 }

@@ -7,7 +7,7 @@ use swarm_plan_core::value::constraint::Address;
 
 /// The addresses of all nodes, sorted and without duplicates.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Peers {
+pub(crate) struct Peers {
     pub v4: Vec<Ipv4Addr>,
     pub v6: Vec<Ipv6Addr>,
 }
@@ -15,7 +15,7 @@ pub struct Peers {
 impl Peers {
     /// Collects the addresses of the nodes. If some have no valid address, returns their names as
     /// the error.
-    pub fn of(cluster: &Cluster) -> Result<Self, Vec<&str>> {
+    pub(crate) fn of(cluster: &Cluster) -> Result<Self, Vec<&str>> {
         let mut peers = Self::default();
         let mut without = Vec::new();
         for node in &cluster.nodes {
@@ -42,14 +42,14 @@ impl Peers {
 
 /// The networks that may use published ports. If both lists are empty, everyone may.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Clients {
+pub(crate) struct Clients {
     pub v4: Vec<String>,
     pub v6: Vec<String>,
 }
 
 impl Clients {
     /// Parses addresses and CIDR networks. Returns the first invalid entry as the error.
-    pub fn read(texts: &[String]) -> Result<Self, &str> {
+    pub(crate) fn read(texts: &[String]) -> Result<Self, &str> {
         let mut clients = Self::default();
         for text in texts {
             clients.add(&Address::read(text).ok_or(text.as_str())?);

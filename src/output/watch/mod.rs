@@ -28,7 +28,7 @@ use crate::output::watch::verdict::WatchVerdict;
 
 /// The result of a followed deploy.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum WatchEnd {
+pub(crate) enum WatchEnd {
     /// All services run and match the files. `with_networks` is false if the networks could not be
     /// read, and so were not compared.
     AsDeclared {
@@ -43,7 +43,7 @@ pub enum WatchEnd {
 }
 
 impl WatchEnd {
-    pub fn is_good(&self) -> bool {
+    pub(crate) fn is_good(&self) -> bool {
         matches!(self, Self::AsDeclared { .. } | Self::Converged)
     }
 
@@ -73,7 +73,7 @@ impl WatchEnd {
 
 /// The names and predictions that the output needs.
 #[derive(Clone, Debug, Default)]
-pub struct WatchView {
+pub(crate) struct WatchView {
     /// The name of the stack.
     pub name: String,
     /// The predicted duration of each update in milliseconds, by service.
@@ -209,11 +209,6 @@ pub(crate) const NO_NETWORKS: &str =
     "Networks were not compared, as the manager does not show them.";
 
 impl WatchView {
-    /// Describes the state of a service: `2/4 tasks replaced`.
-    pub fn words(&self, progress: &Progress) -> String {
-        self.describe(progress, None)
-    }
-
     /// Like `words`, and adds which tasks still run and what a stalled service is waiting for.
     pub(crate) fn describe(
         &self,
@@ -310,11 +305,6 @@ impl WatchView {
         }
     }
 
-    /// Like `words`, and adds the elapsed and the predicted time of an update. `now` is in milliseconds.
-    pub fn line(&self, now: u64, progress: &Progress) -> String {
-        self.timed_line(now, progress, None)
-    }
-
     /// Like `line`, with the details.
     pub(crate) fn timed_line(
         &self,
@@ -354,11 +344,6 @@ impl WatchView {
         format!("{}{place} {what}{times}", cause.task)
     }
 
-    /// Writes the state of a service as one line of JSON.
-    pub fn event(&self, now: u64, progress: &Progress, out: &mut dyn WriteColor) -> io::Result<()> {
-        self.detailed_event(now, progress, None, out)
-    }
-
     /// Writes the progress of a service as one line of JSON, with its `details` if they are known.
     pub(crate) fn detailed_event(
         &self,
@@ -390,11 +375,6 @@ impl WatchView {
             cause,
         };
         writeln!(out, "{}", serde_json::to_string(&event)?)
-    }
-
-    /// Writes the verdict as one line of JSON.
-    pub fn end_event(&self, now: u64, end: &WatchEnd, out: &mut dyn WriteColor) -> io::Result<()> {
-        self.end_event_with(now, end, &WatchEvidence::default(), &[], out)
     }
 
     /// Writes the last event of `watch --format json`, which says how the deploy has ended. `now` is the number of
@@ -434,17 +414,6 @@ impl WatchView {
             notes: notes.iter().map(|it| it.text(&self.nodes)).collect(),
         };
         writeln!(out, "{}", serde_json::to_string(&event)?)
-    }
-
-    /// Writes the verdict as text, in lines of `width` columns.
-    pub fn end(
-        &self,
-        now: u64,
-        end: &WatchEnd,
-        width: usize,
-        out: &mut dyn WriteColor,
-    ) -> io::Result<()> {
-        self.detailed_end(now, end, &WatchEvidence::default(), &[], width, out)
     }
 
     /// Like `end`, with the evidence.

@@ -23,11 +23,11 @@ mod target;
 
 pub(crate) use client_options::ClientOptions;
 pub(crate) use distribution::{ImageResolution, ImageResolver};
-pub use error::Error;
+pub(crate) use error::Error;
 pub(crate) use session::percent_encoded;
-pub use session::{List, Session};
+pub(crate) use session::{List, Session};
 pub(crate) use target::may_hide_objects;
-pub use target::{DockerClientEnv, Target};
+pub(crate) use target::{DockerClientEnv, Target};
 
 use std::time::{Duration, Instant};
 
@@ -42,7 +42,7 @@ use crate::remote::engine::keep::{
 use crate::remote::engine::manager_time::ManagerTime;
 
 /// The time limit for one request.
-pub const TIME: Duration = Duration::from_secs(10);
+pub(crate) const TIME: Duration = Duration::from_secs(10);
 
 /// The time limit for the first request over SSH, whose login can wait for a key or a second factor. Docker gives SSH
 /// 30 seconds to connect, and OpenSSH's server ends a login after 2 minutes.
@@ -83,7 +83,7 @@ impl RequestDeadline {
 
 /// A list that the Engine, or a proxy in front of it, denies access to.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unknown {
+pub(crate) struct Unknown {
     /// The name of the list in the API, such as `secrets` or `configs`.
     pub list: &'static str,
     pub status: u16,
@@ -91,13 +91,13 @@ pub struct Unknown {
 
 /// The state of a swarm, and the lists that could not be read.
 #[derive(Clone, Debug)]
-pub struct Found {
+pub(crate) struct Found {
     pub snapshot: Snapshot,
     pub unknown: Vec<Unknown>,
 }
 
 /// Reads the complete state of a swarm, including the content of configs.
-pub fn read(target: &Target) -> Result<Found, Error> {
+pub(crate) fn read(target: &Target) -> Result<Found, Error> {
     let clock = RequestDeadline::start();
     let mut http = EngineHttpClient::new(target, clock);
     let version = negotiate(&mut http)?;

@@ -16,7 +16,7 @@ use crate::remote::engine::manager_time::ManagerTime;
 use crate::remote::engine::{EngineClient, RequestDeadline, Target, negotiate};
 
 /// A connection to a manager. Nothing but `GET` is sent.
-pub struct Session<'a> {
+pub(crate) struct Session<'a> {
     engine: EngineClient<'a>,
     /// No request continues after this time.
     deadline: Option<Instant>,
@@ -25,7 +25,7 @@ pub struct Session<'a> {
 
 /// A list of objects that a [`Session`] can request.
 #[derive(Clone, Copy, Debug)]
-pub enum List<'a> {
+pub(crate) enum List<'a> {
     Nodes,
     Services,
     /// The services with these ids.
@@ -43,7 +43,7 @@ pub enum List<'a> {
 
 impl<'a> Session<'a> {
     /// Connects to the Engine. Fails if it is not a manager.
-    pub fn open(target: &'a Target) -> Result<Self, Error> {
+    pub(crate) fn open(target: &'a Target) -> Result<Self, Error> {
         let mut http = EngineHttpClient::new(target, RequestDeadline::start());
         let version = negotiate(&mut http)?;
         let mut engine = EngineClient { http, version, unknown: Vec::new() };
@@ -107,7 +107,7 @@ impl<'a> Session<'a> {
     }
 
     /// Requests a list, without unused fields. Returns `None` if access is denied.
-    pub fn ask(&mut self, list: List) -> Result<Option<Vec<Value>>, Error> {
+    pub(crate) fn ask(&mut self, list: List) -> Result<Option<Vec<Value>>, Error> {
         let clock = RequestDeadline::start();
         let end = self.deadline.map_or(clock.end, |it| it.min(clock.end));
         self.engine.http.renew(RequestDeadline { end, ..clock });
@@ -118,7 +118,7 @@ impl<'a> Session<'a> {
     }
 
     /// Like [`Self::ask`], but fails if access is denied.
-    pub fn need(&mut self, list: List) -> Result<Vec<Value>, Error> {
+    pub(crate) fn need(&mut self, list: List) -> Result<Vec<Value>, Error> {
         let path = format!("/{}", list.name());
         self.ask(list)?.ok_or_else(|| self.engine.http.error(EngineErrorKind::Forbidden { path }))
     }

@@ -15,7 +15,7 @@ const DEFAULT_HOST: &str = "unix:///var/run/docker.sock";
 
 /// The address of an Engine, and how to connect to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Target {
+pub(crate) struct Target {
     pub(super) transport: EngineTransport,
     /// The address for messages, without a password.
     name: String,
@@ -46,7 +46,7 @@ impl fmt::Display for Target {
 
 /// The environment variables with which the Docker CLI finds an Engine.
 #[derive(Clone, Debug, Default)]
-pub struct DockerClientEnv {
+pub(crate) struct DockerClientEnv {
     /// `DOCKER_HOST`
     pub host: Option<String>,
     /// `DOCKER_CONTEXT`
@@ -59,7 +59,7 @@ pub struct DockerClientEnv {
 
 impl DockerClientEnv {
     /// Reads the environment of this process.
-    pub fn of_the_process() -> Self {
+    pub(crate) fn of_the_process() -> Self {
         let set = |name| std::env::var(name).ok().filter(|it| !it.is_empty());
         let folder = set("DOCKER_CONFIG").map(PathBuf::from);
         let home = || std::env::home_dir().unwrap_or_default().join(".docker");
@@ -108,7 +108,7 @@ impl Target {
     ///
     /// Requests get the headers in this process's `DOCKER_CUSTOM_HEADERS`, or else those in
     /// `config.json`.
-    pub fn find(
+    pub(crate) fn find(
         host: Option<&str>,
         context: Option<&str>,
         around: &DockerClientEnv,

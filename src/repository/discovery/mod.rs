@@ -34,13 +34,15 @@ mod shell;
 
 pub(crate) use assembling::default_name::default_stack_name;
 pub(crate) use assembling::deployed_names::DeployedNames;
-pub use assembling::earlier_revision::name_of;
-pub use assembling::inventory::{Inventories, is_named_inventory};
+pub(crate) use assembling::earlier_revision::name_of;
+pub(crate) use assembling::inventory::{Inventories, is_named_inventory};
 pub(crate) use assembling::inventory::{
     SkippedInventory, has_assumed_nodes, mark_as_assumed, without_assumed_mark,
 };
 pub(crate) use assembling::settings::ProjectSettings;
-pub use assembling::settings::{NAME, SettingsCache, SettingsFile, Unreadable, is_repository};
+pub(crate) use assembling::settings::{
+    NAME, SettingsCache, SettingsFile, Unreadable, is_repository,
+};
 pub(crate) use assembling::stack_declarations::StackDeclarations;
 pub(crate) use choosing::evidence::DeployEvidence;
 pub(crate) use choosing::name_words::EnvironmentSet;
@@ -49,14 +51,17 @@ pub(crate) use choosing::purpose::{is_retired, is_spare, mentions_swarm};
 pub(crate) use completing::deploy_facts::DeployFacts;
 pub(crate) use completing::overview::{DeployGap, RepositoryOverview};
 pub(crate) use completing::skipped::{SkippedFile, is_stack_template};
-pub use completing::stack_definition::{ExcludedStackFile, Found, Origin, Reason, StackDefinition};
+pub(crate) use completing::stack_definition::{
+    ExcludedStackFile, Found, Origin, Reason, StackDefinition,
+};
 pub(crate) use env_templates::env_files_in;
 pub(crate) use interpreting::replaced_marks::{looks_like_mark, suspected_marks, template_marks};
 pub(crate) use interpreting::route::{DeployRoute, DeploySite};
 pub(crate) use label::{DeployId, Qualifier, is_in_label, label};
-pub use neighbors::{Home, deployed_by, neighbors};
+pub(crate) use neighbors::{Home, deployed_by};
 pub(crate) use neighbors::{NeighborCandidate, ingress_ports, related_stacks};
-pub use project::{Failure, Project, root_of};
+pub use project::Project;
+pub(crate) use project::{Failure, root_of};
 pub(crate) use reading::stack_file::{has_merge_tags, resembles_stack};
 pub use reading::tree::Tree;
 pub(crate) use resolving::file_matching::{is_specific, path_matcher};

@@ -63,11 +63,11 @@ pub struct Project {
 }
 
 /// The path of a settings file that exists but cannot be read, and the error.
-pub type Failure = (PathBuf, Unreadable);
+pub(crate) type Failure = (PathBuf, Unreadable);
 
 /// Returns the root of the repository that contains `folder`, or `folder` itself if there is none.
 /// Both paths are absolute.
-pub fn root_of(folder: &Path, files: &dyn Files) -> PathBuf {
+pub(crate) fn root_of(folder: &Path, files: &dyn Files) -> PathBuf {
     let top = folder.ancestors().find(|it| is_repository(it, files));
     top.unwrap_or(folder).to_owned()
 }
@@ -334,7 +334,6 @@ impl Project {
     }
 
     /// Returns `environment` with the changes made by the tool that deploys `stack`.
-    #[doc(hidden)]
     pub fn tool_environment(
         &self,
         stack: &StackDefinition,

@@ -16,7 +16,7 @@ const BASES: [&str; 4] = ["compose", "docker-compose", "docker-stack", "stack"];
 ///
 /// Returns `None` unless `path` is named like an override and none of its services has an image,
 /// which shows that it cannot be deployed alone.
-pub fn base_of(path: &Path) -> Option<PathBuf> {
+pub(crate) fn base_of(path: &Path) -> Option<PathBuf> {
     let name = path.file_name()?.to_str()?;
     let stem = name.strip_suffix(".yml").or_else(|| name.strip_suffix(".yaml"))?;
     let (base, _) = stem.split_once('.')?;

@@ -7,7 +7,7 @@ use swarm_plan_core::value::day::Day;
 
 /// Returns the current date, or that of `SOURCE_DATE_EPOCH` if it is set, so that a run can be
 /// reproduced.
-pub fn today() -> Day {
+pub(crate) fn today() -> Day {
     Day::at(now())
 }
 

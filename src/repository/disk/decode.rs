@@ -19,7 +19,7 @@ pub enum Undecodable {
 const SAMPLE_PAIRS: usize = 100;
 
 /// Decodes the content of a file as UTF-8, or as UTF-16 if it starts with a byte order mark.
-pub fn decode(bytes: Vec<u8>) -> Result<String, Undecodable> {
+pub(crate) fn decode(bytes: Vec<u8>) -> Result<String, Undecodable> {
     match bytes.as_slice() {
         [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
         [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),

@@ -9,7 +9,7 @@ use crate::repository::disk::{git, normalize_path, read_regular};
 /// A fingerprint of `HEAD` that changes with each commit or checkout. It is equal for all
 /// directories without a repository.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Head {
+pub(crate) struct Head {
     /// The content of `HEAD`: a branch or a commit.
     text: Vec<u8>,
     /// The modification time and size of each file that a commit or checkout can write.
@@ -30,7 +30,7 @@ impl Head {
     }
 
     /// Returns the current fingerprint of the repository at `root`.
-    pub fn of(root: &Path) -> Self {
+    pub(crate) fn of(root: &Path) -> Self {
         let Some(folder) = git::folder(root) else { return Self::default() };
         let text = read_regular(&folder.join("HEAD")).unwrap_or_default();
         let common = git::common_folder(&folder);

@@ -17,25 +17,6 @@ use crate::repository::disk::{absolute, git, normalize_path, read_regular};
 /// The total size in bytes of the lists above which their compiled patterns are dropped.
 const MAX_REMEMBERED: usize = 4 << 20;
 
-/// Returns a walker that skips ignored files and `.git`, and includes other hidden files.
-pub(super) fn walker(directory: &Path) -> WalkBuilder {
-    let cache = Cache::default();
-    let top = absolute(directory).map(|it| normalize_path(&it)).unwrap_or_default();
-    let global = global_list(&top);
-    let start = directory.to_owned();
-
-    let mut walk = WalkBuilder::new(directory);
-    walk.standard_filters(false).follow_links(false).filter_entry(move |entry| {
-        let Ok(below) = entry.path().strip_prefix(&start) else { return true };
-        let is_directory = entry.file_type().is_some_and(|it| it.is_dir());
-        let path = top.join(below);
-        entry.file_name() != ".git"
-            && !cache.excludes(&path, is_directory, &global)
-            && !(is_directory && cache.lists(&path).is_linked_work_tree)
-    });
-    walk
-}
-
 /// Returns the patterns of the user's own list, for the repository around an absolute directory.
 pub(super) fn global_list(directory: &Path) -> Gitignore {
     GitignoreBuilder::new(git::root_of(directory).unwrap_or(directory)).build_global().0
@@ -177,11 +158,6 @@ impl IgnoreLists {
 struct Cache(RwLock<FxHashMap<OsString, Arc<IgnoreLists>>>);
 
 impl Cache {
-    fn excludes(&self, path: &Path, is_directory: bool, global: &Gitignore) -> bool {
-        let lists = path.parent().map(|it| self.lists(it)).unwrap_or_default();
-        lists.exclude(path, is_directory, global)
-    }
-
     fn lists(&self, directory: &Path) -> Arc<IgnoreLists> {
         let key = directory.as_os_str();
         if let Some(lists) = self.0.read().unwrap_or_else(PoisonError::into_inner).get(key) {

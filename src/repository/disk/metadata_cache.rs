@@ -18,7 +18,7 @@ const MAX_ENTRIES: usize = 32;
 
 /// The disk, with a cache of file sizes, lookup errors and directory listings.
 #[derive(Debug, Default)]
-pub struct Remembered {
+pub(crate) struct Remembered {
     checkout: Checkout,
     sizes: RefCell<FxHashMap<OsString, Result<u64, ErrorKind>>>,
     /// The entries of each directory, or `None` if it is too large or cannot be listed.

@@ -8,15 +8,14 @@
 //! `file_cache`, `checkout_cache` and `metadata_cache` avoid repeated reads, and `recorded` tells whether an earlier
 //! result still holds.
 
-pub mod base;
+pub(crate) mod base;
 pub(crate) mod boundary;
 pub(crate) mod changes;
 mod checkout;
 mod checkout_cache;
-pub mod clock;
-pub mod decode;
-pub mod discover;
-pub mod env_file;
+pub(crate) mod clock;
+pub(crate) mod decode;
+pub(crate) mod discover;
 mod file_cache;
 pub(crate) mod git;
 mod git_process;
@@ -29,10 +28,10 @@ mod objects;
 mod overlay;
 mod path;
 mod recorded;
-pub mod revision;
+pub(crate) mod revision;
 pub(crate) mod saved_passwords;
 pub(crate) mod touched;
-pub mod walk;
+pub(crate) mod walk;
 pub(crate) mod write;
 
 use std::fs::{self, File};
@@ -48,20 +47,20 @@ pub(crate) use git::{
     answer as ask_git, has_many_files, is_in_index, is_left_out, is_repository, is_stored_with_cr,
     regular_files, run as run_git,
 };
-pub use head::Head;
+pub(crate) use head::Head;
 pub(crate) use ignores::remove_hidden;
-pub use metadata_cache::Remembered;
+pub(crate) use metadata_cache::Remembered;
 pub(crate) use overlay::DirectoryOverlay;
 pub(crate) use path::{absolute, below, is_tidy};
 pub(crate) use recorded::{AccessRecord, FileAccess, RecordingFiles};
-pub use swarm_plan_core::source::normalize_path;
+pub(crate) use swarm_plan_core::source::normalize_path;
 
 /// Reads files from the real file system.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Disk;
 
 /// The maximum size of a file, in bytes.
-pub const LARGEST: u64 = 64 << 20;
+pub(crate) const LARGEST: u64 = 64 << 20;
 
 /// The path that users pass for an empty file.
 const DEV_NULL: &str = "/dev/null";
@@ -151,7 +150,7 @@ fn read_regular(path: &Path) -> io::Result<Vec<u8>> {
 }
 
 /// Returns whether a path is a pipe from a shell's process substitution, `<(…)`.
-pub fn is_handed_over(path: &Path) -> bool {
+pub(crate) fn is_handed_over(path: &Path) -> bool {
     #[cfg(unix)]
     {
         use std::os::unix::fs::FileTypeExt;
@@ -166,13 +165,13 @@ pub fn is_handed_over(path: &Path) -> bool {
 }
 
 /// Reads a pipe until its writer closes it. Fails after [`LARGEST`] bytes.
-pub fn read_pipe(path: &Path) -> io::Result<Vec<u8>> {
+pub(crate) fn read_pipe(path: &Path) -> io::Result<Vec<u8>> {
     read_all(File::open(path)?, 0)
 }
 
 /// Reads to the end of the input, and fails after [`LARGEST`] bytes. `size` is the expected size,
 /// or 0 if it is unknown.
-pub fn read_all(from: impl Read, size: u64) -> io::Result<Vec<u8>> {
+pub(crate) fn read_all(from: impl Read, size: u64) -> io::Result<Vec<u8>> {
     if size > LARGEST {
         return Err(too_large());
     }
@@ -189,7 +188,7 @@ fn too_large() -> io::Error {
 
 /// Formats a path on one line, by escaping control characters such as line breaks. If it is really a
 /// URL, its password is hidden.
-pub fn path_for_display(path: &Path) -> String {
+pub(crate) fn path_for_display(path: &Path) -> String {
     let mut text = path.display().to_string();
     let password = text.find(":/").filter(|scheme| *scheme > 1).and_then(|scheme| {
         let end = scheme + text[scheme..].rfind('@')?;
@@ -204,7 +203,7 @@ pub fn path_for_display(path: &Path) -> String {
 
 /// Guesses the name of a stack from its directory. Characters that Swarm rejects are replaced, so
 /// that the guess cannot cause an error.
-pub fn stack_name(folder: &Path) -> String {
+pub(crate) fn stack_name(folder: &Path) -> String {
     let name = folder.file_name().map(|it| it.to_string_lossy().to_lowercase());
     let name = name.unwrap_or_default();
     let fits = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';

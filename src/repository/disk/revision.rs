@@ -36,7 +36,7 @@ pub(crate) enum TreeSource {
 }
 
 /// A revision of a repository.
-pub struct Revision {
+pub(crate) struct Revision {
     /// The absolute path of the root of the repository.
     pub(super) root: PathBuf,
     source: TreeSource,
@@ -121,7 +121,7 @@ impl Revision {
     /// # Errors
     ///
     /// Git cannot be run.
-    pub fn open(root: &Path, name: &str) -> io::Result<Option<Self>> {
+    pub(crate) fn open(root: &Path, name: &str) -> io::Result<Option<Self>> {
         Self::before(&Checkout::WorkTree, root, TreeSource::Commit(name.to_owned()))
     }
 
@@ -308,7 +308,7 @@ impl Revision {
     /// # Errors
     ///
     /// Git cannot be run.
-    pub fn files(&self) -> io::Result<Vec<String>> {
+    pub(crate) fn files(&self) -> io::Result<Vec<String>> {
         let files = self.entries()?.all().filter(|(_, entry)| entry.kind == EntryKind::File);
         Ok(files.map(|(path, _)| path.to_owned()).collect())
     }

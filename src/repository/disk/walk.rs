@@ -147,7 +147,7 @@ fn committed_but_ignored(root: &Path, listed: &[String]) -> Vec<String> {
 
 /// Like [`files`], but without subdirectories, for a directory outside any repository. Ignore files
 /// in parent directories do not apply.
-pub fn beside(folder: &Path) -> (Vec<String>, Vec<String>) {
+pub(crate) fn beside(folder: &Path) -> (Vec<String>, Vec<String>) {
     let mut found = Vec::new();
     let mut unreadable = Vec::new();
     let mut add = |entry: io::Result<DirEntry>| match entry {

@@ -88,7 +88,7 @@ pub struct Diagnostic {
 }
 
 /// The label for another location that has the same problem with the same cause.
-pub const ALSO_HERE: &str = "also here";
+pub(crate) const ALSO_HERE: &str = "also here";
 
 /// Returns the note that quotes an error of Docker.
 pub(crate) fn docker_note(error: impl fmt::Display) -> String {
@@ -266,7 +266,7 @@ impl Diagnostic {
 
 /// The location of a finding: a span, and the alias or merge key through which it was included.
 #[derive(Clone, Copy, Debug)]
-pub struct Spot {
+pub(crate) struct Spot {
     pub span: Span,
     pub via: Option<Span>,
 }

@@ -44,14 +44,14 @@ impl From<&Diagnostic> for Unlisted {
 }
 
 /// Returns a hash of the message.
-pub fn digest(message: &str) -> u64 {
+pub(crate) fn digest(message: &str) -> u64 {
     let mut hasher = FxHasher::default();
     hasher.write(message.as_bytes());
     hasher.finish()
 }
 
 /// Returns one summary of the unlisted findings for each rule and file.
-pub fn summaries(mut unlisted: Vec<Unlisted>) -> Vec<Diagnostic> {
+pub(crate) fn summaries(mut unlisted: Vec<Unlisted>) -> Vec<Diagnostic> {
     unlisted.sort_unstable();
     unlisted.dedup_by_key(|it| (it.rule, it.span, it.message));
     let groups = unlisted.chunk_by(|a, b| (a.rule, a.span.source) == (b.rule, b.span.source));
@@ -71,6 +71,6 @@ fn summary(unlisted: &[Unlisted]) -> Option<Diagnostic> {
 }
 
 /// Returns the key by which findings are sorted and deduplicated.
-pub fn place(diagnostic: &Diagnostic) -> (Span, &str, &str) {
+pub(crate) fn place(diagnostic: &Diagnostic) -> (Span, &str, &str) {
     (diagnostic.span, diagnostic.rule, diagnostic.message())
 }

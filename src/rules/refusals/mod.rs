@@ -58,7 +58,7 @@ use crate::rules::shared::joined_item::JoinedItem;
 
 /// Returns whether a finding means that Docker refuses the deploy. No comment, setting or baseline
 /// can silence such a finding. A warning from the same rule means only that Docker might refuse it.
-pub fn is_refusal(rule: &str, severity: Severity) -> bool {
+pub(crate) fn is_refusal(rule: &str, severity: Severity) -> bool {
     let is_in_table = |it: &Rule| matches!(it.page, RulePageSource::Section(_));
     severity == Severity::Error && rules::lookup(rule).is_some_and(is_in_table)
 }

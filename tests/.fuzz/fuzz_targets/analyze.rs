@@ -8,15 +8,15 @@ use std::path::Path;
 
 use libfuzzer_sys::fuzz_target;
 use swarm_plan::analysis::{self, Request};
-use swarm_plan::diagnostic::Diagnostic;
-use swarm_plan::hidden::{self, Redactions};
+use swarm_plan::diagnostic::{Diagnostic};
+use swarm_plan_core::hidden::{self, Redactions};
 use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
 use swarm_plan::testing;
 use swarm_plan::settings::Levels;
-use swarm_plan::source::{Files, Sources, Span};
-use swarm_plan::stack::environment::Environment;
-use swarm_plan::stack::{config_verdict, show, verdict};
-use swarm_plan::swarm::convert::Existing;
+use swarm_plan_core::source::{Files, Sources, Span};
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::stack::{config_verdict, show, verdict};
+use swarm_plan_core::swarm::convert::Existing;
 use termcolor::NoColor;
 
 /// A file system in which every path has the same content, or no file exists.

@@ -6,9 +6,9 @@ use std::fmt::Debug;
 use std::ops::Range;
 
 use libfuzzer_sys::fuzz_target;
-use swarm_plan::value::cast::Cast;
-use swarm_plan::value::constraint::{self, Constraint};
-use swarm_plan::value::{
+use swarm_plan_core::value::cast::Cast;
+use swarm_plan_core::value::constraint::{self, Constraint};
+use swarm_plan_core::value::{
     Part, Refusal, capability, cpus, digest, duration, env_file, extra_host, image, interpolation,
     key_value, mount, number, path, port, quote, restart, shlex, size, template,
 };

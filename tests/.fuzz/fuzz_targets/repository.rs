@@ -3,8 +3,8 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
-use swarm_plan::project::{self, Tree};
-use swarm_plan::source::Files;
+use swarm_plan::testing::{Tree, find_stacks};
+use swarm_plan_core::source::Files;
 
 const STACK: &str = "services:\n  web:\n    image: nginx:${TAG}\n    deploy: {replicas: 2}\n";
 
@@ -38,7 +38,7 @@ pub fn search(name: &str, script: &str) {
     let names = files.iter().map(|(name, _)| (*name).to_owned()).collect();
     let repository = Repository(files);
     let tree = Tree::new(PathBuf::from("/repo"), names, &repository);
-    for stack in project::find(&tree).deployments {
+    for stack in find_stacks(&tree).deployments {
         assert!(!stack.files.is_empty() && stack.files.iter().all(|it| tree.has(it)), "{stack:?}");
     }
 }

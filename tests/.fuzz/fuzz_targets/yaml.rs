@@ -4,9 +4,9 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use swarm_plan::cluster::inventory;
-use swarm_plan::source::{Sources, Span};
-use swarm_plan::yaml::{self, Document, Node, Value};
+use swarm_plan_core::cluster::inventory;
+use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::yaml::{self, Document, Node, Value};
 
 fuzz_target!(|text: &str| {
     let mut sources = Sources::default();

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use swarm_plan::source::{SourceId, Span};
-use swarm_plan::yaml::{self, Map, Node, Value};
+use swarm_plan_core::source::{SourceId, Span};
+use swarm_plan_core::yaml::{self, Map, Node, Value};
 
 use crate::support::Dice;
 

@@ -1,14 +1,14 @@
 //! Checks that the shortcuts for overfull clusters give the same results as a full simulation.
 
 use serde_json::json;
-use swarm_plan::cluster::{Cluster, TaskState, inventory};
-use swarm_plan::plan::{Assumptions, Fix, Plan, usual};
-use swarm_plan::rollout::{
+use swarm_plan_core::cluster::{Cluster, TaskState, inventory};
+use swarm_plan_core::plan::{Assumptions, Fix, Plan, usual};
+use swarm_plan_core::rollout::{
     self, Behaviour, Containers, Fault, FaultKind, Scenario, Settled, Timeline,
 };
-use swarm_plan::scheduler::{Demand, Deploy, Live, Options, State, TieBreaker, schedule};
-use swarm_plan::source::SourceId;
-use swarm_plan::swarm::spec::{ServiceSpec, Specs};
+use swarm_plan_core::scheduler::{Demand, Deploy, Live, Options, State, TieBreaker, schedule};
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 
 use super::{settled, with_plan, written};
 use crate::support::{Dice, Sweep};

@@ -1,10 +1,10 @@
 //! Generates random swarms and stacks. They are small, so that tasks compete for resources.
 
 use serde_json::{Value, json};
-use swarm_plan::cluster::{Availability, Cluster, Node, NodeStatus, Platform, Plugin};
-use swarm_plan::source::{Named, Spanned};
-use swarm_plan::swarm::spec::{Mode, ServiceSpec, Specs};
-use swarm_plan::value::constraint::Role;
+use swarm_plan_core::cluster::{Availability, Cluster, Node, NodeStatus, Platform, Plugin};
+use swarm_plan_core::source::{Named, Spanned};
+use swarm_plan_core::swarm::spec::{Mode, ServiceSpec, Specs};
+use swarm_plan_core::value::constraint::Role;
 
 use crate::support::Dice;
 

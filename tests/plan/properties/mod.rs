@@ -4,14 +4,14 @@ mod crowded;
 mod generator;
 mod naive;
 
-use swarm_plan::cluster::{Cluster, NodeStatus, Service, Task, TaskState};
-use swarm_plan::plan::{
+use swarm_plan::testing::plan_as_json;
+use swarm_plan_core::cluster::{Cluster, NodeStatus, Service, Task, TaskState};
+use swarm_plan_core::plan::{
     self, Assumptions, Lost, Outcome, Plan, Policy, Request, WhatIf, is_running,
 };
-use swarm_plan::scheduler::{self, Options, Schedule, TaskDisposition, schedule};
-use swarm_plan::source::{Named, Span};
-use swarm_plan::swarm::spec::{Mode, ServiceSpec, Specs};
-use swarm_plan::testing::plan_as_json;
+use swarm_plan_core::scheduler::{self, Options, Schedule, TaskDisposition, schedule};
+use swarm_plan_core::source::{Named, Span};
+use swarm_plan_core::swarm::spec::{Mode, ServiceSpec, Specs};
 
 use self::generator::{changed, cluster, plain, stack};
 use crate::support::{Dice, Sweep};
@@ -89,7 +89,7 @@ fn tasks_are_placed_validly_or_fit_nowhere() {
         let mut later = after(&schedule, &cluster);
         let lost = dice.below(later.nodes.len() as u64) as usize;
         later.nodes[lost].value.state = generator::nodes(dice)[0].value.state.clone();
-        let schedule = swarm_plan::scheduler::schedule(&services, &later, &options);
+        let schedule = swarm_plan_core::scheduler::schedule(&services, &later, &options);
         naive::check(&naive::of_schedule(&schedule), &later, seed);
     }
     assert!(

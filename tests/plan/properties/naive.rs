@@ -1,17 +1,17 @@
 //! A deliberately simple reimplementation of Swarm's filters, used to check any placement.
 
-use swarm_plan::cluster::{Availability, Cluster, Node, NodeStatus};
-use swarm_plan::plan::{Plan, is_running};
-use swarm_plan::scheduler::{Schedule, Task, TaskDisposition};
-use swarm_plan::source::Named;
-use swarm_plan::swarm::spec::{Mode, ServiceSpec};
+use swarm_plan_core::cluster::{Availability, Cluster, Node, NodeStatus};
+use swarm_plan_core::plan::{Plan, is_running};
+use swarm_plan_core::scheduler::{Schedule, Task, TaskDisposition};
+use swarm_plan_core::source::Named;
+use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 /// The node index and spec of each placed task.
 pub type Placed<'a> = Vec<(u32, &'a ServiceSpec)>;
 
 /// Returns the tasks that are running after the plan has been carried out.
 pub fn placed<'p>(plan: &'p Plan) -> Placed<'p> {
-    let of = |service: &'p swarm_plan::plan::Service| {
+    let of = |service: &'p swarm_plan_core::plan::Service| {
         let own = service.tasks.iter().filter(|it| is_running(it));
         own.map(|task| (task.node.unwrap(), service.spec))
     };
@@ -108,7 +108,7 @@ pub struct ServiceTasks<'a> {
 }
 
 pub fn of_plan<'p>(plan: &'p Plan) -> Vec<ServiceTasks<'p>> {
-    let seen = |service: &'p swarm_plan::plan::Service| ServiceTasks {
+    let seen = |service: &'p swarm_plan_core::plan::Service| ServiceTasks {
         spec: service.spec,
         tasks: &service.tasks,
         message: service.message.as_deref(),
@@ -118,7 +118,7 @@ pub fn of_plan<'p>(plan: &'p Plan) -> Vec<ServiceTasks<'p>> {
 }
 
 pub fn of_schedule<'s>(schedule: &'s Schedule) -> Vec<ServiceTasks<'s>> {
-    let seen = |service: &'s swarm_plan::scheduler::Scheduled| ServiceTasks {
+    let seen = |service: &'s swarm_plan_core::scheduler::Scheduled| ServiceTasks {
         spec: service.spec,
         tasks: &service.tasks,
         message: service.message.as_deref(),

@@ -11,7 +11,6 @@ const UNREACHABLE: &str = "Reachability=unreachable";
 const STATUS_ADDRESS: &str = "Status.Addr=";
 
 /// Whether a manager takes part in the quorum. Only a running swarm says so.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reachability {
     Reachable,

@@ -15,7 +15,6 @@ const PULL_ERRORS: [&str; 4] =
     ["No such image", "pull access denied", "manifest unknown", "failed to resolve"];
 
 /// Why a task is pending or has failed. `Display` writes the text that tasks store and reports print.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TaskError<'a> {
     None,

@@ -58,7 +58,6 @@ pub fn inventory(cluster: &Cluster, source: &str) -> String {
 /// Adds to `exported`, which was read from the [`inventory`] of `reported`, all that this text leaves out.
 ///
 /// The result has the facts of the Engine, and locations in a text that findings can quote.
-#[doc(hidden)]
 pub fn restore_omitted(exported: &mut Cluster, reported: &Cluster) {
     for (node, original) in exported.nodes.iter_mut().zip(&reported.nodes) {
         let version = original.engine.as_deref().cloned();

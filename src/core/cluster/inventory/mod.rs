@@ -21,12 +21,9 @@ mod task;
 #[cfg(test)]
 mod tests;
 
-#[doc(hidden)]
 pub use misplaced::proper_location;
 pub use schema::json_schema;
-#[doc(hidden)]
 pub use spelling::{is_key, reported_architecture};
-#[doc(hidden)]
 pub use table::is_node_table;
 
 use crate::cluster::inventory::documents::InventoryDocuments;
@@ -50,7 +47,6 @@ pub fn read(source: SourceId, text: &str) -> (Cluster, Vec<Problem>) {
 }
 
 /// Like [`read`], but also returns the facts that a [`Cluster`] has no field for, such as `shared-paths`.
-#[doc(hidden)]
 pub fn read_with_facts(source: SourceId, text: &str) -> (Cluster, InventoryFacts, Vec<Problem>) {
     let mut facts = InventoryFacts::default();
     let (cluster, problems) = read_text(source, text, &mut facts);
@@ -59,7 +55,6 @@ pub fn read_with_facts(source: SourceId, text: &str) -> (Cluster, InventoryFacts
 }
 
 /// Whether a text is printed by `docker node`, and is neither YAML nor JSON that describes nodes.
-#[doc(hidden)]
 pub fn is_docker_listing(text: &str) -> bool {
     is_node_table(text) || inspect::unusable_output(SourceId::default(), text).is_some()
 }
@@ -152,7 +147,6 @@ fn duplicate_key(cluster: &Cluster, key: String, first: Span, again: Span) -> Ki
 }
 
 /// Whether a file has a top-level key of an inventory, and cannot be a stack file, which shares some of them.
-#[doc(hidden)]
 pub fn has_section(text: &str) -> bool {
     let root = InventoryDocuments::read(SourceId::default(), text).root;
     let Some(map) = root.as_map() else { return false };
@@ -169,7 +163,6 @@ fn is_section(key: &str) -> bool {
 }
 
 /// Whether a file has what belongs under `nodes`, without that key.
-#[doc(hidden)]
 pub fn has_only_nodes(root: &yaml::Node) -> bool {
     let is_inspected =
         |item: &yaml::Node| ["ID", "Spec", "Description"].iter().any(|it| item.get(it).is_some());

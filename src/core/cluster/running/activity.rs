@@ -10,7 +10,6 @@ use serde_json::Value;
 use crate::cluster::TaskState;
 
 /// Whether a task is running, and if not, why not.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TaskActivity {
     /// Swarm wants the task to run, and it has not started yet.
@@ -65,7 +64,6 @@ pub(crate) fn nodes_with(nodes: &[Value], path: &str, value: &str) -> BTreeSet<S
 
 /// Returns the host names of the managers that are down, or that the others cannot reach. `nodes` are the items of
 /// `GET /nodes`.
-#[doc(hidden)]
 pub fn lost_managers(nodes: &[Value]) -> Vec<String> {
     let is_lost = |node: &&Value| {
         node["ManagerStatus"]["Reachability"] == "unreachable"
@@ -75,7 +73,6 @@ pub fn lost_managers(nodes: &[Value]) -> Vec<String> {
 }
 
 /// Like [`lost_managers`], for the workers that are down and were not drained.
-#[doc(hidden)]
 pub fn lost_workers(nodes: &[Value]) -> Vec<String> {
     let is_lost = |node: &&Value| {
         node["Spec"]["Role"] == "worker"

@@ -14,16 +14,11 @@ mod task;
 pub(crate) mod times;
 pub(crate) mod versions;
 
-#[doc(hidden)]
 pub use activity::TaskActivity;
-#[doc(hidden)]
 pub use activity::{lost_managers, lost_workers};
-#[doc(hidden)]
 pub use shortfall::Shortfall;
 pub use task::{RunningTask, Tasks};
-#[doc(hidden)]
 pub use times::unix_millis;
-#[doc(hidden)]
 pub use versions::{ServiceVersions, VersionState};
 
 use rustc_hash::FxHashMap;

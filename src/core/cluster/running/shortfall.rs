@@ -14,7 +14,6 @@ use crate::value::constraint;
 const EXITED: &str = "exited with 0, for example after a failed health check";
 
 /// A service that runs fewer tasks than it should.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Shortfall {
     /// Slots, or nodes of a global service, with a running task of any version.

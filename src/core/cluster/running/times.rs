@@ -27,7 +27,6 @@ pub(crate) fn between(from: &str, to: &str) -> Option<u64> {
 }
 
 /// Returns the milliseconds since 1970 of a timestamp in the format of RFC 3339, or `None` for any other text.
-#[doc(hidden)]
 pub fn unix_millis(timestamp: &str) -> Option<u64> {
     let (day, time) = timestamp.split_once('T')?;
     let (time, zone) = time.split_at(time.find(['Z', '+', '-'])?);

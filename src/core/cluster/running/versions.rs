@@ -15,7 +15,6 @@ use crate::swarm::local_data::local_volumes;
 use crate::swarm::spec::{ContainerSpec, Mode, Mount, ServiceSpec, TaskSpec};
 
 /// What the tasks of one version, or of one slot, show.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VersionState {
     /// A task runs, and is not merely between two crashes.
@@ -29,7 +28,6 @@ pub enum VersionState {
 }
 
 /// The versions of one service. A version is a task template.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct ServiceVersions<'a> {
     service: &'a RunningService,

@@ -25,12 +25,9 @@ mod unknown;
 mod update;
 mod users;
 
-#[doc(hidden)]
 pub use retry::{Retry, RetryKind};
-#[doc(hidden)]
 pub use reveal::revealed;
 pub(crate) use services::changed_keys;
-#[doc(hidden)]
 pub use services::changed_paths;
 
 pub use compare::{Difference, Keyed};
@@ -389,7 +386,6 @@ pub fn diff<'a>(request: &Request<'a>) -> Diff<'a> {
 }
 
 /// The inputs of a comparison for which [`Request`] has no fields.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct ExtraDiffInputs<'a> {
     pub facts: &'a SpecFacts,
@@ -400,7 +396,6 @@ pub struct ExtraDiffInputs<'a> {
 }
 
 /// Like [`diff`], for a deploy in these circumstances.
-#[doc(hidden)]
 pub fn diff_with<'a>(request: &Request<'a>, circumstances: ExtraDiffInputs<'a>) -> Diff<'a> {
     if circumstances.removes_stack {
         return removal::diff(request, circumstances);
@@ -409,7 +404,6 @@ pub fn diff_with<'a>(request: &Request<'a>, circumstances: ExtraDiffInputs<'a>) 
 }
 
 /// Returns the diff of a stack that needs no deploy, because `running` is what `specs` deploy.
-#[doc(hidden)]
 pub fn unchanged<'a>(name: &'a str, specs: &'a Specs, running: &'a DeployedState) -> Diff<'a> {
     steps::unchanged(name, specs, running)
 }
@@ -466,7 +460,6 @@ pub enum Reach {
 }
 
 /// A note on the update of a service that the public [`Remark`] has no variant for.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ServiceNote {
     /// New constraints start and stop tasks of a global service. The other tasks keep running.

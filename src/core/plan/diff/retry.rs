@@ -12,7 +12,6 @@ use crate::swarm::lifetime::has_health_check;
 use crate::swarm::spec::{ContainerSpec, ServiceSpec, TaskSpec};
 
 /// A deploy that starts tasks of a version that has failed.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Retry {
     /// The error of the task that failed last. Empty if it exited with 0.
@@ -21,7 +20,6 @@ pub struct Retry {
 }
 
 /// What has become of a version that has failed.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RetryKind {
     /// Its tasks still fail, and the deploy stops a task of another version that serves.

@@ -9,7 +9,6 @@ use crate::private::{Salt, StoredHash, looks_generated, pieces};
 use crate::swarm::spec::ServiceSpec;
 
 /// Returns `spec` with each hash replaced by the matching value from `new`. Other hashes stay.
-#[doc(hidden)]
 pub fn revealed(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     if spec == new {
         return spec.clone();

@@ -247,7 +247,6 @@ fn differences_of_versions(old: &ServiceSpec, new: &ServiceSpec) -> Vec<Differen
 }
 
 /// Returns the API paths of the fields in which two specs of a running service differ.
-#[doc(hidden)]
 pub fn changed_paths(old: &ServiceSpec, new: &ServiceSpec) -> BTreeSet<String> {
     differences_of_versions(old, new).into_iter().map(|it| it.path).collect()
 }

@@ -65,7 +65,6 @@ impl TrialResult {
 }
 
 /// A trial that leaves tasks of a service pending, although the swarm has room for them.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct UnluckyDeploy {
     /// The index of the service.
@@ -99,7 +98,6 @@ pub struct OrderMatters {
 }
 
 /// The evidence that no order of the services has room for all tasks.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OrderCoverage {
     /// Every order was tried, or the tasks reserve more than the nodes have in total.
@@ -109,7 +107,6 @@ pub enum OrderCoverage {
 }
 
 /// The result of a search. The default means that the order of the services cannot matter.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct PlacementSearch {
     /// The index of the stack of each service.

@@ -16,7 +16,6 @@ use crate::yaml::{Key, Node};
 
 pub use json::unprintable;
 pub(crate) use structure::structure_faults;
-#[doc(hidden)]
 pub use structure::{slip_behind, structure_violations};
 
 /// Validators for the string formats of the schema.

@@ -10,14 +10,12 @@ const ANY_FORMAT: Formats = Formats { duration: |_| true, port: |_| true };
 
 /// Returns the keys and values of a stack file that are in the wrong place, or are missing. A scalar of the wrong type
 /// doesn't count, because it might be a variable.
-#[doc(hidden)]
 pub fn structure_violations(root: &Node) -> impl Iterator<Item = Violation> + use<> {
     violations(root, &TOP)
 }
 
 /// Returns the slip that causes a value of the wrong type, such as `replicas 2` as the only line under `deploy`.
 /// `text` is that of the violation's file.
-#[doc(hidden)]
 pub fn slip_behind(violation: &Violation, text: &str) -> Option<TypingSlip> {
     let ViolationKind::WrongType {
         found: Type::Text | Type::Number | Type::Integer | Type::Mapping,

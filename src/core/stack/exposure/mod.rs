@@ -24,7 +24,6 @@ use crate::stack::search::Search;
 use crate::stack::{File, Stack, substitution_markers};
 use crate::yaml::{Document, Entry, Node, RepeatedKeys, Value};
 
-#[doc(hidden)]
 pub use deploy_env_files::in_loaded_file;
 pub(super) use references::stray_names;
 
@@ -44,7 +43,6 @@ pub struct Exposure {
 
 impl Exposure {
     /// Returns the parts of the secret that Docker reads as variables. `source` is the text of its file.
-    #[doc(hidden)]
     pub fn stray_variables(&self, source: &str) -> Vec<Span> {
         let is_literal = self.leak.in_default
             || matches!(self.section, Section::Comment | Section::Config | Section::EnvFile);

@@ -214,7 +214,6 @@ pub struct TemplateFault {
 }
 
 /// What is wrong with a placeholder whose fields all exist.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TemplateMisuse {
     /// It compares values of different types.
@@ -296,7 +295,6 @@ impl TemplateFault {
     }
 
     /// Returns the cause of a [`TemplateFaultKind::NoValue`] that is not an unknown field.
-    #[doc(hidden)]
     pub fn misuse(&self) -> Option<TemplateMisuse> {
         self.misuse
     }

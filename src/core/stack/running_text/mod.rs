@@ -29,7 +29,6 @@ use crate::stack::running_text::values::RunningValue;
 use crate::stack::running_text::written::is_same_place;
 
 /// The texts in which a running stack differs from its files.
-#[doc(hidden)]
 #[derive(Clone, Default)]
 pub struct RunningTexts {
     objects: Vec<DifferingObject>,

@@ -14,7 +14,6 @@ pub(crate) enum ObjectName {
 }
 
 /// The texts of one version of a stack, with `${NAME}` for each variable that is unknown in it.
-#[doc(hidden)]
 #[derive(Clone, Default)]
 pub struct WrittenTexts {
     pub(super) objects: BTreeMap<ObjectName, Vec<TextField>>,

@@ -16,7 +16,6 @@ impl Data {
     }
 
     /// Content that only the deploy has. It is not valid base64, so it equals no real content.
-    #[doc(hidden)]
     pub fn unknown() -> Self {
         Self("(unknown)".to_owned())
     }

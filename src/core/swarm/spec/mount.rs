@@ -33,7 +33,6 @@ pub struct Mount {
     pub cluster_options: Option<ClusterOptions>,
 }
 
-#[doc(hidden)]
 impl Mount {
     /// Returns the type, or `None` if it is empty or invalid.
     pub fn mount_type(&self) -> Option<MountType> {

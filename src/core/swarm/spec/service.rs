@@ -24,7 +24,6 @@ pub struct ServiceSpec {
     pub endpoint_spec: Option<EndpointSpec>,
 }
 
-#[doc(hidden)]
 impl ServiceSpec {
     /// Whether an update starts each new task before it stops the old one.
     pub fn starts_first(&self) -> bool {
@@ -54,13 +53,11 @@ impl Mode {
     }
 
     /// Whether each eligible node gets one task, as in a global service or a global job.
-    #[doc(hidden)]
     pub fn is_per_node(&self) -> bool {
         matches!(self, Self::Global(_) | Self::GlobalJob(_))
     }
 
     /// Returns the mode without its number of tasks.
-    #[doc(hidden)]
     pub fn kind(&self) -> ServiceMode {
         match self {
             Self::Replicated(_) => ServiceMode::Replicated,

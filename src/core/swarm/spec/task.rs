@@ -84,7 +84,6 @@ pub struct Platform {
 
 impl Platform {
     /// Whether a node with this system and architecture can run an image of this platform.
-    #[doc(hidden)]
     pub fn admits(&self, os: &str, architecture: &str) -> bool {
         // Swarm knows an alias for two architectures.
         let normal = |it| match it {

@@ -23,7 +23,6 @@ pub struct UpdateConfig {
     pub order: String,
 }
 
-#[doc(hidden)]
 impl UpdateConfig {
     /// Whether each new task starts before the old one stops.
     pub fn starts_first(&self) -> bool {

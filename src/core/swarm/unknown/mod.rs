@@ -125,7 +125,6 @@ pub fn pins_to_one_node(constraint: &str) -> bool {
 
 impl ServiceSpec {
     /// Whether a constraint on the hostname or the ID allows only one node.
-    #[doc(hidden)]
     pub fn is_pinned_to_one_node(&self) -> bool {
         self.task_template
             .placement

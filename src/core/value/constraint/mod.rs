@@ -80,7 +80,6 @@ impl Operator {
 
 impl Constraint {
     /// Returns whether no node can match both constraints.
-    #[doc(hidden)]
     pub fn contradicts(&self, other: &Self) -> bool {
         // Different subnets can overlap, so two `node.ip` constraints may both match.
         if self.key != other.key || matches!(self.key, Key::Ip | Key::Unknown) {

@@ -7,7 +7,7 @@ use crate::repository::discovery::{Project, StackDefinition};
 
 /// Returns the name of a stack, which is inferred from its path by default. The stack's paths are
 /// relative to `root`.
-pub fn name_of(root: &Path, stack: &StackDefinition) -> Option<String> {
+pub(crate) fn name_of(root: &Path, stack: &StackDefinition) -> Option<String> {
     stack.name.clone().or_else(|| {
         let file = root.join(stack.files.first()?);
         Some(default_stack_name(file.parent()?, Some(&file)))

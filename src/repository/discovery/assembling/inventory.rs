@@ -28,7 +28,7 @@ const EXAMPLE: [(&str, &str); 4] = [
 ];
 
 /// Returns whether a file has the name of an inventory.
-pub fn is_named_inventory(path: &Path) -> bool {
+pub(crate) fn is_named_inventory(path: &Path) -> bool {
     path.file_name().is_some_and(|name| NAMES.iter().any(|it| name == *it))
 }
 
@@ -98,7 +98,7 @@ type Nearest = Option<Result<PathBuf, SkippedInventory>>;
 
 /// A cache of the nearest inventory for each directory.
 #[derive(Debug, Default)]
-pub struct Inventories(FxHashMap<OsString, Nearest>);
+pub(crate) struct Inventories(FxHashMap<OsString, Nearest>);
 
 impl Inventories {
     /// Splits the arguments of a command into those for stacks, and the inventories. Drops a file that only has the name of one.
@@ -114,17 +114,6 @@ impl Inventories {
             }
         }
         (stacks, inventories)
-    }
-
-    /// Returns the inventory for the stacks in `folder`, given the settings that apply there. Both
-    /// `folder` and the result are absolute.
-    pub fn of(
-        &mut self,
-        folder: &Path,
-        settings: Option<&SettingsFile>,
-        files: &dyn Files,
-    ) -> Option<PathBuf> {
-        self.search(folder, settings, files)?.ok()
     }
 
     /// Like [`Self::of`], but if there is no inventory, returns the nearest file that was skipped.

@@ -16,7 +16,7 @@ use crate::repository::disk::decode::{Undecodable, decode};
 use crate::repository::disk::normalize_path;
 
 /// The name of the settings file.
-pub const NAME: &str = "swarm-plan.toml";
+pub(crate) const NAME: &str = "swarm-plan.toml";
 
 /// The size in bytes of the largest settings file. It has room for 20,000 stacks.
 const MAX_SIZE: usize = 4 << 20;
@@ -249,7 +249,7 @@ impl SettingsCache {
 }
 
 /// Returns whether a directory is the root of a git repository.
-pub fn is_repository(folder: &Path, files: &dyn Files) -> bool {
+pub(crate) fn is_repository(folder: &Path, files: &dyn Files) -> bool {
     match files.size(&folder.join(".git")) {
         Ok(_) => true,
         Err(error) => error.kind() == ErrorKind::IsADirectory,

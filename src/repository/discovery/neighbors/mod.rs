@@ -34,7 +34,7 @@ use crate::repository::discovery::{DeployEvidence, EnvironmentSet};
 
 /// The facts that determine which swarm a stack runs in.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Home {
+pub(crate) struct Home {
     /// The stack name, or an empty string if it has none.
     pub name: String,
     /// The absolute paths of the stack files.
@@ -49,7 +49,7 @@ pub struct Home {
 
 /// Returns the path of the script or configuration that deploys a stack. Documents do not count,
 /// because their commands are only examples.
-pub fn deployed_by(origin: &Origin) -> Option<&str> {
+pub(crate) fn deployed_by(origin: &Origin) -> Option<&str> {
     match origin {
         Origin::Deployed { path, .. }
             if detect_script_format(path) == Some(ScriptFormat::Document) =>
@@ -106,32 +106,6 @@ enum Bond<'a> {
     Named,
     /// An external network, by its name. Before the stacks are loaded, the name is empty.
     Network(&'a str),
-}
-
-/// Returns the neighbors of each stack. `load` must return the stacks at the given indexes of
-/// `homes`, in the same order.
-pub fn neighbors(
-    homes: &[Home],
-    load: impl Fn(&[usize]) -> Vec<NeighborStack>,
-) -> Vec<Arc<Neighbors>> {
-    let member = |home: &Home| NeighborCandidate {
-        home: home.clone(),
-        routes: Vec::new(),
-        may_share_network: false,
-        evidence: DeployEvidence::Deployed,
-        is_declared: false,
-        is_listed: false,
-        is_named_with_others: false,
-        relative_files: Vec::new(),
-        env_files: Vec::new(),
-        is_for_development: false,
-        place: None,
-        later_images: BTreeMap::new(),
-    };
-
-    let load = |all: &[usize]| load(all).into_iter().map(Arc::new).collect();
-    let related = related_stacks(homes.iter().map(member).collect(), homes.len(), false, load);
-    related.neighbors.iter().map(|it| Arc::new(it.all())).collect()
 }
 
 /// Works out which stacks share a swarm, so that rules can find conflicts between them, such as a port that two

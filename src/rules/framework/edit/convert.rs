@@ -8,17 +8,8 @@ use crate::rules::framework::edit::site::{own_entries, written};
 use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment, layout};
 
 impl YamlCursor<'_> {
-    /// Moves a single-line value to `path`, relative to the mapping that contains the entry. For
-    /// example, moves `mem_limit` to `deploy.resources.limits.memory`.
-    pub fn move_to(&self, path: &[&str]) -> Option<Patch> {
-        if !self.is_single() {
-            return None;
-        }
-        self.move_as(path, YamlFragment::Inline(self.as_written().to_owned()))
-    }
-
     /// Like [`YamlCursor::move_to`], but writes `value` at the new location.
-    pub fn move_as(&self, path: &[&str], value: YamlFragment) -> Option<Patch> {
+    pub(crate) fn move_as(&self, path: &[&str], value: YamlFragment) -> Option<Patch> {
         self.moved(self.remove()?, self.up()?.insert(path, value)?, path.last()?)
     }
 
@@ -91,7 +82,7 @@ impl YamlCursor<'_> {
     }
 
     /// Returns whether the value is written on a single line.
-    pub fn is_single(&self) -> bool {
+    pub(crate) fn is_single(&self) -> bool {
         let text = self.bytes(self.written());
         !text.is_empty() && !text.contains('\n') && !text.starts_with(['|', '>'])
     }
@@ -100,7 +91,7 @@ impl YamlCursor<'_> {
     ///
     /// For example, `external:` with `name: x` below it becomes `external: true`. Returns `None` for a scalar, an
     /// alias, or a block that doesn't start below its key.
-    pub fn collapse(&self, yaml: &str) -> Option<Patch> {
+    pub(crate) fn collapse(&self, yaml: &str) -> Option<Patch> {
         let node = self.node();
         let is_nested = node.as_map().is_some() || node.as_list().is_some();
         if node.place.via.is_some() || !is_nested {
@@ -164,7 +155,7 @@ impl YamlCursor<'_> {
     }
 
     /// Converts a mapping to the list of its keys.
-    pub fn keys_to_list(&self) -> Option<Patch> {
+    pub(crate) fn keys_to_list(&self) -> Option<Patch> {
         let node = self.node();
         let entries = own_entries(node);
         if node.place.via.is_some()

@@ -10,7 +10,7 @@ use crate::rules::framework::edit::{Patch, YamlCursor, layout};
 
 /// A value to insert.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum YamlFragment {
+pub(crate) enum YamlFragment {
     /// One line of YAML that is inserted verbatim, such as `"true"`, `50M` or `{}`.
     Inline(String),
     List(Vec<YamlFragment>),
@@ -19,7 +19,7 @@ pub enum YamlFragment {
 
 impl YamlFragment {
     /// Creates a string value, quoted if necessary.
-    pub fn text(text: &str) -> Self {
+    pub(crate) fn text(text: &str) -> Self {
         Self::Inline(to_yaml_scalar(text))
     }
 
@@ -90,7 +90,7 @@ fn pair(key: &str, value: &str) -> String {
 impl YamlCursor<'_> {
     /// Inserts `value` at `path` below this mapping, creating any missing parent keys. Returns
     /// `None` if the whole path already exists or cannot be edited safely.
-    pub fn insert(&self, path: &[&str], value: YamlFragment) -> Option<Patch> {
+    pub(crate) fn insert(&self, path: &[&str], value: YamlFragment) -> Option<Patch> {
         let mut site = self.clone();
         for (at, key) in path.iter().enumerate() {
             if let Some(child) = site.child(key) {
@@ -108,7 +108,7 @@ impl YamlCursor<'_> {
     }
 
     /// Appends an item to this list.
-    pub fn append(&self, value: YamlFragment) -> Option<Patch> {
+    pub(crate) fn append(&self, value: YamlFragment) -> Option<Patch> {
         self.append_all(vec![value])
     }
 

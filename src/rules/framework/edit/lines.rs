@@ -6,12 +6,12 @@ use similar::DiffOp;
 use similar::algorithms::{Capture, Compact, IdentifyDistinct, Replace, myers};
 
 /// Splits `text` into lines, keeping their line breaks.
-pub fn lines(text: &str) -> Vec<&str> {
+pub(crate) fn lines(text: &str) -> Vec<&str> {
     text.split_inclusive('\n').collect()
 }
 
 /// Returns the operations that turn `old` into `new`, including runs of equal lines.
-pub fn steps(old: &[&str], new: &[&str]) -> Vec<DiffOp> {
+pub(crate) fn steps(old: &[&str], new: &[&str]) -> Vec<DiffOp> {
     // Calling Myers' algorithm directly on line ids compiles in a tenth of the time of `TextDiff`.
     let ids = IdentifyDistinct::<u32>::new(old, 0..old.len(), new, 0..new.len());
     let before = ids.old_lookup();

@@ -30,7 +30,7 @@ mod convert;
 mod indent;
 mod insert;
 mod layout;
-pub mod lines;
+pub(crate) mod lines;
 mod patch;
 mod redundant;
 mod remove;
@@ -41,7 +41,7 @@ mod sort;
 #[cfg(test)]
 mod tests;
 
-pub use insert::YamlFragment;
+pub(crate) use insert::YamlFragment;
 pub use patch::Patch;
-pub use scalar::to_yaml_scalar;
-pub use site::YamlCursor;
+pub(crate) use scalar::to_yaml_scalar;
+pub(crate) use site::YamlCursor;

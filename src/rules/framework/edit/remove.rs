@@ -15,7 +15,7 @@ const OWN_KEY_DEPTH: usize = 3;
 impl YamlCursor<'_> {
     /// Removes the entry or item. Parents that would become empty are removed too, up to and
     /// including the service's own keys.
-    pub fn remove(&self) -> Option<Patch> {
+    pub(crate) fn remove(&self) -> Option<Patch> {
         let container = self.container()?;
         let is_only_child = match &container.value {
             Value::Map(map) => map.entries.len() == 1 && own_entries(container).len() == 1,

@@ -7,7 +7,7 @@ use crate::rules::framework::edit::{Patch, YamlCursor};
 
 impl YamlCursor<'_> {
     /// Replaces this scalar with a string, keeping its quoting style if possible.
-    pub fn replace(&self, value: &str) -> Option<Patch> {
+    pub(crate) fn replace(&self, value: &str) -> Option<Patch> {
         let written = self.bytes(self.node().span());
         let quote = written.chars().next().filter(|it| ['"', '\''].contains(it));
         self.write(&scalar(value, quote, self.is_in_flow())?)
@@ -15,7 +15,7 @@ impl YamlCursor<'_> {
 
     /// Replaces a scalar with verbatim YAML, such as a number or `true`. Returns `None` for
     /// aliases, block scalars and empty values.
-    pub fn write(&self, yaml: &str) -> Option<Patch> {
+    pub(crate) fn write(&self, yaml: &str) -> Option<Patch> {
         let node = self.node();
         let written = self.bytes(node.span());
         let single = node.place.via.is_none()
@@ -26,7 +26,7 @@ impl YamlCursor<'_> {
     }
 
     /// Renames the entry's key. Returns `None` if the mapping already has `key`.
-    pub fn rename(&self, key: &str) -> Option<Patch> {
+    pub(crate) fn rename(&self, key: &str) -> Option<Patch> {
         let span = self.key()?.span;
         let quote = self.bytes(span).chars().next().filter(|it| ['"', '\''].contains(it));
         let taken = self.container()?.as_map()?.get(key).is_some();
@@ -36,7 +36,7 @@ impl YamlCursor<'_> {
 }
 
 /// Formats a string as a YAML scalar that is also valid inside a flow collection.
-pub fn to_yaml_scalar(value: &str) -> String {
+pub(crate) fn to_yaml_scalar(value: &str) -> String {
     scalar(value, None, true).unwrap_or_else(|| yaml_double(value))
 }
 

@@ -12,7 +12,7 @@ use swarm_plan_core::yaml::{Key, Node, Value};
 /// A site never leads through an alias. With `deploy: *defaults`, the second `child` returns `None`. [`Self::find`]
 /// finds such a value at its anchor, where an edit affects every use of the anchor.
 #[derive(Clone, Debug)]
-pub struct YamlCursor<'a> {
+pub(crate) struct YamlCursor<'a> {
     pub(super) source: SourceId,
     pub(super) text: &'a str,
     top: &'a Node,
@@ -22,13 +22,13 @@ pub struct YamlCursor<'a> {
 
 impl<'a> YamlCursor<'a> {
     /// Creates the site of a file's root. The file must have parsed without errors.
-    pub fn top(source: SourceId, text: &'a str, root: &'a Node) -> Self {
+    pub(crate) fn top(source: SourceId, text: &'a str, root: &'a Node) -> Self {
         Self { source, text, top: root, steps: Vec::new() }
     }
 
     /// Finds the descendant whose key or value has exactly this span. A value that comes from an
     /// alias or a merge key is found at its anchor.
-    pub fn find(&self, span: Span) -> Option<Self> {
+    pub(crate) fn find(&self, span: Span) -> Option<Self> {
         if span.source != self.source {
             return None;
         }
@@ -50,7 +50,7 @@ impl<'a> YamlCursor<'a> {
     }
 
     /// Returns the value at this site.
-    pub fn node(&self) -> &'a Node {
+    pub(crate) fn node(&self) -> &'a Node {
         let Some((parent, at)) = self.steps.last() else { return self.top };
         match &parent.value {
             Value::Map(map) => map.entries.get(*at).map_or(parent, |it| &it.node),
@@ -60,24 +60,24 @@ impl<'a> YamlCursor<'a> {
     }
 
     /// Returns the key, or `None` for a list item or the root.
-    pub fn key(&self) -> Option<&'a Key> {
+    pub(crate) fn key(&self) -> Option<&'a Key> {
         let (parent, at) = self.steps.last()?;
         parent.as_map()?.entries.get(*at).map(|it| &it.key)
     }
 
     /// Returns the mapping or list that contains this site, or `None` for the root.
-    pub fn container(&self) -> Option<&'a Node> {
+    pub(crate) fn container(&self) -> Option<&'a Node> {
         self.steps.last().map(|(parent, _)| *parent)
     }
 
     /// Returns the parent site, or `None` for the root.
-    pub fn up(&self) -> Option<Self> {
+    pub(crate) fn up(&self) -> Option<Self> {
         let mut site = self.clone();
         site.steps.pop().map(|_| site)
     }
 
     /// Returns the entry with this key, unless it comes from an alias or a merge key.
-    pub fn child(&self, key: &str) -> Option<Self> {
+    pub(crate) fn child(&self, key: &str) -> Option<Self> {
         let node = self.node();
         if node.place.via.is_some() {
             return None;
@@ -112,17 +112,17 @@ impl<'a> YamlCursor<'a> {
     }
 
     /// Returns the number of keys and list indexes between the root and this site.
-    pub fn depth(&self) -> usize {
+    pub(crate) fn depth(&self) -> usize {
         self.steps.len()
     }
 
     /// Returns the span of the value, or of the alias if the value is written as one.
-    pub fn written(&self) -> Span {
+    pub(crate) fn written(&self) -> Span {
         written(self.node())
     }
 
     /// Returns the source text of the value, including any quotes.
-    pub fn as_written(&self) -> &'a str {
+    pub(crate) fn as_written(&self) -> &'a str {
         self.bytes(self.written())
     }
 

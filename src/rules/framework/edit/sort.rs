@@ -19,7 +19,7 @@ impl YamlCursor<'_> {
     /// Sorts the entries of this mapping by key. Comments move with their entries. Returns `None` if the mapping may
     /// contain anchors or aliases, since an alias must come after its anchor, or if its entries can't be moved as whole
     /// lines.
-    pub fn sort_entries(&self) -> Option<Patch> {
+    pub(crate) fn sort_entries(&self) -> Option<Patch> {
         let node = self.node();
         let entries = own_entries(node);
         // The counts differ if some entries come from a merge with `<<`.

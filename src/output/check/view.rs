@@ -1,4 +1,4 @@
-//! The released way to write the report of `check`. It converts its view and its format to the private ones.
+//! The library's way to write the report of `check`. It converts its view and its format to the private ones.
 
 use std::io;
 use std::path::Path;

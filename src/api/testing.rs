@@ -17,8 +17,19 @@ use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Options};
 
+pub use crate::analysis::fix::{Applied, Fixed, fix};
+pub use crate::analysis::library::{Subject, analyze_all, analyze_among};
+pub use crate::analysis::settings::{Settings, parse as parse_settings};
+pub use crate::output::explain::ENTRIES;
+pub use crate::output::unified_diff::write_diff;
+pub use crate::repository::discovery::{Project, Tree, find as find_stacks};
+pub use crate::repository::disk::walk::files as walk_files;
+pub use crate::rules::framework::diagnostic::{Edit, Effect, Fix, Safety};
+pub use crate::rules::framework::edit::Patch;
+pub use crate::rules::framework::found::MOST;
 pub use crate::rules::framework::rule::{Absence, Group, Preset, Rule};
-pub use crate::rules::{BUILT_IN, lookup};
+pub use crate::rules::framework::suppression::directives;
+pub use crate::rules::{BUILT_IN, GONE, GUESSING, lookup};
 
 /// Runs the rules on one `problem` of the loader, and returns their findings.
 pub fn findings_of_problem(problem: &Problem, sources: &Sources) -> Vec<Diagnostic> {

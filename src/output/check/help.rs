@@ -1,4 +1,4 @@
-//! The help of a [`Diagnostic`] that a caller of the library passes in. The released type has it only as text.
+//! The help of a [`Diagnostic`] that a caller of the library passes in. That type has it only as text.
 
 use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::finding::{Help, step_as_note};

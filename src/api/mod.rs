@@ -1,0 +1,82 @@
+//! The paths of the library, apart from `analysis` and `output`. Each item is listed by name, so that nothing else is promised.
+
+#[doc(hidden)]
+pub mod testing;
+
+/// The nodes of a swarm, and what runs on them.
+pub mod cluster {
+    pub use swarm_plan_core::cluster::{Cluster, Node, Problem};
+
+    /// Reads `nodes.yml` and the other descriptions of a swarm.
+    pub mod inventory {
+        pub use swarm_plan_core::cluster::inventory::read;
+    }
+
+    /// The services and tasks of a swarm.
+    pub mod running {
+        pub use swarm_plan_core::cluster::running::{DeployedState, RunningService, RunningTask};
+    }
+}
+
+/// What the rules find.
+pub mod diagnostic {
+    pub use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+}
+
+/// The real file system.
+pub mod disk {
+    pub use crate::repository::disk::Disk;
+}
+
+/// Explains the errors of Docker.
+pub mod explain {
+    pub use crate::output::explain::{Explanation, explain};
+}
+
+/// Places the tasks of a stack on nodes.
+pub mod plan {
+    pub use swarm_plan_core::plan::{Assumptions, Pending, Plan, Policy, Request, WhatIf, plan};
+
+    /// Compares a stack with what runs.
+    pub mod diff {
+        pub use swarm_plan_core::plan::diff::{Change, Diff, Outcome, Request, diff};
+    }
+}
+
+/// The levels of the rules.
+pub mod settings {
+    pub use crate::analysis::settings::Levels;
+}
+
+/// The old side of a comparison.
+pub mod side {
+    pub use crate::analysis::contents::running;
+}
+
+/// The texts of files, and places in them.
+pub mod source {
+    pub use swarm_plan_core::source::{Files, NoFiles, SourceId, Sources, Span};
+}
+
+/// A stack as Docker loads it.
+pub mod stack {
+    pub use swarm_plan_core::stack::Stack;
+
+    /// The variables of a deploy.
+    pub mod environment {
+        pub use swarm_plan_core::stack::environment::Environment;
+    }
+}
+
+/// What a deploy sends to the manager.
+pub mod swarm {
+    /// The objects that a deploy needs.
+    pub mod convert {
+        pub use swarm_plan_core::swarm::convert::Existing;
+    }
+
+    /// The specs of services, networks, configs and secrets.
+    pub mod spec {
+        pub use swarm_plan_core::swarm::spec::Specs;
+    }
+}

@@ -1,3 +1,0 @@
-//! The old side of a comparison.
-
-pub use crate::analysis::contents::running;
