@@ -338,15 +338,10 @@ fn certain_verdict(
 
 /// Adds what rules need to know besides the stack files: the files that they name, and the rest of the deploy.
 ///
-/// Rules do not read files themselves, so this stores what they need in `stack.beside` and `stack.context`, such as the
+/// Rules do not read files themselves, so this stores what they need in `stack.context`, such as the
 /// content of an `nginx.conf` or the configuration of Traefik.
 fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
     let request = &context.request;
-    stack.beside = beside::read(stack, request.disk);
-    // `docker stack deploy` ignores `.env`, but rules must not blame that if the script might load the file itself.
-    if may_load_dotenv(stack, context) {
-        stack.beside.dotenv.clear();
-    }
     read_configs(stack, context);
 
     // This replaces the whole context, so a field that was set earlier is lost unless it is copied here. The calls
@@ -373,6 +368,10 @@ fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
         ..beside::StackContext::read(stack, request.stack_name, request.disk)
     };
 
+    // `docker stack deploy` ignores `.env`, but rules must not blame that if the script might load the file itself.
+    if may_load_dotenv(stack, context) {
+        stack.context.dotenv.clear();
+    }
     // The rule about unpushed images uses these names to recognize a tag that the deploy computes.
     if !context.method.builds.unpushed.is_empty() {
         stack.context.given_variables = request.environment.given().names.iter().cloned().collect();
@@ -386,7 +385,7 @@ fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
         Some(code) if rules::depends_on_source_code(stack) => code.reads_secret_paths(request.disk),
         _ => None,
     };
-    stack.beside.data_path_port =
+    stack.context.data_path_port =
         request.cluster.and_then(|it| it.settings.data_path_port.as_ref()).map(|it| it.value);
 }
 

@@ -90,11 +90,11 @@ pub(super) fn missing(
 
 /// Describes an update after which tasks may run another version than the spec of their service.
 fn unfinished_update(service: &RunningService) -> Option<String> {
-    let state = match service.update_state() {
-        Some(UpdateState::Updating) => "its update has not finished",
-        Some(UpdateState::Paused) => "its update is paused",
-        Some(UpdateState::RollbackStarted) => "its rollback has not finished",
-        Some(UpdateState::RollbackPaused) => "its rollback is paused",
+    let state = match service.update {
+        UpdateState::Updating => "its update has not finished",
+        UpdateState::Paused => "its update is paused",
+        UpdateState::RollbackStarted => "its rollback has not finished",
+        UpdateState::RollbackPaused => "its rollback is paused",
         _ if service.is_half_updated() => "its update has not finished",
         _ => return None,
     };
@@ -104,6 +104,6 @@ fn unfinished_update(service: &RunningService) -> Option<String> {
     let versions =
         (old > 0).then(|| format!(", with {} of another version", format_count(old, "task")));
     let waiting = tasks().find(|it| it.is_wanted() && it.error() != TaskError::None);
-    let reason = waiting.map(|it| format!(": {}", masked_task_error(&it.error)));
+    let reason = waiting.map(|it| format!(": {}", masked_task_error(&it.error().to_string())));
     Some(format!("{state}{}{}", versions.unwrap_or_default(), reason.unwrap_or_default()))
 }

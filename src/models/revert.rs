@@ -6,7 +6,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use swarm_plan_core::cluster::UpdateState;
 use swarm_plan_core::cluster::running::{DeployedState, RunningService, VersionState};
 use swarm_plan_core::plan::diff::{Diff, changed_paths};
 use swarm_plan_core::stack::Stack;
@@ -231,8 +230,7 @@ impl Reverts {
 
 /// Whether Swarm has paused the last update of a service, or the tasks of that update have failed.
 pub(crate) fn has_failed_update(service: &RunningService) -> bool {
-    service.update_state().is_some_and(UpdateState::is_paused)
-        || service.versions().current() == VersionState::Failed
+    service.update.is_paused() || service.versions().current() == VersionState::Failed
 }
 
 /// Whether a `new` spec keeps none of the settings that the last update of a service has changed.
@@ -246,7 +244,7 @@ pub(crate) fn replaces_last_update(service: &RunningService, new: &ServiceSpec) 
 /// the version that was given up.
 pub(crate) fn previous_in_use(service: &RunningService) -> Option<&ServiceSpec> {
     service.previous.as_ref().filter(|it| {
-        !service.update_state().is_some_and(UpdateState::is_rollback)
+        !service.update.is_rollback()
             && service.versions().state(&it.task_template) != VersionState::Failed
     })
 }
@@ -254,7 +252,7 @@ pub(crate) fn previous_in_use(service: &RunningService) -> Option<&ServiceSpec> 
 /// Returns how long ago a service was updated, if that was recently, and no rollback.
 pub(crate) fn recent_update(service: &RunningService, stack: &Stack) -> Option<Duration> {
     let age = stack.context.inventory.reported.time_since_update(&service.spec.name)?;
-    let is_rollback = service.update_state().is_some_and(UpdateState::is_rollback);
+    let is_rollback = service.update.is_rollback();
     (age <= RECENT && !is_rollback).then_some(age)
 }
 

@@ -257,7 +257,7 @@ fn unhealthy(health: HealthFailure) -> [String; 3] {
 
 /// Returns whether the program of a failed task ran, so that it can have a log.
 pub(crate) fn has_log(cause: &Cause) -> bool {
-    let error = TaskError::read(&cause.error);
+    let error = TaskError::reported(&cause.error, None);
     let has_ended = error == TaskError::None || error.is_nonzero_exit();
     (cause.exit_code.is_some() && has_ended) || error.is_unhealthy()
 }

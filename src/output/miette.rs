@@ -43,7 +43,7 @@ use ::miette::{Diagnostic, LabeledSpan, NamedSource, Severity, SourceCode};
 use crate::analysis::Analysis;
 use crate::masking::escape;
 use crate::masking::escape::escape_within_lines;
-use crate::output::{StackDiagnostics, escape_control_chars, without_secrets};
+use crate::output::{StackDiagnostics, escape_control_chars, mask};
 use crate::rules;
 use crate::rules::framework::diagnostic;
 
@@ -76,7 +76,9 @@ fn of(stack: &StackDiagnostics) -> Vec<Finding> {
     let mut texts = FxHashMap::default();
     let mut text =
         |id: SourceId| -> Text { texts.entry(id).or_insert_with(|| visible(stack, id)).clone() };
-    without_secrets(stack).iter().map(|it| Finding::of(it, &mut text)).collect()
+    let masked =
+        mask::findings(stack).map_or_else(|| stack.diagnostics.to_vec(), |it| it.diagnostics);
+    masked.iter().map(|it| Finding::of(it, &mut text)).collect()
 }
 
 impl Finding {

@@ -56,10 +56,9 @@ use std::borrow::Cow;
 use std::path::Path;
 
 use swarm_plan_core::hidden::Redactions;
-use swarm_plan_core::plural;
 use swarm_plan_core::source::{Columns, Sources, Span};
 
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Diagnostic;
 use crate::rules::framework::suppression::Silenced;
 
 pub(crate) use crate::masking::escape::escape_control_chars;
@@ -185,11 +184,6 @@ impl<'a> StackDiagnostics<'a> {
         let tells = self.is_hidden(place) || secrets.any(|it| reason.contains(it));
         (!reason.is_empty() && !tells).then_some(reason)
     }
-}
-
-/// Returns the findings of a stack with secrets masked.
-pub(crate) fn without_secrets(stack: &StackDiagnostics) -> Vec<Diagnostic> {
-    mask::findings(stack).map_or_else(|| stack.diagnostics.to_vec(), |it| it.diagnostics)
 }
 
 /// Returns the line and column of byte `at`, counted from one. Columns count characters.

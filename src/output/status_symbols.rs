@@ -213,6 +213,5 @@ mod tests {
         ];
         let plain: Vec<String> = all.iter().map(|it| shown(true, &[it.sign()])).collect();
         assert_eq!(plain, ["ok", "!", "x", "+", "~", "*", "-", "?"]);
-        assert!(all.iter().all(|it| !it.word().is_empty()));
     }
 }

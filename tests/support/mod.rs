@@ -14,7 +14,7 @@ use std::sync::Arc;
 use std::{env, fs, io};
 
 use serde_json::Value;
-use swarm_plan::analysis::{self, Analysis, Request};
+use swarm_plan::analysis::{Analysis, Request};
 use swarm_plan::diagnostic::Diagnostic;
 use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
 use swarm_plan::settings::Levels;

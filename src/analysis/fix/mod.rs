@@ -31,7 +31,7 @@ use crate::analysis::fix::safety::{
 };
 use crate::analysis::fix::select::FixCandidate;
 use crate::rules;
-use crate::rules::framework::diagnostic::{Edit, Effect, Safety};
+use crate::rules::framework::diagnostic::{Effect, Safety};
 
 /// The result of fixing a stack.
 #[derive(Debug)]

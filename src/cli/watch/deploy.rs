@@ -108,10 +108,8 @@ impl<'a> WatchedDeploy<'a> {
     ) -> WatchedRelease {
         let was_run = self.has_command();
         let created = services.iter().filter(|it| !before.has(it));
-        let paused = before
-            .services
-            .iter()
-            .filter(|it| was_run && it.update_state() == Some(UpdateState::Paused));
+        let paused =
+            before.services.iter().filter(|it| was_run && it.update == UpdateState::Paused);
         let swarm = self.engine.selection();
         let title = self.title(services);
 

@@ -8,13 +8,13 @@
 //! state that a diff needs, and `encoded` the facts for which the released structs have no field.
 
 pub mod drift;
-mod encoded;
 pub mod export;
 pub mod firewall;
 mod free_text;
 pub mod hide;
 pub mod inspect;
 pub mod inventory;
+mod manager_status;
 mod node;
 mod object;
 pub mod pairing;
@@ -23,15 +23,17 @@ pub mod quorum;
 pub mod running;
 pub mod snapshot;
 pub mod subnet;
+mod task_error;
 pub(crate) mod update_state;
 
-pub use encoded::{Reachability, TaskError};
 pub use firewall::Firewall;
+pub use manager_status::Reachability;
 pub use node::{Amount, Availability, Csi, Generic, Node, NodeStatus, Platform, Plugin};
 pub use object::{
     Defaults, Network, Service, Settings, Sharing, Task, TaskState, Volume, VolumeAvailability,
 };
 pub use problem::{Kind, Problem, Twice};
+pub use task_error::TaskError;
 pub use update_state::UpdateState;
 
 use crate::cluster::running::DeployedState;

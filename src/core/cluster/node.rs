@@ -16,6 +16,10 @@ pub struct Node {
     pub state: Spanned<NodeStatus>,
     /// The address as the managers see it. Empty if unknown.
     pub address: Spanned<String>,
+    /// The address with which Swarm compares `node.ip`, if that is `0.0.0.0` instead of the real one.
+    pub status_address: Option<String>,
+    /// The reachability of a manager, if it contradicts the `state`. That is unknown for some seconds after an election.
+    pub reachability: Option<Reachability>,
     /// `None` if the node has not reported its description.
     pub platform: Option<Platform>,
     /// The version of its Docker Engine, such as `28.2.2`.
@@ -59,9 +63,8 @@ impl Node {
     }
 
     /// Whether the managers can reach the node. A manager counts for the quorum only if they can.
-    #[doc(hidden)]
     pub fn is_reachable(&self) -> bool {
-        match self.reachability() {
+        match self.reachability {
             Some(Reachability::Reachable) => true,
             Some(Reachability::Unreachable) => false,
             None => self.state.value == NodeStatus::Ready,
@@ -73,7 +76,7 @@ impl Node {
         NodeFacts {
             id: &self.id.value,
             hostname: &self.hostname.value,
-            address: self.status_address(),
+            address: self.status_address.as_deref().unwrap_or(&self.address.value),
             role: self.role.value,
             os: self.platform.as_ref().map_or("", |it| it.os.as_str()),
             arch: self.platform.as_ref().map_or("", |it| it.arch.as_str()),

@@ -14,13 +14,14 @@ pub enum UpdateState {
     RollbackStarted,
     RollbackPaused,
     RollbackCompleted,
+    /// A word that a later version of Docker has added.
+    Unknown,
 }
 
 impl UpdateState {
-    /// Reads `UpdateStatus.State` of the Engine API, which is empty without an update. Returns `None` for an unknown
-    /// word.
-    pub(crate) fn read(word: &str) -> Option<Self> {
-        Some(match word {
+    /// Reads `UpdateStatus.State` of the Engine API, which is empty without an update.
+    pub(crate) fn read(word: &str) -> Self {
+        match word {
             "" => Self::None,
             "updating" => Self::Updating,
             "paused" => Self::Paused,
@@ -28,8 +29,8 @@ impl UpdateState {
             "rollback_started" => Self::RollbackStarted,
             "rollback_paused" => Self::RollbackPaused,
             "rollback_completed" => Self::RollbackCompleted,
-            _ => return None,
-        })
+            _ => Self::Unknown,
+        }
     }
 
     /// Whether Swarm has paused the update or its rollback.
@@ -58,6 +59,7 @@ impl fmt::Display for UpdateState {
             Self::RollbackStarted => "ROLLBACK_STARTED",
             Self::RollbackPaused => "ROLLBACK_PAUSED",
             Self::RollbackCompleted => "ROLLBACK_COMPLETED",
+            Self::Unknown => "UNKNOWN",
         })
     }
 }

@@ -8,7 +8,7 @@ use crate::plan::OneShot;
 use crate::plan::assumptions::TaskConditions;
 use crate::plan::service::{Service, is_running};
 use crate::plan::{Plan, Policy, Quorum, load};
-use crate::scheduler::{INSUFFICIENT_RESOURCES, Next, NodeLossSimulator, Options, PORT_IN_USE};
+use crate::scheduler::{Next, NodeLossSimulator, Options, PendingCause, Waiting};
 use crate::sentence::Sentence;
 use crate::swarm::facts::{JobRun, SpecFacts};
 use crate::swarm::local_data::{is_named_volume, node_local_storage};
@@ -65,9 +65,8 @@ pub struct DisplacedTask {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
     To(u32),
-    /// No node accepts the task. Holds Swarm's message, and whether eligible nodes exist but are
-    /// full.
-    Pending(String, bool),
+    /// No node accepts the task.
+    Pending(Waiting),
     /// The task is not rescheduled because the managers have no quorum.
     NoQuorum,
     /// The task belongs to a job, and Swarm waits until its node returns or a day has passed.
@@ -76,20 +75,6 @@ pub enum Outcome {
     NotRestarted,
     /// The task belongs to a global service, so it has no replacement on another node.
     Gone,
-}
-
-/// Why no node accepts the replacement of a task.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PendingCause {
-    NoEligibleNode,
-    /// Another task has one of its ports in host mode.
-    HostPort,
-    /// The nodes have reached its `max_replicas_per_node`.
-    ReplicaLimit,
-    /// The nodes lack the CPUs, the memory or a generic resource that it reserves.
-    Resources,
-    /// Its cluster volume is not available on the nodes.
-    Volume,
 }
 
 /// How a node is lost.
@@ -103,22 +88,9 @@ enum LossKind {
 
 impl DisplacedTask {
     /// Returns why the task stays pending, if it does.
-    ///
-    /// Swarm tests resources before constraints, so its message can blame the memory of a node that the task could not
-    /// use anyway. Ports and the limit of replicas are tested after both, and therefore take precedence.
     pub fn pending_cause(&self) -> Option<PendingCause> {
-        let Outcome::Pending(message, has_eligible_node) = &self.outcome else { return None };
-        Some(if !has_eligible_node {
-            PendingCause::NoEligibleNode
-        } else if message.contains(PORT_IN_USE) {
-            PendingCause::HostPort
-        } else if self.is_limited {
-            PendingCause::ReplicaLimit
-        } else if self.outcome.lacks_resources() {
-            PendingCause::Resources
-        } else {
-            PendingCause::Volume
-        })
+        let Outcome::Pending(waiting) = &self.outcome else { return None };
+        Some(waiting.cause)
     }
 }
 
@@ -126,13 +98,13 @@ impl Outcome {
     /// Whether some node turns the task away because of its reservations, although it has an eligible node.
     #[doc(hidden)]
     pub fn lacks_resources(&self) -> bool {
-        matches!(self, Self::Pending(message, true) if message.contains(INSUFFICIENT_RESOURCES))
+        matches!(self, Self::Pending(waiting) if waiting.lacks_resources)
     }
 
     /// Returns Swarm's message if the task stays pending.
     pub fn message(&self) -> Option<&Sentence> {
         match self {
-            Self::Pending(message, _) => Some(Sentence::of(message)),
+            Self::Pending(waiting) => Some(&waiting.message),
             _ => None,
         }
     }
@@ -321,9 +293,7 @@ fn outcome(mode: &Mode, has_quorum: bool, kind: LossKind, next: Option<&Next>) -
         Mode::Global(_) | Mode::GlobalJob(_) => Some(Outcome::Gone),
         Mode::Replicated(_) => Some(match next {
             Some(Next::On(node)) => Outcome::To(*node),
-            Some(Next::Waits { message, is_full, .. }) => {
-                Outcome::Pending(message.into(), *is_full)
-            }
+            Some(Next::Waits(waiting)) => Outcome::Pending(waiting.clone()),
             None => Outcome::NotRestarted,
         }),
     }
@@ -440,10 +410,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
                 continue;
             };
             // The task is pending because of `max_replicas_per_node`.
-            let is_limited = matches!(
-                (&outcome, successor),
-                (Outcome::Pending(..), Some(Next::Waits { is_limited: true, .. }))
-            );
+            let is_limited = matches!(&outcome, Outcome::Pending(waiting) if waiting.is_limited);
 
             lost_count += 1;
             moved_count += usize::from(matches!(outcome, Outcome::To(_)));

@@ -67,6 +67,7 @@ mod update_fixes;
 mod update_simulation;
 mod what_if;
 
+pub use crate::scheduler::PendingCause;
 pub use crate::swarm::local_data::{
     data_mounts, host_directory, is_data_directory, is_scratch, is_system_path, is_transient,
     local_volumes, moved_directory, network_file_system, node_local_storage, path_contains,
@@ -83,7 +84,6 @@ pub use crash::Crash;
 pub use deploy::refusal;
 pub use deploy::replaces_all_tasks;
 pub use explain_placement::{Spread, Why};
-pub use failure::PendingCause;
 pub use failure::{DisplacedTask, Failure, Hit, Lost, Outcome};
 pub use fix::{Fix, Remedy};
 pub use frozen::FrozenValue;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::cluster::running::shortfall::constraints;
 use crate::cluster::running::versions::{is_same_version, sorted_mounts};
 use crate::cluster::running::{DeployedState, RunningService, VersionState};
-use crate::cluster::{Cluster, Node, UpdateState};
+use crate::cluster::{Cluster, Node};
 use crate::plan::diff::changed_keys;
 use crate::plan::moved::{allowed_nodes, is_return, names_node};
 use crate::stack::Object;
@@ -232,8 +232,7 @@ fn replaced_version(service: &RunningService) -> Option<&TaskSpec> {
 
     let has_new_tasks =
         service.previous.as_ref().is_some_and(|it| it.task_template != service.spec.task_template);
-    let is_unfinished = service.update_state().is_some_and(UpdateState::is_paused)
-        || versions.state(good) == VersionState::Serves;
+    let is_unfinished = service.update.is_paused() || versions.state(good) == VersionState::Serves;
     (has_new_tasks || is_unfinished).then_some(good)
 }
 

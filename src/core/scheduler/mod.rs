@@ -68,13 +68,13 @@ pub(crate) use explain::no_suitable_node;
 pub use explain::{Refusal, Room, Verdict};
 pub use filter::{Candidate, Filter, UnmetNodeRequirement};
 pub use filters::ALL as FILTERS;
-pub(crate) use filters::{INSUFFICIENT_RESOURCES, PORT_IN_USE};
 pub use generic::{Left, Named, Pool};
 pub use group::Pass;
 #[cfg(test)]
 pub(crate) use group::groups_so_far;
 pub(crate) use group::{GroupResult, RejectionCounts, place};
 pub use node_loss::{Next, NodeLossSimulator};
+pub use node_loss::{PendingCause, Waiting};
 pub use node_state::NodeState;
 pub use preference::Preference;
 pub use run::schedule;

@@ -6,6 +6,7 @@ use crate::scheduler::empty_cluster::EmptyCluster;
 use crate::scheduler::existing::{ExistingTask, MAX_TASKS, is_restarted};
 use crate::scheduler::explain::no_suitable_node;
 use crate::scheduler::filter::ADMITTED;
+use crate::scheduler::group::RejectionCounts;
 use crate::scheduler::node_state::NodeState;
 use crate::scheduler::run::{NewTask, SchedulerRun, SchedulerService};
 use crate::scheduler::schedule::Options;
@@ -37,14 +38,55 @@ pub enum Next {
     /// The replacement is placed on this node.
     On(u32),
     /// The replacement stays pending.
-    Waits {
-        /// Swarm's error message for the task.
-        message: Sentence,
-        /// Whether eligible nodes remain, all of which are full.
-        is_full: bool,
-        /// Whether `max_replicas_per_node` rejected any node.
-        is_limited: bool,
-    },
+    Waits(Waiting),
+}
+
+/// A replacement that no node accepts.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Waiting {
+    /// Swarm's error message for the task.
+    pub message: Sentence,
+    pub cause: PendingCause,
+    /// Whether some node turns it away because of its reservations, although it has an eligible node.
+    pub lacks_resources: bool,
+    /// Whether `max_replicas_per_node` rejected any node.
+    pub is_limited: bool,
+}
+
+/// Why no node accepts the replacement of a task.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PendingCause {
+    NoEligibleNode,
+    /// Another task has one of its ports in host mode.
+    HostPort,
+    /// The nodes have reached its `max_replicas_per_node`.
+    ReplicaLimit,
+    /// The nodes lack the CPUs, the memory or a generic resource that it reserves.
+    Resources,
+    /// Its cluster volume is not available on the nodes.
+    Volume,
+}
+
+impl Waiting {
+    /// Takes the number of nodes that each filter has `refused`.
+    fn new(refused: &RejectionCounts, has_eligible_node: bool) -> Self {
+        let is_limited = refused[filters::MAX_REPLICAS] > 0;
+        let lacks_resources = has_eligible_node && refused[filters::RESOURCES] > 0;
+        // Swarm tests resources before constraints, so its message can blame the memory of a node that the task could not
+        // use anyway. Ports and the limit of replicas are tested after both, and therefore take precedence.
+        let cause = if !has_eligible_node {
+            PendingCause::NoEligibleNode
+        } else if refused[filters::HOST_PORT] > 0 {
+            PendingCause::HostPort
+        } else if is_limited {
+            PendingCause::ReplicaLimit
+        } else if lacks_resources {
+            PendingCause::Resources
+        } else {
+            PendingCause::Volume
+        };
+        Self { message: no_suitable_node(refused), cause, lacks_resources, is_limited }
+    }
 }
 
 impl<'a> NodeLossSimulator<'a> {
@@ -165,10 +207,9 @@ impl<'a> NodeLossSimulator<'a> {
 
         let filter_results = self.run.state.filter_results(&entry.demand);
         let mut nodes = filter_results.first_failure.iter().zip(&self.run.state.lost);
-        let is_full =
+        let has_eligible_node =
             nodes.any(|(static_failure, is_lost)| *static_failure == ADMITTED && !is_lost);
-        let is_limited = entry.refused[filters::MAX_REPLICAS] > 0;
-        let waits = Next::Waits { message: no_suitable_node(&entry.refused), is_full, is_limited };
+        let waits = Next::Waits(Waiting::new(&entry.refused, has_eligible_node));
         next.extend(entry.slots.iter().map(|&slot| ((service, slot), waits.clone())));
     }
 

@@ -29,9 +29,15 @@ use crate::value::keyword::MountType;
 use crate::value::release::Version;
 use crate::value::sha256::sha256;
 
-/// Facts about `.env` and the files of the stack's configs and secrets.
+/// What the rules need to know about a stack's deploy, swarm and repository.
+///
+/// For example, `stack.yml` doesn't say that it is deployed as `shop`, that the swarm has three nodes, or
+/// what the mounted `nginx.conf` contains. [`Self::read`] fills in only the name and a few facts about files.
+/// The analysis in the main crate sets the rest.
 #[derive(Clone, Debug, Default)]
-pub struct Beside {
+pub struct StackContext {
+    /// The name under which the stack is deployed.
+    pub stack_name: String,
     /// The names that `.env` sets.
     pub dotenv: Vec<String>,
     /// The paths of configs that contain Swarm template placeholders.
@@ -45,19 +51,6 @@ pub struct Beside {
     pub data_path_port: Option<u16>,
     /// The paths of secret files that are tracked in Git, and that give a secret away.
     pub tracked: IndexSet<String>,
-}
-
-/// What the rules need to know about a stack's deploy, swarm and repository.
-///
-/// For example, `stack.yml` doesn't say that it is deployed as `shop`, that the swarm has three nodes, or
-/// what the mounted `nginx.conf` contains. [`Self::read`] fills in only the name and a few facts about files.
-/// The analysis in the main crate sets the rest.
-///
-/// [`Beside`] has a similar purpose, but is part of the released API, whereas this type is internal.
-#[derive(Clone, Debug, Default)]
-pub struct StackContext {
-    /// The name under which the stack is deployed.
-    pub stack_name: String,
     /// The contents of the configuration files that can name hosts, by their absolute paths. The caller of
     /// [`Self::read`] sets them.
     pub config_contents: BTreeMap<String, String>,
@@ -125,7 +118,7 @@ pub struct StackContext {
 }
 
 impl StackContext {
-    /// Reads the files of the stack's secrets. Skips those that cannot be read.
+    /// Reads `.env` and the files of the stack's configs and secrets. Skips those that cannot be read.
     pub fn read(stack: &Stack, stack_name: &str, disk: &dyn Files) -> Self {
         Self {
             stack_name: stack_name.to_owned(),
@@ -134,7 +127,7 @@ impl StackContext {
             missing_mount_points: missing_mount_points(stack, disk),
             files_in_parents: files_in_parents(stack, disk),
             files_beside_missing: files_beside_missing(stack, disk),
-            ..Self::default()
+            ..of_files(stack, disk)
         }
     }
 }
@@ -345,11 +338,11 @@ pub fn dotenv_path(stack: &Stack) -> Option<PathBuf> {
 /// For a config's file, it records a hash, and whether the file has CR LF or a Swarm placeholder such as
 /// `{{.Node.ID}}`. For a secret's file, it records whether Git tracks it. External objects are skipped, as are a `.env`
 /// and configs that are missing or too large.
-pub fn read(stack: &Stack, disk: &dyn Files) -> Beside {
+fn of_files(stack: &Stack, disk: &dyn Files) -> StackContext {
     // A check of a change prepares each stack several times, so each config is only searched once.
     static CONFIGS: Memo<ConfigFacts> = Memo::of_files();
 
-    let mut found = Beside::default();
+    let mut found = StackContext::default();
     let content = |path: &Path| read_within(LARGEST, path, disk);
 
     if let Some(bytes) = dotenv_path(stack).and_then(|path| content(&path)) {

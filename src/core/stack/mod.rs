@@ -110,8 +110,6 @@ pub struct Stack {
     pub env_files: Vec<SourceId>,
     /// The secrets in plain text. Empty until it is set from [`exposure::find`].
     pub exposures: Vec<exposure::Exposure>,
-    /// Facts from `.env` and from the files of configs and secrets. Empty until it is set from [`beside::read`].
-    pub beside: beside::Beside,
     /// The name of the stack, and facts about the files of its configs and secrets.
     #[doc(hidden)]
     pub context: beside::StackContext,

@@ -18,8 +18,8 @@ pub struct Service {
     /// The version index, which increases with every change.
     pub version: u64,
     pub kind: Kind,
-    /// The state of its update, such as `paused`. Empty if there is no update.
-    pub update: String,
+    /// The state of its update.
+    pub update: UpdateState,
     /// The id of the task that made Swarm stop the update. Empty if the update's message names
     /// none.
     pub culprit: String,
@@ -114,7 +114,7 @@ impl Service {
             image: text(value, "/Spec/TaskTemplate/ContainerSpec/Image"),
             version: number("/Version/Index").unwrap_or_default(),
             kind: Kind::of_spec(spec),
-            update: text(value, "/UpdateStatus/State"),
+            update: UpdateState::read(&text(value, "/UpdateStatus/State")),
             // The message of a failed update ends with the ID of the task that failed.
             culprit: message
                 .rsplit_once("termination of task ")
@@ -129,11 +129,6 @@ impl Service {
             },
             iteration: number("/JobStatus/JobIteration/Index").unwrap_or_default(),
         })
-    }
-
-    /// Returns the state of the last update, or `None` if Swarm reports one that we don't know.
-    pub fn update_state(&self) -> Option<UpdateState> {
-        UpdateState::read(&self.update)
     }
 
     pub fn is_job(&self) -> bool {
@@ -164,7 +159,7 @@ impl Task {
     }
 
     /// Returns the meaning of the text in the field `error`.
-    pub(crate) fn error(&self) -> TaskError<'_> {
+    pub(crate) fn error(&self) -> TaskError<&str> {
         TaskError::reported(&self.error, None)
     }
 

@@ -143,7 +143,7 @@ impl WatchContext {
     pub(super) fn has_recent_update(&self, service: &Service) -> bool {
         let end = self.completed_at.get(&service.id).and_then(Option::as_deref);
         let age = end.and_then(|it| between(it, &self.last_change));
-        service.update_state() != Some(UpdateState::None) && age.is_none_or(|it| it <= SAME_DEPLOY)
+        service.update != UpdateState::None && age.is_none_or(|it| it <= SAME_DEPLOY)
     }
 
     pub(super) fn earlier(&self, service: &Service) -> PreviousSpecState {

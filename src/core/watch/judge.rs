@@ -323,10 +323,7 @@ impl<'a> ServiceView<'a> {
 
     /// A task of the current update whose node went down before it ran. Swarm replaces it, but the update keeps waiting.
     fn lost_while_starting(&self) -> Option<&'a Task> {
-        if !matches!(
-            self.service.update_state(),
-            Some(UpdateState::Updating | UpdateState::RollbackStarted)
-        ) {
+        if !matches!(self.service.update, UpdateState::Updating | UpdateState::RollbackStarted) {
             return None;
         }
         self.tasks.iter().copied().find(|it| {
@@ -374,7 +371,7 @@ impl<'a> ServiceView<'a> {
             hasher.finish()
         };
         let tasks = self.tasks.iter().map(|it| hash(&it.id, [it.state as u8, it.desired as u8]));
-        tasks.fold(hash(&self.service.update, [0, 0]), u64::wrapping_add)
+        tasks.fold(hash("", [self.service.update as u8, 0]), u64::wrapping_add)
     }
 
     fn report(&self, history: &ServiceObservations, now: u64) -> (Progress, ProgressDetails) {
@@ -427,7 +424,7 @@ impl<'a> ServiceView<'a> {
             earlier,
             rollback: context.rollback(service),
             spec: context.spec(service),
-            is_rolling_back: service.update_state().is_some_and(UpdateState::is_rollback),
+            is_rolling_back: service.update.is_rollback(),
             has_recent_update: context.has_recent_update(service),
             image: service.image.clone(),
             is_one_shot: lifetime == Lifetime::OneShot || !self.completed.is_empty(),
@@ -482,19 +479,19 @@ impl<'a> ServiceView<'a> {
     /// run, but not yet for long enough.
     fn state(&self, history: &ServiceObservations, now: u64) -> State {
         let is_pending = has_lasted(history.pending, MAX_PENDING, now);
-        match self.service.update_state() {
+        match self.service.update {
             // Swarm also pauses an update if a task that is meant to exit, such as a migration, succeeds quickly.
-            Some(UpdateState::Paused) if self.has_succeeded(history) => return State::Converged,
-            Some(UpdateState::Paused) => return State::Paused,
-            Some(UpdateState::RollbackCompleted) => return State::RolledBack,
-            Some(UpdateState::RollbackPaused) => return State::RollbackPaused,
+            UpdateState::Paused if self.has_succeeded(history) => return State::Converged,
+            UpdateState::Paused => return State::Paused,
+            UpdateState::RollbackCompleted => return State::RolledBack,
+            UpdateState::RollbackPaused => return State::RollbackPaused,
             // A rollback whose task finds no node can wait forever, so report the wait instead.
-            Some(UpdateState::RollbackStarted) if is_pending => return State::Pending,
-            Some(UpdateState::RollbackStarted) => return State::RollingBack,
+            UpdateState::RollbackStarted if is_pending => return State::Pending,
+            UpdateState::RollbackStarted => return State::RollingBack,
             _ => {}
         }
 
-        let is_updating = self.service.update_state() == Some(UpdateState::Updating);
+        let is_updating = self.service.update == UpdateState::Updating;
         if let Some(state) = self.failure(history, is_updating, now) {
             return state;
         }
@@ -582,8 +579,7 @@ impl<'a> ServiceView<'a> {
         if self.service.is_job() {
             return 0;
         }
-        let was_monitored =
-            self.service.update_state() == Some(UpdateState::Completed) && self.service.reacts;
+        let was_monitored = self.service.update == UpdateState::Completed && self.service.reacts;
         if was_monitored { MIN_MONITOR } else { self.service.monitor.max(MIN_MONITOR) }
     }
 
@@ -618,7 +614,7 @@ impl<'a> ServiceView<'a> {
     /// For a waiting service, that is the task that waits. A *stranded* one belongs to a job and is on a node that
     /// is down. In all other states, it is the failure that `history` has recorded.
     fn cause(&self, history: &ServiceObservations, state: State) -> Option<Cause> {
-        let cause_from_task = |task: &Task, error: TaskError| Cause {
+        let cause_from_task = |task: &Task, error: TaskError<&str>| Cause {
             task: name(self.service, task),
             node: task.node.clone(),
             error: error.to_string(),

@@ -14,7 +14,7 @@ pub(super) fn use_running_version(service: &mut RunningService) -> Option<String
         return None;
     }
 
-    let state = service.update.replace('_', " ");
+    let state = service.update.to_string().to_lowercase().replace('_', " ");
     let state = if state.is_empty() { state } else { format!(" ({state})") };
     let start = format!("The last update is unfinished{state}.");
 

@@ -14,7 +14,7 @@ use crate::masking::mask::Mask;
 use crate::output::diff::report::Problem;
 use crate::output::diff::restart::RestartImpact;
 use crate::output::diff::words::top_key;
-use crate::output::diff::{Comparison, ReviewedComparison, words};
+use crate::output::diff::{ReviewedComparison, words};
 use crate::output::forecast::rounded_duration;
 use crate::output::plan::nowhere;
 use crate::output::text::join_abbreviated;

@@ -329,7 +329,7 @@ impl WatchView {
     /// Describes a failed task: `shop_web.1 on w2 failed with exit code 1`.
     fn cause(&self, cause: &Cause) -> String {
         let place = self.on_node(&cause.node);
-        let error = TaskError::read(&cause.error);
+        let error = TaskError::reported(&cause.error, None);
         let what = match cause.exit_code {
             _ if error.is_unhealthy() => "failed its health check".to_owned(),
             Some(0) if error == TaskError::None => "ended with exit code 0".to_owned(),

@@ -14,8 +14,6 @@ pub(crate) enum Kind {
     Compose,
 }
 
-/// A file that is named like a stack file, or an entry that could not be read.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
 /// Classifies a file by its name. Returns `None` if it is not named like a stack file.
 pub(crate) fn kind_of(name: &OsStr) -> Option<Kind> {
     let name = name.to_str()?;

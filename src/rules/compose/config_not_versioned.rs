@@ -75,7 +75,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
 
     for config in &stack.configs {
         let Some(file) = &config.file else { continue };
-        let hash = stack.beside.hashes.get(&file.value).map(String::as_str);
+        let hash = stack.context.hashes.get(&file.value).map(String::as_str);
         check_name(config, hash, stack, context);
     }
 }

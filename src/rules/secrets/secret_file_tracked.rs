@@ -76,7 +76,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(stack: &Stack, context: &mut RuleContext) {
     for secret in stack.secrets.iter().filter(|it| !is_true(&it.external)) {
         let Some(file) = &secret.file else { continue };
-        if stack.beside.tracked.contains(&file.value) {
+        if stack.context.tracked.contains(&file.value) {
             let path = as_typed(&file.value, stack, context.sources());
             let message = format!(
                 "anyone who has the Git repository can read the secret {}",

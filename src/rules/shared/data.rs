@@ -146,9 +146,7 @@ pub(crate) fn before_failed_release(service: &RunningService) -> Option<ServiceS
     match versions.last_good() {
         Some(good) => Some(service.made_from(good)),
         // Swarm also forgets the good tasks of a version that fails months later, but its update is not paused.
-        None => {
-            service.previous.clone().filter(|_| service.update_state() == Some(UpdateState::Paused))
-        }
+        None => service.previous.clone().filter(|_| service.update == UpdateState::Paused),
     }
 }
 

@@ -64,7 +64,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         let protocol = port.transport();
         let number = published.value;
 
-        let data_path = stack.beside.data_path_port.map_or(DATA_PATH, u32::from);
+        let data_path = stack.context.data_path_port.map_or(DATA_PATH, u32::from);
         let usual = match number {
             _ if number == data_path => DATA_PATH,
             DATA_PATH => continue,

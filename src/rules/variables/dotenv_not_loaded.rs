@@ -70,7 +70,7 @@ const IN_POWERSHELL: &str =
 fn check(stack: &Stack, context: &mut RuleContext) {
     let is_lost = |variable: &&VariableUse| {
         stack.assumed.contains(&variable.name)
-            || (!variable.is_set && stack.beside.dotenv.contains(&variable.name))
+            || (!variable.is_set && stack.context.dotenv.contains(&variable.name))
     };
     let lost: Vec<_> = stack.variables.iter().filter(is_lost).collect();
     let Some(first) = lost.first() else { return check_written_file(stack, context) };

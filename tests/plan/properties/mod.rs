@@ -167,8 +167,8 @@ fn every_task_of_a_lost_node_is_accounted_for() {
                             then.push((*node, spec));
                             0
                         }
-                        Outcome::Pending(message, _) => {
-                            assert!(!message.is_empty(), "seed {seed}");
+                        Outcome::Pending(waiting) => {
+                            assert!(!waiting.message.is_empty(), "seed {seed}");
                             1
                         }
                         Outcome::Gone => {

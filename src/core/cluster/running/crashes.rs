@@ -63,7 +63,7 @@ fn was_interrupted(task: &Value, successor: &Value, service: &Value) -> bool {
 /// may still run, or may have been replaced.
 fn is_between_crashes(task: &Value, earlier: &[&mut Value], service: &Value, now: u64) -> bool {
     let update = UpdateState::read(&text(service, "/UpdateStatus/State"));
-    let is_paused = update.is_some_and(UpdateState::is_paused);
+    let is_paused = update.is_paused();
     let (age, min_crashes) = match state(task) {
         // A single crash is no loop, unless it has stopped the update.
         TaskState::Running => (age_at(task, now), if is_paused { 1 } else { 2 }),
@@ -100,7 +100,7 @@ fn state(task: &Value) -> TaskState {
     TaskState::read(&text(task, "/Status/State")).unwrap_or(TaskState::New)
 }
 
-fn error(task: &Value) -> TaskError<'_> {
+fn error(task: &Value) -> TaskError<&str> {
     TaskError::reported(task["Status"]["Err"].as_str().unwrap_or_default(), None)
 }
 

@@ -40,7 +40,7 @@ pub(crate) struct TaskExpectation {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ReplacedTask<'a> {
     pub(crate) state: TaskState,
-    pub(crate) error: TaskError<'a>,
+    pub(crate) error: TaskError<&'a str>,
     /// The time from its creation until its node reported its end.
     pub(crate) life: u64,
     /// The time from its creation to that of its successor.
@@ -75,7 +75,7 @@ impl TaskExpectation {
     }
 
     /// Whether a task in this state, and with this error, has failed.
-    pub(crate) fn is_failure(self, state: TaskState, error: TaskError) -> bool {
+    pub(crate) fn is_failure(self, state: TaskState, error: TaskError<&str>) -> bool {
         is_crash(state, error) || (state == TaskState::Complete && !self.allows_completion())
     }
 
@@ -139,14 +139,14 @@ pub(crate) fn restart_delay(spec: &ServiceSpec) -> u64 {
 }
 
 /// Whether a task ended with an error, which is a failure for every kind of service.
-pub(crate) fn is_crash(state: TaskState, error: TaskError) -> bool {
+pub(crate) fn is_crash(state: TaskState, error: TaskError<&str>) -> bool {
     matches!(state, TaskState::Failed | TaskState::Rejected)
         && !error.is_reassignment()
         && !error.is_network_cleanup()
 }
 
 /// Whether a node could not pull the image of a task.
-pub(crate) fn is_failed_pull(state: TaskState, error: TaskError) -> bool {
+pub(crate) fn is_failed_pull(state: TaskState, error: TaskError<&str>) -> bool {
     state == TaskState::Rejected && error.is_pull_error()
 }
 

@@ -79,25 +79,19 @@ pub struct RunningService {
     pub version: Option<u64>,
     /// The spec that `docker service rollback` would restore.
     pub previous: Option<ServiceSpec>,
-    /// The state of the last update, such as `paused`. Empty if there was no update.
-    pub update: String,
+    /// The state of the last update.
+    pub update: UpdateState,
     /// The tasks, or `None` if they are unknown.
     pub tasks: Option<Tasks>,
 }
 
 impl RunningService {
-    /// Returns the state of the last update, or `None` if Swarm reports one that we don't know.
-    #[doc(hidden)]
-    pub fn update_state(&self) -> Option<UpdateState> {
-        UpdateState::read(&self.update)
-    }
-
     /// Whether the last update did not finish, so that some tasks may run the previous version.
     pub fn is_half_updated(&self) -> bool {
-        match self.update_state() {
-            Some(UpdateState::Completed | UpdateState::RollbackCompleted) => false,
+        match self.update {
+            UpdateState::Completed | UpdateState::RollbackCompleted => false,
             // Another deploy clears the state of an update that hangs.
-            Some(UpdateState::None) => {
+            UpdateState::None => {
                 self.previous.is_some()
                     && !self.spec.mode.is_job()
                     && self.outdated_tasks().next().is_some()
@@ -428,7 +422,7 @@ fn tasks_by_service(
         // because the scheduler keeps trying it.
         let waits_for_any_node = task.lacks_node() && task.node.is_empty();
         if waits_for_any_node && redeployed_at.get(&service).is_some_and(was_created_before) {
-            task.error = TaskError::Forgotten.to_string();
+            task.error = TaskError::Forgotten;
         }
 
         // How an earlier run of a job ended says nothing about the current one, but a task of it that is still active
@@ -448,7 +442,7 @@ fn service(value: &Value, names: &Names) -> Option<RunningService> {
         id: text(value, "ID"),
         version: version(value),
         previous: spec(value.get("PreviousSpec"), names),
-        update: value.get("UpdateStatus").map(|it| text(it, "State")).unwrap_or_default(),
+        update: UpdateState::read(&text(&value["UpdateStatus"], "State")),
         tasks: None,
     })
 }

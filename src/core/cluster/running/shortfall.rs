@@ -122,7 +122,7 @@ impl RunningService {
         // The shortfall is *pending* if each slot without a working task has one that waits for a node.
         let is_pending = !missing.is_empty() && missing.iter().all(|it| it.iter().any(waits));
         // Swarm records no error for an exit with 0, so `why_ended` supplies the explanation.
-        let error = if has_ended { Some(self.why_ended()) } else { error.map(str::to_owned) };
+        let error = if has_ended { Some(self.why_ended()) } else { error };
         // With `condition: none`, or after `max_attempts`, Swarm gives up: the failed slot has no task that is meant to
         // run.
         let mut failed = missing.iter().filter(|it| has_state(it, VersionState::Failed));
@@ -133,7 +133,7 @@ impl RunningService {
     }
 
     /// Returns the most common reason why these slots have no working task, or `None` if nothing has gone wrong.
-    fn error_of_empty_slots<'a>(&'a self, slots: &[Vec<&'a RunningTask>]) -> Option<&'a str> {
+    fn error_of_empty_slots<'a>(&'a self, slots: &[Vec<&'a RunningTask>]) -> Option<String> {
         // Errors from before a slot last served don't explain why it is empty now.
         let recent_tasks: Vec<_> =
             slots.iter().map(|tasks| self.since_last_served(tasks)).collect();
@@ -145,7 +145,7 @@ impl RunningService {
             let keeps_exiting =
                 recent_tasks.iter().any(|it| versions.state_of_tasks(it) == VersionState::Failed)
                     && Lifetime::of_spec(&self.spec, []) == Lifetime::Server;
-            keeps_exiting.then_some(EXITED)
+            keeps_exiting.then(|| EXITED.to_owned())
         })
     }
 

@@ -29,8 +29,8 @@ pub struct RunningTask {
     /// A task on a node that is down is `Orphaned` here. Swarm sets that state only after 24 hours.
     pub state: TaskState,
     pub desired: TaskState,
-    /// Docker's message if the task is pending or has failed. Empty otherwise.
-    pub error: String,
+    /// Why the task is pending or has failed.
+    pub error: TaskError,
     /// The template that the task was created from, if it differs from the service's current one.
     pub template: Option<Box<TaskSpec>>,
 }
@@ -39,10 +39,10 @@ pub struct RunningTask {
 pub(super) type TaskPosition<'a> = (Option<u64>, &'a str);
 
 impl RunningTask {
-    /// Returns the meaning of the text in the field `error`.
+    /// Returns its error, for asking what kind it is.
     #[doc(hidden)]
-    pub fn error(&self) -> TaskError<'_> {
-        TaskError::read(&self.error)
+    pub fn error(&self) -> TaskError<&str> {
+        self.error.borrowed()
     }
 
     /// Whether the task is running or expected to start.
@@ -136,13 +136,6 @@ impl Tasks {
         (count(RunningTask::is_up), count(|it| it.is_desired() && it.state != TaskState::Complete))
     }
 
-    /// Returns the most common error in the slots without a running task, or `None` if they are only
-    /// starting.
-    pub fn error(&self) -> Option<&str> {
-        let up = self.positions(RunningTask::is_up);
-        most_common_error(self.all.iter().filter(|it| !up.contains(&it.position())))
-    }
-
     fn positions(&self, test: fn(&RunningTask) -> bool) -> BTreeSet<TaskPosition<'_>> {
         self.all.iter().filter(|it| test(it)).map(RunningTask::position).collect()
     }
@@ -152,15 +145,15 @@ impl Tasks {
 /// that is the most common form of the error.
 pub(super) fn most_common_error<'a>(
     tasks: impl Iterator<Item = &'a RunningTask>,
-) -> Option<&'a str> {
-    let mut counts_by_message: BTreeMap<&str, BTreeMap<&str, usize>> = BTreeMap::new();
+) -> Option<String> {
+    let mut counts_by_message: BTreeMap<&str, BTreeMap<_, usize>> = BTreeMap::new();
     for task in tasks.filter(|it| it.error().explains_absence()) {
         let forms = counts_by_message.entry(task.error().message()).or_default();
-        *forms.entry(&task.error).or_default() += 1;
+        *forms.entry(task.error()).or_default() += 1;
     }
 
     let forms = counts_by_message.into_values().max_by_key(|it| it.values().sum::<usize>())?;
-    forms.into_iter().max_by_key(|(_, count)| *count).map(|(text, _)| text)
+    forms.into_iter().max_by_key(|(_, count)| *count).map(|(error, _)| error.to_string())
 }
 
 /// Reads a task of the Engine API, and corrects a state that would mislead. `down_nodes` has the IDs of the nodes
@@ -204,7 +197,7 @@ pub(super) fn read(
         node: text("/NodeID").to_owned(),
         state,
         desired,
-        error: error.to_string(),
+        error: error.map(|it| (*it).to_owned()),
         template: value.get("Spec").and_then(template).map(Box::new),
     }
 }

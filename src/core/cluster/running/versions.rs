@@ -5,10 +5,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::cluster::TaskState;
 use crate::cluster::running::expectation::{TaskExpectation, always_restarts};
 use crate::cluster::running::task::TaskPosition;
 use crate::cluster::running::{RunningService, RunningTask};
-use crate::cluster::{TaskState, UpdateState};
 use crate::image::{self, Kind};
 use crate::swarm::lifetime::Lifetime;
 use crate::swarm::local_data::local_volumes;
@@ -130,7 +130,7 @@ impl<'a> ServiceVersions<'a> {
         let caused_rollback = task.state == TaskState::Complete
             && task.template.is_some()
             && self.expectation.lifetime == Lifetime::Server
-            && self.service.update_state().is_some_and(UpdateState::is_rollback);
+            && self.service.update.is_rollback();
         caused_rollback || self.expectation.is_failure(task.state, task.error())
     }
 

@@ -1,7 +1,7 @@
 //! Recognizes the deploy of a version that has failed before.
 
+use crate::cluster::TaskState;
 use crate::cluster::running::{RunningTask, ServiceVersions, VersionState, shortfall};
-use crate::cluster::{TaskState, UpdateState};
 use crate::image;
 use crate::plan::diff::services::ServicePair;
 use crate::plan::diff::{Change, Outcome, Remark, ServiceNote, tasks};
@@ -67,7 +67,7 @@ pub(super) fn note(pair: &ServicePair, change: &Change) -> Option<ServiceNote> {
     let versions = pair.old.versions();
     if let Some(task) = versions.failures().into_iter().find(|it| repeats(pair, versions, it)) {
         let kind = retry_kind(pair, change, versions, task);
-        return Some(ServiceNote::Retry(Retry { error: task.error.clone(), kind }));
+        return Some(ServiceNote::Retry(Retry { error: task.error().to_string(), kind }));
     }
 
     // The remaining notes concern a switch to another version. There is none if no field restarts the tasks, as when
@@ -248,7 +248,7 @@ fn brings_back_replaced_image(pair: &ServicePair) -> bool {
 }
 
 fn was_rolled_back(pair: &ServicePair) -> bool {
-    pair.old.update_state().is_some_and(UpdateState::is_rollback)
+    pair.old.update.is_rollback()
 }
 
 /// Whether the deploy may send the version that a rollback has given up: it is the same, or Swarm no longer

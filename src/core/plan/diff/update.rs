@@ -1,6 +1,5 @@
 //! The last step of a deploy: Docker creates and updates services, and Swarm can refuse them.
 
-use crate::cluster::UpdateState;
 use crate::cluster::running::{RunningService, Shortfall, belongs_to_stack, shortfall};
 use crate::plan::diff::services::{IMAGE_PATH, ServicePair};
 use crate::plan::diff::steps::DiffContext;
@@ -360,7 +359,7 @@ fn corrected_by_tasks(pair: &ServicePair, mut change: Change) -> Change {
     }
 
     let old = pair.old;
-    let is_paused = old.update_state().is_some_and(UpdateState::is_paused);
+    let is_paused = old.update.is_paused();
     // This is `false` if the last update did not finish, and the swarm doesn't show which spec each task has.
     let knows_task_versions = old.knows_versions();
     // This is for the last step. It is computed here because the first case below changes the fields.

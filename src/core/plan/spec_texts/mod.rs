@@ -7,6 +7,7 @@ mod tests;
 
 use std::collections::BTreeMap;
 
+use crate::cluster::TaskError;
 use crate::cluster::running::{DeployedState, RunningService};
 use crate::plan::diff::revealed;
 use crate::private::StoredHash;
@@ -64,7 +65,8 @@ fn compare_service(
     let previous = service.previous.iter().flat_map(|it| revealed_fields(it, spec));
     let previous = previous.filter(|it| !current.contains(it)).collect();
 
-    let has_errors = service.tasks.iter().flat_map(|it| &it.all).any(|it| !it.error.is_empty());
+    let has_errors =
+        service.tasks.iter().flat_map(|it| &it.all).any(|it| it.error != TaskError::None);
     let has_new_image = service.spec.labels.get(IMAGE_LABEL).is_some_and(|running| {
         spec.labels.get(IMAGE_LABEL).is_some_and(|it| !unknown.may_equal(it, running))
     });

@@ -6,7 +6,7 @@
 use crate::scheduler::filter::{Filter, UnmetNodeRequirement, count};
 
 /// The words with which Swarm's message names this filter.
-pub(crate) const PORT_IN_USE: &str = "host-mode port already in use";
+const PORT_IN_USE: &str = "host-mode port already in use";
 
 pub(super) const FILTER: Filter = Filter {
     name: "host-ports",

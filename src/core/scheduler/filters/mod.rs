@@ -11,10 +11,13 @@ mod ready;
 mod resource;
 mod volume;
 
-pub(crate) use host_port::PORT_IN_USE;
-pub(crate) use resource::INSUFFICIENT_RESOURCES;
-
 use crate::scheduler::filter::Filter;
+
+/// The index of the filter for reservations.
+pub(super) const RESOURCES: usize = 1;
+
+/// The index of the filter for ports in host mode.
+pub(super) const HOST_PORT: usize = 5;
 
 /// The index of the `max_replicas_per_node` filter. Only the volume filter runs after it.
 pub(super) const MAX_REPLICAS: usize = 6;

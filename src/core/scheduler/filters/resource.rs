@@ -7,7 +7,7 @@ use crate::scheduler::filter::{Candidate, Filter, UnmetNodeRequirement, count};
 use crate::scheduler::generic;
 
 /// The words with which Swarm's message for a pending task names this filter.
-pub(crate) const INSUFFICIENT_RESOURCES: &str = "insufficient resources";
+const INSUFFICIENT_RESOURCES: &str = "insufficient resources";
 
 pub(super) const FILTER: Filter = Filter {
     name: "resources",

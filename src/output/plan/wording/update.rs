@@ -192,9 +192,10 @@ pub(in crate::output::plan) fn unhealthy_result(
         | UpdateState::RollbackCompleted
         | UpdateState::RollbackPaused => "Swarm will roll back",
         UpdateState::Paused => "the update will pause",
-        UpdateState::Completed | UpdateState::Updating | UpdateState::None => {
-            "the update will continue"
-        }
+        UpdateState::Completed
+        | UpdateState::Updating
+        | UpdateState::None
+        | UpdateState::Unknown => "the update will continue",
     };
     let old_tasks = if end.old_running == 0 {
         "and the service will be down"
@@ -265,7 +266,7 @@ pub(in crate::output::plan) fn crash_result(spec: &ServiceSpec, update: &Update)
         ),
         UpdateState::RollbackPaused => "the rollback will also fail, and will pause".to_owned(),
         UpdateState::Updating if !update.never_ends() => "the update will never finish".to_owned(),
-        UpdateState::Updating | UpdateState::None => return None,
+        UpdateState::Updating | UpdateState::None | UpdateState::Unknown => return None,
     })
 }
 

@@ -11,7 +11,7 @@ use swarm_plan_core::swarm::lifetime::calls;
 pub(super) fn down<'a>(service: &'a RunningService, swarm: &'a DeployedState) -> Vec<&'a str> {
     // No other service is to blame for a task whose program never started.
     let versions = service.versions();
-    let tasks = if service.update_state() == Some(UpdateState::RollbackCompleted) {
+    let tasks = if service.update == UpdateState::RollbackCompleted {
         Vec::from_iter(versions.last_failure())
     } else {
         versions.tasks_of(&service.spec.task_template)

@@ -39,8 +39,7 @@ fn dropped_mount<'a>(target: &UndoTarget<'a>) -> Option<&'a Mount> {
     };
 
     // After a completed update, Swarm may have forgotten the tasks that wrote to it.
-    let is_history_lost =
-        service.update_state() == Some(UpdateState::Completed) && !target.has_served;
+    let is_history_lost = service.update == UpdateState::Completed && !target.has_served;
     let was_written = |mount: &&Mount| {
         is_history_lost
             || versions.served().any(|it| has(&service.made_from(versions.version_of(it)), mount))

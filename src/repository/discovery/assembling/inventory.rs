@@ -300,7 +300,7 @@ mod tests {
         let below = top.path().join("shop/stacks");
         fs::create_dir_all(root.join(".git")).unwrap();
         fs::create_dir_all(&below).unwrap();
-        let found = || Inventories::default().of(&below, None, &Disk);
+        let found = || Inventories::default().search(&below, None, &Disk)?.ok();
         let ours = "nodes:\n  a: {role: manager, lables: {disk: ssd}}\n  b:\n";
         // The search stops at the repository root.
         fs::write(top.path().join("nodes.yml"), ours).unwrap();

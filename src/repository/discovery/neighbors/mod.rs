@@ -24,7 +24,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::stack::neighborhood::{
     DeployStanding, NeighborRelation, Neighborhood, StackDirectory,
 };
-use swarm_plan_core::stack::neighbors::{NeighborStack, Neighbors, SameSwarmEvidence};
+use swarm_plan_core::stack::neighbors::{NeighborStack, SameSwarmEvidence};
 
 use crate::repository::discovery::completing::stack_definition::Origin;
 use crate::repository::discovery::interpreting::route::{DeployRoute, DeploySite, DeployTarget};

@@ -183,7 +183,12 @@ fn new_section_gets_a_blank_line_if_others_have_one() {
 #[test]
 fn moves_an_entry_with_its_value() {
     let moved = |text: &str| {
-        edited(text, "s/w/mem_limit", |it| it.move_to(&["deploy", "resources", "limits", "memory"]))
+        edited(text, "s/w/mem_limit", |it| {
+            it.move_as(
+                &["deploy", "resources", "limits", "memory"],
+                YamlFragment::Inline(it.as_written().to_owned()),
+            )
+        })
     };
     let expected = "s:\n  w:\n    image: x\n    deploy:\n      resources:\n        limits:\n          memory: 50M\n";
     assert_eq!(

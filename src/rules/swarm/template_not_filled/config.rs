@@ -11,7 +11,7 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
         stack.configs.iter().filter(|it| !is_true(&it.external) && it.template_driver.is_none())
     {
         let Some(file) = &config.file else { continue };
-        if !stack.beside.templates.contains(file.as_str()) {
+        if !stack.context.templates.contains(file.as_str()) {
             continue;
         }
 

@@ -6,23 +6,21 @@ const BETWEEN_CRASHES: &str = "each task crashes soon after its start";
 const FORGOTTEN: &str = "pending since before the last deploy, so Swarm may have forgotten it";
 const NODE_DOWN: &str = "its node is down";
 
-// The words around the name of a database, after Swarm's message.
-const BEFORE_DATABASE: &str = ", while its database ";
-const AFTER_DATABASE: &str = " was down";
-
 /// Parts of the messages with which a node reports that it could not pull an image.
 const PULL_ERRORS: [&str; 4] =
     ["No such image", "pull access denied", "manifest unknown", "failed to resolve"];
 
-/// Why a task is pending or has failed. `Display` writes the text that tasks store and reports print.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TaskError<'a> {
+/// Why a task is pending or has failed. `Display` writes the text that reports print.
+///
+/// A task owns the texts. Its questions are answered by the [borrowed](TaskError::borrowed) form.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum TaskError<Text = String> {
     None,
     /// Swarm has recorded an error.
     Reported {
-        message: &'a str,
+        message: Text,
         /// The database that was down when the task crashed, if it is running again.
-        missed_database: Option<&'a str>,
+        missed_database: Option<Text>,
     },
     /// The tasks before this one have crashed, and it has not outlived them yet.
     BetweenCrashes,
@@ -33,26 +31,36 @@ pub enum TaskError<'a> {
     NodeDown,
 }
 
-impl<'a> TaskError<'a> {
-    /// Wraps the `Status.Err` of a task, which can be empty.
-    pub(crate) fn reported(message: &'a str, missed_database: Option<&'a str>) -> Self {
-        if message.is_empty() { Self::None } else { Self::Reported { message, missed_database } }
-    }
-
-    /// Reads a message of Swarm, or a text that `Display` has written.
-    pub fn read(text: &'a str) -> Self {
-        match text {
-            BETWEEN_CRASHES => Self::BetweenCrashes,
-            FORGOTTEN => Self::Forgotten,
-            NODE_DOWN => Self::NodeDown,
-            _ => match text
-                .strip_suffix(AFTER_DATABASE)
-                .and_then(|it| it.rsplit_once(BEFORE_DATABASE))
-            {
-                Some((message, database)) => Self::reported(message, Some(database)),
-                None => Self::reported(text, None),
+impl<Text> TaskError<Text> {
+    /// Returns the same error with its texts converted.
+    pub(crate) fn map<'a, Other>(
+        &'a self,
+        convert: impl Fn(&'a Text) -> Other,
+    ) -> TaskError<Other> {
+        match self {
+            Self::None => TaskError::None,
+            Self::Reported { message, missed_database } => TaskError::Reported {
+                message: convert(message),
+                missed_database: missed_database.as_ref().map(convert),
             },
+            Self::BetweenCrashes => TaskError::BetweenCrashes,
+            Self::Forgotten => TaskError::Forgotten,
+            Self::NodeDown => TaskError::NodeDown,
         }
+    }
+}
+
+impl TaskError {
+    /// Returns the error without owning its texts.
+    pub fn borrowed(&self) -> TaskError<&str> {
+        self.map(String::as_str)
+    }
+}
+
+impl<'a> TaskError<&'a str> {
+    /// Wraps the `Status.Err` of a task, which can be empty.
+    pub fn reported(message: &'a str, missed_database: Option<&'a str>) -> Self {
+        if message.is_empty() { Self::None } else { Self::Reported { message, missed_database } }
     }
 
     /// Returns the text without the missed database.
@@ -102,33 +110,12 @@ impl<'a> TaskError<'a> {
     }
 }
 
-impl fmt::Display for TaskError<'_> {
+impl fmt::Display for TaskError<&str> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.message())?;
         if let Self::Reported { missed_database: Some(database), .. } = self {
-            write!(f, "{BEFORE_DATABASE}{database}{AFTER_DATABASE}")?;
+            write!(f, ", while its database {database} was down")?;
         }
         Ok(())
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::TaskError;
-
-    #[test]
-    fn each_variant_survives_writing_and_reading() {
-        let message = "task: non-zero exit (1)";
-        for error in [
-            TaskError::None,
-            TaskError::Reported { message, missed_database: None },
-            TaskError::Reported { message, missed_database: Some("shop_db") },
-            TaskError::Reported { message: "the link was down", missed_database: None },
-            TaskError::BetweenCrashes,
-            TaskError::Forgotten,
-            TaskError::NodeDown,
-        ] {
-            assert_eq!(TaskError::read(&error.to_string()), error);
-        }
     }
 }
