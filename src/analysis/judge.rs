@@ -312,7 +312,7 @@ impl<'a> Trial<'a, '_> {
         // The findings beyond a rule's limit are kept apart, and the list only gets a summary of them.
         let unlisted = findings.iter().filter(|it| it.unlisted.is_some());
         let unlisted = unlisted.map(|it| it.as_unlisted()).collect();
-        let findings = collected::listed(findings, rules::ONE_CAUSE);
+        let findings = collected::for_report(findings, rules::ONE_CAUSE);
         let mut report = DeployFindings { findings, unlisted, silenced, unnamed_impacts, change };
         private_text::hide_in_findings(&mut report, prepared, sources);
         report

@@ -83,21 +83,22 @@ impl StackDeploy {
 
         let source = self.own_source();
         source.node_signs.is_complete = source.evidence == DeployEvidence::Deployed;
-        let UnknownDeployInputs {
-            substitution_markers: marks,
-            is_template,
-            namesake,
-            is_reused,
-            doubt,
-            ..
-        } = std::mem::take(&mut source.unknown);
+        // The guesses about what the deploy supplies are dropped. What stays is true whoever names the files.
+        let guessed = std::mem::take(&mut source.unknown);
         source.unknown = UnknownDeployInputs {
+            // Advice must still not harm the other deploys that use this name or these files.
             is_name_inferred,
-            namesake,
-            is_reused,
-            doubt: doubt.filter(|it| *it == Doubt::GuessedMerge),
-            substitution_markers: if is_template { marks } else { Vec::new() },
-            is_template,
+            namesake: guessed.namesake,
+            is_reused: guessed.is_reused,
+            // Known values don't show that the files belong together.
+            doubt: guessed.doubt.filter(|it| *it == Doubt::GuessedMerge),
+            // Nobody deploys a template with its placeholders.
+            is_template: guessed.is_template,
+            substitution_markers: if guessed.is_template {
+                guessed.substitution_markers
+            } else {
+                Vec::new()
+            },
             ..UnknownDeployInputs::default()
         };
         self

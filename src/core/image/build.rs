@@ -207,13 +207,17 @@ fn is_same(built: &str, used: &str) -> bool {
         return built == used && !is_open(used);
     };
 
-    let is_named = match program.split_once('*').zip(program.rsplit_once('*')) {
-        Some(((start, _), (_, end))) => {
-            start.len() + end.len() > 1 && name.starts_with(start) && name.ends_with(end)
-        }
-        None => program == name,
-    };
-    is_named && (builder == owner || is_open(builder) || is_open(owner))
+    may_be_name(program, name) && (builder == owner || is_open(builder) || is_open(owner))
+}
+
+/// Whether a `name` is the `pattern`, or has its text before the first `*` and after the last one.
+fn may_be_name(pattern: &str, name: &str) -> bool {
+    /// A single known character, such as the dash in `*-`, fits too many names.
+    const FEWEST_KNOWN: usize = 2;
+
+    let Some((start, rest)) = pattern.split_once('*') else { return pattern == name };
+    let end = rest.rsplit('*').next().unwrap_or_default();
+    start.len() + end.len() >= FEWEST_KNOWN && name.starts_with(start) && name.ends_with(end)
 }
 
 #[cfg(test)]

@@ -163,14 +163,21 @@ fn starts_with_port(text: &str, is_http: bool) -> bool {
         return false;
     }
 
-    match rest.chars().next() {
-        Some('/') => is_http || has_parameter(rest) || !looks_like_password(rest),
-        Some(',' | ';') => has_parameter(rest),
-        Some(it) if it == '?' || it == '#' || is_delimiter(it) => {
-            has_parameter(rest) || (is_http && !looks_like_password(rest))
+    let Some(separator) = rest.chars().next() else { return false };
+    let may_be_url_text = || !looks_like_password(rest);
+    let continues_address = match separator {
+        // The path of a web address often has an `@`, as in `/@scope/name`. Other schemes rarely have one there.
+        '/' => is_http || may_be_url_text(),
+        // These only separate parameters.
+        ',' | ';' => false,
+        // Only a web address has a query, a fragment or quoted text after it without any parameter.
+        _ if separator == '?' || separator == '#' || is_delimiter(separator) => {
+            is_http && may_be_url_text()
         }
-        _ => false,
-    }
+        _ => return false,
+    };
+    // A password hardly has a part like `user=ann`.
+    continues_address || has_parameter(rest)
 }
 
 /// Whether the text contains `name=value`. A final `=` can be Base64 padding.

@@ -40,7 +40,7 @@ impl CollectedFindings {
     /// location.
     pub(crate) fn settle(&mut self, from: usize) {
         if self.listed.len() - from > MOST {
-            let mut merged = merged(self.listed.split_off(from));
+            let mut merged = without_duplicates(self.listed.split_off(from));
             self.unlisted.extend(merged.drain(MOST.min(merged.len())..).map(Finding::counted));
             self.listed.append(&mut merged);
         }
@@ -117,26 +117,29 @@ impl Mergeable for TrackedFinding {
     }
 }
 
-/// Returns the findings sorted by location, with duplicates merged, and those of the rules in `with_one_cause`
-/// [`joined`]. The unlisted ones become one summary for each rule and file.
-pub(crate) fn listed(
+/// Returns the findings as a report lists them: sorted by location, and with one for each cause. In the rules of
+/// `with_one_cause`, that is one for each subject. The unlisted findings become one summary for each rule and file.
+pub(crate) fn for_report(
     findings: Vec<TrackedFinding>,
     with_one_cause: &[&str],
 ) -> Vec<TrackedFinding> {
     let (unlisted, listed): (Vec<_>, Vec<_>) =
         findings.into_iter().partition(|it| it.unlisted.is_some());
+
     // A merged finding can have taken the origin of its duplicate.
-    let listed = merged(listed)
-        .into_iter()
-        .map(|it| TrackedFinding { age: Age::without_base(it.origin), ..it });
-    let mut listed = shared_cause::join(joined(listed.collect(), with_one_cause));
+    let with_own_age = |finding: TrackedFinding| TrackedFinding {
+        age: Age::without_base(finding.origin),
+        ..finding
+    };
+    let distinct = without_duplicates(listed).into_iter().map(with_own_age).collect();
+    let mut one_per_cause = shared_cause::join(one_per_subject(distinct, with_one_cause));
     if unlisted.is_empty() {
-        return listed;
+        return one_per_cause;
     }
 
     let summaries = found::summaries(unlisted.iter().map(|it| it.as_unlisted()).collect());
-    listed.extend(summaries.into_iter().filter_map(|it| summary(it, &unlisted)));
-    merged(listed)
+    one_per_cause.extend(summaries.into_iter().filter_map(|it| summary(it, &unlisted)));
+    without_duplicates(one_per_cause)
 }
 
 /// Gives the `diagnostic` that counts some `unlisted` findings the facts of the first, and the identities of all.
@@ -153,7 +156,7 @@ fn summary(diagnostic: Diagnostic, unlisted: &[TrackedFinding]) -> Option<Tracke
 }
 
 /// Sorts findings by location and merges exact duplicates, which occur if several services use one anchor.
-pub(crate) fn merged<F: Mergeable>(mut findings: Vec<F>) -> Vec<F> {
+pub(crate) fn without_duplicates<F: Mergeable>(mut findings: Vec<F>) -> Vec<F> {
     findings.sort_by(|a, b| a.stated().place().cmp(&b.stated().place()));
     findings.dedup_by(|other, first| {
         if first.stated().place() != other.stated().place() {
@@ -191,7 +194,7 @@ fn share_fix(first: &mut Finding, other: &Finding) {
 
 /// Combines the findings of `rules` that have the same subject and no fix. The first one is kept, with the locations
 /// of the others as labels.
-pub(crate) fn joined<F: Mergeable>(findings: Vec<F>, rules: &[&str]) -> Vec<F> {
+pub(crate) fn one_per_subject<F: Mergeable>(findings: Vec<F>, rules: &[&str]) -> Vec<F> {
     let mut first = FxHashMap::default();
     let mut joined: Vec<F> = Vec::with_capacity(findings.len());
     for mut finding in findings {

@@ -314,12 +314,13 @@ fn dashboard_help(service: &Named<Service>, stack: &Stack, context: &RuleContext
         None => add_router(&switch, service, stack),
     };
 
-    // A config that these steps edit needs a new name.
-    let option =
-        proxy.as_ref().and_then(|it| it.options.get("api.insecure")).map(|it| &it.value_at);
-    let open_router = router.filter(|(_, is_protected)| !is_protected).map(|(it, _)| &it.name_at);
-    match option.into_iter().chain(open_router).find(|it| it.file().is_some()) {
-        Some(location) => location.advise(help, stack),
+    // These steps edit the option, and the router if it has no login. If either is in a config, that needs a new name.
+    let option = proxy.as_ref().and_then(|it| it.options.get("api.insecure"));
+    let open_router = router.filter(|(_, is_protected)| !is_protected);
+    let edited_places = [option.map(|it| &it.value_at), open_router.map(|(it, _)| &it.name_at)];
+    let place_in_config = edited_places.into_iter().flatten().find(|it| it.file().is_some());
+    match place_in_config {
+        Some(place) => place.advise(help, stack),
         None => help,
     }
 }

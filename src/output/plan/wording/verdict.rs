@@ -97,10 +97,11 @@ fn all_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
     clauses
 }
 
+/// The kind of any result that is uncertain, because it depends on chance or rests on a guess. It is not fatal.
+const UNCERTAIN: Cause = Cause::OrderMatters;
+
 /// Returns the kind and the wording of each problem that the simulation finds, as opposed to the rules. It also
 /// mentions the stacks that were left out because Docker rejects them.
-///
-/// `Cause::OrderMatters` is not fatal, and stands here for any result that is uncertain.
 pub(in crate::output::plan) fn simulated_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
     let plan = planned.plan;
     let mut clauses = Vec::new();
@@ -124,72 +125,82 @@ pub(in crate::output::plan) fn simulated_causes(planned: &SwarmPlan) -> Vec<(Cau
     for (cause, text) in causes(planned) {
         // What fails only because of a guess is a risk like any other.
         let is_guess = cause.is_fatal() && !planned.is_certain;
-        clauses.push((if is_guess { Cause::OrderMatters } else { cause }, text));
+        clauses.push((if is_guess { UNCERTAIN } else { cause }, text));
     }
 
     clauses
 }
 
-/// Returns the start of the headline: the first of the `causes`, or what works despite it.
-///
-/// `causes` must have the fatal ones first. Two fatal causes are both named, and of more, only the first and the answer
-/// to `--down` or `--drain`. A mere risk usually follows what works, after "but".
+/// Returns the start of the headline: the first of the `causes`, or what works despite it. They must have the fatal ones first.
 fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
-    let SwarmPlan { plan, selection, .. } = *planned;
-    let status = planned.status_with_rejected();
     let fatal_count = causes.iter().filter(|(cause, _)| cause.is_fatal()).count();
-    // There are no tasks at all, and a global service matches no node. "No tasks to run" would then be no success.
-    let runs_nowhere = tasks(plan) == 0 && plan.without_node().next().is_some();
-    let what_works = success(&[planned]);
-    let deploy_stops_text =
-        || format!("the deploy will stop; `{}` shows where", diff_command(selection));
-
-    // Without a cause to quote, the status can still be bad for a reason that only `diff` shows.
-    let Some((cause, text)) = causes.first() else {
-        return match status {
-            DeployStatus::Fails => deploy_stops_text(),
-            DeployStatus::Works => what_works,
-            DeployStatus::Unknown if planned.has_gap(GapKind::NodeSizes) => {
-                format!("{what_works}, provided that the nodes are large enough")
-            }
-            // The caller names the nodes that are down, which explains the risk.
-            _ if plan.cluster.down_nodes().next().is_some() => what_works,
-            _ if !planned.failures.possible_losses(plan).is_empty() => what_works,
-            _ => format!("{what_works}, but `{}` shows a risk", diff_command(selection)),
-        };
-    };
-
-    if fatal_count == 2 {
-        format!("{text}; {}", causes[1].1)
-    } else if fatal_count > 1 {
-        // The answer to `--down` or `--drain` is never among the problems that are only counted.
-        let answer = causes[1..].iter().find(|(cause, _)| *cause == Cause::NotSurvived);
-        let rest = format_count(fatal_count - 1 - usize::from(answer.is_some()), "more problem");
-        match answer {
-            Some((_, answer)) => format!("{text}; {answer}, and {rest}"),
-            None => format!("{text}, and {rest}"),
-        }
-    } else if cause.is_fatal() {
-        text.clone()
-    } else if *cause == Cause::OrderMatters {
-        // `OrderMatters` also stands for a failure that rests on a guess, such as an inventory with keys that were not
-        // understood. The result is uncertain, so don't claim that anything works.
-        match planned.half_read_inventory {
+    match causes.first() {
+        None => headline_without_cause(planned),
+        Some(_) if fatal_count > 1 => headline_of_several(causes, fatal_count),
+        Some((cause, text)) if cause.is_fatal() => text.clone(),
+        // The result is uncertain, so don't claim that anything works.
+        Some((cause, text)) if *cause == UNCERTAIN => match planned.half_read_inventory {
             Some(path) => format!("{text}, unless the unknown parts of {path} change that"),
             None => text.clone(),
-        }
-    } else if status == DeployStatus::Fails {
-        // None of the causes explains the failure, so point to `diff`.
-        deploy_stops_text()
-    } else if runs_nowhere
-        || (plan.what_if.is_none() && planned.other_findings().into_iter().any(might_stop_tasks))
-    {
-        // No task runs at all, or a finding says that some might not, so `what_works` would mislead. With `--down` or
-        // `--drain`, it is the answer to that question, and stays despite such a finding.
-        text.clone()
-    } else {
-        format!("{what_works}, but {text}")
+        },
+        Some((_, risk)) => headline_of_risk(planned, risk),
     }
+}
+
+/// Says what works. The status can still be bad, for a reason that only `diff` shows.
+fn headline_without_cause(planned: &SwarmPlan) -> String {
+    let plan = planned.plan;
+    let what_works = success(&[planned]);
+    match planned.status_with_rejected() {
+        DeployStatus::Fails => deploy_stops(planned),
+        DeployStatus::Works => what_works,
+        DeployStatus::Unknown if planned.has_gap(GapKind::NodeSizes) => {
+            format!("{what_works}, provided that the nodes are large enough")
+        }
+        // The caller names the nodes that are down, which explains the risk.
+        _ if plan.cluster.down_nodes().next().is_some() => what_works,
+        _ if !planned.failures.possible_losses(plan).is_empty() => what_works,
+        _ => format!("{what_works}, but `{}` shows a risk", diff_command(planned.selection)),
+    }
+}
+
+/// Names two fatal `causes`. Of more, it names only the first and the answer to `--down` or `--drain`, and counts the rest.
+fn headline_of_several(causes: &[(Cause, String)], fatal_count: usize) -> String {
+    let first = &causes[0].1;
+    if fatal_count == 2 {
+        return format!("{first}; {}", causes[1].1);
+    }
+
+    let answer = causes[1..].iter().find(|(cause, _)| *cause == Cause::NotSurvived);
+    let rest = format_count(fatal_count - 1 - usize::from(answer.is_some()), "more problem");
+    match answer {
+        Some((_, answer)) => format!("{first}; {answer}, and {rest}"),
+        None => format!("{first}, and {rest}"),
+    }
+}
+
+/// Names a `risk` after what works, unless that would mislead.
+fn headline_of_risk(planned: &SwarmPlan, risk: &str) -> String {
+    let plan = planned.plan;
+    if planned.status_with_rejected() == DeployStatus::Fails {
+        return deploy_stops(planned);
+    }
+
+    // If a global service matches no node, "no tasks to run" is no success.
+    let runs_nowhere = tasks(plan) == 0 && plan.without_node().next().is_some();
+    // With `--down` or `--drain`, what works is the answer to that question, and stays despite such a finding.
+    let might_not_run =
+        || plan.what_if.is_none() && planned.other_findings().into_iter().any(might_stop_tasks);
+    if runs_nowhere || might_not_run() {
+        risk.to_owned()
+    } else {
+        format!("{}, but {risk}", success(&[planned]))
+    }
+}
+
+/// Points to `diff` for a failure that no cause of the plan explains.
+fn deploy_stops(planned: &SwarmPlan) -> String {
+    format!("the deploy will stop; `{}` shows where", diff_command(planned.selection))
 }
 
 /// Whether tasks might not run although the simulation has placed them, as with the mount `d:/d`.

@@ -41,13 +41,17 @@ fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptF
         }
 
         let mut state = ShellState::default();
+        // Whoever deploys a template can enter any variable in Portainer's form.
         state.others = true;
         let name = template.get("name").and_then(Node::as_text).map(stack_name);
         let place = ScriptSource::line_of(&script.path, lines.line_of(file.span().start()) + 1);
         let method = DeployMethod::with_tool(Tool::Portainer);
         // Templates are offered, not deployed together.
         facts.begin_run(format!("{}:{}", script.path, place.lines[0]));
-        facts.deploy(&place, 0, &state, name, vec![StackFileArgument::Exact(path)], method);
+        // The place is one line without a script, so the deploy is at its start.
+        let byte_offset = 0;
+        let files = vec![StackFileArgument::Exact(path)];
+        facts.deploy(&place, byte_offset, &state, name, files, method);
     }
 }
 
