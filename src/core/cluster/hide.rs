@@ -413,7 +413,7 @@ mod tests {
             ),
             ("Options", json!({ "splunk-token": PASSWORD }), json!({ "splunk-token": hash })),
             ("Source", json!(url(PASSWORD)), json!(url(&hash))),
-            ("Err", json!("no: password=Kx9vTq27LmW"), json!(format!("no: password={hash}"))),
+            ("Err", json!("no: password=Kx9vTq27LmW"), json!("no: password=***")),
             ("ServiceID", json!("k1mb8nqfqjmv2nfeqh4oyfr5l"), json!("k1mb8nqfqjmv2nfeqh4oyfr5l")),
             ("Image", json!(format!("nginx@{hash}")), json!(format!("nginx@{hash}"))),
         ] {

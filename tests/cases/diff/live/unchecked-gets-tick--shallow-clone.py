@@ -1,6 +1,6 @@
 """A shallow clone cannot see a change by hand, and says how to get the history. It stays silent if nothing changes."""
 from mocks import Engine, run
-from past import JOB, enter_shallow_clone, git, new_repository, release
+from past import JOB, enter_shallow_clone, new_repository, release
 
 STACK = "services:\n  web:\n    image: example/web:%s\n"
 

@@ -4,7 +4,7 @@ customers 1; rm -r customers
 script() {
     echo 'case $1 in'
     for name in $(seq -f 'shop%02g' "$1"); do echo "$name) export TAG=1.4 REPLICAS=2 NAME=$name;;"; done
-    printf '%s\n' '*) exit 1;;' esac 'docker stack deploy -c stack.yml "$NAME"'
+    printf '%s\n' '*) exit 1;;' 'esac' 'docker stack deploy -c stack.yml "$NAME"'
 }
 script 15 > deploy.sh; commit
 script 16 > deploy.sh

@@ -3,7 +3,7 @@
 customers 20
 { echo 'set -a; case $1 in'
   for name in $(seq -f 'shop%04g' 20); do echo "$name) . customers/$name.env; NAME=$name;;"; done
-  printf '%s\n' esac 'docker stack deploy -c stack.yml "$NAME"'; } > deploy.sh
+  printf '%s\n' 'esac' 'docker stack deploy -c stack.yml "$NAME"'; } > deploy.sh
 commit
 sed -i s/REPLICAS=2/REPLICAS=two/ customers/shop0020.env
 run diff HEAD; verdict not ✓
