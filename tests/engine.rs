@@ -11,9 +11,9 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 use swarm_plan_core::cluster::snapshot::Snapshot;
-use swarm_plan_core::private::{Salt, StoredHash, pieces};
+use swarm_plan_core::private::StoredHash;
 
-use crate::support::{Repository, expect_file, read, root};
+use crate::support::{Repository, expect_file, read, root, with_fixed_hashes};
 
 /// Returns the raw response for a path.
 type Answers = dyn Fn(&str) -> Vec<u8> + Send + Sync;
@@ -187,15 +187,6 @@ fn failure_message(output: &Output) -> String {
     let message = String::from_utf8(output.stderr.clone()).unwrap();
     assert_eq!((output.status.code(), out(output).as_str()), (Some(2), ""), "{message}");
     message
-}
-
-/// Replaces each hash of a snapshot with the same one, because their salt is random.
-fn with_fixed_hashes(snapshot: &str) -> String {
-    let hashes: Vec<_> = StoredHash::all_in(snapshot)
-        .filter(|(_, it)| it.is_salted())
-        .map(|(range, _)| range)
-        .collect();
-    pieces::replaced(snapshot, &hashes, |_| Salt::new(0).hash(""))
 }
 
 #[test]

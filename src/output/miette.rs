@@ -225,7 +225,7 @@ snippet line 1: image: nginx
     label at line 1, columns 1 to 5: used here
 snippet line 2: key: ?é ***************
     label at line 2, columns 1 to 3
-diagnostic help: remove ***************
+diagnostic help: remove ***
 Docker says: \\u{1b}[2J
 diagnostic code: unknown-key
 For more details, see:

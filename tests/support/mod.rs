@@ -25,6 +25,7 @@ use swarm_plan::testing::parse_settings;
 use swarm_plan::testing::{Project, Tree};
 use swarm_plan_core::cluster;
 use swarm_plan_core::cluster::running::DeployedState;
+use swarm_plan_core::private::{Salt, StoredHash, pieces};
 use swarm_plan_core::source::{Files, SourceId, Sources};
 use swarm_plan_core::stack;
 use swarm_plan_core::stack::environment::Environment;
@@ -507,6 +508,15 @@ fn existing(text: &str) -> Existing {
 
 fn file_name(path: &str) -> String {
     path.rsplit('/').next().unwrap_or(path).to_owned()
+}
+
+/// Replaces each hash of a snapshot with the same one, because their salt is random.
+pub fn with_fixed_hashes(snapshot: &str) -> String {
+    let hashes: Vec<_> = StoredHash::all_in(snapshot)
+        .filter(|(_, it)| it.is_salted())
+        .map(|(range, _)| range)
+        .collect();
+    pieces::replaced(snapshot, &hashes, |_| Salt::new(0).hash(""))
 }
 
 /// Asserts that a file of the repository has this content. `UPDATE=1` rewrites the file instead.

@@ -12,6 +12,7 @@ use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
+use crate::support::with_fixed_hashes;
 use crate::swarm::docker::Swarm;
 use crate::swarm::outcome;
 use crate::swarm::planned::Plan;
@@ -97,12 +98,13 @@ fn snapshots_and_inventories_match_the_running_swarm() {
     let parsed: Value = serde_json::from_str(&snapshot).unwrap();
     let count = |list: &str| parsed[list].as_array().map_or(0, Vec::len);
     assert_eq!((count("nodes"), count("services")), (5, 30));
-    assert_eq!(text(&run(&["snapshot", "-H", &host])), snapshot);
+    let snapshot = with_fixed_hashes(&snapshot);
+    assert_eq!(with_fixed_hashes(&text(&run(&["snapshot", "-H", &host]))), snapshot);
 
     // A TCP connection and a context give the same snapshot.
     let (proxied, requests) = proxy(socket);
     let by_tcp = text(&run(&["snapshot", "-H", &proxied]));
-    assert_eq!(by_tcp.replace(&proxied, &host), snapshot);
+    assert_eq!(with_fixed_hashes(&by_tcp.replace(&proxied, &host)), snapshot);
     let requests = requests.lock().unwrap().clone();
     assert!(
         !requests.is_empty() && requests.iter().all(|it| it.starts_with("GET ")),
@@ -121,7 +123,7 @@ fn snapshots_and_inventories_match_the_running_swarm() {
         .args(["snapshot", "--context", "lab"])
         .output()
         .unwrap();
-    assert_eq!(text(&by_context), snapshot);
+    assert_eq!(with_fixed_hashes(&text(&by_context)), snapshot);
 
     // Connecting to a worker is an error.
     let worker = format!("unix://{}", swarm.socket("n2").display());

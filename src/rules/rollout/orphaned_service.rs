@@ -40,7 +40,7 @@
 //!
 //! docker/cli, `cli/command/stack`, `--prune`. Reported in moby/moby#29898.
 
-use swarm_plan_core::plan::diff::{Diff, Object, Remark};
+use swarm_plan_core::plan::diff::{Diff, Object, Outcome, Remark};
 use swarm_plan_core::plural::joined;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::swarm::spec::ServiceSpec;
@@ -73,8 +73,8 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let top = services_key_span(deployment.stack);
     let facts = context.change_facts();
     for orphan in diff.left.iter().filter(|it| it.object == Object::Service) {
-        // Nobody has removed a service that a newer commit or another branch has added.
         if facts.histories.get(&orphan.name).is_some_and(ServiceHistory::is_beyond_head) {
+            check_added_elsewhere(&orphan.name, diff, context);
             continue;
         }
         let is_rename_of_orphan = |remark: &Remark| matches!(remark, Remark::RenamedFrom { old, .. } if *old == orphan.name);
@@ -101,6 +101,22 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             .report(span, message)
             .help(help);
     }
+}
+
+/// Reports a service that a newer commit or another branch has added, if the deploy creates one that it may have replaced.
+/// Nobody has removed it, so no help does.
+fn check_added_elsewhere(name: &str, diff: &Diff, context: &mut RuleContext) {
+    let created =
+        diff.changes().find(|it| it.object == Object::Service && it.outcome == Outcome::Create);
+    let Some((created, span)) = created.and_then(|it| Some((&it.name, it.span?))) else { return };
+
+    let message = format!(
+        "{} comes from a commit that this one lacks, and will keep running next to {}",
+        backticked(name),
+        backticked(created)
+    );
+    let draft = context.draft().with_acceptance_keys([name]);
+    draft.report(span, message).help("deploy a commit that contains the one that runs");
 }
 
 /// Returns the message about the removed services with these names. A report joins the findings of one stack.

@@ -119,9 +119,12 @@ const SHORTEST_HASH: usize = 7;
 
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let facts = context.change_facts();
-    // A change by hand has a finding of its own.
+    // A change by hand has a finding of its own, which doesn't say that a retired secret returns.
+    let needs_finding = |key: &str| {
+        !has_overwritten(key, diff, &facts.histories) || !returning_secrets(key, diff).is_empty()
+    };
     let stale: Vec<_> = (facts.reverts.barred())
-        .filter(|(key, reason)| reason.is_stale() && !has_overwritten(key, diff, &facts.histories))
+        .filter(|(key, reason)| reason.is_stale() && needs_finding(key))
         .collect();
     let Some(span) = services_key_span(deployment.stack).filter(|_| !stale.is_empty()) else {
         return;
