@@ -218,7 +218,8 @@ fn only_the_analysis_simulates() {
     let calls = r"\b(scheduler::(schedule|order_matters)|plan::(plan|watched|full|brief\w*|after_deploys))\b[(,;]";
     let imports = r"use swarm_plan_core::(scheduler|plan)::\{[^}]*\b(schedule|order_matters|plan|watched|full|brief\w*|after_deploys)[,}]";
     let mut found = files_with(&format!("{calls}|{imports}"), &["plan::after_deploys("]);
-    found.retain(|it| !it.starts_with("analysis/"));
+    // The library exports the planner, and doesn't call it.
+    found.retain(|it| !it.starts_with("analysis/") && it != "api/mod.rs");
     assert_eq!(found, [""; 0]);
 }
 
