@@ -9,7 +9,7 @@ use swarm_plan_core::private::PrivateText;
 use swarm_plan_core::stack::running_text::RunningTexts;
 
 use crate::analysis::{JudgmentScope, PreparedDeploy, RulesToRun};
-use crate::models::manual_change::IMAGE_PATH;
+use crate::models::manual_change::{IMAGE_PATH, candidates};
 use crate::models::revert::{Revert, Reverts, recent_update};
 use crate::models::running_commit::ServiceHistories;
 use crate::rules;
@@ -35,12 +35,14 @@ pub(crate) struct AskedService<'a> {
     pub restored: BTreeSet<String>,
     /// Whether it was updated recently, and the deploy changes more than its image.
     pub may_revert_commit: bool,
+    /// Whether it only gets a new image, so that it matters only if it runs a commit that `HEAD` lacks.
+    pub is_plain_release: bool,
 }
 
 impl<'a> AskedService<'a> {
     /// Asks only for its commit.
     pub(crate) fn named(name: &'a str) -> Self {
-        Self { name, restored: BTreeSet::new(), may_revert_commit: false }
+        Self { name, restored: BTreeSet::new(), may_revert_commit: false, is_plain_release: false }
     }
 }
 
@@ -99,11 +101,14 @@ fn asked_services<'d>(
         let (running, new) =
             diff.running.services.get(&change.name).zip(diff.specs.services.get(key))?;
         let revert = Revert::of_last_update(running, new, &prepared.stack);
-        let edits_setting = || changed_paths(&running.spec, new).iter().any(|it| it != IMAGE_PATH);
+        let edits_setting = changed_paths(&running.spec, new).iter().any(|it| it != IMAGE_PATH);
         Some(AskedService {
             name: &change.name,
+            is_plain_release: revert.is_none()
+                && !edits_setting
+                && candidates(change, diff).is_empty(),
             restored: revert.as_ref().map(Revert::restored).unwrap_or_default(),
-            may_revert_commit: recent_update(running, &prepared.stack).is_some() && edits_setting(),
+            may_revert_commit: recent_update(running, &prepared.stack).is_some() && edits_setting,
         })
     });
 

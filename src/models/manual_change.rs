@@ -42,7 +42,7 @@ pub(crate) fn has_overwritten(key: &str, diff: &Diff, histories: &ServiceHistori
 }
 
 /// Returns the changed fields that might hold a manual change worth keeping.
-fn candidates<'a>(change: &'a Change, diff: &Diff) -> Vec<&'a Field> {
+pub(crate) fn candidates<'a>(change: &'a Change, diff: &Diff) -> Vec<&'a Field> {
     let is_of_real_service = diff.running.is_real_swarm() && change.object == Object::Service;
     let Some(service) = diff.running.services.get(&change.name).filter(|_| is_of_real_service)
     else {

@@ -17,6 +17,7 @@ pub(super) struct HeadCommit {
     /// It comes with its full hash.
     commit: OnceLock<Option<(CommitLabel, String)>>,
     has_descendants: OnceLock<Option<bool>>,
+    contains_all_commits: OnceLock<bool>,
     is_shallow: OnceLock<bool>,
     failure: OnceLock<WhyUnknown>,
 }
@@ -28,8 +29,16 @@ impl HeadCommit {
 
         let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
         let head = known.entry(root.to_owned()).or_insert_with_key(|root| {
-            let (commit, has_descendants, is_shallow, failure) = Default::default();
-            Arc::new(Self { root: root.clone(), commit, has_descendants, is_shallow, failure })
+            let (commit, has_descendants, contains_all_commits, is_shallow, failure) =
+                Default::default();
+            Arc::new(Self {
+                root: root.clone(),
+                commit,
+                has_descendants,
+                contains_all_commits,
+                is_shallow,
+                failure,
+            })
         });
         Arc::clone(head)
     }
@@ -66,6 +75,14 @@ impl HeadCommit {
         *self.has_descendants.get_or_init(|| {
             let first = history::commits_changing(&self.root, CommitRange::Descendants, &[], 1)?;
             Some(!first.is_empty())
+        })
+    }
+
+    /// Whether the clone is whole, and certainly has no commit that it lacks.
+    pub(super) fn contains_all_commits(&self) -> bool {
+        *self.contains_all_commits.get_or_init(|| {
+            let first = history::commits_changing(&self.root, CommitRange::BeyondHead, &[], 1);
+            first.is_some_and(|it| it.is_empty()) && !self.is_shallow()
         })
     }
 

@@ -37,6 +37,11 @@ pub(crate) fn find(
     swarm: &Cluster,
     services: &[AskedService],
 ) -> ServiceHistories {
+    // Most deploys only release new images, from the newest commit.
+    let is_newest = || HeadCommit::of_deploy(deploy).is_some_and(|it| it.contains_all_commits());
+    if services.iter().all(|it| it.is_plain_release) && is_newest() {
+        return ServiceHistories::new();
+    }
     let Some(versions) = StackVersions::of(deploy) else { return by_dates_alone(deploy, services) };
 
     let stack = deploy.stack_name();

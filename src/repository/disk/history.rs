@@ -96,6 +96,8 @@ pub(crate) enum CommitRange<'a> {
     Descendants,
     /// All that a local or remote branch or a tag has, and `HEAD` lacks.
     Unmerged,
+    /// Like `Unmerged`, with the reflogs.
+    BeyondHead,
     /// All that `HEAD` has, and this commit lacks.
     Since(&'a str),
     /// A commit and its first parents, so that a merge counts as one change.
@@ -127,6 +129,9 @@ pub(crate) fn commits_changing(
             format!("{LOG_OF_LABELS} --ancestry-path --branches --remotes --tags --reflog ^HEAD")
         }
         CommitRange::Unmerged => format!("{LOG_OF_LABELS} --branches --remotes --tags ^HEAD"),
+        CommitRange::BeyondHead => {
+            format!("{LOG_OF_LABELS} --branches --remotes --tags --reflog ^HEAD")
+        }
         CommitRange::Since(base) => format!("{LOG_OF_LABELS} HEAD ^{base}"),
         CommitRange::MainLineOf(tip) => format!("{LOG_OF_LABELS} --first-parent {tip}"),
     };
