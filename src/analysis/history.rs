@@ -46,7 +46,7 @@ impl<'a> AskedService<'a> {
     }
 }
 
-/// What has given a running image its tag.
+/// The source of a running image's tag.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ImageSource {
     Commit,

@@ -18,7 +18,7 @@ pub mod cluster {
     }
 }
 
-/// What the rules find.
+/// Findings and their severities.
 pub mod diagnostic {
     pub use crate::rules::framework::diagnostic::{Diagnostic, Severity};
 }
@@ -53,7 +53,7 @@ pub mod side {
     pub use crate::analysis::contents::running;
 }
 
-/// The texts of files, and places in them.
+/// Source files and locations in them.
 pub mod source {
     pub use swarm_plan_core::source::{Files, NoFiles, SourceId, Sources, Span};
 }
@@ -68,7 +68,7 @@ pub mod stack {
     }
 }
 
-/// What a deploy sends to the manager.
+/// The specs that a deploy sends to the manager, and the objects that it needs.
 pub mod swarm {
     /// The objects that a deploy needs.
     pub mod convert {

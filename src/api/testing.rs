@@ -1,4 +1,4 @@
-//! What the integration tests need from the private modules. None of this is stable.
+//! Private items that the integration tests use. None of them is stable.
 
 use std::io;
 use std::sync::OnceLock;

@@ -52,7 +52,7 @@ pub(super) struct CommitComparison {
     pub differs_outside_git: bool,
     /// See `ServiceHistory::committed_values`.
     pub committed_values: BTreeSet<String>,
-    /// What a deploy of the commit sends, if the object is a service.
+    /// The service's spec in that commit. `None` for a config.
     pub spec: Option<ServiceSpec>,
 }
 

@@ -60,7 +60,7 @@ impl HeadCommit {
         self.commit.get_or_init(|| history::head_commit(&self.root)).as_ref()
     }
 
-    /// Its full hash. Returns `None` if there is no such commit, or Git fails.
+    /// Returns the full hash of `HEAD`, or `None` if there is no commit yet or Git fails.
     pub(super) fn hash(&self) -> Option<&str> {
         self.commit().map(|(_, hash)| hash.as_str())
     }

@@ -70,7 +70,7 @@ fn by_dates_alone(deploy: &StackDeploy, services: &[AskedService]) -> ServiceHis
     histories.collect()
 }
 
-/// What the searches for the services of one stack share.
+/// The search for the commits of one stack. Its services share the versions and the tagged commits.
 struct StackSearch<'a> {
     deploy: &'a StackDeploy,
     versions: &'a StackVersions,

@@ -139,7 +139,7 @@ impl CheckResults {
             let weight = ProblemAssessment::of_old_failure(failure.is_refusal);
             entries.push(Entry { stack: failure.stack.clone(), rule: None, weight });
         }
-        // A change has a finding for each such file that it edits, but we can't tell what it edits beyond a limit.
+        // When judging a change, an edited file that was skipped has its own finding. Stacks beyond a limit have none.
         let unchecked = self.skipped.stacks().map(|(_, gap)| gap);
         let unchecked = unchecked.filter(|it| self.novelty.is_none() || it.limit.is_some());
         entries.extend(unchecked.map(|it| Entry::of_unchecked_stack(&it.name)));

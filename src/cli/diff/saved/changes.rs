@@ -110,7 +110,7 @@ pub(super) const OTHER_CHANGES: &str = "the deploy no longer makes the saved cha
 
 /// Compares what a file shows with the current changes, and collects the values that it hides.
 pub(super) struct SavedComparison {
-    /// What the masks in names and new values can stand for.
+    /// Decides which real values match a mask in a saved name or new value.
     new_masks: MaskMeaning,
     /// The real values behind those masks so far, in the order of the file.
     pub hidden_values: Vec<Value>,
