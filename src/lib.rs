@@ -155,5 +155,5 @@ mod lsp;
 pub mod cli;
 
 mod api;
-#[doc(inline)]
+// With `#[doc(inline)]`, Rustdoc would also list the hidden module `testing`.
 pub use api::*;

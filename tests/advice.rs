@@ -227,7 +227,7 @@ fn a_repair_adds_only_what_its_help_announces() {
                 let help: String = findings
                     .into_iter()
                     .filter(|it| it.rule == id)
-                    .flat_map(|it| it.help.into_iter().chain(it.notes))
+                    .flat_map(|it| it.help_text().into_iter().chain(it.note_texts()))
                     .collect();
                 let mut words = ANNOUNCEMENTS
                     .iter()

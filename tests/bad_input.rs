@@ -270,7 +270,7 @@ fn special_files_on_the_command_line_fail_without_blocking() {
         ("dangling", "No such file or directory"),
         ("/dev/zero", "not a regular file\n"),
         ("empty/x", "Not a directory"),
-        ("binary", "it holds the byte 0 at 3 and looks like a binary file"),
+        ("binary", "line 1 is not valid text: save the file as UTF-8"),
         ("a\u{1b}[31m\nb", "No such file or directory"),
     ];
     for (file, expected) in cases {

@@ -426,6 +426,16 @@ fn truncated_and_endless_responses_are_errors() {
 }
 
 #[test]
+fn a_connection_that_the_server_closes_between_requests_is_opened_again() {
+    let answers = engine(swarm());
+    let server = Server::start(move |path: &str| [answers(path), b"CLOSE".to_vec()].concat());
+    for host in [server.socket(), server.tcp()] {
+        let output = run(&["snapshot", "-H", &host]);
+        assert_eq!(output.status.code(), Some(0), "{}", String::from_utf8_lossy(&output.stderr));
+    }
+}
+
+#[test]
 fn a_stalled_server_causes_a_timeout() {
     assert_fails(
         "/nodes",

@@ -189,8 +189,6 @@ fn knows_each_refusal_of_the_manager() {
         all.extend([
             Refused::NameTaken { object: Some(object), name: name() },
             Refused::TargetTaken { object, names: [name(), name()], target: name() },
-            Refused::NotFound { object, names: vec![name()] },
-            Refused::NotFound { object, names: vec![name(), name()] },
             Refused::Size { object, limit: 512_000 },
         ]);
     }

@@ -8,7 +8,7 @@ use regex::Regex;
 use serde_json::json;
 
 use crate::support::Sweep;
-use crate::support::{CommandOutput, Repository};
+use crate::support::{CommandOutput, Repository, repository};
 
 /// A marker that is used as the value of a secret.
 const SECRET: &str = "MARKx9f8e7d";
@@ -274,9 +274,31 @@ fn every_input_file_gives_the_same_result_in_any_encoding() {
         }
         dir.write(file, text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>());
         let CommandOutput { code, err, .. } = dir.run(words);
-        assert!(code == 2 && err.contains("save it as UTF-8"), "{file}: {err}");
+        assert!(code == 2 && err.contains("save the file as UTF-8"), "{file}: {err}");
         dir.write(file, text);
     }
+}
+
+#[test]
+fn a_discovered_stack_in_unmarked_utf_16_is_an_error() {
+    let dir = Repository::with(&[]);
+    for text in [STACK.to_owned(), format!("# Köln\n{STACK}")] {
+        dir.write("stack.yml", text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>());
+        let CommandOutput { code, err, .. } = dir.run("check");
+        assert!(code == 2 && err.contains("stack.yml: line 1 is not valid text"), "{err}");
+    }
+}
+
+#[test]
+fn a_secret_after_the_byte_order_mark_of_an_env_file_is_found_and_masked() {
+    let stack = "services: {web: {image: web:1.4, env_file: app.env}}\n";
+    let dir = repository(&[("stack.yml", stack), ("app.env", "DB_PASSWORD=Xk29vLqp71Zt\n")]);
+    let expected = dir.run("check stack.yml");
+    assert!(expected.out.contains("DB_PASSWORD=***"), "{expected:?}");
+
+    dir.write("app.env", "\u{feff}DB_PASSWORD=Xk29vLqp71Zt\n");
+    dir.commit();
+    assert_eq!(dir.run("check stack.yml"), expected);
 }
 
 #[test]

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::LazyLock;
 
-use swarm_plan::diagnostic::Diagnostic;
+use swarm_plan::diagnostic::Finding;
 use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
 use swarm_plan::testing;
 use swarm_plan_core::hidden::hidden;
@@ -41,8 +41,9 @@ fn formats(findings: &Findings) -> String {
     let mut out = NoColor::new(Vec::new());
     for format in CheckFormat::ALL {
         let silenced = &analysis.silenced;
-        let stack = StackDiagnostics::new(sources, &analysis.diagnostics);
-        let stacks = [StackDiagnostics { silenced, hidden, ..stack }];
+        let mut stack = StackDiagnostics::new(sources, &analysis.diagnostics);
+        (stack.silenced, stack.hidden) = (silenced, hidden);
+        let stacks = [stack];
         format.write(CheckView::of(&stacks), &mut out).unwrap();
     }
     without_pages(&String::from_utf8(out.into_inner()).unwrap())
@@ -67,8 +68,8 @@ fn without_pages(output: &str) -> String {
 /// Returns the values that the `secret-in-*` rules mark in a fixture.
 fn values(path: &Path) -> BTreeSet<String> {
     let findings = Case::fixture(path).check();
-    let secret = |it: &&Diagnostic| it.rule.starts_with("secret-in-");
-    let text = |finding: &Diagnostic| {
+    let secret = |it: &&Finding| it.rule.starts_with("secret-in-");
+    let text = |finding: &Finding| {
         let text = &findings.sources.get(finding.span.source).text[finding.span.range()];
         text.trim_matches(['"', '\'']).to_owned()
     };

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
 
 use swarm_plan::analysis::{self, Request};
-use swarm_plan::diagnostic::{Diagnostic, Severity};
+use swarm_plan::diagnostic::{Finding, Severity};
 use swarm_plan::testing;
 use swarm_plan::testing::Preset;
 use swarm_plan::testing::Subject;
@@ -34,7 +34,7 @@ pub static CHECKED_EXAMPLES: LazyLock<BTreeMap<&str, Vec<(Example, Findings)>>> 
     });
 
 /// Returns each fixture and each example, with the findings of all rules.
-pub fn checked_cases() -> impl Iterator<Item = (Case, &'static [Diagnostic])> {
+pub fn checked_cases() -> impl Iterator<Item = (Case, &'static [Finding])> {
     let fixtures = CHECKED.iter().map(|(path, findings)| (fixture(path), findings));
     let examples = CHECKED_EXAMPLES.values().flatten();
     let examples = examples.map(|(example, findings)| (example.case.clone().all_rules(), findings));
@@ -42,7 +42,7 @@ pub fn checked_cases() -> impl Iterator<Item = (Case, &'static [Diagnostic])> {
 }
 
 /// Returns the findings in all rule fixtures.
-pub fn all_findings() -> impl Iterator<Item = &'static Diagnostic> {
+pub fn all_findings() -> impl Iterator<Item = &'static Finding> {
     CHECKED.values().flat_map(|it| &it.analysis.diagnostics)
 }
 
@@ -60,7 +60,7 @@ fn is_checked_everywhere(rule: &str) -> bool {
 #[test]
 fn each_rule_declares_the_levels_of_its_findings() {
     let listed = Repository::with(&[]).list("rules", "rules");
-    let is_declared = |finding: &Diagnostic| {
+    let is_declared = |finding: &Finding| {
         let rule = listed.iter().find(|it| it["id"] == finding.rule).unwrap();
         rule["levels"].as_array().unwrap().iter().any(|it| it == finding.severity.word())
     };
@@ -246,7 +246,7 @@ fn messages_are_one_line_without_a_full_stop() {
             && it.message.matches('`').count() % 2 == 0
             && starts_in_lowercase(&it.message);
         assert!(fits, "{}: {:?}", it.rule, it.message);
-        assert!(it.help.is_some(), "{}: say what to do: {:?}", it.rule, it.message);
+        assert!(it.help_text().is_some(), "{}: say what to do: {:?}", it.rule, it.message);
     }
 }
 
@@ -254,13 +254,13 @@ fn messages_are_one_line_without_a_full_stop() {
 #[test]
 fn rules_with_spelling_suggestions_are_listed_in_guessing() {
     let guesses = all_findings()
-        .filter(|finding| finding.help.as_ref().is_some_and(|help| help.contains("did you mean")));
+        .filter(|finding| finding.help_text().is_some_and(|help| help.contains("did you mean")));
     let silent: BTreeSet<_> =
         guesses.map(|it| it.rule).filter(|it| !testing::GUESSING.contains(it)).collect();
     assert!(silent.is_empty(), "set `suggests_spelling` in the `RULE` of: {silent:?}");
 }
 
-fn words(diagnostics: &[Diagnostic]) -> Vec<(&'static str, String)> {
+fn words(diagnostics: &[Finding]) -> Vec<(&'static str, String)> {
     let mut words: Vec<_> = diagnostics.iter().map(|it| (it.rule, it.message.clone())).collect();
     words.sort();
     words
@@ -279,7 +279,13 @@ fn findings_do_not_reveal_secrets_in_invalid_values() {
     for text in texts {
         let case = Case { environment: environment.clone(), ..Case::of(text) };
         for it in case.check().analysis.diagnostics {
-            let reported = format!("{} {:?} {:?} {:?}", it.message, it.help, it.notes, it.related);
+            let reported = format!(
+                "{} {:?} {:?} {:?}",
+                it.message,
+                it.help_text(),
+                it.note_texts(),
+                it.related
+            );
             assert!(!reported.contains("hunter2"), "{reported}");
         }
     }
@@ -444,6 +450,6 @@ fn a_constraint_with_a_quoted_value_is_shown_in_full() {
         let findings = Case::of(&text).check().analysis.diagnostics;
         let finding = findings.iter().find(|it| it.rule == "invalid-constraint").expect(item);
         assert!(finding.message.contains(shown), "{}", finding.message);
-        assert!(finding.help.as_ref().is_some_and(|it| it.starts_with(help)), "{finding:?}");
+        assert!(finding.help_text().is_some_and(|it| it.starts_with(help)), "{finding:?}");
     }
 }

@@ -5,26 +5,19 @@ use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::image::facts::{Access, ImageFacts};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
-use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::images::{self, with_tag};
 use swarm_plan_core::swarm::spec::{Mode, Specs};
 
 use crate::analysis::prepare::DeployContext;
 use crate::deploy_tools::DeployFlags;
 
-/// Turns the specs of the stack files into those that the swarm would receive, and adds the `facts` that specs have
-/// no fields for.
+/// Turns the specs of the stack files into those that the swarm would receive, and adds to their `facts`.
 ///
 /// A running service has things that no file mentions, such as the digest in `nginx:1.27@sha256:…`, or what the
 /// deploy tool has added. Without this step, they could look like changes.
-pub(super) fn adapt(
-    specs: &mut Specs,
-    facts: &mut SpecFacts,
-    stack: &Stack,
-    context: &DeployContext,
-) {
+pub(super) fn adapt(specs: &mut Specs, stack: &Stack, context: &DeployContext) {
     // Add what is known about each image, such as its platforms and its health check.
-    images::apply(stack, specs, facts);
+    images::apply(stack, specs);
 
     // The remaining steps only matter if there is an earlier state to compare with.
     let Some(running) = context.running() else { return };
@@ -59,7 +52,7 @@ pub(super) fn adapt(
     let is_resolution_known =
         context.flags.resolve_image.is_some() || !context.method.tool().has_switches();
     if is_resolution_known {
-        resolve_images(specs, stack, context.flags, running, facts);
+        resolve_images(specs, stack, context.flags, running);
     }
 }
 
@@ -78,14 +71,8 @@ pub(crate) fn keep_images(specs: &mut Specs, running: &DeployedState) {
 /// Gives the services that run in a real swarm the digests that the Docker CLI sends for them.
 ///
 /// The CLI pins a tag to its current digest, so an unedited `image: nginx:1.27` restarts the service if the tag has
-/// moved. If the lookup fails, the CLI sends the bare tag, which is recorded in `facts`.
-fn resolve_images(
-    specs: &mut Specs,
-    stack: &Stack,
-    flags: DeployFlags,
-    running: &DeployedState,
-    facts: &mut SpecFacts,
-) {
+/// moved. If the lookup fails, the CLI sends the bare tag, which is recorded in their `facts`.
+fn resolve_images(specs: &mut Specs, stack: &Stack, flags: DeployFlags, running: &DeployedState) {
     for service in &stack.services {
         let Some(spec) = specs.services.get_mut(&service.name.value) else { continue };
         let Some(running_service) = running.services.get(&spec.name) else { continue };
@@ -113,7 +100,7 @@ fn resolve_images(
         if let Some(digest) = readable_digest(lookup, with_login) {
             spec.task_template.container_spec.image = format!("{}@{digest}", with_tag(image));
         } else if lookup_fails(lookup, with_login, stack.images.is_built(service)) {
-            facts.entry(spec).drops_digest = true;
+            specs.facts.entry(spec).drops_digest = true;
         }
     }
 }

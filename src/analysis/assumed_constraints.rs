@@ -9,13 +9,13 @@ use std::sync::Arc;
 
 use swarm_plan_core::cluster::{Cluster, Node, TaskState};
 use swarm_plan_core::plan::{can_compete, node_local_storage};
-use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 use swarm_plan_core::swarm::unknown::is_key_of_one_node;
 use swarm_plan_core::value::constraint;
 
 use crate::analysis::simulation::SimulatedStack;
+use crate::analysis::swarm::SwarmMember;
 use crate::models::constraints::constraints;
 
 /// The most combinations of values that are tried.
@@ -93,7 +93,7 @@ fn with_combination(
         for key in service_keys {
             let Some(spec) = member.specs.services.get_mut(key) else { continue };
             spec.task_template.placement.get_or_insert_default().constraints.push(choice.clone());
-            member.facts.entry(spec).assumed_constraints.push(choice.clone());
+            member.specs.facts.entry(spec).assumed_constraints.push(choice.clone());
         }
     }
     stacks
@@ -105,7 +105,7 @@ fn open_constraints(stacks: &[SimulatedStack], cluster: &Cluster) -> Vec<OpenCon
         let mut users: BTreeMap<(&str, &str), Vec<String>> = BTreeMap::new();
         for (key, spec) in &member.specs.services {
             let unknown =
-                member.facts.of(spec).unknown.iter().flat_map(ServiceUnknowns::equalities);
+                member.specs.facts.of(spec).unknown.iter().flat_map(ServiceUnknowns::equalities);
             let applicable = unknown.filter(|(it, _)| {
                 is_key_of_one_node(it)
                     || (it.starts_with("node.labels.") && !member.has_assumed_nodes)
@@ -113,7 +113,7 @@ fn open_constraints(stacks: &[SimulatedStack], cluster: &Cluster) -> Vec<OpenCon
             // A second one would have to fit the first, so it stays out of the spec.
             if let Some(equality) = applicable.min_by_key(|(it, _)| !is_key_of_one_node(it)) {
                 users.entry(equality).or_default().push(key.clone());
-            } else if is_pinned_by_unknown_label(spec, &member.facts) {
+            } else if is_pinned_by_unknown_label(spec, member) {
                 users.entry(("node.hostname", key)).or_default().push(key.clone());
             }
         }
@@ -122,7 +122,7 @@ fn open_constraints(stacks: &[SimulatedStack], cluster: &Cluster) -> Vec<OpenCon
             let specs: Vec<_> = service_keys.iter().map(|it| &member.specs.services[it]).collect();
             let has_data = specs
                 .iter()
-                .any(|it| !node_local_storage(it, &member.facts.inventory.shared_paths).is_empty());
+                .any(|it| !node_local_storage(it, &member.inventory.shared_paths).is_empty());
             let choices = choices(key, &specs, has_data, cluster, &open);
             open.push(OpenConstraint { stack, service_keys, choices });
         }
@@ -132,10 +132,10 @@ fn open_constraints(stacks: &[SimulatedStack], cluster: &Cluster) -> Vec<OpenCon
 
 /// Whether a service has one task with local data, and needs a label that any node might have. Such a label is there to
 /// select one node.
-fn is_pinned_by_unknown_label(spec: &ServiceSpec, facts: &SpecFacts) -> bool {
-    facts.of(spec).needs_unknown_label
+fn is_pinned_by_unknown_label(spec: &ServiceSpec, member: &SwarmMember) -> bool {
+    member.specs.facts.of(spec).needs_unknown_label
         && matches!(&spec.mode, Mode::Replicated(it) if it.replicas.unwrap_or(1) == 1)
-        && !node_local_storage(spec, &facts.inventory.shared_paths).is_empty()
+        && !node_local_storage(spec, &member.inventory.shared_paths).is_empty()
 }
 
 /// Returns a constraint for each value of `key` that is worth trying for these services, and at least one.

@@ -30,7 +30,7 @@ use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::CollectedFindings;
-use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::finding::{Finding, FindingCause, FindingOrigin};
 use crate::rules::framework::rule::{CapacityRole, FailureScope, Group};
 use crate::rules::framework::rule::{Rule, SimulationView, StackOnCluster, Subjects};
 
@@ -88,7 +88,7 @@ pub(super) fn run(
             histories,
             mounted_files: super::mounted_files::read(diff, stack, context.request.disk),
             emptied_secrets: super::emptied_secrets::find(prepared),
-            earlier_stack: context.earlier.stack.clone(),
+            earlier_stack: diff.running.facts.stack.clone(),
             ..change_facts(diff, stack, observer)
         };
         found.change = Some(facts.into());
@@ -325,7 +325,8 @@ fn name_rivals(finding: &mut Finding, in_swarm: &StackInSwarm, simulation: &Simu
         "The stacks {names} do not fit together. Whichever is deployed last will lack room."
     ));
     let stacks = stacks.into_iter().map(str::to_owned).collect();
-    finding.cause.shortage = Some(FindingSubject::Shared { claim: "room".to_owned(), stacks });
+    finding.cause =
+        FindingCause::Shortage(FindingSubject::Shared { claim: "room".to_owned(), stacks });
 }
 
 fn is_of_pending(finding: &Finding) -> bool {

@@ -33,7 +33,7 @@ pub(super) fn find(
     // These are the files of the other configs. Having a hash shows that they are readable and small.
     let configs = stack.context.hashes.keys().filter(|it| !contents.contains_key(*it));
     for path in configs.map(Path::new).chain(env_files.iter().map(PathBuf::as_path)) {
-        let Ok(Ok(text)) = context.request.disk.read(path).map(decode) else { continue };
+        let Ok(Ok(text)) = context.request.disk.read(path).map(|it| decode(&it)) else { continue };
         marker_line_by_path.extend(first_line(&text).map(|line| (path.to_owned(), line)));
     }
 

@@ -5,7 +5,7 @@ use swarm_plan_core::source::Sources;
 
 use crate::rules::framework::assumption::{Assumption, FindingVisibility};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, JudgedFinding};
+use crate::rules::framework::finding::Finding;
 
 /// Identifies a finding in the log, as in `port-conflict at stack.yml:7`.
 pub(crate) fn rule_and_location(finding: &Finding, sources: &Sources) -> String {
@@ -19,7 +19,7 @@ pub(crate) fn rule_and_location(finding: &Finding, sources: &Sources) -> String 
 
 /// Logs why a finding was hidden, or has a lower severity than the one that its rule `reported`.
 pub(super) fn lowered_severity(
-    finding: &JudgedFinding,
+    finding: &Finding,
     reported: Severity,
     decision: FindingVisibility,
     sources: &Sources,

@@ -16,7 +16,7 @@ use crate::analysis::{
 };
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, TrackedFinding};
+use crate::rules::framework::finding::Finding;
 
 /// Returns the spans of the `refusals` that involve a default, but that no other value would avoid.
 pub(super) fn unavoidable_refusals(
@@ -70,8 +70,7 @@ pub(super) fn confirm_errors(
         });
 
     for finding in doubted_errors {
-        let is_same =
-            |it: &&TrackedFinding| it.rule == finding.rule && overlap(it.span, finding.span);
+        let is_same = |it: &&Finding| it.rule == finding.rule && overlap(it.span, finding.span);
         let Some(confirmed) =
             findings_without_defaults.iter().filter(is_same).find(|it| it.is_certain)
         else {

@@ -6,7 +6,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, JudgedFinding};
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::invisible;
 use crate::rules::framework::rule::Group;
 use crate::rules::framework::rule::Grouping;
@@ -56,7 +56,7 @@ pub(super) fn explain_merges(findings: &mut Vec<Finding>, stack: &Stack, sources
 }
 
 /// Points out invisible characters that make Docker refuse a stack or make an inventory invalid.
-pub(super) fn explain_invisible(findings: &mut [JudgedFinding], sources: &Sources) {
+pub(super) fn explain_invisible(findings: &mut [Finding], sources: &Sources) {
     for finding in findings {
         if finding.unlisted.is_some()
             || sources.get(finding.span.source).is_ascii()
@@ -75,7 +75,7 @@ pub(super) fn explain_invisible(findings: &mut [JudgedFinding], sources: &Source
     }
 }
 
-fn is_about_spelling(finding: &JudgedFinding) -> bool {
+fn is_about_spelling(finding: &Finding) -> bool {
     rules::lookup(finding.rule).is_some_and(|rule| match rule.group {
         Group::Yaml | Group::Compose | Group::References | Group::Swarm => finding.is_certain,
         group => group == Group::Inventory,
@@ -83,7 +83,7 @@ fn is_about_spelling(finding: &JudgedFinding) -> bool {
 }
 
 /// Moves each finding that another one makes redundant into the `covered` findings of that one.
-pub(super) fn fold_covered(findings: &mut Vec<JudgedFinding>) {
+pub(super) fn fold_covered(findings: &mut Vec<Finding>) {
     let coverers = coverers(findings);
     if coverers.iter().all(Option::is_none) {
         return;
@@ -103,8 +103,8 @@ pub(super) fn fold_covered(findings: &mut Vec<JudgedFinding>) {
 
 /// Returns the index of the finding that covers each finding. That is one of a more specific rule at the same span and
 /// with at least the same severity, or the first about the same subject if the rule reports each subject once.
-fn coverers(findings: &[JudgedFinding]) -> Vec<Option<usize>> {
-    let can_cover = |it: &JudgedFinding| rules::COVERED.iter().any(|(first, _)| *first == it.rule);
+fn coverers(findings: &[Finding]) -> Vec<Option<usize>> {
+    let can_cover = |it: &Finding| rules::COVERED.iter().any(|(first, _)| *first == it.rule);
     let candidates = findings.iter().enumerate().filter(|(_, it)| can_cover(it));
     let by_place: FxHashMap<_, _> = candidates.map(|(at, it)| ((it.rule, it.span), at)).collect();
 

@@ -10,7 +10,7 @@ use swarm_plan_core::stack::model::text;
 
 use crate::models::subject::{FindingSubject, step};
 use crate::rules;
-use crate::rules::framework::finding::{JudgedFinding, TrackedFinding};
+use crate::rules::framework::finding::{Finding, FindingCause};
 use crate::rules::framework::identity::{FindingIdentity, MarkedText, MountPaths};
 use crate::rules::framework::paths::SpanPaths;
 use crate::rules::framework::rule::FailureScope;
@@ -20,11 +20,11 @@ use crate::rules::framework::rule::FailureScope;
 /// Line numbers change with unrelated edits, so an identity rests on a *subject*. Unless the rule has named one, that
 /// is normally the service and the path of keys at the span, such as `web` and `deploy.replicas`.
 pub(super) fn identify(
-    findings: Vec<JudgedFinding>,
+    findings: Vec<Finding>,
     stack: &Stack,
     sources: &Sources,
     environment: &Environment,
-) -> Vec<TrackedFinding> {
+) -> Vec<Finding> {
     if findings.is_empty() {
         return Vec::new();
     }
@@ -39,7 +39,7 @@ pub(super) fn identify(
     let mounted_files = mounted_file_hashes(stack);
     let mounts = mount_paths(stack);
 
-    let mut identities_of = |finding: &mut JudgedFinding| -> Vec<FindingIdentity> {
+    let mut identities_of = |finding: &mut Finding| -> Vec<FindingIdentity> {
         let span = finding.span;
         // `marked` describes the value that the span points at, which becomes part of the identity.
         let (path, marked) = paths.locate(span, finding.service.as_deref());
@@ -71,18 +71,21 @@ pub(super) fn identify(
 
     let tracked = findings.into_iter().map(|mut finding| {
         let identities = identities_of(&mut finding);
-        TrackedFinding {
-            covered_identities: finding.covered.iter_mut().map(&mut identities_of).collect(),
-            values: values_behind(&finding, &hashes_of_values),
-            ..TrackedFinding::new(finding, identities)
+        for covered in &mut finding.covered {
+            covered.identities = identities_of(covered);
         }
+        finding.values = values_behind(&finding, &hashes_of_values);
+        finding.identified(identities)
     });
     tracked.collect()
 }
 
 /// Returns a hash of the values that a finding is about, given the [`value_hashes`] of its stack.
-fn values_behind(finding: &JudgedFinding, hashes: &BTreeMap<Span, u64>) -> u64 {
-    let of_object = finding.cause.missing_object.as_ref().map_or(0, |name| step(0, name));
+fn values_behind(finding: &Finding, hashes: &BTreeMap<Span, u64>) -> u64 {
+    let of_object = match &finding.cause {
+        FindingCause::MissingObject(name) => step(0, name),
+        _ => 0,
+    };
     // Each wrong value needs a correction of its own. Other findings are about the written text.
     let is_about_value = finding.is_certain && finding.stops != FailureScope::Nothing;
     of_object ^ hash_around(finding.span, hashes).filter(|_| is_about_value).unwrap_or(0)

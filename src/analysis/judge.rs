@@ -28,8 +28,7 @@ use crate::rules;
 use crate::rules::framework::assumption::{self, Assumption, FindingVisibility};
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::{self, CollectedFindings};
-use crate::rules::framework::finding::{Finding, FindingOrigin, JudgedFinding};
-use crate::rules::framework::found::place;
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::{FailureScope, Rule, Subjects};
 use crate::rules::framework::suppression::Directive;
 
@@ -311,7 +310,7 @@ impl<'a> Trial<'a, '_> {
         let findings = identify(findings, stack, sources, environment);
         // The findings beyond a rule's limit are kept apart, and the list only gets a summary of them.
         let unlisted = findings.iter().filter(|it| it.unlisted.is_some());
-        let unlisted = unlisted.map(|it| it.as_unlisted()).collect();
+        let unlisted = unlisted.map(Finding::as_unlisted).collect();
         let findings = collected::for_report(findings, rules::ONE_CAUSE);
         let mut report = DeployFindings { findings, unlisted, silenced, unnamed_impacts, change };
         private_text::hide_in_findings(&mut report, prepared, sources);
@@ -361,7 +360,7 @@ impl<'a> Trial<'a, '_> {
     /// hide the finding that it is for.
     fn apply_comments(
         &self,
-        findings: &mut Vec<JudgedFinding>,
+        findings: &mut Vec<Finding>,
         unparsed: &UnparsedLines,
         uncertainty: &Uncertainty,
     ) -> SuppressedFindings {
@@ -391,13 +390,13 @@ impl<'a> Trial<'a, '_> {
         findings.extend(self.check_comments(&directives));
 
         // List each silenced finding once, in the order of the files.
-        suppressed.all.sort_by(|a, b| place(&a.diagnostic).cmp(&place(&b.diagnostic)));
-        suppressed.all.dedup_by(|a, b| place(&a.diagnostic) == place(&b.diagnostic));
+        suppressed.all.sort_by(|a, b| a.finding.place().cmp(&b.finding.place()));
+        suppressed.all.dedup_by(|a, b| a.finding.place() == b.finding.place());
         suppressed
     }
 
     /// Runs the rules about suppression comments.
-    fn check_comments(&self, directives: &[Directive]) -> Vec<JudgedFinding> {
+    fn check_comments(&self, directives: &[Directive]) -> Vec<Finding> {
         let levels = self.prepared.context.request.levels;
         let mut found = CollectedFindings::default();
         for rule in rules::checking(Subjects::SUPPRESSIONS.unless(directives.is_empty())) {
@@ -416,7 +415,7 @@ fn explain_and_decide(
     stack: &Stack,
     sources: &Sources,
     levels: &Levels,
-) -> Vec<JudgedFinding> {
+) -> Vec<Finding> {
     if stack.is_broken() {
         limit_syntax_errors(&mut findings, stack);
         explain_merges(&mut findings, stack, sources);
@@ -431,11 +430,7 @@ fn explain_and_decide(
 }
 
 /// Leaves one finding for each cause.
-fn join_by_cause(
-    findings: &mut Vec<JudgedFinding>,
-    stack_name: &str,
-    change: Option<&ChangeFacts>,
-) {
+fn join_by_cause(findings: &mut Vec<Finding>, stack_name: &str, change: Option<&ChangeFacts>) {
     fold_covered(findings);
     merge_by_cause::join_port_ranges(findings);
     merge_by_cause::join_unfilled_placeholders(findings);
@@ -443,7 +438,7 @@ fn join_by_cause(
     if let Some(change) = change {
         // Report each lost route with the finding that causes it. If old findings are filtered out later, only a
         // finding about the change can be that cause here.
-        let is_cause = |it: &JudgedFinding| {
+        let is_cause = |it: &Finding| {
             it.origin == FindingOrigin::Change || (it.is_certain && !change.is_asked)
         };
         merge_by_cause::join_routes(findings, stack_name, &change.routes, is_cause);
@@ -456,7 +451,7 @@ pub(super) fn decide_all(
     findings: Vec<Finding>,
     sources: &Sources,
     levels: &Levels,
-) -> Vec<JudgedFinding> {
+) -> Vec<Finding> {
     let shown = findings.into_iter().filter_map(|finding| {
         let rule = finding.rule;
         let reported = finding.severity;

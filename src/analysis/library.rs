@@ -11,7 +11,7 @@ use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::outcome::DeployFindings;
 use crate::analysis::{AnalyzedDeploy, DeployContext, Request, findings_of};
-use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::found::Unlisted;
 use crate::rules::framework::suppression::Silenced;
 
@@ -23,7 +23,7 @@ pub struct Analysis {
     /// The specs that a deploy would send, as far as they can be determined.
     pub specs: Specs,
     /// The findings, sorted by file and position.
-    pub diagnostics: Vec<Diagnostic>,
+    pub diagnostics: Vec<Finding>,
     /// The findings beyond each rule's limit. `diagnostics` has only a summary that counts them.
     pub unlisted: Vec<Unlisted>,
     /// The findings that suppression comments silence, sorted like `diagnostics`.
@@ -71,8 +71,8 @@ pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<A
         analyses.iter_mut().zip(lists).zip(environments)
     {
         let secrets = Arc::new(StackSecrets::of(stack, environment));
-        for diagnostic in diagnostics {
-            diagnostic.secrets = Some(Arc::clone(&secrets));
+        for finding in diagnostics {
+            finding.secrets = Some(Arc::clone(&secrets));
         }
         stack.neighbors = Arc::clone(neighbors);
         stack.context.neighborhood.take();
@@ -83,7 +83,6 @@ pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<A
 impl Analysis {
     pub(crate) fn of(AnalyzedDeploy { stack, specs, report }: AnalyzedDeploy) -> Self {
         let DeployFindings { findings, unlisted, silenced, .. } = report;
-        let diagnostics = findings.iter().map(|it| it.to_diagnostic()).collect();
-        Self { stack, specs, diagnostics, unlisted, silenced }
+        Self { stack, specs, diagnostics: findings, unlisted, silenced }
     }
 }

@@ -13,7 +13,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, TrackedFinding};
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::identity::FindingIdentity;
 use crate::rules::framework::rule::Subjects;
 
@@ -45,7 +45,7 @@ pub(crate) struct Matches<'a> {
 
 impl Matches<'_> {
     /// Returns whether the later `finding` with this index is new. If it has old locations too, moves it to a new one.
-    pub(crate) fn locate_new(&self, index: usize, finding: &mut TrackedFinding) -> bool {
+    pub(crate) fn locate_new(&self, index: usize, finding: &mut Finding) -> bool {
         finding.lead_with(|part| {
             part.identities.iter().any(|it| self.unmatched.contains(&(index, *it)))
         });
@@ -191,7 +191,7 @@ impl<'a> FromIterator<TallyEntry<'a>> for FindingTally<'a> {
 
 impl<'a> FindingTally<'a> {
     /// Takes the findings of one stack.
-    pub(crate) fn of<'f>(findings: impl IntoIterator<Item = &'f TrackedFinding>) -> Self {
+    pub(crate) fn of<'f>(findings: impl IntoIterator<Item = &'f Finding>) -> Self {
         let mut tally = Self::default();
         for finding in findings {
             tally.add(0, finding, true);
@@ -200,10 +200,11 @@ impl<'a> FindingTally<'a> {
     }
 
     /// Adds a finding. [`TallyEntry`] describes the other arguments.
-    pub(crate) fn add(&mut self, home: u64, finding: &TrackedFinding, can_leave: bool) {
+    pub(crate) fn add(&mut self, home: u64, finding: &Finding, can_leave: bool) {
         self.0.extend(entries(home, finding, &finding.identities, can_leave));
         // No report has listed these, so none can say that they are gone.
-        for (covered, identities) in finding.covered.iter().zip(&finding.covered_identities) {
+        for covered in &finding.covered {
+            let identities = &covered.identities;
             self.0.extend(entries(home, covered, identities, false));
         }
     }
@@ -216,7 +217,7 @@ impl<'a> FindingTally<'a> {
     /// range of ports makes the conflict new.
     pub(crate) fn matches<'f>(
         &self,
-        findings: impl Iterator<Item = (u64, &'f TrackedFinding)>,
+        findings: impl Iterator<Item = (u64, &'f Finding)>,
     ) -> Matches<'a> {
         let mut are_new = Vec::new();
         let mut later = Vec::new();
@@ -260,16 +261,13 @@ impl<'a> FindingTally<'a> {
     }
 
     /// Like [`Self::lacks`], but also moves each finding that has old and new locations to a new one.
-    pub(crate) fn locate_new(&self, findings: &mut [TrackedFinding]) -> Vec<bool> {
+    pub(crate) fn locate_new(&self, findings: &mut [Finding]) -> Vec<bool> {
         let matches = self.matches(findings.iter().map(|it| (0, it)));
         findings.iter_mut().enumerate().map(|(index, it)| matches.locate_new(index, it)).collect()
     }
 
     /// Returns for each finding of one stack whether the tally [of](Self::of) its earlier version lacks it.
-    pub(crate) fn lacks<'f>(
-        &self,
-        findings: impl Iterator<Item = &'f TrackedFinding>,
-    ) -> Vec<bool> {
+    pub(crate) fn lacks<'f>(&self, findings: impl Iterator<Item = &'f Finding>) -> Vec<bool> {
         self.matches(findings.map(|it| (0, it))).are_new
     }
 }

@@ -1,6 +1,5 @@
 //! Makes one finding of those that have one cause.
 
-use std::borrow::BorrowMut;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
@@ -10,10 +9,8 @@ use swarm_plan_core::plural::format_count;
 use crate::models::subject::FindingSubject;
 use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::{
-    Finding, FindingOrigin, Help, JudgedFinding, TrackedFinding,
-};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::{Finding, FindingOrigin, Help};
 use crate::rules::{COVERED, id};
 
 /// The most other effects that a finding lists.
@@ -22,15 +19,15 @@ const MAX_EFFECTS: usize = 8;
 /// Joins the conflicts that the ports of one range have with one stack into that of the first port.
 ///
 /// Docker expands `8000-8009:8000-8009` to ten ports, so that one line would otherwise get up to ten findings.
-pub(super) fn join_port_ranges(findings: &mut Vec<JudgedFinding>) {
+pub(super) fn join_port_ranges(findings: &mut Vec<Finding>) {
     // The check that compares with the running services has the origin `Change`. It already reports at most one port
     // for each service, so it has nothing to join.
-    let is_port_conflict = |finding: &mut JudgedFinding| {
+    let is_port_conflict = |finding: &mut Finding| {
         [id::PORT_CONFLICT, id::PORT_HELD_BY_ANOTHER_SERVICE].contains(&finding.rule)
             && finding.origin != FindingOrigin::Change
     };
 
-    let mut findings_by_range: IndexMap<_, Vec<JudgedFinding>> = IndexMap::new();
+    let mut findings_by_range: IndexMap<_, Vec<Finding>> = IndexMap::new();
     for finding in findings.extract_if(.., is_port_conflict) {
         // A range that overlaps the ports of two other stacks keeps one finding for each of them.
         let stacks = match finding.conflict() {
@@ -52,14 +49,14 @@ pub(super) fn join_port_ranges(findings: &mut Vec<JudgedFinding>) {
         }
         // A subject identifies a problem when `check --new` compares the findings with those of the base commit.
         // Keeping the subject of each port makes the finding new if a change extends the conflict to further ports.
-        first.subjects.extend(same_range.into_iter().flat_map(|it| it.stated.subjects));
+        first.subjects.extend(same_range.into_iter().flat_map(|it| it.subjects));
         findings.push(first);
     }
 }
 
 /// Joins the findings about placeholders that a step might fill in into the first, and says how to declare them.
-pub(super) fn join_unfilled_placeholders(findings: &mut Vec<JudgedFinding>) {
-    let is_of_placeholder = |finding: &mut JudgedFinding| {
+pub(super) fn join_unfilled_placeholders(findings: &mut Vec<Finding>) {
+    let is_of_placeholder = |finding: &mut Finding| {
         finding.assumptions.iter().any(|it| matches!(it, Assumption::NotFilledBy(_)))
     };
     let mut others: Vec<_> = findings.extract_if(.., is_of_placeholder).collect();
@@ -86,12 +83,12 @@ pub(super) fn join_unfilled_placeholders(findings: &mut Vec<JudgedFinding>) {
 }
 
 /// Joins the findings about the removal of a service into the worst of them.
-pub(super) fn join_removals(findings: &mut Vec<JudgedFinding>) {
-    let mut groups: IndexMap<_, Vec<JudgedFinding>> = IndexMap::new();
+pub(super) fn join_removals(findings: &mut Vec<Finding>) {
+    let mut groups: IndexMap<_, Vec<Finding>> = IndexMap::new();
     for it in
-        findings.extract_if(.., |it| it.cause.removed_service.is_some() && it.unlisted.is_none())
+        findings.extract_if(.., |it| it.cause.removed_service().is_some() && it.unlisted.is_none())
     {
-        groups.entry(it.cause.removed_service.clone()).or_default().push(it);
+        groups.entry(it.cause.removed_service().cloned()).or_default().push(it);
     }
 
     for mut group in groups.into_values() {
@@ -109,11 +106,11 @@ pub(super) fn join_removals(findings: &mut Vec<JudgedFinding>) {
 
 /// Lets each finding that `is_cause` accepts stand for the `routes` that it takes down, in place of the findings
 /// about those routes. `stack` is the name of their stack.
-pub(crate) fn join_routes<F: BorrowMut<JudgedFinding>>(
-    findings: &mut Vec<F>,
+pub(crate) fn join_routes(
+    findings: &mut Vec<Finding>,
     stack: &str,
     routes: &[RouteChange],
-    is_cause: impl Fn(&F) -> bool,
+    is_cause: impl Fn(&Finding) -> bool,
 ) {
     let mut losses: Vec<_> =
         routes.iter().filter(|it| it.is_loss() && !it.is_explained).cloned().collect();
@@ -121,15 +118,15 @@ pub(crate) fn join_routes<F: BorrowMut<JudgedFinding>>(
         return;
     }
 
-    let causes = findings.iter_mut().filter(|it| is_cause(it)).map(F::borrow_mut);
+    let causes = findings.iter_mut().filter(|it| is_cause(it));
     for finding in causes.filter(|it| it.outages.is_empty()) {
         finding.explain(stack, &mut losses);
     }
-    findings.retain(|finding| !reports_explained_loss(finding.borrow(), stack, &losses));
+    findings.retain(|finding| !reports_explained_loss(finding, stack, &losses));
 }
 
 /// Whether a finding reports only those `losses` of routes for which another finding gives the cause.
-fn reports_explained_loss(finding: &JudgedFinding, stack: &str, losses: &[RouteChange]) -> bool {
+fn reports_explained_loss(finding: &Finding, stack: &str, losses: &[RouteChange]) -> bool {
     let is_about_loss = [id::ROUTE_REMOVED, id::ROUTE_LOSES_PROTECTION].contains(&finding.rule);
     // The settings can make a loss an error, which its cause may not be.
     if !is_about_loss || finding.severity == Severity::Error {
@@ -143,7 +140,7 @@ fn reports_explained_loss(finding: &JudgedFinding, stack: &str, losses: &[RouteC
     })
 }
 
-impl TrackedFinding {
+impl Finding {
     /// Whether it reports a held port that `conflict`, between two services of the same stack, already points at.
     pub(crate) fn is_other_end_of(&self, conflict: &Self) -> bool {
         self.rule == id::PORT_HELD_BY_ANOTHER_SERVICE
@@ -158,7 +155,7 @@ impl TrackedFinding {
     }
 
     /// Like [`Self::is_covered_by`], for a finding that a comment has silenced.
-    pub(crate) fn is_covered_by_silenced(&self, other: &Diagnostic) -> bool {
+    pub(crate) fn is_covered_by_silenced(&self, other: &Finding) -> bool {
         self.span == other.span && self.yields_to(other.rule, other.severity)
     }
 

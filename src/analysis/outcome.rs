@@ -11,8 +11,8 @@ use crate::analysis::verdict::{Blame, ProblemAssessment};
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeFacts;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::{Finding, FindingOrigin, TrackedFinding};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::found::Unlisted;
 use crate::rules::framework::rule::{ChangeRole, FailureScope, Group, Impact, Rule};
 use crate::rules::framework::suppression::Silenced;
@@ -38,13 +38,13 @@ pub(crate) struct DeployAnalysis<'a> {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct DeployFindings {
     /// The findings, sorted by file and position.
-    pub findings: Vec<TrackedFinding>,
+    pub findings: Vec<Finding>,
     /// The findings beyond each rule's limit.
     pub unlisted: Vec<Unlisted>,
     /// The findings that suppression comments silence.
     pub silenced: Vec<Silenced>,
     /// Those of them that are impacts of the change, and that their comments do not name.
-    pub unnamed_impacts: Vec<Diagnostic>,
+    pub unnamed_impacts: Vec<Finding>,
     /// What the rules that compare two states were told, if they ran.
     pub change: Option<Arc<ChangeFacts>>,
 }
@@ -53,14 +53,9 @@ impl DeployFindings {
     /// Masks the findings, including those that an ignore comment suppresses.
     pub(crate) fn redact(&mut self, redact: impl Fn(&str) -> String + Copy) {
         let Self { findings, silenced, unnamed_impacts, .. } = self;
-        for finding in findings {
-            finding.redact(redact);
-        }
-
-        let silenced = silenced.iter_mut().map(|it| &mut it.diagnostic);
-        let others = silenced.chain(unnamed_impacts);
-        for text in others.flat_map(Diagnostic::texts_mut) {
-            *text = redact(text);
+        let silenced = silenced.iter_mut().map(|it| &mut it.finding);
+        for finding in findings.iter_mut().chain(silenced).chain(unnamed_impacts) {
+            finding.mask_texts(redact);
         }
     }
 }
@@ -84,7 +79,7 @@ pub(crate) enum DeployStatus {
 /// A finding that keeps a deploy from getting `✓`.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct StatusFinding<'a> {
-    pub finding: &'a TrackedFinding,
+    pub finding: &'a Finding,
     pub status: DeployStatus,
 }
 
@@ -124,11 +119,11 @@ impl DeployAnalysis<'_> {
 
 impl<'a> StatusFinding<'a> {
     /// Takes a finding about a topic of a plan, which stops nothing.
-    pub(crate) fn of_risk(finding: &'a TrackedFinding) -> Self {
+    pub(crate) fn of_risk(finding: &'a Finding) -> Self {
         Self { finding, status: DeployStatus::Risk }
     }
     /// Takes a finding that is listed although it leaves the status alone.
-    pub(crate) fn without_effect(finding: &'a TrackedFinding) -> Self {
+    pub(crate) fn without_effect(finding: &'a Finding) -> Self {
         Self { finding, status: DeployStatus::Works }
     }
 
@@ -149,7 +144,7 @@ impl<'a> StatusFinding<'a> {
 /// Drops an old finding if a new conflict at its place is at least as bad. Another stack counts both as a file and as
 /// running, so a new conflict with it is found twice.
 fn drop_repeated_conflicts(status_findings: &mut Vec<StatusFinding>) {
-    let key = |finding: &TrackedFinding| (finding.rule, finding.span);
+    let key = |finding: &Finding| (finding.rule, finding.span);
     let new =
         status_findings.iter().filter(|it| it.finding.is_new() && it.finding.conflict().is_some());
     let new_statuses: FxHashMap<_, _> = new.map(|it| (key(it.finding), it.status)).collect();
@@ -225,7 +220,7 @@ pub(crate) fn status_of_problems(plan: &Plan) -> DeployStatus {
 
 /// Returns the key of the service for which a finding says that tasks find no node, if that rests on a default or
 /// a placeholder.
-pub(crate) fn doubted_service(finding: &TrackedFinding) -> Option<&str> {
+pub(crate) fn doubted_service(finding: &Finding) -> Option<&str> {
     let is_of_placement =
         rules::lookup(finding.rule).is_some_and(|it| it.group == Group::Placement);
     let is_doubted = is_of_placement
@@ -366,7 +361,7 @@ impl DeployStatus {
 ///
 /// `fate` says whether the deploy leaves the service's tasks alone, may start some, or replaces them. For each value of
 /// `stops`, the special cases come first, and the last arm is the default.
-fn status_of_finding(finding: &TrackedFinding, fate: Fate) -> DeployStatus {
+fn status_of_finding(finding: &Finding, fate: Fate) -> DeployStatus {
     // Info-level findings do not affect the status, except for two that say that we could not check something. An
     // *unchecked input* is a changed input whose effect is unknown. `is_doubt` adds data that a moved task might leave
     // behind. That doubt is ignored if any restart would raise it, because it then says nothing about this edit.
@@ -436,7 +431,7 @@ impl Finding {
     }
 }
 
-impl TrackedFinding {
+impl Finding {
     /// Whether it follows from comparing two states, and takes the `✓` from the change.
     pub(crate) fn is_consequence(&self) -> bool {
         self.origin == FindingOrigin::Change

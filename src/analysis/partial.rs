@@ -9,7 +9,7 @@ use crate::analysis::suppressions::directives;
 use crate::models::subject::FindingSubject;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, FindingOrigin, TrackedFinding};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::identity::{FindingIdentity, MarkedText};
 use crate::rules::framework::rule::FailureScope;
 use crate::rules::framework::suppression;
@@ -20,7 +20,7 @@ pub(crate) fn finding_in_file(
     mut finding: Finding,
     sources: &Sources,
     levels: &Levels,
-) -> Option<TrackedFinding> {
+) -> Option<Finding> {
     if levels.disables(rules::lookup(finding.rule)?) {
         return None;
     }
@@ -38,5 +38,5 @@ pub(crate) fn finding_in_file(
     let mut findings = decide_all(vec![finding], sources, levels);
     let line_of = |span: Span| sources.get(span.source).line_of(span.start());
     suppression::silence(&mut directives(sources, &Stack::default()), line_of, &mut findings);
-    Some(TrackedFinding::new(findings.pop()?, vec![identity]))
+    Some(findings.pop()?.identified(vec![identity]))
 }

@@ -26,8 +26,9 @@ pub(crate) fn explain<T>(
     }
 
     let assumptions = Assumptions::default();
-    let plan =
-        plan::brief(&plan::Request { stack: "", specs, cluster, policy, what_if, assumptions });
+    let request = &plan::Request { stack: "", specs, cluster, policy, what_if, assumptions };
+    let stacks = plan::DeployedStacks::one(specs);
+    let plan = plan::brief(request, &stacks, &stacks.search(specs, cluster));
 
     let options = Options::of(specs, cluster);
     let schedule = scheduler::schedule(&[], cluster, &options);

@@ -3,13 +3,15 @@
 use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
+use std::path::Path;
 use std::sync::{Arc, LazyLock, Mutex, OnceLock};
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::DeployedState;
-use swarm_plan_core::plan::diff::{self, Diff, ExtraDiffInputs};
+use swarm_plan_core::plan::diff::{self, Diff};
 use swarm_plan_core::plan::hash_assumed_values;
-use swarm_plan_core::source::{Sources, normalize_path};
+use swarm_plan_core::source::{Files, Sources, normalize_path};
+use swarm_plan_core::stack::exposure::Section;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::stack::nodes::NodeSigns;
 use swarm_plan_core::stack::running_text::RunningTexts;
@@ -17,7 +19,6 @@ use swarm_plan_core::stack::{
     self, Object, Stack, StackProblemDetails, Step, Verdict, beside, exposure,
 };
 use swarm_plan_core::swarm::env_files::EnvFilePath;
-use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::{convert, manager, newer, unknown};
 use swarm_plan_core::value::inventory_facts::InventoryFacts;
@@ -35,6 +36,7 @@ use crate::deploy_tools::command::SwarmSelection;
 use crate::deploy_tools::compose::mounted_file;
 use crate::deploy_tools::{DeployFlags, DeployMethod};
 use crate::models::calls::{self, ServiceCalls};
+use crate::models::stand_ins::add_written_names;
 use crate::models::traefik::polling::RunningProxies;
 use crate::rules;
 
@@ -75,8 +77,6 @@ pub(crate) struct DeployContext<'a> {
     pub contents: ContentLoading<'a>,
     /// The stack, if it has been loaded from the same sources. Preparing takes it.
     pub loaded: Option<&'a Mutex<Option<Stack>>>,
-    /// The facts about the running services, if they come from earlier stack files.
-    pub earlier: &'a SpecFacts,
     /// The other revisions of the files, which show where the running services come from.
     pub history: Option<&'a dyn RevisionHistory>,
     /// Whether the file only describes a running stack, so that nothing is deployed.
@@ -113,7 +113,6 @@ pub(crate) struct PreparedDeploy<'a> {
     pub specs: Specs,
     /// The specs with each unknown value taken from what runs, if there are such values.
     assumed: Option<Specs>,
-    pub facts: SpecFacts,
     /// Docker's first error, if it refuses the deploy.
     pub verdict: Option<Verdict>,
     /// The services that `docker stack rm` or `--prune` removes before any is created.
@@ -141,10 +140,7 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> 
     let mut stack = loaded.unwrap_or_else(|| crate::analysis::load(sources, request, interpolate));
     stack.images.read_builds(&stack.services, &context.method.builds, request.disk);
 
-    // `facts` collects what specs have no fields for, such as which of their values are unknown.
-    let mut facts = SpecFacts::default();
-    facts.inventory.clone_from(context.inventory_facts);
-    let (mut specs, verdict) = convert(&mut stack, &mut facts, sources, &context);
+    let (mut specs, verdict) = convert(&mut stack, sources, &context);
 
     if context.depth >= PreparationDepth::Surroundings {
         read_surroundings(&mut stack, &context);
@@ -157,14 +153,14 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> 
             mounted_file::possible_configs(&stack, context.request.disk);
     }
 
-    adapt_specs::adapt(&mut specs, &mut facts, &stack, &context);
+    adapt_specs::adapt(&mut specs, &stack, &context);
     if context.depth >= PreparationDepth::Secrets
         && let Some(running) = context.running().filter(|it| it.is_real_swarm())
     {
         private_text::find_on_swarm(&mut stack, &specs, running, sources, &context);
     }
     // An unknown value, as in `image: app:${TAG}`, must not look like a change to the running service.
-    let assumed = with_running_values(&specs, &mut facts, &stack, &context);
+    let assumed = with_running_values(&specs, &stack, &context);
 
     // Services that `docker stack rm` or `--prune` removes make room for the new tasks.
     stack.context.running_twin = super::running_twin::find(&stack, &specs, &context);
@@ -177,7 +173,6 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> 
         stack,
         specs,
         assumed,
-        facts,
         verdict,
         removed,
         swarm,
@@ -203,16 +198,32 @@ fn find_secrets(stack: &mut Stack, sources: &mut Sources, context: &DeployContex
         stack.exposures.extend(found);
     }
 
+    stack.context.outside_git = files_outside_git(stack, sources, disk).into_iter().collect();
     stack.context.conflicts = super::conflicts::find(stack, context, &paths, sources);
 }
 
+/// Returns the files that are already outside Git, so that no help tells the user to keep them out of it.
+fn files_outside_git(stack: &Stack, sources: &Sources, disk: &dyn Files) -> BTreeSet<String> {
+    let exposed = stack
+        .exposures
+        .iter()
+        .filter(|it| matches!(it.section, Section::EnvFile | Section::Config));
+    let secret_files = stack.secrets.iter().filter_map(|it| it.file.as_ref()).map(|it| &it.value);
+    let empty = secret_files.filter(|file| disk.size(Path::new(file)).is_ok_and(|size| size == 0));
+    let mut files: BTreeSet<_> =
+        exposed.map(|it| &sources.get(it.span.source).name).chain(empty).cloned().collect();
+
+    let root = stack.unknown.files.repository.as_ref();
+    files.retain(|file| {
+        let path = Path::new(file);
+        let is_elsewhere = path.is_absolute() && root.is_some_and(|it| !path.starts_with(it));
+        (is_elsewhere || disk.is_ignored(path)) && !disk.is_tracked(path)
+    });
+    files
+}
+
 /// Returns the specs with each unknown value taken from what runs, if there are such values.
-fn with_running_values(
-    specs: &Specs,
-    facts: &mut SpecFacts,
-    stack: &Stack,
-    context: &DeployContext,
-) -> Option<Specs> {
+fn with_running_values(specs: &Specs, stack: &Stack, context: &DeployContext) -> Option<Specs> {
     let running = context.running()?;
     let names = &stack.unknown_values.names;
     if names.is_empty() {
@@ -220,14 +231,7 @@ fn with_running_values(
     }
 
     let mut specs = specs.clone();
-    swarm_plan_core::plan::assume(
-        &mut specs,
-        facts,
-        names,
-        running,
-        context.earlier,
-        context.request.stack_name,
-    );
+    swarm_plan_core::plan::assume(&mut specs, names, running, context.request.stack_name);
     Some(specs)
 }
 
@@ -248,7 +252,6 @@ fn swarm_at_start<'a>(
 /// Returns the specs, and Docker's first error if it certainly refuses the deploy.
 fn convert(
     stack: &mut Stack,
-    facts: &mut SpecFacts,
     sources: &Sources,
     context: &DeployContext,
 ) -> (Specs, Option<Verdict>) {
@@ -263,10 +266,13 @@ fn convert(
             )
         });
     // The stand-in for a value such as `memory: ${MEMORY}` must not decide what the manager accepts or places.
-    unknown::withdraw(stack, request.stack_name, &mut specs, facts);
+    unknown::withdraw(stack, request.stack_name, &mut specs);
+    specs.facts.removes_stack = context.method.removal.is_some();
+    add_written_names(stack, sources, &mut specs);
     if !context.is_export {
         for (key, spec) in &specs.services {
-            facts.entry(spec).env_files = stack.service(key).map(|it| EnvFilePath::all(it, stack));
+            specs.facts.entry(spec).env_files =
+                stack.service(key).map(|it| EnvFilePath::all(it, stack));
         }
     }
 
@@ -281,7 +287,7 @@ fn convert(
         super::contents::add_file_sizes(stack, request.disk);
     }
 
-    let verdict = certain_verdict(stack, &specs, facts, sources, context);
+    let verdict = certain_verdict(stack, &mut specs, sources, context);
     // Report one problem for each mistake: drop those in a value that an earlier step has already refused.
     drop_consequences(&mut stack.problems);
 
@@ -293,14 +299,13 @@ fn convert(
     (specs, verdict)
 }
 
-/// Returns Docker's first error among the certain refusals. Records in `facts` which services have only doubtful ones.
+/// Returns Docker's first error among the certain refusals. Records in the `specs` which services have only doubtful ones.
 ///
 /// A refusal is doubtful if the real deploy might avoid it: by setting `PORT` in `${PORT:-99999}`, or through a step
 /// such as `sed` that edits the file first.
 fn certain_verdict(
     stack: &Stack,
-    specs: &Specs,
-    facts: &mut SpecFacts,
+    specs: &mut Specs,
     sources: &Sources,
     context: &DeployContext,
 ) -> Option<Verdict> {
@@ -326,7 +331,7 @@ fn certain_verdict(
         // if the service also has a certain refusal.
         let is_refused = certain.iter().any(|it| it.service.as_ref() == Some(key));
         if !is_refused && let Some(spec) = specs.services.get(key) {
-            facts.entry(spec).has_refused_default = true;
+            specs.facts.entry(spec).has_refused_default = true;
         }
     }
 
@@ -431,7 +436,7 @@ impl<'a> DeployContext<'a> {
         Self {
             request,
             neighbors,
-            inventory_facts: &NO_FACTS,
+            inventory_facts: request.cluster.map_or(&NO_FACTS, |it| &it.facts),
             method: &DOCKER,
             command_location: None,
             inventory_path: None,
@@ -440,7 +445,6 @@ impl<'a> DeployContext<'a> {
             variable_origins: None,
             flags: DeployFlags::DOCKER,
             contents: ContentLoading::IfCompared,
-            earlier: SpecFacts::NONE,
             in_swarm: None,
             can_reuse_simulation: false,
             is_inventory_half_read: request.inventory.iter().any(|it| it.kind.loses_value()),
@@ -503,7 +507,6 @@ impl PreparedDeploy<'_> {
             stack,
             specs: self.specs.clone(),
             assumed,
-            facts: self.facts.clone(),
             verdict: self.verdict.clone(),
             removed: self.removed.clone(),
             swarm: swarm_at_start(&self.specs, &self.removed, &context),
@@ -541,7 +544,7 @@ impl PreparedDeploy<'_> {
     }
 
     /// The specs that are compared with what runs. They invent no change for an unknown value.
-    fn compared_specs(&self) -> &Specs {
+    pub(crate) fn compared_specs(&self) -> &Specs {
         self.assumed.as_ref().unwrap_or(&self.specs)
     }
 
@@ -562,16 +565,12 @@ impl PreparedDeploy<'_> {
 
     /// Compares as much of the deploy as could be converted with what runs.
     pub(super) fn compare(&self) -> Option<Diff<'_>> {
-        Some(self.compare_with(self.context.running()?, self.context.earlier))
+        Some(self.compare_with(self.context.running()?))
     }
 
-    /// Like [`Self::compare`], for any state. `earlier` has the facts about its services.
-    pub(crate) fn compare_with<'s>(
-        &'s self,
-        running: &'s DeployedState,
-        earlier: &'s SpecFacts,
-    ) -> Diff<'s> {
-        let DeployContext { request, method, flags, .. } = self.context;
+    /// Like [`Self::compare`], for any state.
+    pub(crate) fn compare_with<'s>(&'s self, running: &'s DeployedState) -> Diff<'s> {
+        let DeployContext { request, flags, .. } = self.context;
         let compared = diff::Request {
             name: request.stack_name,
             stack: &self.stack,
@@ -580,10 +579,7 @@ impl PreparedDeploy<'_> {
             prune: flags.prunes(),
             cluster: request.cluster.filter(|it| !it.nodes.is_empty()),
         };
-        let removes_stack = method.removal.is_some();
-        let circumstances = ExtraDiffInputs { facts: &self.facts, earlier, removes_stack };
-
-        let mut diff = diff::diff_with(&compared, circumstances);
+        let mut diff = diff::diff(&compared);
         if !flags.resolves_all_images() {
             diff.tags = 0;
         }

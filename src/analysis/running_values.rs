@@ -68,6 +68,6 @@ pub(crate) fn texts_with_unknown(
 
 /// Returns the strings of a deploy's specs, with `${NAME}` for each unknown value.
 pub(crate) fn written_texts(prepared: &PreparedDeploy) -> WrittenTexts {
-    let PreparedDeploy { specs, stack, facts, .. } = prepared;
-    WrittenTexts::new(specs, &stack.unknown_values.names).with_unknown_constraints(specs, facts)
+    let PreparedDeploy { specs, stack, .. } = prepared;
+    WrittenTexts::new(specs, &stack.unknown_values.names).with_unknown_constraints(specs)
 }

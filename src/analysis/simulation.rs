@@ -15,6 +15,7 @@ use swarm_plan_core::rollout::{DeadEnd, DeadEndKind};
 use swarm_plan_core::scheduler::{self, PlacementSearch, Schedule, TaskDisposition};
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
+use swarm_plan_core::value::inventory_facts::InventoryFacts;
 
 use crate::analysis::assumed_constraints;
 use crate::analysis::removed_services;
@@ -41,9 +42,8 @@ struct Input {
     title: String,
     /// The swarm without the services that the deploys remove first.
     cluster: Cluster,
-    /// The networks of all stacks.
+    /// The networks and the facts of all stacks, without their services.
     networks: Specs,
-    facts: SpecFacts,
     /// The `survive` and `min-available` settings of all stacks.
     policy: Policy,
     options: OnceLock<scheduler::Options>,
@@ -107,7 +107,7 @@ impl fmt::Debug for Simulation {
     }
 }
 
-const NO_FAILURE: &WhatIf = &WhatIf { down: Vec::new(), drain: Vec::new() };
+const NO_FAILURE: &WhatIf = &WhatIf::new(Vec::new(), Vec::new());
 
 impl Simulation {
     /// Sets up the simulation of one swarm. `parts` are its stacks in the order of their deploys, and `before` is the
@@ -124,12 +124,14 @@ impl Simulation {
         let members = || parts.iter().map(|it| &it.member);
         let removed = members().flat_map(|it| &it.removed).cloned().collect();
         let jobs = members().flat_map(|it| &it.jobs).cloned().collect();
-        let cluster = removed_services::without(before, &removed, &jobs).into_owned();
+        let mut cluster = removed_services::without(before, &removed, &jobs).into_owned();
+        // Nodes that are assumed, or shared with other inventories, lack what those of the stacks say.
+        cluster.facts = joint_inventory(&parts);
         let networks = joint_networks(&parts);
         let parts = assumed_constraints::with_values(parts, &cluster, |it| {
             shortage(it, &networks, &cluster)
         });
-        let facts = joint_facts(&parts);
+        let networks = networks.with_facts(joint_facts(&parts));
 
         let input = Arc::new(Input {
             title: title(parts.iter().map(|it| it.member.name.as_str())),
@@ -137,7 +139,6 @@ impl Simulation {
             networks,
             policy: joint_policy(&parts, before),
             parts,
-            facts,
             options: OnceLock::new(),
             search: OnceLock::new(),
             end: OnceLock::new(),
@@ -256,7 +257,7 @@ impl Simulation {
         let plan = || {
             OwnedPlan::new(Arc::clone(&self.input), |input| {
                 let request = input.request(NO_FAILURE, Assumptions::default());
-                plan::brief_with(&request, &input.facts, &input.stacks(), input.search()).freeze()
+                plan::brief(&request, &input.stacks(), input.search()).freeze()
             })
         };
         self.brief.get_or_init(plan).with_dependent(|_, plan| plan())
@@ -266,11 +267,7 @@ impl Simulation {
     pub(super) fn failure_model(&self, plan: &Plan) -> &FailureModel {
         self.failure_model.get_or_init(|| {
             let deployed = self.input.parts.iter().filter_map(|it| it.member.links.as_ref());
-            FailureModel::new(
-                plan,
-                self.facts(),
-                &links::of_swarm(plan, deployed, &self.input.running_links),
-            )
+            FailureModel::new(plan, &links::of_swarm(plan, deployed, &self.input.running_links))
         })
     }
 
@@ -282,8 +279,7 @@ impl Simulation {
     ) -> Option<Plan<'a>> {
         let request = self.input.request(NO_FAILURE, plan.assumptions);
         let is_shown = |name: &str| shown.contains(name);
-        let mut after =
-            plan::after_loss(plan, &request, self.facts(), &self.input.stacks(), &is_shown)?;
+        let mut after = plan::after_loss(plan, &request, &self.input.stacks(), &is_shown)?;
         after.keep(shown);
         Some(after)
     }
@@ -310,15 +306,8 @@ impl Simulation {
                 let shown = input.shown_services();
                 let request = input.request(NO_FAILURE, Assumptions::default());
                 let is_shown = |name: &str| shown.contains(name);
-                plan::with_remedies(
-                    &request,
-                    &input.facts,
-                    &input.stacks(),
-                    input.search(),
-                    shortage,
-                    &is_shown,
-                )
-                .freeze()
+                plan::with_remedies(&request, &input.stacks(), input.search(), shortage, &is_shown)
+                    .freeze()
             })
         };
         // One plan is cached for each kind of shortage. A plan borrows from its input, so `OwnedPlan` holds both.
@@ -387,11 +376,6 @@ impl Simulation {
         self.input.cluster.nodes.len().saturating_mul(services)
     }
 
-    /// The facts about the services that their specs have no field for.
-    pub(crate) fn facts(&self) -> &SpecFacts {
-        &self.input.facts
-    }
-
     /// Returns a message if a plan would have too many tasks to fit in memory.
     pub(crate) fn excess(&self) -> Option<String> {
         let excess = || plan::too_many_tasks(self.input.stacks().specs(), &self.input.cluster);
@@ -404,7 +388,7 @@ impl Input {
         self.options.get_or_init(|| self.stacks().options(&self.networks, &self.cluster))
     }
     fn search(&self) -> &PlacementSearch {
-        self.search.get_or_init(|| self.stacks().search(&self.networks, &self.cluster, &self.facts))
+        self.search.get_or_init(|| self.stacks().search(&self.networks, &self.cluster))
     }
 
     fn stacks(&self) -> DeployedStacks<'_> {
@@ -430,14 +414,7 @@ impl Input {
         let shown = self.shown_services();
         let request = self.request(what_if, assumptions);
         let stacks = self.stacks();
-        plan::full(
-            &request,
-            &self.facts,
-            &stacks,
-            self.search(),
-            &|name| shown.contains(name),
-            watch,
-        )
+        plan::full(&request, &stacks, self.search(), &|name| shown.contains(name), watch)
     }
 }
 
@@ -463,7 +440,15 @@ fn deployed_stacks(parts: &[SimulatedStack]) -> DeployedStacks<'_> {
 fn joint_facts(parts: &[SimulatedStack]) -> SpecFacts {
     let mut facts = SpecFacts::default();
     for part in parts {
-        facts.extend(&part.member.facts);
+        facts.extend(&part.member.specs.facts);
+    }
+    facts
+}
+
+fn joint_inventory(parts: &[SimulatedStack]) -> InventoryFacts {
+    let mut facts = InventoryFacts::default();
+    for part in parts {
+        facts.extend(&part.member.inventory);
     }
     facts
 }
@@ -475,7 +460,8 @@ fn shortage(parts: &[SimulatedStack], networks: &Specs, cluster: &Cluster) -> (u
         return (0, false);
     }
 
-    let search = stacks.search(networks, cluster, &joint_facts(parts));
+    let networks = &networks.clone().with_facts(joint_facts(parts));
+    let search = stacks.search(networks, cluster);
     let options = stacks.options(networks, cluster);
     let schedule = stacks.schedule(&search, cluster, &options);
     (

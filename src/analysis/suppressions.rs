@@ -12,8 +12,8 @@ use swarm_plan_core::yaml::Comment;
 use crate::analysis::{PreparedDeploy, Request};
 use crate::rules;
 use crate::rules::framework::acceptance;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::{FindingOrigin, JudgedFinding};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::{Rule, Subjects};
 use crate::rules::framework::suppression::{self, Directive, Silenced, SuppressionUsage};
 
@@ -51,7 +51,7 @@ fn env_file_comments(id: SourceId, source: &Source) -> Vec<Comment> {
 }
 
 /// Gives the losses of each finding their spelling in comments, and adds the note that has the comment.
-pub(super) fn offer_comments(findings: &mut [JudgedFinding], request: &Request) {
+pub(super) fn offer_comments(findings: &mut [Finding], request: &Request) {
     for finding in findings {
         let losses: IndexSet<_> = finding
             .acceptance_keys
@@ -87,7 +87,7 @@ fn portable(loss: &str, request: &Request) -> String {
 pub(super) struct SuppressedFindings {
     pub all: Vec<Silenced>,
     /// The impacts of the change whose comments do not name them, and so may have been written for earlier ones.
-    pub unnamed_impacts: Vec<Diagnostic>,
+    pub unnamed_impacts: Vec<Finding>,
 }
 
 /// Removes the findings that the directives accept or silence.
@@ -95,14 +95,14 @@ pub(super) fn apply(
     directives: &mut [Directive],
     stack: &str,
     line_of: impl Fn(Span) -> usize,
-    findings: &mut Vec<JudgedFinding>,
+    findings: &mut Vec<Finding>,
 ) -> SuppressedFindings {
     let mut all = acceptance::accept(directives, stack, &line_of, findings);
 
     // A standing property, such as a caller that retries, has nothing to name.
     let is_standing =
-        |finding: &JudgedFinding| finding.can_be_planned() && finding.acceptance_keys.is_empty();
-    let is_impact = |finding: &&JudgedFinding| {
+        |finding: &Finding| finding.can_be_planned() && finding.acceptance_keys.is_empty();
+    let is_impact = |finding: &&Finding| {
         finding.origin == FindingOrigin::Change && finding.severity >= Severity::Warning
     };
     let impacts = findings.iter().filter(is_impact).filter(|it| !is_standing(it));
@@ -110,14 +110,14 @@ pub(super) fn apply(
 
     let silenced = suppression::silence(directives, line_of, findings);
     let unnamed =
-        silenced.iter().map(|it| &it.diagnostic).filter(|it| impacts.contains(&(it.rule, it.span)));
+        silenced.iter().map(|it| &it.finding).filter(|it| impacts.contains(&(it.rule, it.span)));
     let unnamed_impacts = unnamed.cloned().collect();
     all.extend(silenced);
     SuppressedFindings { all, unnamed_impacts }
 }
 
 /// Removes and returns the findings that Docker refuses, because comments cannot silence them.
-pub(super) fn take_refused(findings: &mut Vec<JudgedFinding>) -> Vec<JudgedFinding> {
+pub(super) fn take_refused(findings: &mut Vec<Finding>) -> Vec<Finding> {
     findings.extract_if(.., |it| it.is_refusal()).collect()
 }
 
@@ -130,7 +130,7 @@ pub(super) fn take_refused(findings: &mut Vec<JudgedFinding>) -> Vec<JudgedFindi
 pub(super) fn classify_unused(
     directives: &mut [Directive],
     prepared: &PreparedDeploy,
-    refused: &[JudgedFinding],
+    refused: &[Finding],
     line_of: impl Fn(Span) -> usize,
     is_uncertain: impl Fn(&Directive) -> bool,
 ) {

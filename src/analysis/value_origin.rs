@@ -12,7 +12,7 @@ use swarm_plan_core::stack::environment::Environment;
 
 use crate::models::message_format::backticked;
 use crate::rules;
-use crate::rules::framework::finding::JudgedFinding;
+use crate::rules::framework::finding::Finding;
 
 /// The most variables that one finding names.
 const MAX_VARIABLES: usize = 4;
@@ -47,7 +47,7 @@ pub(crate) trait VariableOrigins: Sync {
 
 /// Adds a note for each variable from an env file that a finding points at.
 pub(super) fn add_notes(
-    findings: &mut [JudgedFinding],
+    findings: &mut [Finding],
     stack: &Stack,
     sources: &Sources,
     origins: &dyn VariableOrigins,
@@ -71,7 +71,7 @@ pub(super) fn add_notes(
 }
 
 /// Whether other values could resolve a finding. They cannot if it is about how the stack file is written.
-fn depends_on_values(finding: &JudgedFinding) -> bool {
+fn depends_on_values(finding: &Finding) -> bool {
     // `${TAG:?}` also fails for the line `TAG=`.
     finding.rule == rules::id::REQUIRED_VARIABLE_MISSING
         || rules::lookup(finding.rule).is_none_or(|it| !rules::is_about_written_text(it))

@@ -1,5 +1,6 @@
 //! The paths of the library, apart from `analysis` and `output`. Each item is listed by name, so that nothing else is promised.
 
+mod check_report;
 #[doc(hidden)]
 pub mod testing;
 
@@ -20,7 +21,8 @@ pub mod cluster {
 
 /// Findings and their severities.
 pub mod diagnostic {
-    pub use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+    pub use crate::rules::framework::diagnostic::Severity;
+    pub use crate::rules::framework::finding::Finding;
 }
 
 /// The real file system.

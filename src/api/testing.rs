@@ -4,16 +4,17 @@ use std::io;
 use std::sync::OnceLock;
 
 use swarm_plan_core::plan::Plan;
-use swarm_plan_core::source::Sources;
+use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::{Problem, Stack};
 use termcolor::NoColor;
 
 use crate::deploy_tools::command::SwarmSelection;
 use crate::output::{
-    CheckReport, CheckView, PlanFormat, PlanReport, Prints, ShownSections, SwarmPlan, Swarms, WIDTH,
+    CheckView, PlanFormat, PlanReport, Prints, ShownSections, SwarmPlan, Swarms, WIDTH,
 };
+use crate::review::supplied;
 use crate::rules::framework::collected::CollectedFindings;
-use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Options};
 
@@ -24,7 +25,7 @@ pub use crate::output::explain::ENTRIES;
 pub use crate::output::unified_diff::write_diff;
 pub use crate::repository::discovery::{Project, Tree, find as find_stacks};
 pub use crate::repository::disk::walk::files as walk_files;
-pub use crate::rules::framework::diagnostic::{Edit, Effect, Fix, Safety};
+pub use crate::rules::framework::diagnostic::{Edit, Effect, Fix, Label, Safety};
 pub use crate::rules::framework::edit::Patch;
 pub use crate::rules::framework::found::MOST;
 pub use crate::rules::framework::rule::{Absence, Group, Preset, Rule};
@@ -32,7 +33,7 @@ pub use crate::rules::framework::suppression::directives;
 pub use crate::rules::{BUILT_IN, GONE, GUESSING, lookup};
 
 /// Runs the rules on one `problem` of the loader, and returns their findings.
-pub fn findings_of_problem(problem: &Problem, sources: &Sources) -> Vec<Diagnostic> {
+pub fn findings_of_problem(problem: &Problem, sources: &Sources) -> Vec<Finding> {
     let mut stack = Stack::default();
     stack.problems.push(problem.clone());
 
@@ -42,12 +43,28 @@ pub fn findings_of_problem(problem: &Problem, sources: &Sources) -> Vec<Diagnost
             rule.check_stack(&stack, &OnceLock::new(), sources, &Options::default(), &mut findings);
         }
     }
-    findings.listed.iter().map(Finding::to_diagnostic).collect()
+    findings.listed
+}
+
+/// Builds a finding for a test, without running a rule.
+pub fn finding(
+    rule: &'static str,
+    severity: Severity,
+    span: Span,
+    [message, help]: [&str; 2],
+    note: Option<&str>,
+) -> Finding {
+    let mut finding = Finding::new(rule, severity, span, message);
+    finding.help(help);
+    if let Some(note) = note {
+        finding.note(note);
+    }
+    finding
 }
 
 /// Returns the fingerprints of a report's findings, by stack.
 pub fn fingerprints(view: CheckView) -> Vec<Prints> {
-    CheckReport::from(view).fingerprints()
+    supplied::report(view.stacks, view.into()).fingerprints()
 }
 
 /// Returns the JSON report of a `plan` that was made without stack files.

@@ -5,7 +5,7 @@
 
 use rustc_hash::FxHashSet;
 use swarm_plan_core::plan::Plan;
-use swarm_plan_core::plan::diff::{Change, Diff, Object};
+use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
 
 use crate::analysis::DeployAnalysis;
 use crate::analysis::outcome::{self, DeployStatus, StatusFinding, starts_tasks};
@@ -17,14 +17,15 @@ use crate::change::old_state::{OldStack, OldState};
 use crate::deploy::StackDeploy;
 use crate::repository::discovery::DeployEvidence;
 use crate::rules;
+use crate::rules::RuleTopic;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::FailureScope;
 
 /// The problems of one deploy.
 pub(crate) struct WeighedDeploy<'a> {
     /// The most serious first.
-    pub findings: Vec<(&'a TrackedFinding, ProblemAssessment)>,
+    pub findings: Vec<(&'a Finding, ProblemAssessment)>,
     /// The failure of the deploy, if no finding explains it. Settings can turn a rule off, but not make Docker comply.
     pub unexplained: Option<ProblemAssessment>,
 }
@@ -158,11 +159,11 @@ impl<'o> Scale<'o> {
     ///
     /// A risk is raised if Docker might reject the update of the object that it is about. An old risk that does not
     /// concern this deploy is dropped, but only between two versions of the files, where the edit is under review and
-    /// not the state of the swarm.
+    /// not the state of the swarm. An old warning about a port that stays as it is concerns no deploy.
     fn adjust_risk(
         self,
         weight: ProblemAssessment,
-        finding: &TrackedFinding,
+        finding: &Finding,
         diff: &Diff,
     ) -> ProblemAssessment {
         if weight.effect() != Effect::Risk {
@@ -171,7 +172,9 @@ impl<'o> Scale<'o> {
 
         if might_stop(finding, diff) {
             weight.with_effect(Effect::MightStop)
-        } else if !self.is_against_swarm() && is_unrelated_old_risk(finding, diff) {
+        } else if is_old_warning_about_untouched_port(finding, diff)
+            || (!self.is_against_swarm() && is_unrelated_old_risk(finding, diff))
+        {
             weight.with_effect(Effect::None)
         } else {
             weight
@@ -226,7 +229,8 @@ impl<'o> Scale<'o> {
             candidates.iter().map(|it| std::ptr::from_ref(it.finding)).collect();
         for finding in &outcome.report.findings {
             let is_listed = listed.contains(&std::ptr::from_ref(finding));
-            let is_shown = finding.severity >= self.least || rules::is_always_shown(finding.rule);
+            let is_shown =
+                finding.severity >= self.least || rules::definition(finding.rule).is_always_shown;
             if finding.is_new() && is_shown && !is_listed {
                 candidates.push(StatusFinding::without_effect(finding));
             }
@@ -246,25 +250,37 @@ impl<'o> Scale<'o> {
 }
 
 /// Weighs a finding of the change that belongs to no deploy, or that comes without one.
-pub(crate) fn weigh_alone(finding: &TrackedFinding) -> ProblemAssessment {
-    ProblemAssessment::of_tracked(finding)
+pub(crate) fn weigh_alone(finding: &Finding) -> ProblemAssessment {
+    ProblemAssessment::of_listed(finding)
 }
 
 /// Whether a finding says why Docker might reject a change.
-fn might_stop(finding: &TrackedFinding, diff: &Diff) -> bool {
+fn might_stop(finding: &Finding, diff: &Diff) -> bool {
     finding.stops == FailureScope::Deploy && diff.may_stop().any(|change| is_about(finding, change))
 }
 
 /// Whether a risk existed before, and does not make the deploy of a changed service fail, stall or lose data.
-fn is_unrelated_old_risk(finding: &TrackedFinding, diff: &Diff) -> bool {
+fn is_unrelated_old_risk(finding: &Finding, diff: &Diff) -> bool {
     let is_deployed = || diff.changes().any(|it| is_about(finding, it) && starts_tasks(it));
-    // If an undeployed file has always published the same port, that has not stopped the earlier deploys either.
-    let is_real = !finding.cause.needs_undeployed_stack || finding.severity == Severity::Error;
-    !(finding.is_new() || (is_real && finding.affects_new_tasks() && is_deployed()))
+    !(finding.is_new() || (finding.affects_new_tasks() && is_deployed()))
+}
+
+/// Whether a warning existed before, and is about a published port that the deploy neither opens nor edits.
+fn is_old_warning_about_untouched_port(finding: &Finding, diff: &Diff) -> bool {
+    let touches_port = |change: &Change| {
+        let mut places = change.fields.iter().filter_map(|it| it.span);
+        change.outcome == Outcome::Create
+            || change.remarks.contains(&Remark::RemovedFirst)
+            || places.any(|it| it.contains(finding.span) || finding.span.contains(it))
+    };
+    RuleTopic::of(finding.rule) == RuleTopic::PublishedPort
+        && finding.severity < Severity::Error
+        && !finding.is_new()
+        && !diff.changes().any(|it| is_about(finding, it) && touches_port(it))
 }
 
 /// Whether a finding is about the service or other object that `change` affects.
-fn is_about(finding: &TrackedFinding, change: &Change) -> bool {
+fn is_about(finding: &Finding, change: &Change) -> bool {
     match &finding.service {
         Some(_) => change.object == Object::Service && change.key == finding.service,
         None => change.span == Some(finding.span),
@@ -272,7 +288,7 @@ fn is_about(finding: &TrackedFinding, change: &Change) -> bool {
 }
 
 /// Returns the first finding that fails the deploy because tasks get no node.
-fn cause_of_pending_tasks<'a>(outcome: &'a DeployAnalysis) -> Option<&'a TrackedFinding> {
+fn cause_of_pending_tasks<'a>(outcome: &'a DeployAnalysis) -> Option<&'a Finding> {
     outcome.report.findings.iter().find(|it| it.fails_deploy() && it.keeps_tasks_pending())
 }
 
@@ -280,7 +296,7 @@ fn cause_of_pending_tasks<'a>(outcome: &'a DeployAnalysis) -> Option<&'a Tracked
 fn unexplained_failure(
     outcome: &DeployAnalysis,
     diff: &Diff,
-    findings: &[(&TrackedFinding, ProblemAssessment)],
+    findings: &[(&Finding, ProblemAssessment)],
 ) -> Option<Effect> {
     let worst = findings.iter().map(|(_, weight)| weight.effect()).max().unwrap_or(Effect::None);
 

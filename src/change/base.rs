@@ -451,9 +451,10 @@ fn stacks_of_commit(
         }
     }
 
-    let baselines = Baseline::all(request.baseline.as_deref(), &chosen, &*files)
-        .or_log("the base is checked without its baseline")
-        .unwrap_or_default();
+    let baselines =
+        Baseline::all(request.baseline.as_deref(), &chosen, &*files, request.in_saved_form)
+            .or_log("the base is checked without its baseline")
+            .unwrap_or_default();
     let memory = Arc::new(ParseCache::of_whole_stacks());
     let workspace = Workspace { parse_cache: memory, ..Workspace::of(files) };
     StacksToCheck { chosen, others, baselines, workspace }

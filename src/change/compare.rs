@@ -24,14 +24,13 @@ use crate::change::{age, debug_log, repair};
 use crate::deploy::DeployInputs;
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::rejected_files::RejectedFiles;
-use crate::deploy::report::RepositoryFinding;
 use crate::models::calls::stale;
 use crate::models::traefik;
 use crate::models::traefik::route_change::{self, RouteChange};
 use crate::rules;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::FailureScope;
 
 /// Reads the files that the rules need, but skips the slow search for secrets in them.
@@ -125,7 +124,7 @@ fn deploy_after<T>(
 }
 
 /// Adds the `replacements`, and removes the findings that have the same rules and locations.
-fn replace_findings(findings: &mut Vec<TrackedFinding>, replacements: Vec<TrackedFinding>) {
+fn replace_findings(findings: &mut Vec<Finding>, replacements: Vec<Finding>) {
     findings.retain(|finding| !replacements.iter().any(|it| it.is_at_place_of(finding)));
     findings.extend(replacements);
 }
@@ -141,7 +140,7 @@ pub(super) fn judge_versions<T>(
     old: &OldState,
     new: &LoadedStack,
     rules: &BTreeSet<&'static str>,
-    work: impl FnOnce(&Diff, Vec<TrackedFinding>) -> T,
+    work: impl FnOnce(&Diff, Vec<Finding>) -> T,
 ) -> Option<T> {
     let inputs = &new.inputs;
     let mut levels = inputs.deploy.options.levels.clone();
@@ -195,7 +194,6 @@ fn context_after<'a>(
         PreparationDepth::Secrets
     };
     DeployContext {
-        earlier: old.facts(),
         in_swarm: in_swarm.or(inputs.deploy.swarm.in_swarm.as_ref()),
         can_reuse_simulation,
         depth,
@@ -205,7 +203,7 @@ fn context_after<'a>(
 
 /// If a rejected base was skipped, adds a note that names the commit used instead. The hook and the editor need it in
 /// each finding, because they print no summary of the change.
-fn name_compared_commit(findings: &mut [TrackedFinding], old: &OldState) {
+fn name_compared_commit(findings: &mut [Finding], old: &OldState) {
     let Some(note) = old.fixed_rejection().and_then(FixedRejection::note) else { return };
     for finding in findings.iter_mut().filter(|it| it.is_consequence()) {
         finding.note(note.clone());
@@ -216,7 +214,7 @@ fn name_compared_commit(findings: &mut [TrackedFinding], old: &OldState) {
 fn add_outages_to_new_findings(outcome: &mut DeployAnalysis, stack: &Stack) {
     let (Some(diff), Some(change)) = (&outcome.diff, &outcome.report.change) else { return };
     let findings = &mut outcome.report.findings;
-    join_routes(findings, diff.name, &change.routes, TrackedFinding::is_new);
+    join_routes(findings, diff.name, &change.routes, Finding::is_new);
     for finding in findings.iter_mut().filter(|it| it.is_new()) {
         finding.cut_off(diff, stack);
     }
@@ -229,7 +227,7 @@ pub(super) fn judge_refused<T>(
     inputs: &DeployInputs,
     old: &OldState,
     rules: RulesToRun,
-    work: impl FnOnce(&PreparedDeploy, Vec<TrackedFinding>) -> T,
+    work: impl FnOnce(&PreparedDeploy, Vec<Finding>) -> T,
 ) -> Option<T> {
     let assumed = valid_parts(old)?;
     let swarm_before = old.swarm_before(inputs);
@@ -241,13 +239,13 @@ pub(super) fn judge_refused<T>(
         allows_rejection: true,
         observe: &|prepared, diff| {
             // `diff` lacks the rejected services, and takes the others for new. It cannot say which would restart.
-            let if_accepted = prepared.compare_with(assumed.shown_services(), assumed.facts());
+            let if_accepted = prepared.compare_with(assumed.shown_services());
             collect_change_facts(inputs, old, prepared, diff, &if_accepted)
         },
     };
     let result = trial.run(|prepared, outcome, _| {
         let mut findings = outcome.report.findings;
-        findings.retain(TrackedFinding::is_consequence);
+        findings.retain(Finding::is_consequence);
         work(prepared, findings)
     });
     result.ok()
@@ -264,7 +262,7 @@ pub(crate) fn compare_valid_parts<T>(
     let mut sources = inputs.sources.clone();
     let context = DeployContext { depth: WITHOUT_SECRET_SEARCH, ..inputs.context() };
     let prepared = analysis::prepare(&mut sources, context);
-    let diff = prepared.compare_with(assumed.shown_services(), assumed.facts());
+    let diff = prepared.compare_with(assumed.shown_services());
     Some(work(&prepared, &diff, &sources))
 }
 
@@ -279,7 +277,7 @@ pub(crate) fn judge_rejected(inputs: &DeployInputs, old: &OldState) -> DeployAna
     let mut outcome = DeployAnalysis::default();
     outcome.report.findings = if let Some(impact) = old.impact() {
         // The comparison of the whole repository has already checked the files, and marked the findings.
-        impact.findings.iter().map(|it| it.tracked.clone()).collect()
+        impact.findings.clone()
     } else {
         let analyzed =
             analysis::findings_of(vec![(&mut inputs.sources.clone(), inputs.context())]).pop();
@@ -314,7 +312,7 @@ fn collect_change_facts(
     if known_facts.is_none() || has_other_base {
         facts.routes = changed_routes(inputs, old, stack, diff);
     }
-    facts.stale_calls = stale::of_deploy(diff, stack, old.facts().stack.as_deref());
+    facts.stale_calls = stale::of_deploy(diff, stack, old.specs().facts.stack.as_deref());
 
     // A running swarm and a new stack have no old files.
     if let Some(old_inputs) = old.stack().and_then(|it| it.inputs.as_ref()) {
@@ -377,7 +375,7 @@ fn changed_routes(
 /// The caller then has to use [`judge_after`].
 pub(crate) fn judge_unchanged<T>(
     inputs: &DeployInputs,
-    reported: &[RepositoryFinding],
+    reported: &[Finding],
     old_name: &str,
     parsed: Option<(Sources, Stack)>,
     simulation: Option<PlanRequest>,
@@ -420,12 +418,12 @@ pub(crate) fn judge_unchanged<T>(
 }
 
 /// Whether the effect of a finding, such as a lack of memory, can depend on where the old tasks run.
-fn depends_on_old_tasks(finding: &TrackedFinding) -> bool {
+fn depends_on_old_tasks(finding: &Finding) -> bool {
     finding.stops == FailureScope::Tasks || rules::definition(finding.rule).depends_on_capacity()
 }
 
 /// Returns the rules of some findings, and those whose findings these can have replaced.
-fn rules_behind(findings: &[RepositoryFinding]) -> BTreeSet<&'static str> {
+fn rules_behind(findings: &[Finding]) -> BTreeSet<&'static str> {
     let mut ids: BTreeSet<_> = findings.iter().map(|it| it.rule).collect();
     for (specific, general) in rules::COVERED {
         if ids.contains(specific) {

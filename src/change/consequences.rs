@@ -20,18 +20,17 @@ use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{DeployInputs, StackDeploy, Workspace};
 use crate::repository::disk;
 use crate::rules::framework::change::ChangeFacts;
-use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 
 /// The problems of an update, assuming that the previous version is currently deployed.
 #[derive(Default)]
 pub(crate) struct Consequences {
     /// They rest on that assumption, so they are at most warnings, unless the settings raise them.
-    pub findings: Vec<TrackedFinding>,
+    pub findings: Vec<Finding>,
     /// The findings that comments accept.
-    pub accepted: Vec<Diagnostic>,
+    pub accepted: Vec<Finding>,
     /// Those of them that are impacts which their comments do not name.
-    pub unnamed_impacts: Vec<Diagnostic>,
+    pub unnamed_impacts: Vec<Finding>,
     /// Whether the deploy stops, or a task cannot run.
     pub fails: bool,
     /// The keys of the services of which the deploy starts no task.
@@ -45,7 +44,7 @@ impl Consequences {
     /// a lack of memory, count only if they affect the deploy's status, and it `has_nodes` from an inventory.
     fn of(outcome: &DeployAnalysis, has_nodes: bool) -> Self {
         let report = &outcome.report;
-        let mut findings: Vec<TrackedFinding> =
+        let mut findings: Vec<Finding> =
             report.findings.iter().filter(|it| it.is_consequence()).cloned().collect();
         if has_nodes {
             let status_findings = outcome.status_findings().into_iter().map(|it| it.finding);
@@ -62,7 +61,7 @@ impl Consequences {
 
         Self {
             findings,
-            accepted: report.silenced.iter().map(|it| it.diagnostic.clone()).collect(),
+            accepted: report.silenced.iter().map(|it| it.finding.clone()).collect(),
             unnamed_impacts: report.unnamed_impacts.clone(),
             fails: status == DeployStatus::Fails,
             idle: idle.filter_map(|it| it.key.clone()).collect(),
@@ -75,7 +74,7 @@ impl Consequences {
         // A finding about the state is only a consequence if the change brings that state about. That can't be shown if
         // all findings count as new.
         let counts_in_full = relation == ChangeProximity::CountsInFull;
-        let existed_before = |consequence: &TrackedFinding| {
+        let existed_before = |consequence: &Finding| {
             stack.findings.iter().any(|it| !it.is_new() && it.is_at_place_of(consequence))
         };
         findings.retain(|consequence| {

@@ -19,7 +19,7 @@ use crate::deploy::{StackDeploy, relativize_path};
 use crate::repository::disk::revision::Revision;
 use crate::rules::framework::age::Age;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::finding::Finding;
 
 /// Logs a statement about one stack.
 pub(super) fn stack(deploy: &StackDeploy, statement: impl Display) {
@@ -105,7 +105,7 @@ pub(super) fn ages(report: &RepositoryReport) {
     }
 }
 
-fn age_of(finding: &TrackedFinding) -> String {
+fn age_of(finding: &Finding) -> String {
     match finding.age {
         Age::New(reason) => format!("new, because {}", reason.explanation()),
         Age::Existing(reason) => format!("not new, because {}", reason.explanation()),
@@ -113,7 +113,7 @@ fn age_of(finding: &TrackedFinding) -> String {
 }
 
 /// Logs the findings that are only warnings, because the base might not be what runs.
-pub(super) fn uncertain_base(warnings: &[TrackedFinding], sources: &Sources) {
+pub(super) fn uncertain_base(warnings: &[Finding], sources: &Sources) {
     for warning in warnings {
         debug!(
             "{} is only a warning, because the base might never have been deployed in full",

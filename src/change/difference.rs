@@ -15,7 +15,7 @@ use crate::change::departed_services::DepartedServices;
 use crate::change::history::StackHistory;
 use crate::change::lost_inputs::ReportedVersion;
 use crate::change::{ChangeProximity, RepositoryChange, debug_log, destination, lost_inputs};
-use crate::deploy::report::{RepositoryFinding, RepositoryReport, StackReport, StacksToCheck};
+use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{InputError, SharedFileSource, StackDeploy, full_path};
 use crate::masking::mask::Mask;
 use crate::repository::disk::ReadAhead;
@@ -23,6 +23,7 @@ use crate::rules;
 use crate::rules::framework::change::FixedError;
 use crate::rules::framework::change::{ChangeFacts, LostInput};
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 
 /// The results of a comparison, other than the new findings. The keys are the indexes of today's chosen stacks.
 #[derive(Default)]
@@ -43,7 +44,7 @@ pub(crate) struct StackImpact {
     /// Whether it deploys something else, or has a new finding.
     pub is_touched: bool,
     /// Its findings, of which the new ones are marked.
-    pub findings: Vec<RepositoryFinding>,
+    pub findings: Vec<Finding>,
     /// Its changed routes, its lost inputs and its new destination.
     pub facts: ChangeFacts,
     pub context: ChangeContext,
@@ -168,7 +169,7 @@ impl RepositoryChange {
 /// Counts the errors and warnings that are `gone` from today's stacks. Copies count once.
 fn count_fixed_problems(gone: &[TallyEntry], report: &RepositoryReport) -> usize {
     // A new mistake that makes Docker refuse the files can hide the other findings.
-    let is_refusal = |it: &RepositoryFinding| it.is_new() && it.is_refusal();
+    let is_refusal = |it: &Finding| it.is_new() && it.is_refusal();
     let is_repaired = |entry: &&TallyEntry| {
         let stack = report.stack(entry.home as usize);
         entry.severity >= Severity::Warning
@@ -358,7 +359,7 @@ fn record_deploy_facts(
     facts.destination = destination::between(old.deploy, new.deploy);
     facts.earlier_name = old.deploy.other_inferred_name(new.deploy).cloned();
     facts.fixed_rejections = fixed_rejections(old.report, new.report);
-    facts.is_rejected = new.report.findings.iter().any(|it| it.is_rejection());
+    facts.is_rejected = new.report.findings.iter().any(Finding::is_rejection);
 
     let already_ran_stack_rm = old.deploy.source.method.removal.is_some();
     facts.would_removal_be_new = !already_ran_stack_rm;
@@ -368,8 +369,7 @@ fn record_deploy_facts(
 /// messages are masked here, because a report need not know the secrets of that version.
 fn fixed_rejections(old: &StackReport, new: &StackReport) -> Vec<FixedError> {
     let mask = LazyCell::new(|| Mask::new([(&old.sources, old.hidden())].into_iter(), &VOCABULARY));
-    let [old, new] = [old, new]
-        .map(|report| report.findings.iter().map(|it| &it.tracked).filter(|it| it.is_rejection()));
+    let [old, new] = [old, new].map(|report| report.findings.iter().filter(|it| it.is_rejection()));
     let are_fixed = FindingTally::of(new).lacks(old.clone());
     let fixed = old.zip(are_fixed).filter(|(_, is_fixed)| *is_fixed);
     fixed.map(|(it, _)| FixedError { rule: it.rule, message: mask.message(&it.message) }).collect()

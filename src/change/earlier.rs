@@ -9,7 +9,7 @@ use swarm_plan_core::stack::neighborhood::Neighborhood;
 
 use crate::change::read;
 use crate::deploy::{InputError, SharedFileSource, StackDeploy, Workspace, neighbors};
-use crate::repository::discovery::reading::path;
+use crate::repository::discovery::base::path;
 use crate::repository::discovery::{
     DeployEvidence, Inventories, Project, SettingsCache, StackDefinition, Tree, deployed_by,
     name_of,

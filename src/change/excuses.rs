@@ -20,7 +20,7 @@ use crate::deploy::excuse::Excuse;
 use crate::deploy::report::StacksToCheck;
 use crate::deploy::{DeployInputs, StackDeploy, Workspace, full_path};
 use crate::rules;
-use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::FailureScope;
 
 /// The excuses that an edited stack loses, in both of its versions.
@@ -90,7 +90,7 @@ pub(crate) fn unexcused_rejections(
     old: &DeployInputs,
     new: &DeployInputs,
     stack: &Stack,
-) -> Vec<TrackedFinding> {
+) -> Vec<Finding> {
     // If `rewritten-by` names a program, the user has confirmed that it changes the files.
     let has_declared_step = new.deploy.source.rendering.rewritten_by.is_some();
     let excuses = unearned_excuses(old, new);
@@ -146,7 +146,7 @@ fn unearned_excuses(old: &DeployInputs, new: &DeployInputs) -> Vec<Excuse> {
 ///
 /// For example, a script deploys generated copies of `wiki.yml` and `blog.yml`. If `wiki.yml` already used an undeclared
 /// volume before this change, `blog.yml` may now do so too.
-fn is_left_to_generator(rejection: &TrackedFinding, old: &DeployInputs) -> bool {
+fn is_left_to_generator(rejection: &Finding, old: &DeployInputs) -> bool {
     let source = &old.deploy.source;
     let deploys_generated_copy = matches!(source.unknown.doubt, Some(Doubt::GeneratedCopy(_)));
     if !deploys_generated_copy {
@@ -165,7 +165,7 @@ fn is_left_to_generator(rejection: &TrackedFinding, old: &DeployInputs) -> bool 
 }
 
 /// Returns the errors that stop the deploy if none of the `excuses` holds.
-fn rejections_without(excuses: &[Excuse], inputs: &DeployInputs) -> Vec<TrackedFinding> {
+fn rejections_without(excuses: &[Excuse], inputs: &DeployInputs) -> Vec<Finding> {
     let inputs = inputs.without_excuses(excuses);
     let analyzed =
         analysis::findings_of(vec![(&mut inputs.sources.clone(), inputs.context())]).pop();

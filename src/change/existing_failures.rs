@@ -11,8 +11,8 @@ use crate::analysis::outcome::{DeployStatus, failures};
 use crate::analysis::{self, DeployAnalysis};
 use crate::change::old_state::OldStack;
 use crate::rules;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{FailureScope, Group};
 
 /// Whether a deploy has a reason to fail, and each such reason existed before the change or is accepted by a comment.
@@ -28,7 +28,7 @@ pub(crate) fn has_only_old_failures(outcome: &DeployAnalysis) -> bool {
 
 /// Whether a finding is new, and either certainly fails the deploy or is a rejection of at least warning level. The
 /// latter covers a rejection that was lowered because a variable or a step of the deploy might avoid it.
-pub(super) fn is_new_reason_to_fail(finding: &TrackedFinding) -> bool {
+pub(super) fn is_new_reason_to_fail(finding: &Finding) -> bool {
     let may_be_rejected =
         finding.stops == FailureScope::Deploy && finding.severity >= Severity::Warning;
     finding.is_new() && (finding.fails_deploy() || may_be_rejected)
@@ -47,20 +47,19 @@ pub(super) fn accepts_new_failure(outcome: &DeployAnalysis, old: &OldStack) -> b
         analysis::findings_of(vec![(&mut inputs.sources.clone(), inputs.context())]).pop();
     let old_report = analyzed.unwrap_or_default().report;
     let listed = old_report.findings.iter().map(|it| (it.rule, &it.service));
-    let silenced =
-        old_report.silenced.iter().map(|it| (it.diagnostic.rule, &it.diagnostic.service));
+    let silenced = old_report.silenced.iter().map(|it| (it.finding.rule, &it.finding.service));
     let old_problems: FxHashSet<_> = listed.chain(silenced).collect();
     accepted_failures(outcome).any(|it| !old_problems.contains(&(it.rule, &it.service)))
 }
 
 /// Returns the findings that can make a deploy fail, and that a comment silences.
-fn accepted_failures<'a>(outcome: &'a DeployAnalysis) -> impl Iterator<Item = &'a Diagnostic> {
-    let silenced = outcome.report.silenced.iter().map(|it| &it.diagnostic);
+fn accepted_failures<'a>(outcome: &'a DeployAnalysis) -> impl Iterator<Item = &'a Finding> {
+    let silenced = outcome.report.silenced.iter().map(|it| &it.finding);
     silenced.filter(|it| can_fail(it, rules::definition(it.rule).impact.stops()))
 }
 
 /// Whether a finding is at least a warning, and is about something that can stop a deploy or its tasks.
-fn can_fail(finding: &Diagnostic, stops: FailureScope) -> bool {
+fn can_fail(finding: &Finding, stops: FailureScope) -> bool {
     finding.severity >= Severity::Warning
         && (stops != FailureScope::Nothing || rules::definition(finding.rule).depends_on_capacity())
 }
@@ -105,7 +104,7 @@ impl<'a> ExistingOutage<'a> {
 
     /// Whether a finding only says that one of these services does not run, or why. For a crashing service that the
     /// deploy scales to zero, this covers the findings about its clients, which could not reach it before either.
-    pub(crate) fn explains(&self, finding: &TrackedFinding) -> bool {
+    pub(crate) fn explains(&self, finding: &Finding) -> bool {
         if self.is_made_worse_by(finding) {
             return false;
         }
@@ -125,7 +124,7 @@ impl<'a> ExistingOutage<'a> {
     }
 
     /// Whether a finding says that the deploy prolongs the outage, or destroys the way out of it.
-    fn is_made_worse_by(&self, finding: &TrackedFinding) -> bool {
+    fn is_made_worse_by(&self, finding: &Finding) -> bool {
         let is_waiting = finding.service.as_deref().is_some_and(|it| self.waiting.contains(it));
         finding.rule == rules::id::FAILING_VERSION_DEPLOYED
             || (finding.rule == rules::id::DEPLOY_OVER_PENDING_TASK && is_waiting)

@@ -169,10 +169,7 @@ fn neighbors(removed: &StackDeploy, remaining: &[(&StackDeploy, Specs)]) -> Spec
         .iter()
         .filter(|(deploy, _)| deploy.swarm_selection() == removed.swarm_selection());
     let services = stacks.flat_map(|(_, specs)| specs.services.values());
-    Specs {
-        services: services.map(|it| (it.name.clone(), it.clone())).collect(),
-        ..Specs::default()
-    }
+    Specs::of_services(services.map(|it| (it.name.clone(), it.clone())).collect())
 }
 
 impl BrokenCommand {

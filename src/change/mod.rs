@@ -21,6 +21,7 @@ pub(crate) mod age;
 pub(crate) mod assess_problems;
 mod base;
 pub(crate) mod compare;
+pub(crate) mod config_edit;
 mod consequences;
 mod context;
 mod debug_log;
@@ -76,7 +77,7 @@ use crate::change::earlier::EarlierProject;
 use crate::change::history::{BaseBranch, StackHistory};
 use crate::change::lost_inputs::BrokenCommand;
 use crate::change::paths::ChangedPaths;
-use crate::deploy::report::StacksToCheck;
+use crate::deploy::report::{InSavedForm, StacksToCheck};
 use crate::deploy::{InputError, ParseCache, SharedFileSource, StackDeploy, relativize_path};
 use crate::repository::discovery::Project;
 use crate::repository::disk::ReadAhead;
@@ -99,6 +100,8 @@ pub(crate) struct ChangeRequest<'a> {
     pub settings: Option<PathBuf>,
     pub nodes: Option<PathBuf>,
     pub baseline: Option<PathBuf>,
+    /// Converts findings to their saved form, so that the base commit's baselines can match their fingerprints.
+    pub in_saved_form: InSavedForm,
     /// The files through which today's stacks were found.
     pub searched: Arc<ReadAhead>,
     /// Applies the other options of the command line to a stack.

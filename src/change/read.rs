@@ -55,7 +55,7 @@ pub(super) fn bytes(tree: &dyn Files, path: &Path) -> Option<Vec<u8>> {
 
 /// Like [`bytes`], for a text file.
 pub(super) fn text(tree: &dyn Files, path: &Path) -> Option<String> {
-    decode(bytes(tree, path)?)
+    decode(&bytes(tree, path)?)
         .inspect_err(|_| debug!("{} is not text, so it is not analyzed", path_for_display(path)))
         .ok()
 }

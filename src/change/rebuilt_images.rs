@@ -18,20 +18,32 @@ impl StackImpact {
     ///
     /// With `image: shop/api:latest`, an edit of `api/main.py` leaves the stack file alone. But the script pushes a new
     /// image under that tag, and the deploy resolves the tag to the new digest.
-    pub(crate) fn services_with_edited_source(
+    pub(crate) fn services_with_rebuilt_image(
         &self,
         inputs: &DeployInputs,
         workspace: &Workspace,
     ) -> Vec<String> {
-        let Some(changed) = &self.context.changed_files else { return Vec::new() };
         let keeps_digests = matches!(
             inputs.deploy.flags().resolve_image,
             Some(ResolveImage::Changed | ResolveImage::Never)
         );
-        if keeps_digests || inputs.deploy.source.method.builds.pushed.is_empty() {
+        let builds = &inputs.deploy.source.method.builds;
+        if keeps_digests || builds.pushed.is_empty() {
             return Vec::new();
         }
+        let is_replaced = |image: &str| has_moving_tag(image) && builds.pushes(image);
+        self.services_with_edited_source(inputs, workspace, &is_replaced)
+    }
 
+    /// Returns the keys of the services whose image `is_wanted`, and is built from a file that this change edits. An
+    /// unknown part of an image is `*`.
+    pub(crate) fn services_with_edited_source(
+        &self,
+        inputs: &DeployInputs,
+        workspace: &Workspace,
+        is_wanted: &dyn Fn(&str) -> bool,
+    ) -> Vec<String> {
+        let Some(changed) = &self.context.changed_files else { return Vec::new() };
         let (_, stack) = workspace.parse_cache.load(inputs);
         let deploy_files = files_of_deploy(inputs, &stack);
         let has_edit_below = |source: &PathBuf| {
@@ -41,20 +53,26 @@ impl StackImpact {
                 from_source.map_while(|file| Some((file, file.strip_prefix(source).ok()?)));
             edited.any(|(file, relative)| !deploy_files.contains(file) && may_be_source(relative))
         };
-        let has_edited_source =
-            |service: &Service| source_paths(service, &stack, inputs).iter().any(has_edit_below);
+        let has_edited_source = |service: &Service| {
+            source_paths(service, &stack, inputs, is_wanted).iter().any(has_edit_below)
+        };
         let running = stack.services.iter().filter(|it| known_replica_count(it) != Some(0));
         running.filter(|it| has_edited_source(it)).map(|it| it.name.value.clone()).collect()
     }
 }
 
-/// Returns the build contexts and Dockerfiles of a service's image, if the repository pushes it under a moving tag,
-/// such as `latest`. They come from the build commands of its scripts, and from `build:` in the stack file.
-fn source_paths(service: &Service, stack: &Stack, inputs: &DeployInputs) -> Vec<PathBuf> {
+/// Returns the build contexts and Dockerfiles of a service's image, if that `is_wanted`.
+/// They come from the build commands of its scripts, and from `build:` in the stack file.
+fn source_paths(
+    service: &Service,
+    stack: &Stack,
+    inputs: &DeployInputs,
+    is_wanted: &dyn Fn(&str) -> bool,
+) -> Vec<PathBuf> {
     let Some(written) = &service.image else { return Vec::new() };
     let image = placeholder::replace(&written.value, "*");
     let builds = &inputs.deploy.source.method.builds;
-    if !has_moving_tag(&image) || !builds.pushes(&image) {
+    if !is_wanted(&image) {
         return Vec::new();
     }
 

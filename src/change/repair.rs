@@ -10,14 +10,14 @@ use crate::change::stack_version::TrialDeploy;
 use crate::deploy::DeployInputs;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 
 /// If Docker rejects the old files, judges the change as if their valid parts had been deployed, and adds the resulting
 /// warnings to `findings`. This catches a commit that both fixes a typo and upgrades PostgreSQL.
 pub(super) fn add_warnings_after_rejected_base(
     inputs: &DeployInputs,
     old: &OldState,
-    findings: &mut Vec<TrackedFinding>,
+    findings: &mut Vec<Finding>,
 ) {
     let Some(rejected) = old.stack().filter(|it| it.is_refused) else { return };
     // Keep what is known about the rest of the change, such as the services that leave other stacks.
@@ -29,9 +29,9 @@ pub(super) fn add_warnings_after_rejected_base(
         let mut warnings = outcome.report.findings;
         // If the fix corrects the indentation of `volumes`, the mounts only seem new.
         let only_seems_new =
-            |warning: &TrackedFinding| points_at_old_text(warning, new_sources, &rejected.sources);
+            |warning: &Finding| points_at_old_text(warning, new_sources, &rejected.sources);
         let is_already_reported =
-            |warning: &TrackedFinding| findings.iter().any(|known| known.is_at_place_of(warning));
+            |warning: &Finding| findings.iter().any(|known| known.is_at_place_of(warning));
         // Only the rules about changes need the assumed state. The others have already run on the new files.
         warnings.retain(|warning| {
             warning.origin == FindingOrigin::Change
@@ -54,7 +54,6 @@ fn trial_after<'a>(assumed_state: &'a OldState, inputs: &'a DeployInputs) -> Tri
         inputs,
         parsed: None,
         context: DeployContext {
-            earlier: assumed_state.facts(),
             // Read the files that the stack refers to, but skip the search for secrets.
             depth: PreparationDepth::Surroundings,
             ..inputs.context_on(swarm_before_deploy)
@@ -67,7 +66,7 @@ fn trial_after<'a>(assumed_state: &'a OldState, inputs: &'a DeployInputs) -> Tri
 
 /// Whether the `old` files already had the setting of a service that a finding points at. If `volumes` was indented
 /// wrongly, for example, its mounts only seem to be new.
-fn points_at_old_text(finding: &TrackedFinding, new: &Sources, old: &Sources) -> bool {
+fn points_at_old_text(finding: &Finding, new: &Sources, old: &Sources) -> bool {
     let text = new.get(finding.span.source).text.get(finding.span.range()).unwrap_or_default();
     finding.service.is_some() && old.all().any(|(_, file)| file.text.contains(text))
 }

@@ -9,12 +9,13 @@ use crate::change::ChangeProximity;
 use crate::change::base::{ChangeBase, Predecessor};
 use crate::change::read::OrLog;
 use crate::deploy::footprint::LoadedStack;
-use crate::deploy::report::{RepositoryFinding, RepositoryReport, StackReport, StacksToCheck};
+use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{StackDeploy, Workspace};
 use crate::models::proxy_networks::ProxyKind;
 use crate::models::traefik;
 use crate::models::traefik::route_change::{self, RouteChange};
 use crate::models::traefik::swarm_state::RoutingState;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::FailureScope;
 
 /// The changed routes, by the indexes of today's stacks that cause them.
@@ -97,7 +98,7 @@ impl ChangeBase {
         let old_routing = earlier.map_or(Some(0), |it| it.routing);
         let has_same_routes = report.routing.is_some() && report.routing == old_routing;
         // A file that Docker rejects is not deployed, and the mistake can hide the labels.
-        let is_new_rejection = |finding: &RepositoryFinding| {
+        let is_new_rejection = |finding: &Finding| {
             finding.is_new() && finding.stops == FailureScope::Deploy && finding.is_certain
         };
         if has_same_routes || report.findings.iter().any(is_new_rejection) {

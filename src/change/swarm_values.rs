@@ -24,7 +24,8 @@ pub(crate) struct RealSwarm {
 impl RealSwarm {
     /// Takes a swarm whose values need not be hidden, or are hashes already. Reports call it `name`.
     pub(crate) fn as_it_is(snapshot: &Snapshot, name: String) -> Self {
-        let shown = DeployedState { name, ..DeployedState::of_snapshot(snapshot) };
+        let mut shown = DeployedState::of_snapshot(snapshot);
+        shown.name = name;
         Self { shown, revealed: None, configs: ConfigContents::of(snapshot) }
     }
 
@@ -39,11 +40,9 @@ impl RealSwarm {
         let Self { shown: revealed, configs, .. } =
             Self::as_it_is(snapshot, snapshot.source.clone());
         *snapshot = std::mem::take(snapshot).without_secrets();
+        let mut shown = DeployedState::of_snapshot(snapshot);
         // A task's error can repeat a generated value that is now a hash.
-        let shown = DeployedState {
-            pieces: Arc::clone(&revealed.pieces),
-            ..DeployedState::of_snapshot(snapshot)
-        };
+        shown.pieces = Arc::clone(&revealed.pieces);
         Self { shown, revealed: Some(revealed), configs }
     }
 

@@ -22,7 +22,7 @@ use crate::change::read;
 use crate::deploy_tools::jinja;
 use crate::models::message_format::backticked_short_list;
 use crate::models::recreated_objects::refused_removals;
-use crate::repository::discovery::reading::path;
+use crate::repository::discovery::base::path;
 use crate::repository::discovery::{DeployEvidence, Origin};
 use crate::repository::disk;
 use crate::repository::disk::changes::changes_below;

@@ -213,8 +213,7 @@ fn is_shown_by_key(edit: &WrittenEdit, diff: &Diff) -> bool {
 /// Returns a deploy of a `file` that belongs to no stack, if the `tree` has it with a `services:` section.
 pub(crate) fn skipped_stack(file: &str, tree: &SharedFileSource) -> Option<StackDeploy> {
     let text = read::text(&**tree, &full_path(file.as_ref()))?;
-    let has_services =
-        text.trim_start_matches('\u{feff}').lines().any(|it| it.starts_with("services:"));
+    let has_services = text.lines().any(|it| it.starts_with("services:"));
     let deploy = StackDeploy::of_file(file.into());
     has_services.then(|| deploy.with_unknown_variables())
 }

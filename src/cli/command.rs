@@ -100,7 +100,7 @@ pub(super) enum CliCommand {
     Explain(explain::Arguments),
     /// List the JSON schemas, or print one
     Schema(schema::Arguments),
-    /// Create `swarm-plan.toml` and `nodes.yml`
+    /// Create `swarm-plan.toml` and `nodes.yml`, or install the Git hook
     Init(init::Arguments),
     /// List a stack in `swarm-plan.toml`, with the settings it needs
     Add(add::Arguments),

@@ -6,11 +6,10 @@ use std::path::{Path, PathBuf};
 use thiserror::Error;
 
 use crate::deploy;
-use crate::repository::disk::decode::Undecodable;
 pub(super) use crate::repository::disk::path_for_display;
 use crate::repository::disk::{self, Disk, boundary};
 use crate::rules;
-use swarm_plan_core::source::{Files, without_number};
+use swarm_plan_core::source::{Files, NotText, without_number};
 
 use crate::remote::engine;
 
@@ -27,7 +26,7 @@ pub enum Error {
     )]
     Read { path: PathBuf, source: io::Error },
     #[error("cannot read {}: {source}", path_for_display(path))]
-    Decode { path: PathBuf, source: Undecodable },
+    Decode { path: PathBuf, source: NotText },
     /// A fixed file cannot be written.
     #[error("cannot fix {}: {}", path_for_display(path), without_number(source))]
     Fix { path: PathBuf, source: io::Error },

@@ -86,7 +86,7 @@ fn standard_input() -> Result<String, Error> {
     let path = || "-".into();
     let bytes = disk::read_all(io::stdin().lock().take(disk::LARGEST), 0)
         .map_err(|source| Error::Read { path: path(), source })?;
-    Ok(source::decode(bytes).unwrap_or_default())
+    Ok(source::decode_lossy(&bytes))
 }
 
 /// Prints the explanation of one of Docker's error messages: what it means, its causes, what to do, and the rule of

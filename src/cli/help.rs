@@ -124,7 +124,13 @@ const EXAMPLES: &[(&str, &[Example])] = &[
         )],
     ),
     ("lsp", &[("Configure your editor to run this command", "lsp")]),
-    ("init", &[("Create the files in the current directory", "init")]),
+    (
+        "init",
+        &[
+            ("Create the files in the current directory", "init"),
+            ("Check every commit", "init --hook"),
+        ],
+    ),
     ("add", &[("Pass the arguments of your `docker stack deploy`", "add -c stack.yml shop")]),
     (
         "remove",

@@ -1,7 +1,6 @@
 //! Simulates the maintenance of all nodes, for `plan --maintenance`.
 
 use swarm_plan_core::plan::{DisplacedTask, Service};
-use swarm_plan_core::swarm::facts::SpecFacts;
 
 use crate::cli::error::Error;
 use crate::cli::swarm_args::LiveArgs;
@@ -17,7 +16,6 @@ use crate::rules::advice::SuggestedAction;
 /// If the format is HTML, the nodes are only assumed, the manager cannot be read, or the swarm is too large.
 pub(super) fn simulate<'a>(
     planned: &SwarmPlan<'a>,
-    facts: &SpecFacts,
     live: &LiveArgs,
     format: PlanFormat,
 ) -> Result<SwarmMaintenance<'a>, Error> {
@@ -33,9 +31,9 @@ pub(super) fn simulate<'a>(
 
     // Only a running swarm shows whether a restarted manager has to be unlocked.
     let has_autolock = live.live && Session::open(&live.engine.target()?)?.has_autolock()?;
-    let leader = facts.inventory.reported.leader;
+    let leader = plan.cluster.facts.reported.leader;
 
-    let maintenance = plan.maintenance(facts, &can_spread).ok_or_else(|| {
+    let maintenance = plan.maintenance(&can_spread).ok_or_else(|| {
         Error::usage(
             "the swarm is too large for `--maintenance`; use `--drain NODE` for single nodes",
         )

@@ -6,7 +6,7 @@ use swarm_plan_core::hidden::{self, Redactions};
 use swarm_plan_core::source::{SourceId, Sources};
 
 use crate::analysis::settings::Levels;
-use crate::analysis::verdict::{Entry, Policy, Verdict};
+use crate::analysis::verdict::{Entry, Policy};
 use crate::cli::args::{FindingsFormat, GlobalArgs, PresetArg, SeverityArg};
 use crate::cli::error::Error;
 use crate::cli::error::path_for_display;
@@ -23,9 +23,10 @@ use crate::output::{
     self, CheckOptions, CheckReport, ReportFormat, ReportedStack, StackDiagnostics,
 };
 use crate::repository::discovery::SkippedInventory;
+use crate::review::verdict;
 use crate::rules;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::Help;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Group;
 use clap::{Args, Subcommand};
 use std::path::{Path, PathBuf};
@@ -125,9 +126,7 @@ struct CheckedInventory {
     /// The inventory is the only source, so it has the first id.
     sources: Sources,
     cluster: Option<Arc<Cluster>>,
-    found: Vec<Diagnostic>,
-    /// The help of each finding.
-    helps: Vec<Help>,
+    found: Vec<Finding>,
     hidden: Redactions,
 }
 
@@ -162,7 +161,7 @@ fn check(
         all.push(inventory);
     }
 
-    let verdict = Verdict::of_command(&entries(&all), Policy::of_check(fail_on));
+    let verdict = verdict::of_command(&entries(&all), Policy::of_check(fail_on));
     let format = ReportFormat::from(args.format);
     // `--quiet` omits a passing report, but a program that reads a format such as JSON still needs its document.
     if !global.quiet || verdict.fails() || format.is_document() {
@@ -195,15 +194,13 @@ impl CheckedInventory {
         let mut findings = inputs.findings(&mut sources).report.findings;
         // No stack is loaded, so findings about stacks are meaningless.
         findings.retain(|it| it.span.source == source && is_about_nodes(it.rule));
-        let (found, helps) =
-            findings.iter().map(|it| (it.to_diagnostic(), it.typed_help().clone())).unzip();
 
         let hidden = if stream::shows_secrets() {
             Redactions::default()
         } else {
             hidden::in_inventory(source, &sources)
         };
-        Ok(Self { sources, cluster: inputs.cluster, found, helps, hidden })
+        Ok(Self { sources, cluster: inputs.cluster, found: findings, hidden })
     }
 
     fn reported(&self) -> ReportedStack<'_> {
@@ -211,7 +208,7 @@ impl CheckedInventory {
             hidden: &self.hidden,
             ..StackDiagnostics::new(&self.sources, &self.found)
         };
-        ReportedStack::of_findings(file, self.helps.iter().cloned(), None)
+        ReportedStack::of_findings(file)
     }
 }
 
@@ -247,7 +244,11 @@ fn report<'a>(
     options: CheckOptions<'a>,
 ) -> CheckReport<'a> {
     let stacks = inventories.iter().map(CheckedInventory::reported).collect();
-    CheckReport::new(stacks, Verdict::of(&entries(inventories), Policy::of_check(fail_on)), options)
+    CheckReport::new(
+        stacks,
+        verdict::decide(&entries(inventories), Policy::of_check(fail_on)),
+        options,
+    )
 }
 
 fn entries(inventories: &[CheckedInventory]) -> Vec<Entry> {

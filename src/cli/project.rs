@@ -19,13 +19,14 @@ use crate::cli::error::Error;
 use crate::cli::settings_entry::SettingsEntry;
 use crate::cli::terminal;
 use crate::deploy::{self, StackDeploy};
-use crate::output::{CheckOptions, CheckReport, ReportFormat, ReportedStack, StackDiagnostics};
+use crate::output::{CheckOptions, ReportFormat, StackDiagnostics};
 use crate::repository::discovery::{
     self, DeployId, Failure, Inventories, Origin, Project, ProjectSettings, SettingsCache,
     SettingsFile, SkippedFile, SkippedInventory, StackDeclarations, StackDefinition, Tree,
     is_repository,
 };
 use crate::repository::disk::{Checkout, Disk, ReadAhead, Remembered};
+use crate::review::supplied;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::invisible;
@@ -507,14 +508,9 @@ fn report_mistakes(
     );
 
     let findings: Vec<_> = mistakes.iter().map(|it| finding(it, sources)).collect();
-    let diagnostics: Vec<_> = findings.iter().map(Finding::to_diagnostic).collect();
-    let helps = findings.iter().map(|it| it.typed_help().clone());
     let hidden = &crate::output::hidden_in_settings(&sources.get(SourceId::default()).text);
-    let file = StackDiagnostics { hidden, ..StackDiagnostics::new(sources, &diagnostics) };
-    let report = CheckReport::of_findings(
-        vec![ReportedStack::of_findings(file, helps, None)],
-        CheckOptions::default(),
-    );
+    let file = StackDiagnostics { hidden, ..StackDiagnostics::new(sources, &findings) };
+    let report = supplied::report(&[file], CheckOptions::default());
     let mut out = terminal::errors(global.color);
     ReportFormat::Human.print(&report, &mut *out)?;
     Ok(())

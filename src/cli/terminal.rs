@@ -4,6 +4,8 @@
 use std::io::{self, BufWriter, IsTerminal, Write};
 use std::panic::PanicHookInfo;
 
+use anstream::stream::RawStream;
+use anstream::{AutoStream, ColorChoice};
 use termcolor::{Ansi, ColorSpec, NoColor, WriteColor};
 use terminal_size::Width;
 
@@ -45,7 +47,7 @@ impl Terminal {
     }
 
     fn with_writer(out: impl Write + 'static, color: ColorArg) -> Self {
-        let colored = wants_color(color, io::stdout().is_terminal());
+        let colored = wants_color(color, &io::stdout());
         let links = supports_hyperlinks::on(supports_hyperlinks::Stream::Stdout);
         let out: Box<dyn WriteColor> =
             if colored { Box::new(Colored::new(out, links)) } else { Box::new(NoColor::new(out)) };
@@ -94,24 +96,18 @@ impl Terminal {
 /// Returns a writer for standard error, with or without colors.
 pub(super) fn errors(color: ColorArg) -> Box<dyn WriteColor> {
     let out = MaskedWriter::new(IgnoreClosedPipe(io::stderr()));
-    if wants_color(color, io::stderr().is_terminal()) {
+    if wants_color(color, &io::stderr()) {
         Box::new(Colored::new(out, false))
     } else {
         Box::new(NoColor::new(out))
     }
 }
 
-fn wants_color(color: ColorArg, is_terminal: bool) -> bool {
-    let set = |name| std::env::var_os(name).is_some_and(|it| !it.is_empty());
+fn wants_color(color: ColorArg, stream: &impl RawStream) -> bool {
     match color {
         ColorArg::Always => true,
         ColorArg::Never => false,
-        ColorArg::Auto => {
-            let is = |name, value| std::env::var_os(name).is_some_and(|it| it == value);
-            let forced = set("CLICOLOR_FORCE") && !is("CLICOLOR_FORCE", "0");
-            let unwanted = is("TERM", "dumb") || is("CLICOLOR", "0");
-            !set("NO_COLOR") && (forced || (is_terminal && !unwanted))
-        }
+        ColorArg::Auto => AutoStream::choice(stream) != ColorChoice::Never,
     }
 }
 

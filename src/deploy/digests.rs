@@ -15,7 +15,7 @@ pub(crate) fn reasons(
     prepared: &PreparedDeploy,
     running: &DeployedState,
 ) -> BTreeMap<String, &'static str> {
-    let PreparedDeploy { stack, specs, facts, .. } = prepared;
+    let PreparedDeploy { stack, specs, .. } = prepared;
     let reasons = stack.services.iter().filter_map(|service| {
         let new = specs.services.get(&service.name.value)?;
         let old = &running.services.get(&new.name)?.spec;
@@ -23,7 +23,10 @@ pub(crate) fn reasons(
             return None;
         }
         let found = stack.images.facts(service)?;
-        Some((new.name.clone(), why_digest_differs(old, new, found, facts.of(new).drops_digest)?))
+        Some((
+            new.name.clone(),
+            why_digest_differs(old, new, found, specs.facts.of(new).drops_digest)?,
+        ))
     });
     reasons.collect()
 }

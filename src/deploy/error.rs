@@ -3,8 +3,9 @@
 use std::io;
 use std::path::PathBuf;
 
+use swarm_plan_core::source::NotText;
+
 use crate::repository::discovery::{Failure, Unreadable};
-use crate::repository::disk::decode::Undecodable;
 use crate::repository::disk::path_for_display;
 
 /// An input that cannot be read. Mistakes in a stack are findings, not errors.
@@ -13,7 +14,7 @@ pub(crate) enum InputError {
     /// The file cannot be read.
     Read { path: PathBuf, source: io::Error },
     /// The file is not text.
-    Decode { path: PathBuf, source: Undecodable },
+    Decode { path: PathBuf, source: NotText },
     /// The content of an input is invalid. The `details` can quote its values, so they are never logged.
     Invalid { input: String, details: String },
     /// Git fails or lacks something. Holds the complete message.

@@ -11,7 +11,7 @@ use crate::analysis::{self, JudgmentScope};
 use crate::deploy::judged_swarm::JudgedStack;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Impact;
 
 /// A published port that leaves something open, according to an error or a warning.
@@ -46,7 +46,7 @@ pub(crate) fn exposed_ports(judged: &JudgedStack) -> Vec<ExposedPort> {
     }
 
     let report = analysis::judge(judged.prepared, judged.sources, JudgmentScope::default()).report;
-    let reports_exposure = |finding: &&TrackedFinding| {
+    let reports_exposure = |finding: &&Finding| {
         finding.severity >= Severity::Warning && finding.impact == Impact::Exposure
     };
 
@@ -83,11 +83,7 @@ pub(crate) fn exposed_ports(judged: &JudgedStack) -> Vec<ExposedPort> {
 }
 
 /// Returns the ports that a finding points at, or that the setting at which it points opens.
-fn ports_of<'a>(
-    finding: &TrackedFinding,
-    service: &'a Named<Service>,
-    stack: &Stack,
-) -> Vec<&'a Port> {
+fn ports_of<'a>(finding: &Finding, service: &'a Named<Service>, stack: &Stack) -> Vec<&'a Port> {
     let is_pointed_at = |port: &&Port| {
         let numbers = [&port.published, &port.target].into_iter().flatten().map(|it| it.place.span);
         numbers.chain([port.place.span]).any(|it| it.contains(finding.span))

@@ -8,7 +8,6 @@ use std::sync::{Arc, Mutex};
 
 use swarm_plan_core::source::{Named, Sources};
 use swarm_plan_core::stack::model::{Text, is_true, text};
-use swarm_plan_core::stack::neighborhood::NeighborDetails;
 use swarm_plan_core::stack::neighbors::{self, NeighborStack};
 use swarm_plan_core::stack::{FileObject, Stack};
 use swarm_plan_core::swarm::convert::Existing;
@@ -108,7 +107,6 @@ impl CreatedObjects {
 #[derive(Default)]
 pub(crate) struct Footprint {
     pub stack: Arc<NeighborStack>,
-    pub details: NeighborDetails,
     pub created: CreatedObjects,
     pub needed: CreatedObjects,
     /// Its part in the simulation of its swarm, if it was loaded for [`LoadPurpose::Simulation`].
@@ -254,8 +252,8 @@ impl Footprint {
         let needed = CreatedObjects::needed_by(stack, &inputs.name);
         let routing = traefik::read(stack, &inputs.deploy.source.method.builds, inputs.tree());
         let summary = neighbors::of_stack(stack, &inputs.name, &shown(last_file));
-        let details = NeighborDetails { routing, files };
-        let footprint = Self { stack: Arc::new(summary), details, created, needed, member: None };
+        let summary = NeighborStack { routing, files, ..summary };
+        let footprint = Self { stack: Arc::new(summary), created, needed, member: None };
 
         // The caller holds all returned stacks at once, so large ones would take too much memory.
         let is_small = inputs.size() < MAX_KEPT_BYTES;

@@ -147,8 +147,6 @@ impl DeployInputs {
             flags: deploy.flags(),
             // Read the content of configs and secrets only if it is compared with something.
             contents: ContentLoading::IfCompared,
-            // Facts about the running services are known only if those come from earlier stack files, as in a `diff`.
-            earlier: swarm_plan_core::swarm::facts::SpecFacts::NONE,
             in_swarm: deploy.swarm.in_swarm.as_ref(),
             // This says that the nodes are those for which `in_swarm` was made. It does not hold for other nodes.
             can_reuse_simulation: true,
@@ -187,7 +185,7 @@ impl DeployInputs {
         analysis::findings_of(vec![(sources, self.context())]).pop().unwrap_or_default()
     }
 
-    /// Like [`DeployInputs::findings`], for the trial of a fix. It returns the released type, on which fixes work.
+    /// Like [`DeployInputs::findings`], for the trial of a fix.
     ///
     /// Fixed files differ from a running swarm, but the history of that has no bearing on the fix, and is not read.
     pub(crate) fn analyze(&self, sources: &mut Sources) -> Analysis {

@@ -20,7 +20,7 @@ use crate::models::services::known_replica_count;
 use crate::repository::discovery::DeployEvidence;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{FailureScope, Group};
 
 /// The deploys of one swarm, in their order. Each has whether the user has chosen it.
@@ -46,7 +46,7 @@ pub(crate) struct RejectedStack {
     pub inputs: DeployInputs,
     pub refused: RejectedFiles,
     /// The errors that stop its deploy or its tasks.
-    pub errors: Vec<TrackedFinding>,
+    pub errors: Vec<Finding>,
 }
 
 /// A chosen stack that Docker accepts, with its judgment.
@@ -225,7 +225,7 @@ impl SwarmDeploys {
             let has_enough =
                 written.service(key).is_some_and(|it| known_replica_count(it) >= Some(*count));
             if let Some(spec) = member.specs.services.get(key) {
-                member.facts.entry(spec).is_scaled_up = !has_enough;
+                member.specs.facts.entry(spec).is_scaled_up = !has_enough;
             }
         }
     }
@@ -278,7 +278,7 @@ pub(crate) fn missing_object(problem: &Problem) -> Option<(Object, &str)> {
 
 /// Whether Docker will accept a stack once its external objects exist. The `errors` must name them,
 /// which they do not if the rule is turned off.
-fn lacks_only_external_objects(prepared: &PreparedDeploy, errors: &[TrackedFinding]) -> bool {
+fn lacks_only_external_objects(prepared: &PreparedDeploy, errors: &[Finding]) -> bool {
     let mut rejections = prepared.stack.problems.iter().filter(|it| it.refusal.is_some());
     let mut blockers = errors.iter().filter(|it| it.stops == FailureScope::Deploy).peekable();
     rejections.all(|it| missing_object(it).is_some())
@@ -313,7 +313,7 @@ fn at_start_of(inventory: SourceId, added: &Named<Node>) -> Named<Node> {
 }
 
 /// Returns the findings for which a deploy certainly fails, without those that are about the inventory.
-fn errors(prepared: &PreparedDeploy, sources: &Sources) -> Vec<TrackedFinding> {
+fn errors(prepared: &PreparedDeploy, sources: &Sources) -> Vec<Finding> {
     let scope = JudgmentScope { rules: RulesToRun::Verdict, simulation: None };
     let mut findings = analysis::judge(prepared, sources, scope).report.findings;
 

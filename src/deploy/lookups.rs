@@ -14,14 +14,14 @@ use crate::deploy::{DeployInputs, SharedFileSource, StackDeploy, Workspace, is_s
 use crate::deploy_tools::ResolveImage;
 use crate::masking::confidential::ConfidentialValues;
 use crate::remote::engine::Target;
-use crate::remote::images::{self, ImageLookupRequest};
+use crate::remote::images::{self, ImageLookupRequest, ManagerLookups};
 use crate::repository::disk;
 
 /// The lookups that are made when a deploy is read. By default there are none.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ImageLookups {
     reads_registries: bool,
-    manager: Option<Arc<(Target, DeployedState)>>,
+    manager: Option<Arc<ManagerLookups>>,
     quiet: bool,
 }
 
@@ -41,7 +41,7 @@ pub(crate) fn enable(
     manager: Option<(Target, DeployedState)>,
     quiet: bool,
 ) {
-    let manager = manager.map(Arc::new);
+    let manager = manager.map(|(target, running)| Arc::new(ManagerLookups::new(target, running)));
     for deploy in &mut *deploys {
         deploy.options.images = option.or(deploy.options.images);
         deploy.options.lookups = ImageLookups {
@@ -114,7 +114,7 @@ impl DeployInputs {
                 name: &self.name,
                 flags,
                 reads_registries: lookups.reads_registries,
-                manager: lookups.manager.as_deref().map(|(target, running)| (target, running)),
+                manager: lookups.manager.as_deref(),
                 quiet: lookups.quiet,
             });
         }

@@ -53,7 +53,7 @@ pub(crate) use inputs::{DeployInputs, SharedFiles};
 pub(crate) use options::RunOptions;
 pub(crate) use parse_cache::ParseCache;
 pub(crate) use paths::{full_path, make_names_relative, relativize_path};
-pub(crate) use read::{SharedFileSource, Workspace, directory_of, is_stdin, read_text};
+pub(crate) use read::{SharedFileSource, Workspace, directory_of, is_stdin, read_mark, read_text};
 pub(crate) use source::DeploySource;
 pub(crate) use swarm::{LiveSwarm, ParsedNodes};
 pub(crate) use swarm_context::SwarmContext;

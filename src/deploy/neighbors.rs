@@ -198,10 +198,6 @@ fn assign_neighbors(
 
     for (index, (deploy, neighbors)) in chosen.iter_mut().zip(relations.neighbors).enumerate() {
         deploy.swarm.created_earlier = Arc::new(objects.created_before(index));
-        // A Traefik proxy in one stack can route to the services of another.
-        neighbors.set_details(
-            footprints.iter().map(|(other, footprint)| (*other, footprint.details.clone())),
-        );
         deploy.swarm.neighbors = neighbors;
     }
     // These replace the footprints that were loaded without the objects of earlier stacks.

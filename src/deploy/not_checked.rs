@@ -129,18 +129,20 @@ impl DeployInputs {
         }
 
         if stack.unknown.is_template {
-            let files = self.files.iter().map(|id| sources.get(*id));
+            let files = self.files.iter().map(|id| (*id, sources.get(*id)));
             // Of several stack files, only those with a placeholder such as `{{ tag }}` are named.
             let placeholders = &stack.unknown.substitution_markers;
-            let templates = files.filter(|file| {
+            let templates = files.filter(|(_, file)| {
                 placeholders.iter().any(|placeholder| file.text.contains(placeholder))
             });
-            let cause = Gap::UNKNOWN_PLACEHOLDERS;
-            let remedy = Some("check the rendered file with -c");
-            gaps.add(
-                GapKind::UnreadParts,
-                templates.map(|file| Gap::new(file.name.clone(), cause, remedy)),
-            );
+            // Ansible renders no file for a stack that is written in its playbook.
+            let inline = self.deploy.source.method.inline.as_ref();
+            let playbook = inline.and_then(|it| it.find_playbook(&self.files, sources));
+            let unread = templates.map(|(id, file)| {
+                let remedy = (playbook != Some(id)).then_some("check the rendered file with -c");
+                Gap::new(file.name.clone(), Gap::UNKNOWN_PLACEHOLDERS, remedy)
+            });
+            gaps.add(GapKind::UnreadParts, unread);
         }
 
         // The settings name a program that edits the stack files before the deploy.

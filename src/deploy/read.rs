@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::pairing::ManualSettings;
-use swarm_plan_core::source::{Files, SourceId, Sources};
+use swarm_plan_core::source::{Files, SourceId, Sources, decode, utf8_mark};
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::swarm::convert::Existing;
@@ -24,7 +24,6 @@ use crate::deploy::working_directory::WorkingDirectory;
 use crate::deploy::{DeployInputs, InputError, StackDeploy, variables};
 use crate::masking::mask::stream;
 use crate::remote::engine::may_hide_objects;
-use crate::repository::disk::decode::decode;
 use crate::repository::disk::{self, Disk};
 
 /// A source of files that threads can share.
@@ -82,7 +81,9 @@ impl Workspace {
         if self.editor.is_none() {
             return read_from(path, files).map(Some);
         }
-        let text = files.read(path).ok().and_then(|bytes| decode(bytes).ok());
+        // A buffer can start with a byte order mark, which the editor's positions count.
+        let with_mark = |bytes: Vec<u8>| Some(utf8_mark(&bytes).to_owned() + &decode(&bytes).ok()?);
+        let text = files.read(path).ok().and_then(with_mark);
         if text.is_none() {
             log::debug!(
                 "the editor skips {}, which cannot be read as text",
@@ -264,7 +265,7 @@ impl StackDeploy {
         if let Some(file) = &self.swarm.replaced_inventory {
             nodes = nodes.completed_by(file, sources);
         }
-        self.swarm.inventory.clone_from(&nodes.facts);
+        self.swarm.inventory.clone_from(&nodes.cluster.facts);
         Ok(Some(nodes))
     }
 
@@ -336,8 +337,10 @@ impl StackDeploy {
         match read_from(file, &*workspace.inventories) {
             Ok(text) => {
                 let listed = workspace.parse_nodes(&name, SourceId::default(), &text);
-                let facts =
-                    InventoryFacts { reported: ReportedFacts::default(), ..listed.facts.clone() };
+                let facts = InventoryFacts {
+                    reported: ReportedFacts::default(),
+                    ..listed.cluster.facts.clone()
+                };
                 let mut settings = listed.cluster.nodes.iter().map(|it| ManualSettings::of(it));
                 if facts != InventoryFacts::NONE
                     || settings.any(|it| it != ManualSettings::default())
@@ -385,7 +388,17 @@ pub(crate) fn read_text(path: &Path) -> Result<String, InputError> {
     read_from(path, &Disk)
 }
 
+/// Returns the UTF-8 byte order mark of a file or of standard input, if it has one. [`read_text`] drops it.
+pub(crate) fn read_mark(path: &Path) -> &'static str {
+    read_bytes(path, &Disk).map_or("", |bytes| utf8_mark(&bytes))
+}
+
 fn read_from(path: &Path, files: &dyn Files) -> Result<String, InputError> {
+    decode(&read_bytes(path, files)?)
+        .map_err(|source| InputError::Decode { path: path.to_owned(), source })
+}
+
+fn read_bytes(path: &Path, files: &dyn Files) -> Result<Vec<u8>, InputError> {
     let bytes = if is_stdin(path) || disk::is_handed_over(path) {
         read_stream(path)
     } else {
@@ -393,14 +406,13 @@ fn read_from(path: &Path, files: &dyn Files) -> Result<String, InputError> {
         disk::absolute(path).and_then(|it| files.read(&it))
     };
 
-    let bytes = bytes.map_err(|source| match source.kind() {
+    bytes.map_err(|source| match source.kind() {
         io::ErrorKind::Unsupported => {
             let text = format!("{source} (use `-` to read standard input)");
             InputError::Read { path: path.to_owned(), source: io::Error::new(source.kind(), text) }
         }
         _ => InputError::Read { path: path.to_owned(), source },
-    })?;
-    decode(bytes).map_err(|source| InputError::Decode { path: path.to_owned(), source })
+    })
 }
 
 /// Reads standard input or a pipe. Its content is kept, because both sides of a comparison can need it.

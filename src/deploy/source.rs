@@ -9,7 +9,7 @@ use swarm_plan_core::stack::unknown::UnknownDeployInputs;
 
 use crate::analysis::settings::RenderingSettings;
 use crate::deploy_tools::{DeployMethod, Tool};
-use crate::repository::discovery::reading::path;
+use crate::repository::discovery::base::path;
 use crate::repository::discovery::{
     DeployEvidence, DeployId, DeployRoute, DeployedNames, Origin, Project, ProjectSettings,
     Qualifier, RepositoryOverview, StackDefinition,

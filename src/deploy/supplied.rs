@@ -10,14 +10,14 @@ use swarm_plan_core::stack::unknown::Doubt;
 use crate::deploy::StackDeploy;
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::message_format::is_misspelling;
-use crate::repository::discovery::reading::path;
+use crate::repository::discovery::base::path;
 use crate::repository::discovery::{
     Completeness, DeployEvidence, Origin, looks_like_mark, suspected_marks, with_base,
 };
 use crate::repository::disk::Disk;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{FailureScope, Group};
 use crate::rules::{self, id};
 
@@ -37,13 +37,13 @@ pub(crate) enum SuppliedInput {
 
 impl SuppliedInput {
     /// Returns the input whose absence would explain an error or a warning. There is none for a typo.
-    pub(crate) fn that_resolves(finding: &TrackedFinding, sources: &Sources) -> Option<Self> {
+    pub(crate) fn that_resolves(finding: &Finding, sources: &Sources) -> Option<Self> {
         let rule = finding.rule;
         if finding.severity < Severity::Warning {
             return None;
         }
         if [id::UNSET_VARIABLE, id::REQUIRED_VARIABLE_MISSING].contains(&rule) {
-            return (!finding.cause.is_typo).then_some(Self::Variable);
+            return (!finding.cause.is_typo()).then_some(Self::Variable);
         }
         if !placeholder_patterns(finding, sources).is_empty() {
             return Some(Self::Placeholder);
@@ -56,7 +56,9 @@ impl SuppliedInput {
             _ if id::UNDECLARED_IN_SECTION.iter().any(|(it, _)| *it == rule) => {
                 Some(Self::StackFile)
             }
-            _ => (id::ABSENT_FILES.contains(&rule) && !finding.cause.is_typo).then_some(Self::File),
+            _ => {
+                (id::ABSENT_FILES.contains(&rule) && !finding.cause.is_typo()).then_some(Self::File)
+            }
         }
     }
 
@@ -102,7 +104,7 @@ impl StackDeploy {
     /// Returns the command that states the tool of a listed stack, if that would make an error of one of its `findings`.
     pub(crate) fn command_to_raise<'f>(
         &self,
-        mut findings: impl Iterator<Item = &'f TrackedFinding>,
+        mut findings: impl Iterator<Item = &'f Finding>,
     ) -> Option<SuggestedCommand> {
         let source = &self.source;
         let doubt = source.unknown.doubt.as_ref().map(Doubt::reason);
@@ -112,7 +114,7 @@ impl StackDeploy {
             _ => false,
         };
         // A finding records these assumptions only if they have lowered it.
-        let is_lowered = |finding: &TrackedFinding| {
+        let is_lowered = |finding: &Finding| {
             finding.severity == Severity::Warning && finding.assumptions.iter().any(is_doubt)
         };
 
@@ -131,7 +133,7 @@ impl StackDeploy {
 }
 
 /// Returns narrow patterns for the setting `placeholders`, for the text that an error touches.
-pub(crate) fn placeholder_patterns(finding: &TrackedFinding, sources: &Sources) -> Vec<String> {
+pub(crate) fn placeholder_patterns(finding: &Finding, sources: &Sources) -> Vec<String> {
     if finding.severity < Severity::Error && !rules::is_refusal(finding.rule, Severity::Error) {
         return Vec::new();
     }
@@ -166,7 +168,7 @@ pub(crate) fn placeholder_patterns(finding: &TrackedFinding, sources: &Sources) 
 
 /// Returns the words in upper case that an error touches, such as `ADMIN_LOGIN_HERE`, for a stack that a program is known
 /// to rewrite. A word that resembles a valid value, as `START_FIRST` does, is more likely a mistake.
-pub(crate) fn uppercase_markers(finding: &TrackedFinding, sources: &Sources) -> Vec<String> {
+pub(crate) fn uppercase_markers(finding: &Finding, sources: &Sources) -> Vec<String> {
     // With `rewritten-by`, the errors with which Docker rejects a stack have become warnings.
     let is_error = finding.severity == Severity::Error
         || finding.stops == FailureScope::Deploy
@@ -175,7 +177,7 @@ pub(crate) fn uppercase_markers(finding: &TrackedFinding, sources: &Sources) -> 
     let is_about_secret = rules::definition(finding.rule).group == Group::Secrets;
     let text = &sources.get(finding.span.source).text;
     let touched = text.get(finding.span.range()).unwrap_or_default();
-    if !is_error || is_about_secret || finding.cause.is_typo || touched.contains('\n') {
+    if !is_error || is_about_secret || finding.cause.is_typo() || touched.contains('\n') {
         return Vec::new();
     }
 

@@ -18,7 +18,6 @@ use crate::models::traefik::polling::RunningProxies;
 pub(crate) struct ParsedNodes {
     pub cluster: Arc<Cluster>,
     pub problems: Vec<Problem>,
-    pub facts: InventoryFacts,
     /// The results of [`Self::completed_by`].
     completed: ParseCache,
 }
@@ -35,11 +34,12 @@ impl ParsedNodes {
     /// Parses a description of a swarm in any format.
     #[expect(clippy::disallowed_methods, reason = "only a recent update can be undone")]
     pub(crate) fn read(source: SourceId, text: &str) -> Self {
-        let (cluster, mut facts, problems) = inventory::read_with_facts(source, text);
-        if !facts.reported.updated_at.is_empty() {
-            facts.reported.read_at = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH).ok();
+        let (mut cluster, problems) = inventory::read(source, text);
+        let reported = &mut cluster.facts.reported;
+        if !reported.updated_at.is_empty() {
+            reported.read_at = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH).ok();
         }
-        Self { cluster: Arc::new(cluster), problems, facts, completed: ParseCache::default() }
+        Self { cluster: Arc::new(cluster), problems, completed: ParseCache::default() }
     }
 
     /// Returns these nodes with the zones, firewalls and other manual keys of an inventory, and with its
@@ -54,12 +54,13 @@ impl ParsedNodes {
             let listed = Self::read(source, &file.text);
             let mut cluster = Cluster::clone(&self.cluster);
             copy_manual_settings(&listed.cluster, &mut cluster);
+            let reported = cluster.facts.reported;
+            cluster.facts = InventoryFacts { reported, ..listed.cluster.facts.clone() };
             // A misspelled `firewall` turns a check off. What the file says about tasks is replaced anyway.
             let mistakes = listed.problems.into_iter().filter(|it| it.kind.loses_value());
             Self {
                 cluster: Arc::new(cluster),
                 problems: self.problems.iter().cloned().chain(mistakes).collect(),
-                facts: InventoryFacts { reported: self.facts.reported.clone(), ..listed.facts },
                 completed: ParseCache::default(),
             }
         })
@@ -123,14 +124,15 @@ impl LiveSwarm {
         Arc::clone(&self.nodes(sources).cluster)
     }
 
-    /// Like [`Self::cluster`], with the facts and the problems of its description.
+    /// Like [`Self::cluster`], with the problems of its description.
     pub(super) fn nodes(&self, sources: &mut Sources) -> Arc<ParsedNodes> {
         let source = sources.add(&self.name, self.text.as_str());
         self.parsed.nodes("", source, "", || {
             let mut nodes = ParsedNodes::read(source, &self.text);
             if let Some(reported) = &self.reported {
-                export::restore_omitted(Arc::make_mut(&mut nodes.cluster), &reported.cluster);
-                nodes.facts.clone_from(&reported.facts);
+                let cluster = Arc::make_mut(&mut nodes.cluster);
+                export::restore_omitted(cluster, &reported.cluster);
+                cluster.facts.clone_from(&reported.cluster.facts);
             }
             nodes
         })

@@ -11,7 +11,9 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
 use swarm_plan_core::private::TextOrigin;
-use swarm_plan_core::source::{Files, SourceId, Sources, Span, normalize_path};
+use swarm_plan_core::source::{
+    Files, SourceId, Sources, Span, decode, decode_lossy, has_byte_order_mark, normalize_path,
+};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::{DeployScript, Environment};
 use swarm_plan_core::stack::unknown::UnknownDeployInputs;
@@ -31,7 +33,6 @@ use crate::deploy_tools::shell_file::misread::MisreadFile;
 use crate::deploy_tools::{env_file, jinja, shell_file};
 use crate::masking::mask::stream;
 use crate::repository::discovery::{Origin, is_template, template_marks};
-use crate::repository::disk::decode::{Undecodable, decode};
 use crate::repository::disk::{self, Disk, path_for_display};
 
 /// The most variables of env files that refer to each other in a chain.
@@ -209,13 +210,7 @@ fn misread_files(
         let bytes = bytes(&path, disk)
             .inspect_err(|error| error.log("the lines of an env file are not checked"))
             .ok()?;
-        // Decoding UTF-16 drops the mark, which a shell sees.
-        let mark = if matches!(bytes[..], [0xfe | 0xff, ..]) { "\u{feff}" } else { "" };
-        let decoded = decode(bytes).inspect_err(|_| {
-            log::debug!("cannot decode {}, so its lines are not checked", path_for_display(&path));
-        });
-        let text = mark.to_owned() + &decoded.ok()?;
-        Some((if is_relative { relativize_path(path) } else { path }.display().to_string(), text))
+        Some((if is_relative { relativize_path(path) } else { path }.display().to_string(), bytes))
     })
 }
 
@@ -682,10 +677,10 @@ fn variables_lost_to_bom(file: &LoadedFile, path: &Path, files: &dyn Files) -> O
         return None;
     }
     let bytes = files.read(path).ok()?;
-    if !matches!(bytes[..], [0xef, 0xbb, 0xbf, ..] | [0xff, 0xfe, ..] | [0xfe, 0xff, ..]) {
+    if !has_byte_order_mark(&bytes) {
         return None;
     }
-    let lines = shell_file::as_meant(&decode(bytes).ok()?).assignments;
+    let lines = shell_file::as_meant(&decode(&bytes).ok()?).assignments;
     Some(lines.into_iter().filter(|it| it.line == 1).map(|it| it.name).collect())
 }
 
@@ -698,18 +693,14 @@ fn may_set_variables(line: &str) -> bool {
 }
 
 fn text(path: &Path, files: &dyn Files) -> Result<String, InputError> {
-    decode(bytes(path, files)?)
+    decode(&bytes(path, files)?)
         .map_err(|source| InputError::Decode { path: path.to_owned(), source })
 }
 
-/// Like [`text`], for a file that a shell reads, which needs no UTF-8.
+/// Like [`text`], for a file that a shell reads, which needs no UTF-8. Only a NUL is an error.
 fn script_text(path: &Path, files: &dyn Files) -> Result<String, InputError> {
-    match text(path, files) {
-        Err(InputError::Decode { source: Undecodable::Utf8 { .. }, .. }) => {
-            Ok(String::from_utf8_lossy(&bytes(path, files)?).into_owned())
-        }
-        other => other,
-    }
+    let lossy = decode_lossy(&bytes(path, files)?);
+    if lossy.contains('\0') { text(path, files) } else { Ok(lossy) }
 }
 
 fn bytes(path: &Path, files: &dyn Files) -> Result<Vec<u8>, InputError> {

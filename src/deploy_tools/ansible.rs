@@ -29,7 +29,7 @@ pub(crate) struct InlineMapping {
 
 impl InlineMappings {
     /// Returns the playbook among the `files` of the stack, where it takes the place of its first mapping.
-    fn find_playbook(&self, files: &[SourceId], sources: &Sources) -> Option<SourceId> {
+    pub(crate) fn find_playbook(&self, files: &[SourceId], sources: &Sources) -> Option<SourceId> {
         let file = *files.get(self.mappings.first()?.position)?;
         let file_name = sources.get(file).name.rsplit(['/', '\\']).next()?;
         (file_name == self.playbook).then_some(file)

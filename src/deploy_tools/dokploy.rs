@@ -42,7 +42,6 @@ fn declare_network(stack: &mut Stack) {
     };
 
     let network = Network {
-        place: name.place,
         name: Some(name.clone()),
         external: Some(Spanned::new(true, name.place)),
         ..Network::default()

@@ -22,8 +22,7 @@ use crate::masking::mask::Mask;
 use crate::repository::disk::{AccessRecord, RecordingFiles};
 use crate::repository::phase::Phase;
 use crate::rules;
-use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Check;
 
 /// The inputs of a deploy at one moment, with the result of checking them.
@@ -37,7 +36,7 @@ pub(super) struct CheckSnapshot {
     /// Its part of the report, with absolute paths, before copies and the baseline are settled.
     pub report: StackReport,
     /// The conflicts among its findings that are shown as info; see [`RelatedStacks::listed_elsewhere`].
-    pub listed_elsewhere: Vec<TrackedFinding>,
+    pub listed_elsewhere: Vec<Finding>,
     pub baselines: Arc<[Baseline]>,
     /// What the stack has asked of `tree`, apart from its inventory.
     pub record: AccessRecord,
@@ -45,7 +44,7 @@ pub(super) struct CheckSnapshot {
     /// The files that it was checked in.
     pub tree: EditorFiles,
     past: OnceLock<SinceLastCommit>,
-    findings: OnceLock<Vec<Diagnostic>>,
+    findings: OnceLock<Vec<Finding>>,
     placements: OnceLock<Vec<PlacementSummary>>,
 }
 
@@ -92,7 +91,7 @@ pub(super) fn check(
     make_paths_absolute(&mut report, &sources, &inputs.working_dir);
 
     // Building the report has taken the findings out of the analysis. Put them back, because fixes work on it.
-    analyzed.report.findings = report.tracked_findings().cloned().collect();
+    analyzed.report.findings.clone_from(&report.findings);
     analyzed.report.silenced = std::mem::take(&mut report.silenced);
 
     let snapshot = CheckSnapshot {
@@ -152,7 +151,7 @@ impl CheckSnapshot {
     }
 
     /// Returns the findings about the change since the last commit, as far as they are known.
-    pub(super) fn consequences(&self) -> &[TrackedFinding] {
+    pub(super) fn consequences(&self) -> &[Finding] {
         match self.known_past() {
             Some(SinceLastCommit::Different(_, findings)) => findings,
             _ => &[],
@@ -160,24 +159,24 @@ impl CheckSnapshot {
     }
 
     /// Returns the findings about the stack, and then those about its change. Their secrets are not masked.
-    pub(super) fn all_findings(&self) -> impl Iterator<Item = &TrackedFinding> {
-        self.report.tracked_findings().chain(self.consequences())
+    pub(super) fn all_findings(&self) -> impl Iterator<Item = &Finding> {
+        self.report.findings.iter().chain(self.consequences())
     }
 
     /// Returns the findings of the analysis without secrets, in the same order.
-    pub(super) fn findings(&self) -> &[Diagnostic] {
+    pub(super) fn findings(&self) -> &[Finding] {
         self.findings.get_or_init(|| self.without_secrets(&self.analysis.diagnostics))
     }
 
     /// Masks the secrets of the stack in some of its findings.
-    pub(super) fn without_secrets(&self, findings: &[Diagnostic]) -> Vec<Diagnostic> {
+    pub(super) fn without_secrets(&self, findings: &[Finding]) -> Vec<Finding> {
         if findings.is_empty() {
             return Vec::new();
         }
         let mask = self.mask();
         let mut findings = findings.to_vec();
         for finding in &mut findings {
-            mask.diagnostic(finding);
+            mask.finding(finding);
         }
         findings
     }

@@ -22,7 +22,8 @@ use crate::lsp::project::{CheckJobKey, ProjectCache};
 use crate::models::traefik::route_change::OtherStacks;
 use crate::repository::discovery::{Project, is_repository, root_of};
 use crate::repository::disk::{AccessRecord, Disk, FileAccess, Head, RecordingFiles};
-use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::FindingOrigin;
 
 /// How a stack relates to the last commit.
 #[derive(Debug)]
@@ -32,7 +33,7 @@ pub(super) enum SinceLastCommit {
     /// It is deployed in the same way, and reads the same.
     Same,
     /// Holds the state that the commit deploys, and the findings about the change.
-    Different(Arc<OldState>, Vec<TrackedFinding>),
+    Different(Arc<OldState>, Vec<Finding>),
 }
 
 /// The stacks of a commit, paired with today's.
@@ -258,12 +259,11 @@ fn different(snapshot: &CheckSnapshot, old: Arc<OldState>) -> SinceLastCommit {
 
     found.retain(|new| {
         // The error that takes a route down is already on its line.
-        let is_cause = |known: &TrackedFinding| {
-            known.is_certain
-                && known.cause.route_faults.iter().any(|it| new.cause.route_faults.contains(it))
+        let is_cause = |known: &Finding| {
+            known.is_certain && known.route_faults.iter().any(|it| new.route_faults.contains(it))
         };
         let is_explained =
-            || new.rule == crate::rules::id::ROUTE_REMOVED && checked.iter().any(|it| is_cause(it));
+            || new.rule == crate::rules::id::ROUTE_REMOVED && checked.iter().any(is_cause);
         new.origin == FindingOrigin::Change
             && !is_explained()
             && !checked.iter().any(|it| it.is_at_place_of(new))

@@ -11,17 +11,17 @@ use swarm_plan_core::source::{SourceId, Span};
 
 use crate::analysis::settings::Mistake;
 use crate::change::age;
-use crate::deploy::report::{RepositoryFinding, RepositoryReport};
+use crate::deploy::report::RepositoryReport;
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::lsp::check::CheckSnapshot;
 use crate::lsp::client::EditorClient;
 use crate::lsp::convert::LineStarts;
 use crate::lsp::files::EditorFiles;
 use crate::lsp::project::missing;
-use crate::output;
 use crate::repository::discovery::{Project, SettingsFile};
 use crate::rules;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Mark;
 
 /// Diagnostics grouped by file.
@@ -68,7 +68,7 @@ pub(super) fn of(
         let listed = stack
             .findings
             .into_iter()
-            .filter(RepositoryFinding::is_listed)
+            .filter(Finding::is_listed)
             .filter(|it| Some(it.span.source) == source);
         let listed: Vec<_> = listed.map(|it| as_shown(it, snapshot)).collect();
 
@@ -92,13 +92,12 @@ fn settled_report(stacks: &[&CheckSnapshot]) -> RepositoryReport {
     report
 }
 
-/// Returns the diagnostic of a finding, as info if it is listed on the other side of a conflict.
-fn as_shown(mut finding: RepositoryFinding, snapshot: &CheckSnapshot) -> Diagnostic {
+/// Returns a finding as the editor shows it, which is as info if it is listed on the other side of a conflict.
+fn as_shown(mut finding: Finding, snapshot: &CheckSnapshot) -> Finding {
     if snapshot.listed_elsewhere.iter().any(|it| it.is_at_place_of(&finding)) {
         finding.severity = Severity::Info;
     }
-    let (diagnostic, _) = output::FindingMetadata::split(finding);
-    diagnostic
+    finding.with_note_on_stacks()
 }
 
 /// Returns the hint for a file that looks like a stack file, but that `check` does not take for one.
@@ -129,8 +128,8 @@ struct Converter<'a> {
 }
 
 impl Converter<'_> {
-    /// Converts a finding. Its advice and remarks become further lines of the message.
-    fn diagnostic(&mut self, finding: &Diagnostic) -> LspDiagnostic {
+    /// Converts a finding. Its help and its notes become further lines of the message.
+    fn diagnostic(&mut self, finding: &Finding) -> LspDiagnostic {
         let related = finding.related.iter().map(|label| DiagnosticRelatedInformation {
             location: self.location(label.span),
             message: label.text().to_string(),
@@ -142,7 +141,7 @@ impl Converter<'_> {
             message.push_str("\nhelp: ");
             message.push_str(help);
         }
-        for line in finding.remarks() {
+        for line in &finding.note_texts() {
             message.push_str("\nnote: ");
             message.push_str(line);
         }

@@ -6,11 +6,10 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use gen_lsp_types::TextDocumentContentChangeEvent;
-use swarm_plan_core::source::Files;
+use swarm_plan_core::source::{Files, decode};
 
 use crate::lsp::burst::EditBurst;
 use crate::lsp::convert::{ColumnEncoding, LineStarts, normalize_path};
-use crate::repository::disk::decode::decode;
 use crate::repository::disk::{Disk, RecordingFiles};
 
 /// A document that is open in the editor.
@@ -42,8 +41,8 @@ impl OpenDocument {
 
     /// Whether the file on disk has the same text.
     pub(super) fn is_on_disk(&self) -> bool {
-        let text = Disk.read(&self.path).ok().and_then(|it| decode(it).ok());
-        text.is_some_and(|it| it == *self.text)
+        let text = Disk.read(&self.path).ok().and_then(|it| decode(&it).ok());
+        text.is_some_and(|it| it == self.text.trim_start_matches('\u{feff}'))
     }
 
     /// Applies the client's changes in order. Each range refers to the result of the previous
@@ -121,7 +120,7 @@ impl EditorFiles {
     /// Returns the contents of a file as the user sees them, or `None` if it cannot be read.
     pub(super) fn text(&self, path: &Path) -> Option<Arc<String>> {
         let open = self.texts.get(&normalize_path(path)).map(|it| Arc::clone(&it.current));
-        open.or_else(|| decode(self.disk.read(path).ok()?).ok().map(Arc::new))
+        open.or_else(|| decode(&self.disk.read(path).ok()?).ok().map(Arc::new))
     }
 
     /// Returns the open documents under `folder`, as relative paths separated by `/`.

@@ -13,7 +13,7 @@ use crate::lsp::lock;
 use crate::lsp::project::{CheckJob, CheckJobKey, ProjectCache};
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::FailureScope;
 
 /// The stacks of a project, each with its neighbors and its place in a swarm.
@@ -36,9 +36,9 @@ impl RelatedStacks {
         &self,
         stack: &StackReport,
         workspace: &Workspace,
-    ) -> Vec<TrackedFinding> {
+    ) -> Vec<Finding> {
         let mut checked = BTreeMap::new();
-        let errors = stack.tracked_findings().filter(|it| it.severity == Severity::Error);
+        let errors = stack.findings.iter().filter(|it| it.severity == Severity::Error);
         errors
             .filter(|error| self.is_listed_elsewhere(error, stack, workspace, &mut checked))
             .cloned()
@@ -57,10 +57,10 @@ impl RelatedStacks {
     /// each stack by its index, so that none is checked twice.
     fn is_listed_elsewhere(
         &self,
-        error: &TrackedFinding,
+        error: &Finding,
         stack: &StackReport,
         workspace: &Workspace,
-        checked: &mut BTreeMap<usize, Vec<TrackedFinding>>,
+        checked: &mut BTreeMap<usize, Vec<Finding>>,
     ) -> bool {
         let Some(FindingSubject::Shared { stacks, .. }) = error.conflict() else { return false };
         let rank = Rank::of(error, stack.index);
@@ -82,7 +82,7 @@ impl RelatedStacks {
                 .iter()
                 .filter(|other| is_same_conflict(other, error))
                 .filter(|other| {
-                    stops_tasks(error, stack.tracked_findings())
+                    stops_tasks(error, stack.findings.iter())
                         || stops_tasks(other, other_findings.iter())
                 });
             if index != stack.index && counterparts.any(|other| Rank::of(other, index) < rank) {
@@ -137,20 +137,17 @@ struct Rank {
 }
 
 impl Rank {
-    fn of(finding: &TrackedFinding, index: usize) -> Self {
+    fn of(finding: &Finding, index: usize) -> Self {
         Self { is_other_side: finding.origin == FindingOrigin::OtherSide, index }
     }
 }
 
-fn is_same_conflict(one: &TrackedFinding, other: &TrackedFinding) -> bool {
+fn is_same_conflict(one: &Finding, other: &Finding) -> bool {
     one.rule == other.rule && one.severity == other.severity && one.conflict() == other.conflict()
 }
 
 /// Whether another rule reports that tasks of the service on one `side` of a conflict cannot run.
-fn stops_tasks<'a>(
-    side: &TrackedFinding,
-    mut all: impl Iterator<Item = &'a TrackedFinding>,
-) -> bool {
+fn stops_tasks<'a>(side: &Finding, mut all: impl Iterator<Item = &'a Finding>) -> bool {
     all.any(|it| {
         it.stops == FailureScope::Tasks && it.service == side.service && it.rule != side.rule
     })

@@ -16,6 +16,7 @@ use crate::lsp::commit::{LastCommits, OldStates};
 use crate::lsp::convert::normalize_path;
 use crate::lsp::files::{EditorFiles, OpenDocument, SeenDisk};
 use crate::lsp::{lock, neighbors};
+use crate::output::in_saved_form;
 use crate::repository::discovery::{
     DeployId, Inventories, Project, ProjectSettings, SettingsFile, StackDefinition, Tree,
     is_named_inventory, is_repository, root_of,
@@ -173,8 +174,11 @@ impl ProjectCache {
     /// Returns the baseline of a deploy, if it has one. One that cannot be read accepts nothing.
     pub(super) fn baselines(&self, deploy: &StackDeploy, files: &EditorFiles) -> Arc<[Baseline]> {
         let Some(path) = deploy.options.baseline.clone() else { return Arc::default() };
-        let read =
-            || Baseline::all(None, std::slice::from_ref(deploy), files).unwrap_or_default().into();
+        let read = || {
+            Baseline::all(None, std::slice::from_ref(deploy), files, in_saved_form)
+                .unwrap_or_default()
+                .into()
+        };
         Arc::clone(lock(&self.current.baselines).entry(path).or_insert_with(read))
     }
 

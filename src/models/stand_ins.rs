@@ -1,13 +1,17 @@
 //! Turns the names under which the analysis knows placeholders back into what the stack file has.
 //!
 //! The specs have `${site_domain}` where a template has `{{ site.domain }}`. No such variable exists, so a report must
-//! not name it. Only printed text is rewritten, because ignore comments and saved changes refer to the stand-ins.
+//! not name it. The analysis keeps the stand-ins, because ignore comments and saved changes refer to them.
+//!
+//! The stand-in for a service can be one of our own words, such as `ORDER` for `{{ order }}`. So it is never searched for
+//! in a sentence. It is looked up where it enters one, with `SpecFacts::shown_name` or [`StandIns::service`].
 
 use std::collections::BTreeMap;
 
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::unknown::UnknownDeployInputs;
 use swarm_plan_core::stack::{Stack, substitution_markers};
+use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::value::namespace::Namespace;
 
 /// The delimiters of the expressions that can have more than a variable, such as a filter with a default.
@@ -18,7 +22,7 @@ const DELIMITERS: [(&str, &str); 4] = [("{{", "}}"), ("${{", "}}"), ("<%=", "%>"
 pub(crate) struct StandIns {
     marks: Vec<String>,
     by_name: BTreeMap<String, StandIn>,
-    /// The keys of the services that have a placeholder, such as `web-{{ zone }}` for `web-ZONE`.
+    /// The keys and the full names of the services that have a placeholder, such as `web-{{ zone }}` for `web-ZONE`.
     services: BTreeMap<String, String>,
 }
 
@@ -73,50 +77,17 @@ impl StandIns {
             }
         }
 
-        let mut services = BTreeMap::new();
-        if marks.is_empty() {
-            return Self { marks, by_name, services };
-        }
-        for key in stack.services.iter().map(|it| &it.name) {
-            let span = key.span();
-            let file = versions.first().and_then(|it| it.all().find(|(id, _)| *id == span.source));
-            let written = file.and_then(|(_, it)| it.text.get(span.range())).unwrap_or_default();
-            let written = written.trim_matches(['"', '\'']);
-            if written != key.value && marks.iter().any(|it| written.contains(it)) {
-                services.insert(key.value.clone(), with_short_marks(written, &marks));
-            }
-        }
-        Self { marks, by_name, services }
+        let keys = versions.first().map(|it| written_keys(stack, it)).unwrap_or_default();
+        let services = keys.into_iter().flat_map(|(key, written)| {
+            let full_names = (format!("{stack_name}_{key}"), format!("{stack_name}_{written}"));
+            [(key.to_owned(), written), full_names]
+        });
+        Self { marks, by_name, services: services.collect() }
     }
 
-    /// Writes the names of services in a `text` as the stack file has them: `shop_web-{{ zone }}` for `shop_web-ZONE`.
-    pub(crate) fn in_service_names(&self, text: &str) -> String {
-        if self.services.is_empty() {
-            return text.to_owned();
-        }
-        let is_of_name = |it: char| it.is_alphanumeric() || it == '-';
-        let mut restored = String::new();
-        let mut rest = text;
-        while let Some(next) = rest.chars().next() {
-            // The prefix of a full name ends with `_`, so a key can follow that, but not precede it.
-            let starts_key = |key: &str| {
-                let ends_name = |after: &str| !after.starts_with(|it| is_of_name(it) || it == '_');
-                !key.is_empty() && rest.strip_prefix(key).is_some_and(ends_name)
-            };
-            // A name that has its placeholders is skipped, because `{{ NAME }}` contains the key `NAME`.
-            let skipped = self.services.values().find(|it| rest.starts_with(*it));
-            let found = self.services.iter().find(|(key, _)| starts_key(key));
-            let (length, shown) = match (skipped, found) {
-                (Some(written), _) => (written.len(), written.as_str()),
-                (None, Some((key, written))) if !restored.ends_with(is_of_name) => {
-                    (key.len(), written.as_str())
-                }
-                _ => (next.len_utf8(), &rest[..next.len_utf8()]),
-            };
-            restored.push_str(shown);
-            rest = &rest[length..];
-        }
-        restored
+    /// Returns the key or the full name of a service as the stack file has it. Any other `name` stays as it is.
+    pub(crate) fn service<'a>(&'a self, name: &'a str) -> &'a str {
+        self.services.get(name).map_or(name, String::as_str)
     }
 
     /// Adds the placeholders of another stack.
@@ -131,16 +102,17 @@ impl StandIns {
         self.marks.is_empty()
     }
 
-    /// Rewrites a sentence or a name. Of a template's expression, only the variable is left.
+    /// Rewrites what a finding or a note quotes from the specs. Of a template's expression, only the variable is left.
+    /// A service must be all that a pair of backticks has.
     pub(crate) fn restore(&self, text: &mut String) {
         if self.is_empty() {
             return;
         }
         let written = substitution_markers::restored(text, &self.marks);
-        *text = self.in_value(&with_short_marks(&written, &self.marks));
-        for (key, written) in &self.services {
-            *text = text.replace(&format!("`{key}`"), &format!("`{written}`"));
-        }
+        let written = self.in_value(&with_short_marks(&written, &self.marks));
+        let parts = written.split('`').enumerate();
+        let parts = parts.map(|(at, part)| if at % 2 == 1 { self.service(part) } else { part });
+        *text = parts.collect::<Vec<_>>().join("`");
     }
 
     /// Rewrites the value in an edit. An expression that it quotes from the file stays whole.
@@ -163,6 +135,32 @@ impl StandIns {
         }
         restored + rest
     }
+}
+
+/// Records the written names of the services of a `stack` in its `specs`, from which plans and diffs take them.
+pub(crate) fn add_written_names(stack: &Stack, sources: &Sources, specs: &mut Specs) {
+    for (key, written) in written_keys(stack, sources) {
+        let Some(spec) = specs.services.get(key) else { continue };
+        specs.facts.entry(spec).written_name =
+            spec.name.strip_suffix(key).map(|prefix| format!("{prefix}{written}"));
+    }
+}
+
+/// Returns the key of each service that has a placeholder, with its written form: `web-ZONE` and `web-{{ zone }}`.
+fn written_keys<'a>(stack: &'a Stack, sources: &Sources) -> Vec<(&'a str, String)> {
+    let marks = &stack.unknown.substitution_markers;
+    if marks.is_empty() {
+        return Vec::new();
+    }
+
+    let keys = stack.services.iter().map(|it| &it.name).filter_map(|key| {
+        let span = key.span();
+        let (_, file) = sources.all().find(|(id, _)| *id == span.source)?;
+        let written = file.text.get(span.range())?.trim_matches(['"', '\'']);
+        (written != key.value && marks.iter().any(|it| written.contains(it)))
+            .then(|| (key.value.as_str(), with_short_marks(written, marks)))
+    });
+    keys.collect()
 }
 
 /// Returns the stand-ins of a stack in a playbook, which has `${site}` for `{{ site.domain }}`.

@@ -50,10 +50,10 @@ fn write_error_element(
     };
 
     let mut message = finding.message().to_string();
-    if finding.help.is_some() {
+    if finding.has_help() {
         // The message is an attribute, which has only one line.
         message.push_str("; ");
-        message.push_str(&listed.masked_help().in_one_line());
+        message.push_str(&finding.typed_help().in_one_line());
     }
 
     let error = writer.create_element("error").with_attributes([

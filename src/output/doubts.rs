@@ -9,9 +9,9 @@ use crate::analysis::not_checked::{GapKind, GapWeight, NotChecked};
 use crate::output::not_checked::advice_for_files;
 use crate::output::plan::capitalized;
 use crate::output::text::{join_abbreviated, join_with_and};
+use crate::rules::RuleTopic;
 use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::unchecked_reason::UncheckedReason;
-use crate::rules::id;
 
 /// The most reasons for which files were not checked, and the most other doubts.
 const MAX_DOUBTS: usize = 4;
@@ -36,7 +36,7 @@ impl UnknownEffects {
     pub(super) fn add(
         &mut self,
         cause: &ChangeDoubt,
-        rule: Option<&str>,
+        rule: Option<&'static str>,
         message: &str,
         help: Option<&str>,
     ) {
@@ -44,7 +44,7 @@ impl UnknownEffects {
             for file in files {
                 self.files.entry(file.path.clone()).or_insert_with(|| file.reason.clone());
             }
-        } else if rule == Some(id::DATA_LEFT_BEHIND) {
+        } else if RuleTopic::of(rule) == RuleTopic::LostData {
             let sentences: Vec<_> = [message].into_iter().chain(help).map(sentence).collect();
             self.data_risks.insert(sentences.join(" "));
         } else {

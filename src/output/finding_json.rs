@@ -32,8 +32,9 @@ pub(super) struct StatusFindingJson {
 impl StatusFindingJson {
     /// Converts the errors and warnings among some findings.
     pub(super) fn all<'a>(findings: impl Iterator<Item = &'a ReportedFinding>) -> Vec<Self> {
-        let listed = findings
-            .filter(|it| it.severity >= Severity::Warning || rules::is_always_shown(it.rule));
+        let listed = findings.filter(|it| {
+            it.severity >= Severity::Warning || rules::definition(it.rule).is_always_shown
+        });
         listed.map(Self::from).collect()
     }
 }

@@ -7,7 +7,7 @@ use crate::models::subject::FindingSubject;
 use crate::output::outline::Outlines;
 use crate::output::{CheckReport, StackDiagnostics};
 use crate::rules;
-use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::finding::Finding;
 
 /// The fingerprints of one stack's findings.
 #[derive(Debug, Default)]
@@ -47,9 +47,9 @@ fn of_stack(
 
     // Equal findings are numbered. Count the suppressed ones too, so that suppressing the first
     // does not change the fingerprint of the second.
-    let silenced = stack.silenced.iter().map(|it| &it.diagnostic);
+    let silenced = stack.silenced.iter().map(|it| &it.finding);
     let findings = stack.diagnostics.iter().chain(silenced).chain(stack.unshown);
-    let mut in_file_order: Vec<(usize, &Diagnostic)> = findings.enumerate().collect();
+    let mut in_file_order: Vec<(usize, &Finding)> = findings.enumerate().collect();
     in_file_order.sort_by_key(|(_, finding)| finding.span);
 
     for (index, finding) in in_file_order {
@@ -91,7 +91,7 @@ pub(super) fn of_conflict(rule: &str, conflict: &FindingSubject) -> String {
 
 /// For rules that report one cause once for several locations, returns the source text that
 /// identifies the cause, such as the name of a missing file.
-fn cause<'a>(stack: &StackDiagnostics<'a>, finding: &Diagnostic) -> Option<&'a str> {
+fn cause<'a>(stack: &StackDiagnostics<'a>, finding: &Finding) -> Option<&'a str> {
     if !rules::ONE_CAUSE.contains(&finding.rule) || stack.is_hidden(finding.span) {
         return None;
     }

@@ -8,7 +8,8 @@ use termcolor::WriteColor;
 use crate::masking::escape::escape_within_lines;
 use crate::masking::mask::stream;
 use crate::output::{CheckReport, StackDiagnostics, escape_control_chars, place};
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::is_unchecked_input;
 
 /// Writes the worst findings first, because GitHub shows only ten annotations of each level.
@@ -26,7 +27,7 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
 }
 
 /// Returns the workflow command for a finding, such as `::error file=stack.yml,line=3,…::MESSAGE`.
-fn annotation(report: &CheckReport, stack: &StackDiagnostics, finding: &Diagnostic) -> String {
+fn annotation(report: &CheckReport, stack: &StackDiagnostics, finding: &Finding) -> String {
     let command = match finding.severity {
         Severity::Error => "error",
         Severity::Warning => "warning",
@@ -47,7 +48,7 @@ fn annotation(report: &CheckReport, stack: &StackDiagnostics, finding: &Diagnost
     }
 
     let mut message = escape_control_chars(finding.message()).into_owned();
-    if let Some(help) = &finding.help {
+    if let Some(help) = &finding.help_text() {
         message.push_str("\nhelp: ");
         message.push_str(&escape_within_lines(help));
     }

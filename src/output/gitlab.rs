@@ -9,7 +9,8 @@ use termcolor::WriteColor;
 use crate::masking::escape::write_json;
 use crate::output::{CheckReport, StackDiagnostics, place};
 use crate::rules;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Group;
 
 #[derive(Serialize)]
@@ -19,7 +20,7 @@ struct Issue<'a> {
     categories: [&'static str; 1],
     description: &'a str,
     #[serde(skip_serializing_if = "Option::is_none")]
-    content: Option<Content<'a>>,
+    content: Option<Content>,
     fingerprint: String,
     severity: &'static str,
     location: Location<'a>,
@@ -27,8 +28,8 @@ struct Issue<'a> {
 
 /// The help text of an issue, in Markdown.
 #[derive(Serialize)]
-struct Content<'a> {
-    body: &'a str,
+struct Content {
+    body: String,
 }
 
 #[derive(Serialize)]
@@ -62,7 +63,7 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
 fn issue<'a>(
     report: &CheckReport,
     stack: &'a StackDiagnostics,
-    finding: &'a Diagnostic,
+    finding: &'a Finding,
     fingerprint: String,
 ) -> Issue<'a> {
     let severity = match finding.severity {
@@ -86,7 +87,7 @@ fn issue<'a>(
         check_name: finding.rule,
         categories: [category],
         description: finding.message(),
-        content: finding.advice().map(|body| Content { body }),
+        content: finding.help_text().map(|body| Content { body }),
         fingerprint,
         severity,
         location: Location {

@@ -7,13 +7,12 @@ use serde::Serialize;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::output::FindingMetadata;
 #[cfg(test)]
 use crate::output::schema;
-use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
+use crate::rules::framework::diagnostic::{Safety, Severity};
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::identity::SavedSubject;
 use crate::rules::framework::rule::FailureScope;
-use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{Sources, Span};
 
 use crate::masking::escape::write_json;
@@ -73,9 +72,9 @@ struct JsonFinding<'a> {
     /// Other locations that explain the finding.
     related: Vec<Related<'a>>,
     /// How to solve the problem.
-    help: Option<&'a str>,
+    help: Option<String>,
     #[cfg_attr(test, schemars(with = "Vec<String>"))]
-    notes: Vec<&'a Sentence>,
+    notes: Vec<String>,
     /// Edits that fix the finding. Apply all of them together.
     fix: Option<Fix<'a>>,
     /// Identifies the finding, even if its location or its message changes.
@@ -92,7 +91,7 @@ struct JsonFinding<'a> {
     stacks: Option<&'a [String]>,
     /// Identifies a conflict between stacks. It is the same on each side of the conflict.
     #[serde(skip_serializing_if = "Option::is_none")]
-    conflict: Option<&'a str>,
+    conflict: Option<String>,
     /// What the finding is about. A baseline accepts it as long as these stay the same.
     #[serde(skip_serializing_if = "Option::is_none")]
     subjects: Option<Vec<SavedSubject>>,
@@ -217,32 +216,28 @@ fn findings<'a>(report: &'a CheckReport) -> Vec<JsonFinding<'a>> {
     for (stack, prints) in report.stacks.iter().zip(report.fingerprints()) {
         let names = prints.diagnostics.into_iter().zip(prints.keys);
         for (listed, (fingerprint, key)) in stack.findings().zip(names) {
-            // Only the analysis of a deploy knows what a finding stops.
-            let mark = stack.deploy.is_some().then_some(listed.mark);
-            findings.push(finding(&stack.masked(), listed.masked(), fingerprint, key, mark));
+            let is_of_deploy = stack.deploy.is_some();
+            let masked = listed.masked();
+            findings.push(json_finding(&stack.masked(), masked, fingerprint, key, is_of_deploy));
         }
     }
     findings
 }
 
 /// Returns what a baseline saves to recognize a finding.
-fn subjects(
-    stack: &StackDiagnostics,
-    diagnostic: &Diagnostic,
-    mark: &FindingMetadata,
-) -> Option<Vec<SavedSubject>> {
+fn subjects(stack: &StackDiagnostics, finding: &Finding) -> Option<Vec<SavedSubject>> {
     // No baseline accepts a refusal, and text that Docker cannot read may have secrets that were not found.
-    if mark.facts.is_refusal() {
+    if finding.is_refusal() {
         return None;
     }
 
-    let is_masked = stack.is_hidden(diagnostic.span);
-    let distinct: BTreeSet<_> = mark.facts.identities.iter().collect();
+    let is_masked = stack.is_hidden(finding.span);
+    let distinct: BTreeSet<_> = finding.identities.iter().collect();
     distinct.into_iter().map(|it| it.saved(is_masked)).collect()
 }
 
-fn fix<'a>(sources: &'a Sources, diagnostic: &'a Diagnostic) -> Option<Fix<'a>> {
-    let fix = diagnostic.fix.as_ref()?;
+fn fix<'a>(sources: &'a Sources, finding: &'a Finding) -> Option<Fix<'a>> {
+    let fix = finding.fix.as_ref()?;
     let edits = fix.edits.iter().map(|edit| Edit {
         path: path(sources, edit.span),
         range: range(sources, edit.span),
@@ -253,43 +248,42 @@ fn fix<'a>(sources: &'a Sources, diagnostic: &'a Diagnostic) -> Option<Fix<'a>> 
 
 /// Converts a finding to its form in `check --format json`. `key` is its YAML path, such as `services.web.image`.
 ///
-/// `mark` has the facts that a `Diagnostic` lacks, such as what the finding stops and which stacks have it. Without it,
-/// those fields are `None`.
-fn finding<'a>(
+/// Only a finding that `is_of_deploy` has the fields that need the analysis of one, such as what it stops.
+fn json_finding<'a>(
     stack: &StackDiagnostics<'a>,
-    diagnostic: &'a Diagnostic,
+    finding: &'a Finding,
     fingerprint: String,
     key: String,
-    mark: Option<&'a FindingMetadata>,
+    is_of_deploy: bool,
 ) -> JsonFinding<'a> {
     let sources = stack.sources;
-    let related = diagnostic.related.iter().map(|label| Related {
+    let related = finding.related.iter().map(|label| Related {
         message: label.text(),
         path: path(sources, label.span),
         range: range(sources, label.span),
     });
 
     JsonFinding {
-        rule: diagnostic.rule,
-        severity: diagnostic.severity.word(),
-        message: diagnostic.message(),
-        path: path(sources, diagnostic.span),
-        range: range(sources, diagnostic.span),
-        service: diagnostic.service.as_deref(),
+        rule: finding.rule,
+        severity: finding.severity.word(),
+        message: finding.message(),
+        path: path(sources, finding.span),
+        range: range(sources, finding.span),
+        service: finding.service.as_deref(),
         related: related.collect(),
-        help: diagnostic.advice().map(AsRef::as_ref),
-        notes: diagnostic.remarks().collect(),
-        fix: fix(sources, diagnostic),
+        help: finding.help_text(),
+        notes: finding.note_texts(),
+        fix: fix(sources, finding),
         fingerprint,
         key,
-        stops: mark.map(|it| match it.facts.stops {
+        stops: is_of_deploy.then_some(match finding.stops {
             FailureScope::Deploy => "deploy",
             FailureScope::Tasks => "tasks",
             FailureScope::Nothing => "nothing",
         }),
-        stacks: mark.map(|it| &it.listing.labels[..]),
-        conflict: mark.and_then(|it| it.conflict.as_deref()),
-        subjects: mark.and_then(|mark| subjects(stack, diagnostic, mark)),
+        stacks: is_of_deploy.then_some(&finding.listing.labels),
+        conflict: is_of_deploy.then(|| finding.conflict_fingerprint()).flatten(),
+        subjects: is_of_deploy.then(|| subjects(stack, finding)).flatten(),
     }
 }
 

@@ -11,13 +11,14 @@ use termcolor::WriteColor;
 
 use crate::output::xml::{self, fit, fit_lines};
 use crate::output::{CheckReport, StackDiagnostics, place};
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::suppression::Silenced;
 
 /// The reported and the suppressed findings of one file.
 #[derive(Default)]
 struct Suite<'a> {
-    reported: Vec<(&'a StackDiagnostics<'a>, &'a Diagnostic)>,
+    reported: Vec<(&'a StackDiagnostics<'a>, &'a Finding)>,
     silenced: Vec<(&'a StackDiagnostics<'a>, &'a Silenced)>,
 }
 
@@ -29,7 +30,7 @@ struct CaseNames {
 
 impl CaseNames {
     /// Returns `RULE:LINE`, or `RULE:LINE (2)` for the rule's second finding on that line.
-    fn assign(&mut self, stack: &StackDiagnostics, finding: &Diagnostic) -> String {
+    fn assign(&mut self, stack: &StackDiagnostics, finding: &Finding) -> String {
         let (line, _) = place(stack.sources, finding.span, finding.span.start());
         let name = format!("{}:{line}", finding.rule);
         let count = self.counts.entry(name.clone()).or_default();
@@ -73,7 +74,7 @@ fn suites<'a>(
             suites.entry(name).or_default().reported.push((stack, finding));
         }
         for silenced in stack.silenced {
-            let name = report.path(stack, silenced.diagnostic.span).into_owned();
+            let name = report.path(stack, silenced.finding.span).into_owned();
             suites.entry(name).or_default().silenced.push((stack, silenced));
         }
     }
@@ -89,7 +90,7 @@ fn failures(suite: &Suite) -> usize {
     suite.reported.iter().filter(|(_, it)| fails(it)).count()
 }
 
-fn fails(finding: &Diagnostic) -> bool {
+fn fails(finding: &Finding) -> bool {
     finding.severity >= Severity::Warning
 }
 
@@ -113,13 +114,7 @@ fn suite<W: io::Write>(writer: &mut Writer<W>, name: &str, suite: &Suite) -> io:
             write_finding_case(writer, name, &case_names.assign(stack, finding), stack, finding)?;
         }
         for (stack, silenced) in &suite.silenced {
-            skipped(
-                writer,
-                name,
-                &case_names.assign(stack, &silenced.diagnostic),
-                stack,
-                silenced,
-            )?;
+            skipped(writer, name, &case_names.assign(stack, &silenced.finding), stack, silenced)?;
         }
         Ok(())
     })?;
@@ -134,7 +129,7 @@ fn write_finding_case<W: io::Write>(
     file: &str,
     name: &str,
     stack: &StackDiagnostics,
-    finding: &Diagnostic,
+    finding: &Finding,
 ) -> io::Result<()> {
     let (line, column) = place(stack.sources, finding.span, finding.span.start());
     let case =
@@ -145,7 +140,7 @@ fn write_finding_case<W: io::Write>(
     if let Some(help) = &finding.help_beside_notes() {
         text.extend(["\nhelp: ", &fit_lines(help)]);
     }
-    for note in finding.remarks() {
+    for note in &finding.note_texts() {
         text.extend(["\nnote: ", &*fit(note)]);
     }
 

@@ -11,15 +11,15 @@ use crate::analysis::vocabulary::VOCABULARY;
 use crate::masking::mask::Mask;
 use crate::output::{ReportedFinding, StackDiagnostics};
 use crate::rules;
-use crate::rules::framework::diagnostic::{Diagnostic, Fix};
-use crate::rules::framework::finding::{Finding, Help};
+use crate::rules::framework::diagnostic::Fix;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::suppression::Silenced;
 
 /// The findings of a stack with its secrets masked.
 pub(super) struct MaskedFindings {
-    pub diagnostics: Vec<Diagnostic>,
+    pub diagnostics: Vec<Finding>,
     pub silenced: Vec<Silenced>,
-    pub unshown: Vec<Diagnostic>,
+    pub unshown: Vec<Finding>,
 }
 
 /// Returns masked copies of a stack's findings, or `None` if there is nothing to mask.
@@ -35,9 +35,9 @@ pub(super) fn findings(stack: &StackDiagnostics) -> Option<MaskedFindings> {
         unshown: stack.unshown.to_vec(),
     };
 
-    let silenced = masked.silenced.iter_mut().map(|it| &mut it.diagnostic);
+    let silenced = masked.silenced.iter_mut().map(|it| &mut it.finding);
     for finding in masked.diagnostics.iter_mut().chain(silenced).chain(&mut masked.unshown) {
-        mask.diagnostic(finding);
+        mask.finding(finding);
     }
     Some(masked)
 }
@@ -89,7 +89,7 @@ impl Mask {
     /// Masks a finding. A rule about changes may quote the old side, whose secrets its analysis does not know.
     pub(crate) fn reported(&self, reported: &ReportedFinding) -> ReportedFinding {
         let mut masked = reported.clone();
-        masked.finding.judged.redact(|it| self.redact(it));
+        masked.finding.mask_texts(|it| self.redact(it));
         masked.accepted_by.take_if(|it| self.redact(it) != *it);
         for name in masked.services.iter_mut().chain(&mut masked.names.subject) {
             *name = self.redact(name);
@@ -97,28 +97,10 @@ impl Mask {
         masked
     }
 
-    /// Masks a help, as [`Self::diagnostic`] masks its text.
-    pub(crate) fn help(&self, mut help: Help) -> Help {
-        help.drop_commands(|it| self.message(it) != it);
-        for text in help.texts_mut() {
-            *text = self.message(text);
-        }
-        help
-    }
-
     /// Masks the texts of a finding, and drops a fix that has a secret.
     pub(crate) fn finding(&self, finding: &mut Finding) {
         finding.service = finding.service.as_ref().map(|it| self.message(it));
         finding.mask_texts(|it| self.message(it));
-        finding.fix.take_if(|it| self.is_in_fix(it));
-    }
-
-    /// Like [`Self::finding`], for a diagnostic.
-    pub(crate) fn diagnostic(&self, finding: &mut Diagnostic) {
-        finding.service = finding.service.as_ref().map(|it| self.message(it));
-        for text in finding.texts_mut() {
-            *text = self.message(text);
-        }
         finding.fix.take_if(|it| self.is_in_fix(it));
     }
 

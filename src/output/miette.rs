@@ -45,7 +45,7 @@ use crate::masking::escape;
 use crate::masking::escape::escape_within_lines;
 use crate::output::{StackDiagnostics, escape_control_chars, mask};
 use crate::rules;
-use crate::rules::framework::diagnostic;
+use crate::rules::framework::{diagnostic, finding};
 
 /// The text of a file, with stars for its secrets.
 type Text = NamedSource<Arc<str>>;
@@ -83,7 +83,7 @@ fn of(stack: &StackDiagnostics) -> Vec<Finding> {
 
 impl Finding {
     /// Converts a finding. A diagnostic of miette has one source, so each place in another file becomes one of its own.
-    fn of(finding: &diagnostic::Diagnostic, text: &mut impl FnMut(SourceId) -> Text) -> Self {
+    fn of(finding: &finding::Finding, text: &mut impl FnMut(SourceId) -> Text) -> Self {
         let (here, others): (Vec<_>, Vec<_>) =
             finding.related.iter().partition(|other| other.span.source == finding.span.source);
         let main = LabeledSpan::new_primary_with_span(None, finding.span.range());
@@ -101,7 +101,7 @@ impl Finding {
 
         let help = finding.help_beside_notes();
         let help = help.as_deref().map(escape_within_lines);
-        let notes = finding.notes.iter().map(|it| escape_control_chars(it).into_owned());
+        let notes = finding.notes().map(|it| escape_control_chars(&it.text).into_owned());
         let advice: Vec<_> = help.into_iter().chain(notes).collect();
         Self {
             message: escape_control_chars(finding.message()).into(),
@@ -190,7 +190,8 @@ mod tests {
 
     use super::of;
     use crate::output::StackDiagnostics;
-    use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+    use crate::rules::framework::diagnostic::Severity;
+    use crate::rules::framework::finding::Finding;
 
     #[test]
     fn miette_prints_all_spans_and_masks_secrets() {
@@ -198,7 +199,7 @@ mod tests {
         let stack = sources.add("stack.yml", "image: nginx\nkey: \u{1b}é hunter2-hunter2\r\n");
         let other = sources.add("prod.yml", "a: b\nimage: httpd");
         let span = Span::new(stack, 13, 16);
-        let mut found = Diagnostic::new("unknown-key", Severity::Warning, span, "`key` is wrong");
+        let mut found = Finding::new("unknown-key", Severity::Warning, span, "`key` is wrong");
         found.related(Span::new(stack, 0, 5), "used here");
         found.related(Span::new(other, 16, 16), "and in this file");
         found.help("remove hunter2-hunter2").note("Docker says: \u{1b}[2J");

@@ -17,7 +17,6 @@ mod doubts;
 mod excerpt;
 pub(crate) mod explain;
 pub(crate) mod finding;
-mod finding_metadata;
 mod fingerprint;
 pub(crate) mod forecast;
 mod github;
@@ -36,9 +35,11 @@ mod paragraph;
 mod plan;
 mod ports;
 mod sarif;
+mod saved_findings;
 #[cfg(test)]
 mod schema;
 mod service_note;
+mod sharing_stacks;
 mod short;
 mod status_symbols;
 mod style;
@@ -58,11 +59,11 @@ use std::path::Path;
 use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::source::{Columns, Sources, Span};
 
-use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::suppression::Silenced;
 
 pub(crate) use crate::masking::escape::escape_control_chars;
-pub use check::view::{CheckFormat, CheckView, Show};
+pub use check::view::{CheckFormat, CheckView};
 pub(crate) use check::{
     CheckOptions, CheckReport, CheckScope, ReportFormat, ReportedDeploy, ReportedStack, Secrets,
 };
@@ -77,8 +78,7 @@ pub(crate) use diff::{
     StackState, SwarmTrouble, UndeclaredObjects, WrittenVersions,
 };
 pub(crate) use diff::{Comparison, View};
-pub(crate) use diff::{GateReport, SAVED_AS_HASH};
-pub(crate) use finding_metadata::FindingMetadata;
+pub(crate) use diff::{DeployVerdict, FindingKey, GateReport, JudgedCommit, SAVED_AS_HASH, key_of};
 pub(crate) use fingerprint::Prints;
 pub(crate) use mask::hidden_in_settings;
 pub(crate) use mask::masked;
@@ -88,10 +88,11 @@ pub(crate) use plan::{
     AssumedNodes, MaintenanceReport, ManagerFacts, NodeRefusal, PlanReport, ShownSections,
     SwarmMaintenance, SwarmPlan, UpdateChart, node_refusals, order_sentence,
 };
-pub(crate) use plan::{PlanFormat, PlanSection, write_nodes};
+pub(crate) use plan::{PlanFormat, PlanSection, SinglePoints, write_nodes};
 pub(crate) use ports::{Clients, Firewall, Peers, PortsFormat};
 pub(crate) use ports::{PortFindings, PortsNodes, PortsReport, SwarmPorts};
 pub(crate) use reported_finding::{DisprovedPart, ReportedFinding};
+pub(crate) use saved_findings::in_saved_form;
 pub(crate) use service_note::missing_tasks;
 pub(crate) use status_symbols::{Signs, StatusSymbol};
 pub(crate) use summary::{ChangeOmissions, Corrections, OldFailure};
@@ -120,13 +121,14 @@ pub(crate) const WIDTH: usize = 80;
 
 /// A stack and its findings.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub struct StackDiagnostics<'a> {
     pub sources: &'a Sources,
-    pub diagnostics: &'a [Diagnostic],
+    pub diagnostics: &'a [Finding],
     /// The findings that comments suppress.
     pub silenced: &'a [Silenced],
     /// The findings that a baseline accepts, or whose severity is too low to report.
-    pub unshown: &'a [Diagnostic],
+    pub unshown: &'a [Finding],
     /// The number of `unshown` findings that a baseline accepts.
     pub accepted: usize,
     /// The secrets that must not appear in any output.
@@ -141,7 +143,7 @@ const NEAR: usize = 1000;
 impl<'a> StackDiagnostics<'a> {
     /// Creates a stack without suppressed findings. A report masks the secrets of the analysis that the `diagnostics` come
     /// from, whose `sources` these must be.
-    pub fn new(sources: &'a Sources, diagnostics: &'a [Diagnostic]) -> Self {
+    pub fn new(sources: &'a Sources, diagnostics: &'a [Finding]) -> Self {
         let secrets = diagnostics.iter().find_map(|it| it.secrets.as_ref());
         let hidden = secrets.map_or(&NOTHING, |it| it.locate(sources));
         Self { sources, diagnostics, silenced: &[], unshown: &[], accepted: 0, hidden }

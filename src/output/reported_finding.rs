@@ -8,11 +8,11 @@ use swarm_plan_core::plan::{Cause, Plan, Problem};
 use crate::analysis::outcome;
 use crate::analysis::verdict::{Entry, ProblemAssessment};
 use crate::output::finding::{FindingBlock, FindingLocation, IgnoreHint, OwnNames};
+use crate::output::fingerprint;
 use crate::output::status_symbols::StatusSymbol;
-use crate::output::{FindingMetadata, fingerprint};
 use crate::rules;
 use crate::rules::framework::duplicates::CopyKeys;
-use crate::rules::framework::finding::{NoteRole, TrackedFinding};
+use crate::rules::framework::finding::{Finding, NoteRole};
 use crate::rules::framework::identity::FindingIdentity;
 use crate::rules::framework::rule::{Check, FailureScope, Group};
 
@@ -23,8 +23,8 @@ use crate::rules::framework::rule::{Check, FailureScope, Group};
 /// borrow the sources for their excerpts.
 #[derive(Clone, Debug)]
 pub(crate) struct ReportedFinding {
-    /// Its diagnostic is masked.
-    pub finding: TrackedFinding,
+    /// Its texts are masked.
+    pub finding: Finding,
     pub path: String,
     /// Starts at 1.
     pub line: usize,
@@ -54,9 +54,9 @@ pub(crate) enum DisprovedPart {
 }
 
 impl Deref for ReportedFinding {
-    type Target = TrackedFinding;
+    type Target = Finding;
 
-    fn deref(&self) -> &TrackedFinding {
+    fn deref(&self) -> &Finding {
         &self.finding
     }
 }
@@ -79,12 +79,6 @@ impl ReportedFinding {
         };
         let checks_change = || rules::has_check(self.rule, |it| matches!(it, Check::Change(_)));
         rules::definition(self.rule).is_in_plan || (checks_nodes() && !checks_change())
-    }
-
-    /// Returns its message, with its service in front unless the message names that.
-    pub(super) fn message_with_service(&self) -> String {
-        let service = if self.names_service { None } else { self.service.as_deref() };
-        with_service(&self.message, service)
     }
 
     /// Returns the problem in a few words, for a cell of a table.
@@ -121,9 +115,15 @@ impl ReportedFinding {
     }
 
     /// Whether `check` has reported the same finding, given that the rules are equal.
-    pub(super) fn is_same_as(&self, mark: &FindingMetadata) -> bool {
+    pub(crate) fn is_same_as(&self, other: &Finding) -> bool {
         let key = |it: &FindingIdentity| (it.subject, it.value);
-        self.identities.iter().any(|own| mark.facts.identities.iter().any(|it| key(it) == key(own)))
+        self.identities.iter().any(|own| other.identities.iter().any(|it| key(it) == key(own)))
+    }
+
+    /// Returns a fingerprint that is the same for each stack in a conflict or a shortage, so that it counts as one problem.
+    pub(crate) fn conflict_key(&self) -> Option<String> {
+        let (rule, _, subject) = self.copies.conflict.as_ref()?;
+        Some(fingerprint::of_conflict(rule, subject))
     }
 
     /// Converts the finding to the block that `diff` and `plan` print. It has no source excerpt, and its only notes are
@@ -137,8 +137,6 @@ impl ReportedFinding {
         let effects = self.effects.iter().map(|it| format!("Also, {it}."));
         let errors = self.notes().filter(|it| it.role == NoteRole::DockerError);
         let error = errors.last().map(|it| it.text.into_owned());
-        // Each stack in a conflict gets the same fingerprint, so that a report can recognize it as one problem.
-        let conflict = self.copies.conflict.as_ref();
 
         FindingBlock {
             rule: Some(self.rule),
@@ -146,7 +144,7 @@ impl ReportedFinding {
             names: self.names.clone(),
             services: self.services.clone(),
             names_services: self.names_service,
-            conflict: conflict.map(|(rule, _, subject)| fingerprint::of_conflict(rule, subject)),
+            conflict: self.conflict_key(),
             notes: effects
                 .chain(error.clone())
                 .chain(self.essential_notes().map(Cow::into_owned))

@@ -13,7 +13,8 @@ use crate::output::outline::Outlines;
 use crate::output::uri::encoded;
 use crate::output::{CheckReport, StackDiagnostics, escape_control_chars};
 use crate::rules;
-use crate::rules::framework::diagnostic::{Diagnostic, Fix, Severity};
+use crate::rules::framework::diagnostic::{Fix, Severity};
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Group;
 
 const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
@@ -129,7 +130,7 @@ struct Locator<'a> {
 /// Returns the fields of the result for a finding. `rule` is the index of its rule, and `print` its fingerprint.
 fn result(
     locator: &mut Locator,
-    finding: &Diagnostic,
+    finding: &Finding,
     rule: usize,
     print: &str,
 ) -> Map<String, Value> {
@@ -137,7 +138,7 @@ fn result(
     if let Some(help) = &finding.help_beside_notes() {
         text.extend(["\nhelp: ", &escape_within_lines(help)]);
     }
-    for note in finding.remarks() {
+    for note in &finding.note_texts() {
         text.extend(["\nnote: ", &*escape_control_chars(note)]);
     }
 

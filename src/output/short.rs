@@ -9,11 +9,12 @@ use termcolor::WriteColor;
 use crate::output::{CheckReport, escape_control_chars, place};
 
 pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
-    for (stack, reported) in report.masked_stacks().iter().zip(&report.stacks) {
-        for (finding, mark) in stack.diagnostics.iter().zip(reported.finding_metadata.iter()) {
-            let only_in = mark.only_in.as_deref();
-            let labels =
-                only_in.map(|it| format!("; in {}", escape_control_chars(it))).unwrap_or_default();
+    for stack in report.masked_stacks() {
+        for finding in stack.diagnostics {
+            let labels = finding
+                .only_in()
+                .map(|it| format!("; in {}", escape_control_chars(&it)))
+                .unwrap_or_default();
             let name = escape_control_chars(&stack.sources.get(finding.span.source).name);
             let (line, column) = place(stack.sources, finding.span, finding.span.start());
 

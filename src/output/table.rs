@@ -6,7 +6,6 @@ use std::io;
 use termcolor::WriteColor;
 use unicode_width::UnicodeWidthStr;
 
-use crate::models::stand_ins::StandIns;
 use crate::output::escape_control_chars;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::Style;
@@ -189,18 +188,6 @@ impl ColumnTable {
     /// Makes the table wrap long names before its last column gets narrower than [`WIDE_PROSE`].
     pub(in crate::output) fn with_wide_last_column(self) -> Self {
         Self { has_wide_last_column: true, ..self }
-    }
-
-    /// Gives the services that its cells name their placeholders.
-    pub(in crate::output) fn with_written_names(mut self, stand_ins: &StandIns) -> Self {
-        for TableCell { text, detail, facts, mark, .. } in self.rows.iter_mut().flatten() {
-            let facts = facts.iter_mut().map(|(_, fact)| fact);
-            let problem = mark.iter_mut().map(|(_, problem)| problem);
-            for text in facts.chain(problem).chain(detail).chain([text]) {
-                *text = escape_control_chars(&stand_ins.in_service_names(text)).into_owned();
-            }
-        }
-        self
     }
 
     /// Starts a group with the next row.

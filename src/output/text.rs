@@ -2,6 +2,8 @@
 
 use swarm_plan_core::plural::{NAMED, joined};
 pub(crate) use swarm_plan_core::plural::{comma_list_at_most, join_abbreviated, join_at_most};
+use textwrap::core::Word;
+use textwrap::{Options, WordSeparator, WordSplitter};
 
 use crate::output::escape_control_chars;
 
@@ -15,7 +17,7 @@ pub(super) fn prose_width(width: usize) -> usize {
 }
 
 /// Splits text at spaces. A code span counts as one word, because it can be a command to copy.
-fn words(text: &str) -> Vec<&str> {
+fn words(text: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
     let mut words = Vec::new();
     let mut start = 0;
     let mut at = 0;
@@ -24,7 +26,7 @@ fn words(text: &str) -> Vec<&str> {
         let mark = &rest[..rest.len() - rest.trim_start_matches('`').len()];
         at += found + mark.len().max(1);
         if mark.is_empty() {
-            words.push(&text[start..at - 1]);
+            words.push(&text[start..at]);
             start = at;
         } else if let Some(end) = text[at..].find(mark) {
             at += end + mark.len();
@@ -32,32 +34,26 @@ fn words(text: &str) -> Vec<&str> {
     }
 
     words.push(&text[start..]);
-    words
+    Box::new(words.into_iter().map(Word::from))
 }
 
 /// Wraps text between words to `most` columns. The first line begins at `column`, and the others
 /// after `indent` spaces.
 pub(crate) fn wrap_to(text: &str, column: usize, indent: usize, most: usize) -> String {
-    let mut lines = String::new();
-    let mut at = column;
-    for (number, word) in words(text).into_iter().enumerate() {
-        let width = word.chars().count();
-        if number > 0 {
-            if at + 1 + width > most {
-                lines.truncate(lines.trim_end().len());
-                lines.push('\n');
-                lines.push_str(&" ".repeat(indent));
-                at = indent;
-            } else {
-                lines.push(' ');
-                at += 1;
-            }
-        }
-
-        lines.push_str(word);
-        at += width;
-    }
-    lines
+    let (lead, margin) = (" ".repeat(column), " ".repeat(indent));
+    let options = Options::new(most)
+        .initial_indent(&lead)
+        .subsequent_indent(&margin)
+        .word_separator(WordSeparator::Custom(words))
+        .word_splitter(WordSplitter::NoHyphenation)
+        .break_words(false);
+    // The caller has already written the start of the first line.
+    textwrap::wrap(text, options)
+        .join(
+            "
+",
+        )
+        .split_off(column)
 }
 
 /// Escapes `text` and wraps it to `most` columns. `lead` begins the first line and sets the
@@ -110,6 +106,18 @@ mod tests {
         assert!(lines[0].len() <= 70 && lines[1].starts_with("    word"), "{wrapped}");
         assert!(lines.iter().all(|it| it.len() <= 80), "{wrapped}");
         assert_eq!(wrapped.split_whitespace().count(), 30);
+    }
+
+    #[test]
+    fn wide_characters_take_two_columns() {
+        assert_eq!(wrap_to("日本 語", 0, 0, 6), "日本\n語");
+        assert_eq!(wrap_to("✓ a → b", 0, 0, 7), "✓ a → b");
+    }
+
+    #[test]
+    fn a_word_is_never_broken() {
+        assert_eq!(wrap_to("read-only-root a", 9, 1, 5), "read-only-root\n a");
+        assert_eq!(wrap_to("", 4, 2, 20), "");
     }
 
     #[test]

@@ -11,6 +11,7 @@ use crate::analysis::verdict::ProblemAssessment;
 use crate::analysis::{JudgmentScope, PlanRequest};
 use crate::change::assess_problems::Scale;
 use crate::change::compare::{compare_valid_parts, judge_rejected, judge_unchanged};
+use crate::change::config_edit::LineDetail;
 use crate::change::first_deploy;
 use crate::change::history::FixedRejection;
 use crate::change::not_checked::{hashed_settings, not_checked};
@@ -18,19 +19,22 @@ use crate::change::old_state::{OldStack, OldState};
 use crate::change::reportable::{ChangeQuestion, ReportableChange, judge_for_report};
 use crate::change::settings::WrittenStack;
 use crate::deploy::rejected_files::RejectedFiles;
-use crate::deploy::report::RepositoryFinding;
 use crate::deploy::{DeployInputs, digests, make_names_relative};
+use crate::deploy_tools::command::SwarmSelection;
 use crate::masking::mask::Mask;
 use crate::models::stand_ins::StandIns;
 use crate::output::{
     Comparison, DiffReview, EffectsIfAccepted, OldSideKind, OldSpecs, RejectedComparison,
-    ReviewedComparison, SafeDeployOrder, StackDiagnostics, WrittenVersions, required_variables,
+    ReviewedComparison, SafeDeployOrder, StackDiagnostics, SwarmPlan, WrittenVersions,
+    required_variables,
 };
 use crate::review::order::{OrderSections, safe_order};
-use crate::review::{connections, outside_inputs, replaced_contents, revert, status_findings};
+use crate::review::replaced_contents::ContentComparer;
+use crate::review::single_points;
+use crate::review::{connections, outside_inputs, revert, status_findings};
 use crate::rules::advice::ObjectNames;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::finding::{Finding, FindingCause};
 
 /// How a comparison is made.
 #[derive(Clone, Copy, Debug, Default)]
@@ -39,6 +43,10 @@ pub(crate) struct ComparisonOptions {
     pub simulation: Option<PlanRequest>,
     pub order: OrderSections,
     pub show_secrets: bool,
+    /// Whether the report shows the changed lines of configs.
+    pub shows_lines: bool,
+    /// Whether it shows the failures of nodes, as a page does.
+    pub shows_failures: bool,
     /// The lowest level at which an added finding fails the command.
     pub fail_on: Option<Severity>,
     /// Whether services that are already down and stay as they are do not fail the command.
@@ -49,6 +57,14 @@ impl ComparisonOptions {
     /// The lowest level at which a new finding is listed.
     fn least(self) -> Severity {
         self.fail_on.map_or(Severity::Warning, |it| it.min(Severity::Warning))
+    }
+
+    fn line_detail(self) -> LineDetail {
+        match (self.shows_lines, self.show_secrets) {
+            (false, _) => LineDetail::Counted,
+            (true, false) => LineDetail::Masked,
+            (true, true) => LineDetail::Unmasked,
+        }
     }
 
     fn scale<'o>(self, inputs: &DeployInputs, old: &'o OldState) -> Scale<'o> {
@@ -162,6 +178,14 @@ fn review(
     let has_new_rejection =
         || outcome.report.findings.iter().any(|it| it.is_new() && it.is_rejection());
 
+    let contents = ContentComparer {
+        inputs,
+        stack: &prepared.stack,
+        diff,
+        old,
+        detail: options.line_detail(),
+    };
+
     DiffReview {
         order: SafeDeployOrder::default(),
         // The changes of routes assume that the whole deploy is applied.
@@ -183,6 +207,9 @@ fn review(
         has_mounted_edit: change.restarts_with_mounted_edit,
         status_findings: reported,
         unexplained: weighed.unexplained,
+        single_points: plan.filter(|_| options.shows_failures).and_then(|it| {
+            single_points::of(&SwarmPlan::of_simulation(it, SwarmSelection::DEFAULT))
+        }),
         connections: connections::describe(prepared, sources, to_mask, inputs, &[]),
         image_reasons: digests::reasons(prepared, old.shown_services()),
         old_specs,
@@ -203,7 +230,8 @@ fn review(
         not_checked: gaps,
         external_objects: outside_inputs::external_objects(&prepared.stack, diff),
         new_variables: new_variables(inputs, &prepared.stack, sources, old),
-        replaced_contents: replaced_contents::of_deploy(inputs, &prepared.stack, diff, old),
+        replaced_contents: contents.replaced_contents(),
+        config_edits: contents.edits_in_place(),
         written,
         committed_values: change
             .histories
@@ -212,7 +240,7 @@ fn review(
             .collect(),
         unshown_edits: change.unshown_edits.clone(),
         fixed_error: change.fixed_error(),
-        facts: prepared.facts.clone(),
+        shared_paths: prepared.context.inventory_facts.shared_paths.clone(),
         // Docker rejected the old version, and accepts the new one. Replacing one rejection with another is no fix.
         fixes_rejection: was_rejected && diff.succeeds() && !has_new_rejection(),
     }
@@ -233,14 +261,14 @@ fn old_specs(old: &OldState) -> OldSpecs {
 
 /// Returns copies of the `findings`. Those that are only about `new_services` get the help for a first deploy.
 fn with_fitting_help(
-    findings: &[(&TrackedFinding, ProblemAssessment)],
+    findings: &[(&Finding, ProblemAssessment)],
     new_services: &BTreeSet<&str>,
-) -> Vec<(TrackedFinding, ProblemAssessment)> {
+) -> Vec<(Finding, ProblemAssessment)> {
     let copies = findings.iter().map(|&(finding, weight)| {
         let is_new = |service: &String| new_services.contains(service.as_str());
         let mut copy = finding.clone();
         if finding.service.as_ref().is_some_and(is_new)
-            && finding.cause.joined_services.iter().all(|(_, it)| is_new(it))
+            && finding.joined_services.iter().all(|(_, it)| is_new(it))
         {
             copy.assume_first_deploy();
         }
@@ -307,7 +335,8 @@ pub(crate) fn rejection(
     let is_untouched = old.impact().is_some_and(|it| !it.is_touched);
     // One misindented line can turn `ports` into a service, and take all later keys from the real one. The edits would
     // then mislead, so show none. A stack that the change doesn't touch has none to show.
-    let is_misindented = outcome.report.findings.iter().any(|it| it.cause.is_indentation);
+    let is_misindented =
+        outcome.report.findings.iter().any(|it| matches!(it.cause, FindingCause::Indentation));
     let written = if is_untouched || is_misindented {
         WrittenVersions::default()
     } else {
@@ -351,7 +380,7 @@ pub(crate) struct UnchangedStackOptions<'a> {
     /// The stack and its sources, if it has been loaded.
     pub parsed: Option<(Sources, Stack)>,
     /// Its findings in the report of the repository.
-    pub reported: &'a [RepositoryFinding],
+    pub reported: &'a [Finding],
     /// Whether the calls are listed.
     pub with_calls: bool,
     /// Whether the stack gets at most one line, which names its worst problem.

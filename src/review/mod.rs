@@ -3,16 +3,22 @@
 //!
 //! Start with `compare` for `diff`, or with `planned` for `plan` and `ports`. The other files supply parts of these
 //! reviews, such as the findings (`status_findings`), the calls (`connections`) and a deploy in steps (`order`, `steps`
-//! and `step_hazards`).
+//! and `step_hazards`). Every verdict comes from `verdict`; `compared`, `commits`, `gate` and `supplied` weigh what it is given.
 
 mod about;
+pub(crate) mod commits;
 pub(crate) mod compare;
+pub(crate) mod compared;
 mod connections;
+pub(crate) mod gate;
 pub(crate) mod order;
 mod outside_inputs;
 pub(crate) mod planned;
 mod replaced_contents;
 mod revert;
+pub(crate) mod single_points;
 pub(crate) mod status_findings;
 mod step_hazards;
 mod steps;
+pub(crate) mod supplied;
+pub(crate) mod verdict;

@@ -72,8 +72,13 @@ pub(super) fn safe_order(
     if order.shows_steps {
         let swarm = inputs.deploy.swarm_selection().cloned().unwrap_or_default();
         // Following the steps can be unsafe, as after a failed migration. Say why instead of printing them.
-        let hazard =
-            hazard(&updated, diff, dependencies, &swarm, &prepared.facts.inventory.shared_paths);
+        let hazard = hazard(
+            &updated,
+            diff,
+            dependencies,
+            &swarm,
+            &prepared.context.inventory_facts.shared_paths,
+        );
         let hazard = hazard.or_else(|| new_error(review, options));
         order.listings = if let Some(reason) = hazard {
             let label = inputs.deploy.label();
@@ -84,7 +89,8 @@ pub(super) fn safe_order(
     } else if sections.updates {
         // The user asked for the timeline but not for the steps, so only sum up the order in a sentence.
         let known_to_change = true;
-        let sentence = order_sentence(&steps, &constraints, diff.name, known_to_change);
+        let sentence =
+            order_sentence(&steps, &constraints, diff.name, &diff.specs.facts, known_to_change);
         order
             .listings
             .extend(sentence.map(|it| format!("{it} Use --show steps to see how.").into()));

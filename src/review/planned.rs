@@ -234,6 +234,7 @@ impl PlannedSwarm {
         for member in self.accepted.iter().map(|it| &it.member) {
             for spec in member.specs.services.values() {
                 let written = member
+                    .specs
                     .facts
                     .of(spec)
                     .as_written()
@@ -265,7 +266,7 @@ impl PlannedSwarm {
             specs.networks.extend(member.specs.networks.clone());
             specs.external_networks.extend(member.specs.external_networks.iter().cloned());
             for mut spec in member.specs.services.values().cloned() {
-                if let Some(unknown) = member.facts.of(&spec).unknown.as_ref() {
+                if let Some(unknown) = member.specs.facts.of(&spec).unknown.as_ref() {
                     let (known, open) = unknown.ports();
                     let ports = &mut spec.endpoint_spec.get_or_insert_default().ports;
                     ports.extend(known);

@@ -1,34 +1,27 @@
-//! Says whether a config or a secret that takes the place of another has a new content.
+//! Says whether a config or a secret that takes the place of another has a new content, and how a config was edited.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
 
 use swarm_plan_core::cluster::running::Content;
-use swarm_plan_core::plan::diff::{Diff, Object};
+use swarm_plan_core::plan::diff::{Change, Diff, Object};
+use swarm_plan_core::plan::effect::Unit;
 use swarm_plan_core::source::normalize_path;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
+use crate::change::config_edit::{ConfigEdit, ConfigVersions, LineDetail};
 use crate::change::old_state::OldState;
 use crate::deploy::DeployInputs;
 use crate::output::ReplacedContent;
 
-/// Returns the objects that a deploy replaces, as far as both contents are known.
-pub(super) fn of_deploy(
-    inputs: &DeployInputs,
-    stack: &Stack,
-    diff: &Diff,
-    old: &OldState,
-) -> Vec<ReplacedContent> {
-    let comparer =
-        ContentComparer { inputs, stack, diff, has_old_revision: old.impact().is_some() };
-    let mut replaced = Vec::new();
-    for service in diff.specs.services.values() {
-        let Some(running) = diff.running.services.get(&service.name) else { continue };
-        let before = files(&running.spec);
-        for (object, target, name) in files(service) {
-            let earlier = before.iter().find(|it| (it.0, it.1) == (object, target) && it.2 != name);
-            replaced.extend(earlier.and_then(|it| comparer.compare(service, object, it.2, name)));
-        }
-    }
-    replaced
+/// Compares the contents of the configs and secrets of a deploy with those that run.
+pub(super) struct ContentComparer<'a> {
+    pub inputs: &'a DeployInputs,
+    pub stack: &'a Stack,
+    pub diff: &'a Diff<'a>,
+    pub old: &'a OldState,
+    pub detail: LineDetail,
 }
 
 /// Returns the kind, the target and the name of each config and secret of a service.
@@ -43,41 +36,82 @@ fn files(service: &ServiceSpec) -> Vec<(Object, &str, &str)> {
     .collect()
 }
 
-struct ContentComparer<'a> {
-    inputs: &'a DeployInputs,
-    stack: &'a Stack,
-    diff: &'a Diff<'a>,
-    has_old_revision: bool,
-}
-
 impl ContentComparer<'_> {
-    /// Compares the objects with these names in the swarm.
-    fn compare(
-        &self,
-        service: &ServiceSpec,
-        object: Object,
-        old_name: &str,
-        new_name: &str,
-    ) -> Option<ReplacedContent> {
-        let Self { inputs, stack, diff, .. } = self;
-        let (section, running, data, declared) = if object == Object::Config {
+    /// Returns the objects that the deploy replaces, as far as both contents are known.
+    pub(super) fn replaced_contents(&self) -> Vec<ReplacedContent> {
+        // Many services can share one config.
+        let mut compared = BTreeMap::new();
+        let mut replaced = Vec::new();
+        for service in self.diff.specs.services.values() {
+            let Some(running) = self.diff.running.services.get(&service.name) else { continue };
+            let before = files(&running.spec);
+            for (object, target, name) in files(service) {
+                let is_replaced =
+                    |it: &&(_, _, &str)| (it.0, it.1) == (object, target) && it.2 != name;
+                let Some(&(_, _, old_name)) = before.iter().find(is_replaced) else { continue };
+                let content = compared
+                    .entry((object, old_name, name))
+                    .or_insert_with(|| self.compare(object, old_name, name));
+                replaced.extend(
+                    content
+                        .clone()
+                        .map(|it| ReplacedContent { service: service.name.clone(), ..it }),
+                );
+            }
+        }
+        replaced
+    }
+
+    /// Returns the edits of the configs that keep their names, by those names.
+    pub(super) fn edits_in_place(&self) -> BTreeMap<String, ConfigEdit> {
+        let is_edited = |change: &&Change| {
+            change.object == Object::Config
+                && change.fields.iter().any(|it| it.unit == Unit::Content)
+        };
+        let edits = self.diff.changes().filter(is_edited).filter_map(|change| {
+            let name = &change.name;
+            Some((name.clone(), self.edit(name, name, &self.path_of(change)?)?))
+        });
+        edits.collect()
+    }
+
+    fn edit(&self, old_name: &str, new_name: &str, path: &Path) -> Option<ConfigEdit> {
+        let Self { inputs, diff, old, detail, .. } = *self;
+        ConfigVersions { inputs, diff, old, old_name, new_name, path }.edit(detail)
+    }
+
+    /// Returns the absolute path of the file with the content of a config or a secret.
+    fn path_of(&self, change: &Change) -> Option<PathBuf> {
+        let Self { inputs, stack, .. } = self;
+        let declared =
+            if change.object == Object::Config { &stack.configs } else { &stack.secrets };
+        let key = change.key.as_ref()?;
+        let file = declared.iter().find(|it| it.name.value == *key)?.value.file.as_ref()?;
+        Some(normalize_path(&inputs.working_dir.join(&stack.working_dir).join(&file.value)))
+    }
+
+    /// Compares the objects with these names in the swarm. The result names no service yet.
+    fn compare(&self, object: Object, old_name: &str, new_name: &str) -> Option<ReplacedContent> {
+        let Self { inputs, diff, .. } = self;
+        let (section, running, data) = if object == Object::Config {
             let spec = diff.specs.configs.iter().find(|it| it.name == new_name)?;
-            ("configs", &diff.running.configs, &spec.data, &stack.configs)
+            ("configs", &diff.running.configs, &spec.data)
         } else {
             let spec = diff.specs.secrets.iter().find(|it| it.name == new_name)?;
-            ("secrets", &diff.running.secrets, &spec.data, &stack.secrets)
+            ("secrets", &diff.running.secrets, &spec.data)
         };
         let Content::Hash(old_hash, _) = &running.get(old_name)?.content else { return None };
         let Content::Hash(new_hash, _) = Content::of(data) else { return None };
 
         let change = diff.changes().find(|it| it.object == object && it.name == new_name)?;
         let key = change.key.clone()?;
-        let file = declared.iter().find(|it| it.name.value == key)?.value.file.as_ref()?;
-        let path = normalize_path(&inputs.working_dir.join(&stack.working_dir).join(&file.value));
+        let path = self.path_of(change)?;
 
         // Both sides read a file that Git does not store from the disk, so equal contents prove nothing.
         let has_own_old_content = diff.running.is_real_swarm()
-            || (self.has_old_revision && inputs.tree().is_tracked(&path));
+            || (self.old.impact().is_some() && inputs.tree().is_tracked(&path));
+        let is_edited_config = object == Object::Config && *old_hash != new_hash;
+        let edit = if is_edited_config { self.edit(old_name, new_name, &path) } else { None };
         let remark = if *old_hash != new_hash {
             format!("new content in {}", inputs.shown_path(path))
         } else if has_own_old_content {
@@ -86,6 +120,6 @@ impl ContentComparer<'_> {
             return None;
         };
         let names = [key, new_name.to_owned()];
-        Some(ReplacedContent { service: service.name.clone(), section, names, remark })
+        Some(ReplacedContent { service: String::new(), section, names, remark, edit })
     }
 }

@@ -15,8 +15,7 @@ use crate::masking::mask::Mask;
 use crate::models::stand_ins::StandIns;
 use crate::output::finding::{FindingLocation, OwnNames};
 use crate::output::{self, Outlines, ReportedFinding, StackDiagnostics};
-use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::finding::{JudgedFinding, TrackedFinding};
+use crate::rules::framework::finding::Finding;
 
 /// Describes the status findings of an outcome for a report. The `hidden` secrets are masked.
 pub(super) fn describe(
@@ -46,15 +45,14 @@ pub(super) fn asides(outcome: &DeployAnalysis, sources: &Sources) -> Vec<String>
 
 /// Describes the findings of a change that belong to no stack. They quote no secret.
 pub(crate) fn of_loose(loose: &LooseFinding) -> Vec<ReportedFinding> {
-    let findings: Vec<_> =
-        loose.report.tracked_findings().map(|it| (it, weigh_alone(it))).collect();
+    let findings: Vec<_> = loose.report.findings.iter().map(|it| (it, weigh_alone(it))).collect();
     let described = weighed(&findings, &loose.report.sources, None, false).into_iter();
     // A removed stack has no line for a comment.
     described.map(|it| ReportedFinding { accepted_by: None, ..it }).collect()
 }
 
 /// Returns the message of a finding, followed by its file and line.
-pub(crate) fn located(finding: &Diagnostic, sources: &Sources) -> String {
+pub(crate) fn located(finding: &Finding, sources: &Sources) -> String {
     let (line, _) = output::place(sources, finding.span, finding.span.start());
     format!("{} ({}:{line})", finding.message(), sources.get(finding.span.source).name)
 }
@@ -74,7 +72,7 @@ pub(super) fn shown(
 ///
 /// The secrets in `hidden` are masked. With `is_relative`, file names become relative paths.
 pub(super) fn weighed(
-    status_findings: &[(&TrackedFinding, ProblemAssessment)],
+    status_findings: &[(&Finding, ProblemAssessment)],
     sources: &Sources,
     hidden: Option<&Redactions>,
     is_relative: bool,
@@ -115,9 +113,7 @@ pub(super) fn restore_placeholders(
         hidden.map(|hidden| [StackDiagnostics { hidden, ..StackDiagnostics::new(sources, &[]) }]);
     let mask = Mask::of(versions.as_ref().map(|it| &it[..]));
     for reported in findings {
-        let JudgedFinding { stated, effects, outages, .. } = &mut reported.finding.judged;
-        let texts = stated.printed_texts_mut().chain(effects).chain(outages);
-        for text in texts.chain(&mut reported.names.subject) {
+        for text in reported.finding.printed_texts_mut().chain(&mut reported.names.subject) {
             stand_ins.restore(text);
             *text = mask.message(text);
         }
@@ -130,7 +126,7 @@ pub(super) fn restore_placeholders(
 /// with its copies in other stacks come from the `original`, because masking can change them. `keys` is its YAML path,
 /// and `weight` says how it counts in the verdict.
 fn to_reported_finding(
-    original: &TrackedFinding,
+    original: &Finding,
     weight: ProblemAssessment,
     mask: Option<&Mask>,
     keys: Vec<String>,
@@ -145,7 +141,7 @@ fn to_reported_finding(
     let FindingLocation { path, line, column } = FindingLocation::of(sources, finding.span);
     let mut names = OwnNames::of(finding.service.as_deref(), original, finding.span, stack);
     names.keys = keys;
-    let joined = original.cause.joined_services.iter().map(|(_, it)| output::masked(stack, it));
+    let joined = original.joined_services.iter().map(|(_, it)| output::masked(stack, it));
     let services: IndexSet<_> = finding.service.iter().cloned().chain(joined).collect();
     ReportedFinding {
         accepted_by: finding.intentional_name(),

@@ -57,7 +57,7 @@ fn failing_version(diff: &Diff) -> Option<String> {
     })?;
     Some(format!(
         "they would replace a task of {} that serves with a version that has failed",
-        change.name
+        diff.specs.facts.shown_name(&change.name)
     ))
 }
 
@@ -77,8 +77,8 @@ fn unfinished_migration(
         services(diff).filter(|it| migrations.contains(&it.name.as_str()) && !gets_new_tasks(it));
 
     unchanged_migrations.find_map(|change| {
-        let name = &change.name;
-        let service = diff.running.services.get(name)?;
+        let name = diff.specs.facts.shown_name(&change.name);
+        let service = diff.running.services.get(&change.name)?;
         match service.versions().current() {
             VersionState::Failed => Some(format!(
                 "the migration {name} has failed: {}",
@@ -101,7 +101,8 @@ fn member_that_stays_down(diff: &Diff, dependencies: &Dependencies) -> Option<St
         let peer = restarted.find(|it| dependencies.are_peers(&it.name, &down.name))?;
         Some(format!(
             "{} is down, so that a restart of {} can cost the quorum: repair it first",
-            down.name, peer.name
+            diff.specs.facts.shown_name(&down.name),
+            diff.specs.facts.shown_name(&peer.name)
         ))
     })
 }
@@ -115,6 +116,10 @@ fn second_writer(diff: &Diff) -> Option<String> {
     diff.left.iter().filter(|it| it.object == Object::Service).find_map(|left| {
         let old = &diff.running.services.get(&left.name)?.spec;
         let new = created.iter().find(|it| share_storage(old, it))?;
-        Some(format!("{} would write to the data of {}, which keeps running", new.name, old.name))
+        Some(format!(
+            "{} would write to the data of {}, which keeps running",
+            diff.specs.facts.shown_name(&new.name),
+            old.name
+        ))
     })
 }

@@ -66,7 +66,7 @@ pub(super) fn describe(
         }
         // The commands work, but only with the variables that the deploy sets.
         None => for_script(&steps, diff, stack, deploy),
-        Some(reason) => in_words(&steps, deploy, &reason),
+        Some(reason) => in_words(&steps, diff, deploy, &reason),
     };
     let caveats = costs_of_removal(diff).into_iter().chain(caveat(diff, dependencies));
     [listing].into_iter().chain(caveats.map(CaptionedLines::from)).collect()
@@ -111,10 +111,16 @@ fn seconds_to_stop(spec: &ServiceSpec) -> i64 {
     nanoseconds.map_or(STOP_GRACE_PERIOD, |it| it.max(0) / 1_000_000_000) + STOP_MARGIN
 }
 
-fn in_words(steps: &[Step], deploy: &StackDeploy, reason: &str) -> CaptionedLines {
+fn in_words(steps: &[Step], diff: &Diff, deploy: &StackDeploy, reason: &str) -> CaptionedLines {
+    let shown = |key: &&str| match diff.specs.services.get(*key) {
+        Some(spec) => diff.specs.facts.shown_key(&spec.name, key).to_owned(),
+        None => (*key).to_owned(),
+    };
     let lines = steps.iter().zip(1..).map(|(step, number)| match step {
         Step::Remove { names, .. } => format!("{number}. the removal of {}", names.join(", ")),
-        Step::Deploy(keys) => format!("{number}. {}", keys.join(", ")),
+        Step::Deploy(keys) => {
+            format!("{number}. {}", keys.iter().map(shown).collect::<Vec<_>>().join(", "))
+        }
     });
 
     let label = deploy.label();
@@ -343,7 +349,8 @@ fn caveat(diff: &Diff, dependencies: &Dependencies) -> Option<String> {
     let is_unchecked = |spec: &&ServiceSpec| {
         !has_health_check(spec) && spec.update_config.iter().all(|it| it.monitor == 0)
     };
-    let unchecked: Vec<&String> = members.filter(is_unchecked).map(|it| &it.name).collect();
+    let unchecked: Vec<_> =
+        members.filter(is_unchecked).map(|it| diff.specs.facts.shown_name(&it.name)).collect();
     if unchecked.is_empty() {
         return None;
     }

@@ -268,6 +268,7 @@ pub static BUILT_IN: &[Rule] = &[
     entry!(compose::quotes_in_value),
     entry!(storage::rabbitmq_without_hostname),
     entry!(network::random_published_port),
+    entry!(references::read_variable_removed),
     entry!(image::registry_login_expires),
     entry!(image::registry_login_needed),
     entry!(image::registry_login_not_forwarded),

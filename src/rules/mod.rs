@@ -47,6 +47,7 @@ mod storage;
 mod style;
 mod suppressions;
 mod swarm;
+mod topic;
 mod variables;
 mod yaml;
 
@@ -96,6 +97,7 @@ pub(crate) use security::insecure_admin_interface::admin_ports;
 pub(crate) use shared::first_start::warn_about_kept_values;
 pub(crate) use shared::overwritten::is_overwritten_placeholder;
 pub(crate) use storage::mounted_config_changed::{ConfigUptake, MountedFile};
+pub(crate) use topic::RuleTopic;
 
 /// The IDs of the rules that code outside of the rules treats in a special way.
 pub(crate) mod id {
@@ -138,27 +140,16 @@ pub(crate) mod id {
     pub(crate) const NOT_A_STACK_FILE: &str = compose::not_a_stack_file::RULE.id;
     pub(crate) const IMAGE_MISSING: &str = refusals::IMAGE_MISSING.id;
     pub(crate) const EMPTY_STACK: &str = compose::empty_stack::RULE.id;
-    pub(crate) const REQUIRED_PORT_CLOSED: &str = inventory::required_port_closed::RULE.id;
-    pub(crate) const SERVICE_NOT_RUNNING: &str = rollout::service_not_running::RULE.id;
     pub(crate) const COMPOSE_ONLY_KEY: &str = refusals::COMPOSE_ONLY_KEY.id;
     pub(crate) const LOCAL_VOLUME_UNPINNED: &str = storage::local_volume_unpinned::RULE.id;
     pub(crate) const RELATIVE_BIND_MOUNT: &str = storage::relative_bind_mount::RULE.id;
     pub(crate) const COMPOSE_OUTPUT_REFUSED: &str = compose::compose_output_refused::RULE.id;
     pub(crate) const DATA_LEFT_BEHIND: &str = storage::data_left_behind::RULE.id;
-    pub(crate) const DEPENDS_ON_LONG_FORM: &str = refusals::DEPENDS_ON_LONG_FORM.id;
     pub(crate) const DEPLOY_OVER_PENDING_TASK: &str = rollout::deploy_over_pending_task::RULE.id;
     pub(crate) const FAILING_VERSION_DEPLOYED: &str = rollout::failing_version_deployed::RULE.id;
-    pub(crate) const ENV_FILE_LONG_FORM: &str = refusals::ENV_FILE_LONG_FORM.id;
     pub(crate) const ENV_FILE_MISSING: &str = refusals::ENV_FILE_MISSING.id;
-    pub(crate) const CHANGED_CONTENTS: [&str; 2] =
-        [swarm::config_content_changed::RULE.id, swarm::secret_content_changed::RULE.id];
     pub(crate) const REPEATED_KEYS: [&str; 2] =
         [refusals::DUPLICATE_KEY.id, refusals::DUPLICATE_MERGE_KEY.id];
-    pub(crate) const HOST_PORT_UNPINNED: &str = rollout::host_port_unpinned::RULE.id;
-    pub(crate) const STACK_REMOVED_BEFORE_DEPLOY: &str =
-        rollout::stack_removed_before_deploy::RULE.id;
-    pub(crate) const IMAGE_NOT_FOUND: &str = super::image::image_not_found::RULE.id;
-    pub(crate) const FORBIDDEN_KEY: &str = refusals::FORBIDDEN_KEY.id;
     pub(crate) const INSECURE_ADMIN_INTERFACE: &str = security::insecure_admin_interface::RULE.id;
     pub(crate) const INVALID_INVENTORY: &str = inventory::invalid_inventory::RULE.id;
     pub(crate) const MERGE_LOSES_ENTRY: &str = compose::merge_loses_entry::RULE.id;
@@ -167,7 +158,6 @@ pub(crate) mod id {
     pub(crate) const MISSING_FILE: &str = refusals::MISSING_FILE.id;
     pub(crate) const INVALID_MOUNT_TARGETS: [&str; 2] =
         [storage::mount_target_relative::RULE.id, storage::mount_target_root::RULE.id];
-    pub(crate) const MOUNTED_CONFIG_CHANGED: &str = storage::mounted_config_changed::RULE.id;
     pub(crate) const ABSENT_FILES: [&str; 4] =
         [MISSING_FILE, ENV_FILE_MISSING, refusals::CONFIG_EMPTY.id, refusals::SECRET_EMPTY.id];
     pub(crate) const INVALID_NUMBERS: [&str; 6] = [
@@ -187,7 +177,6 @@ pub(crate) mod id {
     pub(crate) const REQUIRED_VARIABLE_MISSING: &str = refusals::REQUIRED_VARIABLE_MISSING.id;
     pub(crate) const ROUTE_LOSES_PROTECTION: &str = security::route_loses_protection::RULE.id;
     pub(crate) const ROUTE_REMOVED: &str = network::route_removed::RULE.id;
-    pub(crate) const SECRET_FROM_VARIABLE: &str = secrets::secret_from_variable::RULE.id;
     pub(crate) const SINGLE_WRITER_START_FIRST: &str = rollout::single_writer_start_first::RULE.id;
     pub(crate) const HARMFUL_START_FIRST: [&str; 4] = [
         SINGLE_WRITER_START_FIRST,
@@ -206,9 +195,6 @@ pub(crate) mod id {
     pub(crate) const SERVICE_LABELS_WRONG_LEVEL: &str =
         network::service_labels_wrong_level::RULE.id;
     pub(crate) const UNUSED_IGNORE: &str = suppressions::unused_ignore::RULE.id;
-    pub(crate) const LOCAL_VOLUME_ON_SEVERAL_NODES: &str =
-        placement::local_volume_on_several_nodes::RULE.id;
-    pub(crate) const MANAGERS_IN_ONE_ZONE: &str = super::inventory::managers_in_one_zone::RULE.id;
     pub(crate) const YAML_SYNTAX: &str = refusals::YAML_SYNTAX.id;
 }
 
@@ -219,11 +205,6 @@ pub(crate) static ABOUT_RUNNING_COMMIT: [&Rule; 4] = [
     &rollout::scale_overwritten::RULE,
     &rollout::swarm_runs_newer_commit::RULE,
 ];
-
-/// Whether `diff` shows the findings of a `rule` at any level, because they say what the deploy as a whole is.
-pub(crate) fn is_always_shown(rule: &str) -> bool {
-    rule == rollout::swarm_runs_newer_commit::RULE.id
-}
 
 /// The rules that compare a stack with the versions of Docker on its nodes, and need nothing else of a node.
 pub(crate) static ABOUT_ENGINES: [&Rule; 4] = [

@@ -99,7 +99,9 @@ fn cluster(nodes: usize) -> Cluster {
         Named { name: plain(format!("node-{at:06}")), value }
     };
     let nodes = (0..nodes).map(node).collect();
-    Cluster { nodes, tasks: Some(Vec::new()), ..Cluster::default() }
+    let mut cluster = Cluster::of_nodes(nodes);
+    cluster.tasks = Some(Vec::new());
+    cluster
 }
 
 fn services(number: u64, tasks: u64, rich: bool) -> Vec<ServiceSpec> {

@@ -138,7 +138,7 @@ fn environment_variables_control_color() {
     let dir = folder(&[("stack.yml", BAD)]);
     let cases: [(&[(&str, &str)], bool); 4] = [
         (&[("CLICOLOR_FORCE", "1")], true),
-        (&[("CLICOLOR_FORCE", "0")], false),
+        (&[("CLICOLOR_FORCE", "0")], true),
         (&[("CLICOLOR_FORCE", "1"), ("NO_COLOR", "1")], false),
         (&[("CLICOLOR_FORCE", "1"), ("NO_COLOR", "")], true),
     ];

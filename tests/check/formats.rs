@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use quick_xml::Reader;
 use quick_xml::events::{BytesStart, Event};
 use serde_json::Value;
-use swarm_plan::diagnostic::{Diagnostic, Severity};
+use swarm_plan::diagnostic::{Finding, Severity};
 use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
-use swarm_plan::testing::fingerprints;
+use swarm_plan::testing::{self, fingerprints};
 use swarm_plan::testing::{Edit, Effect, Fix, Safety};
 use swarm_plan_core::source::{Sources, Span};
 
@@ -72,7 +72,7 @@ fn every_format_is_written_as_recorded() {
 }
 
 /// Returns findings with unusual spans, file names and messages.
-fn odd() -> (Sources, Vec<Diagnostic>) {
+fn odd() -> (Sources, Vec<Finding>) {
     let mut sources = Sources::default();
     let mut found = Vec::new();
     for name in ["./a b/ü,c:d%\".yml", "/tmp/<x>&'y'\u{1b}.yml", "<stdin>", "\u{ffff}.yml"] {
@@ -80,13 +80,13 @@ fn odd() -> (Sources, Vec<Diagnostic>) {
         for (start, end) in [(0, 0), (3, 9), (10, 20), (99, 100), (9, 3)] {
             let span = Span::new(id, start, end);
             let mut diagnostic = finding(span, "say \"<x>\" & 'y',\n%0A\u{1b}\u{fffe}]]> done");
-            diagnostic.related(span, "here, too: <&>");
-            diagnostic.fix(Fix {
+            diagnostic.related.push(testing::Label::new(span, "here, too: <&>"));
+            diagnostic.fix = Some(Fix {
                 title: "repair".into(),
                 safety: Safety::Unsafe,
                 changes: Vec::new(),
                 effect: Effect::Changed,
-                services: BTreeSet::new(),
+                services: BTreeSet::from(["web".to_owned()]),
                 edits: vec![
                     Edit { span, replacement: "\"\"".to_owned() },
                     Edit { span: Span::new(id, 2, 2), replacement: String::new() },
@@ -98,19 +98,11 @@ fn odd() -> (Sources, Vec<Diagnostic>) {
     (sources, found)
 }
 
-fn finding(span: Span, message: &str) -> Diagnostic {
-    Diagnostic {
-        secrets: None,
-        rule: "unknown-key",
-        severity: Severity::Warning,
-        message: message.into(),
-        span,
-        service: Some("web".to_owned()),
-        related: Vec::new(),
-        help: Some(message.into()),
-        notes: vec![message.into()],
-        fix: None,
-    }
+fn finding(span: Span, message: &str) -> Finding {
+    let mut finding =
+        testing::finding("unknown-key", Severity::Warning, span, [message; 2], Some(message));
+    finding.service = Some("web".to_owned());
+    finding
 }
 
 /// Returns the reports for typical, unusual and empty inputs.
@@ -361,8 +353,8 @@ fn hiding_a_finding_does_not_change_other_fingerprints() {
     let both = fingerprints(CheckView::of(&[StackDiagnostics::new(&sources, &found)]))
         .remove(0)
         .diagnostics;
-    let second =
-        StackDiagnostics { unshown: &found[..1], ..StackDiagnostics::new(&sources, &found[1..]) };
+    let mut second = StackDiagnostics::new(&sources, &found[1..]);
+    second.unshown = &found[..1];
     assert_eq!(fingerprints(CheckView::of(&[second])).remove(0).diagnostics, both[1..]);
     assert_ne!(both[0], both[1]);
 }

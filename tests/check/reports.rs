@@ -5,9 +5,9 @@ use std::path::Path;
 use std::process::Command;
 
 use serde_json::Value;
-use swarm_plan::diagnostic::{Diagnostic, Severity};
+use swarm_plan::diagnostic::{Finding, Severity};
 use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
-use swarm_plan::testing::Patch;
+use swarm_plan::testing::{self, Patch};
 use swarm_plan_core::source::{Sources, Span};
 use tempfile::TempDir;
 use termcolor::NoColor;
@@ -183,7 +183,9 @@ fn a_report_fits_its_terminal() {
     let stacks = [StackDiagnostics::new(&findings.sources, &findings.analysis.diagnostics)];
     for width in [60, 80, 200] {
         let mut out = NoColor::new(Vec::new());
-        CheckFormat::Human.write(CheckView { width, ..CheckView::of(&stacks) }, &mut out).unwrap();
+        let mut view = CheckView::of(&stacks);
+        view.width = width;
+        CheckFormat::Human.write(view, &mut out).unwrap();
         let text = String::from_utf8(out.into_inner()).unwrap();
         let widest = text.lines().map(|it| it.chars().count()).max().unwrap();
         assert!(widest <= width.min(100), "{widest} of {width}:\n{text}");
@@ -239,9 +241,10 @@ fn very_long_lines_are_cut_around_the_span() {
     let mut sources = Sources::default();
     let id = sources.add("stack.yml", format!("{long} here {long}\n{long}\n"));
     let mut diagnostic = finding(Span::new(id, long.len() + 1, long.len() + 5));
-    diagnostic
-        .related(Span::new(id, 3, 9), "far away")
-        .related(Span::new(id, long.len() * 2, 0), "back");
+    diagnostic.related = vec![
+        testing::Label::new(Span::new(id, 3, 9), "far away"),
+        testing::Label::new(Span::new(id, long.len() * 2, 0), "back"),
+    ];
     let human = report(&sources, &[diagnostic], CheckFormat::Human);
     assert!(human.contains(" here "), "{human}");
     assert!(human.len() < 2_000, "{}", human.len());
@@ -264,22 +267,18 @@ fn lines_far_apart_are_shown_with_a_gap() {
     let mut sources = Sources::default();
     let id = sources.add("stack.yml", "a: 1\nb: 2\nc: 3\nd: 4\ne: 5\nf: 6\ng: 7\n");
     let mut diagnostic = finding(Span::new(id, 30, 31));
-    diagnostic.related(Span::new(id, 0, 1), "first").related(Span::new(id, 10, 11), "second");
+    diagnostic.related = vec![
+        testing::Label::new(Span::new(id, 0, 1), "first"),
+        testing::Label::new(Span::new(id, 10, 11), "second"),
+    ];
     expect_file("fixtures/output/gap.txt", &report(&sources, &[diagnostic], CheckFormat::Human));
 }
 
-fn finding(span: Span) -> Diagnostic {
-    let patch = Patch::raw(span, "\"true\"");
-    Diagnostic {
-        secrets: None,
-        rule: "unknown-key",
-        severity: Severity::Warning,
-        message: "something is odd".into(),
-        span,
-        service: Some("web".to_owned()),
-        related: Vec::new(),
-        help: Some("do something about it".into()),
-        notes: vec!["it was always like this".into()],
-        fix: Patch::safe(Some(patch), "quote it"),
-    }
+fn finding(span: Span) -> Finding {
+    let texts = ["something is odd", "do something about it"];
+    let note = Some("it was always like this");
+    let mut finding = testing::finding("unknown-key", Severity::Warning, span, texts, note);
+    finding.service = Some("web".to_owned());
+    finding.fix = Patch::safe(Some(Patch::raw(span, "\"true\"")), "quote it");
+    finding
 }

@@ -118,9 +118,9 @@ fn reports_unreadable_files_and_checks_the_others() {
     assert!(Command::new("mkfifo").arg(path.join("pipe.yml")).status().unwrap().success());
     let cases = [
         ("absent.yml", "cannot read absent.yml: No such file or directory"),
-        ("binary.yml", "cannot read binary.yml: it holds the byte 0 at 4 and looks like a binary"),
-        ("latin1.yml", "cannot read latin1.yml: byte 25 (line 2) is not UTF-8"),
-        ("odd.yml", "cannot read odd.yml: it begins like UTF-16, and byte 4 is not"),
+        ("binary.yml", "cannot read binary.yml: line 1 is not valid text"),
+        ("latin1.yml", "cannot read latin1.yml: line 2 is not valid text"),
+        ("odd.yml", "cannot read odd.yml: line 1 is not valid text"),
         ("pipe.yml", "cannot read pipe.yml: not a regular file (use `-` to read standard input)"),
         ("/dev/zero", "cannot read /dev/zero: not a regular file"),
         ("bad.yml/x", "cannot read bad.yml/x: Not a directory"),
@@ -171,7 +171,10 @@ fn a_dash_reads_standard_input() {
     let output = with_input(dir.path(), &merged, BAD.as_bytes());
     assert!(out(&output).contains("<stdin>:3:5"), "{}", out(&output));
     let output = with_input(dir.path(), &["check", "-"], b"\xc3");
-    assert_eq!(err(&output), "swarm-plan: cannot read -: byte 0 (line 1) is not UTF-8\n");
+    assert_eq!(
+        err(&output),
+        "swarm-plan: cannot read -: line 1 is not valid text: save the file as UTF-8\n"
+    );
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Tests that all commands agree about a deploy, and that none reports success for a breaking
 //! change.
 
+mod library;
 #[cfg(unix)]
 mod one_outcome;
 #[cfg(unix)]

@@ -132,9 +132,7 @@ impl Case {
             working_dir.get_or_insert_with(|| path.parent().unwrap().to_path_buf());
             match bytes {
                 Ok(bytes) => {
-                    let text = source::decode(bytes);
-                    let text =
-                        text.map_err(|at| format!("{name} has an invalid encoding at byte {at}"))?;
+                    let text = source::decode(&bytes).map_err(|it| format!("{name}: {it}"))?;
                     ids.push(sources.add(name.clone(), text));
                 }
                 Err(error) => {
@@ -182,9 +180,23 @@ impl Case {
         }
         Ok(Answer {
             specs,
-            deploy: deploy.map(|it| (it.step.stage(), it.text)),
+            deploy: deploy.map(|it| (stage(it.step), it.text)),
             config: config.map_or_else(|| Ok(stack::show(&stack)), |it| Err(it.text)),
             stack,
         })
+    }
+}
+
+/// Returns the name that the recordings have for a step of a deploy.
+fn stage(step: stack::Step) -> &'static str {
+    use stack::Step;
+    match step {
+        Step::Name => "name",
+        Step::Read | Step::File(..) | Step::Image => "load",
+        Step::Networks => "networks",
+        Step::Secrets => "secrets",
+        Step::Configs => "configs",
+        Step::Services => "services",
+        Step::Manager => "manager",
     }
 }

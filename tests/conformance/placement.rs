@@ -11,7 +11,7 @@ use swarm_plan_core::cluster::{
 use swarm_plan_core::scheduler::{
     self, Deploy, Failure, Options, Schedule, Scheduled, TaskDisposition,
 };
-use swarm_plan_core::source::{Named, Span, Spanned};
+use swarm_plan_core::source::{Named, Spanned};
 use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 use swarm_plan_core::swarm::validate;
 use swarm_plan_core::value::constraint::Role;
@@ -165,7 +165,7 @@ fn refusals(specs: &[ServiceSpec]) -> BTreeMap<String, String> {
     let numbered = specs.iter().enumerate().map(|(at, it)| (format!("{at:04}"), it.clone()));
     let numbered = numbered.filter(|(_, it)| !refused.contains_key(&it.name));
     let services: BTreeMap<_, _> = numbered.collect();
-    let all = Specs { services, ..Specs::default() };
+    let all = Specs::of_services(services);
     for clash in validate::stack(&all) {
         let validate::Subject::Service(key) = &clash.subject else { continue };
         let name = all.services[key].name.clone();
@@ -357,14 +357,11 @@ pub(super) fn cluster(doc: &Value) -> Cluster {
         count: task["count"].as_u64().unwrap_or(1),
         state: state(&task["state"]),
         desired: state(&task["desired"]),
-        span: Span::default(),
     };
-    Cluster {
-        nodes: list(&doc["nodes"]).map(node).collect(),
-        volumes: Some(list(&doc["volumes"]).map(volume).collect()),
-        tasks: Some(list(&doc["tasks"]).map(task).collect()),
-        ..Cluster::default()
-    }
+    let mut cluster = Cluster::of_nodes(list(&doc["nodes"]).map(node).collect());
+    cluster.volumes = Some(list(&doc["volumes"]).map(volume).collect());
+    cluster.tasks = Some(list(&doc["tasks"]).map(task).collect());
+    cluster
 }
 
 fn options(doc: &Value, cluster: &Cluster) -> Options {

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::fs;
 use std::path::Path;
-use std::time::SystemTime;
+use std::time::{Duration, SystemTime};
 
 use swarm_plan::testing;
 use swarm_plan_core::value::day::Day;
@@ -58,10 +58,6 @@ fn modules_use_only_modules_above_them() {
                     !is_below_rules || used != "rules" || is_shared,
                     "{place}: this is below the rules"
                 );
-                // The first baselines have the fingerprints of a report, which only `output` computes.
-                if used == "output" && path.ends_with("without_subjects.rs") {
-                    continue;
-                }
                 let Some(other) = order.get(used) else {
                     panic!("{place}: import `{used}` by its folder, or from `swarm_plan_core`")
                 };
@@ -69,6 +65,46 @@ fn modules_use_only_modules_above_them() {
                     other <= rank,
                     "{place}: `{own}` uses `{used}`, which comes after it in lib.rs"
                 );
+            }
+        }
+    }
+}
+
+#[test]
+fn steps_of_discovery_use_only_steps_before_them() {
+    const STEPS: [&[&str]; 7] = [
+        &["base"],
+        &["reading"],
+        &["interpreting", "script", "shell", "builds"],
+        &["resolving"],
+        &["choosing"],
+        &["completing", "env_templates"],
+        &["assembling", "label", "neighbors", "project"],
+    ];
+    let step_of = |module: &str| STEPS.iter().position(|it| it.contains(&module));
+
+    for file in files("src/repository/discovery") {
+        let path = file.strip_prefix(root().join("src/repository/discovery")).unwrap();
+        let own = path.iter().next().unwrap().to_str().unwrap().trim_end_matches(".rs");
+        if matches!(own, "mod" | "tests") {
+            continue;
+        }
+        let step = step_of(own).unwrap_or_else(|| panic!("add `{own}` to a step"));
+        let text = read(&file);
+        // A unit test can run all steps.
+        let code = text.split("#[cfg(test)]\nmod tests").next().unwrap();
+        for (at, line) in code.lines().enumerate() {
+            let place = format!("{}:{}", path.display(), at + 1);
+            for used in line.split("repository::discovery::").skip(1) {
+                let used = used.split(|c: char| !c.is_alphanumeric() && c != '_').next().unwrap();
+                // `Project` starts the steps. Other names of `mod.rs` would hide the step that they come from.
+                if (own, used) == ("project", "discover") {
+                    continue;
+                }
+                let Some(other) = step_of(used) else {
+                    panic!("{place}: import each name by the folder of its step")
+                };
+                assert!(other <= step, "{place}: `{own}` uses `{used}`, which is a later step");
             }
         }
     }
@@ -215,8 +251,8 @@ fn files_with(pattern: &str, examples: &[&str]) -> Vec<String> {
 /// All commands give one answer, because they read one simulation.
 #[test]
 fn only_the_analysis_simulates() {
-    let calls = r"\b(scheduler::(schedule|order_matters)|plan::(plan|watched|full|brief\w*|after_deploys))\b[(,;]";
-    let imports = r"use swarm_plan_core::(scheduler|plan)::\{[^}]*\b(schedule|order_matters|plan|watched|full|brief\w*|after_deploys)[,}]";
+    let calls = r"\b(scheduler::schedule|plan::(plan|full|brief|after_deploys))\b[(,;]";
+    let imports = r"use swarm_plan_core::(scheduler|plan)::\{[^}]*\b(schedule|plan|full|brief|after_deploys)[,}]";
     let mut found = files_with(&format!("{calls}|{imports}"), &["plan::after_deploys("]);
     // The library exports the planner, and doesn't call it.
     found.retain(|it| !it.starts_with("analysis/") && it != "api/mod.rs");
@@ -250,6 +286,12 @@ fn reports_judge_nothing() {
     let mut found = files_with(&format!("{judges}|{weighs}"), &examples);
     found.retain(|it| it.starts_with("output/"));
     assert_eq!(found, [""; 0], "src/output only prints, so call this in src/review");
+
+    // The layers keep `review::verdict` out of reach. These are in lower layers.
+    let reweighs = r"\.(with_effect|with_blame|joined_with)\(|\bid::[A-Z]";
+    let mut found = files_with(reweighs, &[".with_effect(", ".with_blame(", ".joined_with("]);
+    found.retain(|it| it.starts_with("output/"));
+    assert_eq!(found, [""; 0], "weigh in src/review, and ask for the `RuleTopic` of a rule");
 }
 
 /// The values of a running swarm are private to `src/change`. A report must not read a swarm by itself either.
@@ -273,7 +315,7 @@ fn only_the_analysis_builds_a_status() {
     let indirect = r"DeployStatus::(of_problem|REFUSED|default)\b";
     let examples = ["return DeployStatus::Fails;", "DeployStatus::of_problem("];
     let mut found = files_with(&format!("{variant}|{indirect}"), &examples);
-    found.retain(|it| is_for_reports(it) || it.starts_with("cli/"));
+    found.retain(|it| (is_for_reports(it) || it.starts_with("cli/")) && it != "review/verdict.rs");
     assert_eq!(found, [""; 0]);
 }
 
@@ -332,7 +374,8 @@ fn tables_about_images_have_a_date() {
         "upgrade.rs",
     ]);
     let others: Vec<_> = others.map(|it| root().join("src/core/image").join(it)).collect();
-    let today = Day::at(SystemTime::UNIX_EPOCH.elapsed().unwrap());
+    let half_a_year = Duration::from_secs(180 * 24 * 3600);
+    let oldest = Day::at(SystemTime::UNIX_EPOCH.elapsed().unwrap().saturating_sub(half_a_year));
     for file in files("src") {
         let text = read(&file).replace("checked = \"", "Checked on ");
         let days = text.split("Checked on ").skip(1).map(|it| it[..10].parse::<Day>().unwrap());
@@ -341,7 +384,7 @@ fn tables_about_images_have_a_date() {
         let is_table = file.starts_with(root().join("src/core/image")) && !others.contains(&file);
         assert!(!is_table || !days.is_empty(), "{name}: say `Checked on 2026-12-24 against …`");
         // An old date only prints a reminder, so that the test does not start failing one day.
-        for day in days.into_iter().filter(|it| today.since(*it) > 180) {
+        for day in days.into_iter().filter(|it| *it < oldest) {
             println!("{name}: checked on {day}, look again");
         }
     }

@@ -148,6 +148,20 @@ fn preserves_utf_16() {
 }
 
 #[test]
+fn preserves_a_byte_order_mark_in_files_patches_and_standard_input() {
+    let folder = folder();
+    let marked = |text: &str| format!("\u{feff}{text}");
+    let file = folder.path().join("stack.yml");
+    fs::write(&file, marked(UNFIXED)).unwrap();
+
+    let patch = run(folder.path(), &["--diff", "stack.yml"], "");
+    assert!(out(&patch).contains(r" \u{feff}services:"), "{}", out(&patch));
+    assert_eq!(out(&run(folder.path(), &["--fix", "-"], &marked(UNFIXED))), marked(FIXED));
+    run(folder.path(), &["--fix", "stack.yml"], "");
+    assert_eq!(text(&file), marked(FIXED));
+}
+
+#[test]
 fn prints_the_command_to_create_a_new_secret() {
     let folder = folder();
     let file = folder.path().join("db.yml");

@@ -84,7 +84,7 @@ fn fixing_is_idempotent_and_adds_no_error() {
                 writeln!(wrong, "\n{name}: a second run applied more fixes: {:?}", again.applied)
                     .unwrap();
             }
-            let errors = |findings: &[swarm_plan::diagnostic::Diagnostic]| -> BTreeSet<_> {
+            let errors = |findings: &[swarm_plan::diagnostic::Finding]| -> BTreeSet<_> {
                 let errors = findings.iter().filter(|it| it.severity == Severity::Error);
                 errors.map(|it| (it.rule, it.message.clone())).collect()
             };
@@ -94,12 +94,10 @@ fn fixing_is_idempotent_and_adds_no_error() {
                 writeln!(wrong, "\n{name}: a new error after {:?}: {error:?}", fixed.applied)
                     .unwrap();
             }
-            for finding in
-                fixed.analysis.diagnostics.iter().filter(|finding| {
-                    finding.notes.iter().any(|note| note.starts_with("not fixed"))
-                })
-            {
-                writeln!(wrong, "\n{name}: {}: {:?}", finding.rule, finding.notes).unwrap();
+            for finding in fixed.analysis.diagnostics.iter().filter(|finding| {
+                finding.note_texts().iter().any(|note| note.starts_with("not fixed"))
+            }) {
+                writeln!(wrong, "\n{name}: {}: {:?}", finding.rule, finding.note_texts()).unwrap();
             }
         }
     }

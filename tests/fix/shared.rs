@@ -1,5 +1,6 @@
 //! Tests for fixes that involve YAML anchors, several files or suppression comments.
 
+use swarm_plan::diagnostic::Finding;
 use swarm_plan::testing::Safety;
 
 use crate::support::Case;
@@ -23,7 +24,7 @@ fn keeps_an_anchor_if_only_one_user_needs_the_fix() {
     let case = Case::of(text);
     let result = case.fix(Safety::Unsafe);
     assert_eq!(case.fixed(&result).files, case.files);
-    let notes: Vec<_> = result.analysis.diagnostics.iter().flat_map(|it| &it.notes).collect();
+    let notes: Vec<_> = result.analysis.diagnostics.iter().flat_map(Finding::note_texts).collect();
     assert!(
         notes
             .iter()

@@ -12,7 +12,6 @@ use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
 use swarm_plan::testing;
 use swarm_plan::testing::Safety;
 use swarm_plan::testing::{Preset, Rule};
-use swarm_plan_core::hidden::hidden;
 use termcolor::NoColor;
 
 use crate::rules::{CHECKED_EXAMPLES, all_findings};
@@ -124,7 +123,7 @@ fn printed_findings(case: Case, id: &str) -> String {
         repository.set("COLUMNS", "80");
         repository.run(&format!("check --new --show info --select {id}")).out
     } else {
-        with_ignore_help(&report_in_memory(&case.all_rules(), id))
+        report_in_memory(&case.all_rules(), id)
     };
     let lines = report.split_inclusive('\n');
     let findings: String = lines.take_while(|it| !it.starts_with(['✓', '?', '!', '✗'])).collect();
@@ -136,29 +135,16 @@ fn printed_findings(case: Case, id: &str) -> String {
 fn report_in_memory(case: &Case, id: &str) -> String {
     let Findings { sources, mut analysis } = case.check();
     analysis.diagnostics.retain(|it| it.rule == id);
-    let hidden = &hidden(&sources, &analysis.stack, &case.environment);
-    let stacks =
-        [StackDiagnostics { hidden, ..StackDiagnostics::new(&sources, &analysis.diagnostics) }];
+    let stacks = [StackDiagnostics::new(&sources, &analysis.diagnostics)];
 
     let mut out = NoColor::new(Vec::new());
-    let view = CheckView { folder: Path::new(FOLDER), ..CheckView::of(&stacks) };
+    let mut view = CheckView::of(&stacks);
+    view.folder = Path::new(FOLDER);
+    // As with `-v`, the example quotes Docker's error, by which a reader may search for the page.
+    view.whole = true;
     CheckFormat::Human.write(view, &mut out).unwrap();
     // The program prints locations relative to the current directory.
     String::from_utf8(out.into_inner()).unwrap().replace(&format!("--> {FOLDER}/"), "--> ")
-}
-
-/// Moves each ignore comment to a last `help:` line, as the program prints it. The library can only show it as a note,
-/// because a `Diagnostic` has no field for it.
-fn with_ignore_help(report: &str) -> String {
-    static NOTE: LazyLock<Regex> = LazyLock::new(|| {
-        Regex::new(
-            r"(?s)^(.*?--> \S+:(\d+):\d+.*?)\n( +)= note: [^`\n]*\s*`(# swarm-plan: [^`]*)`(.*)$",
-        )
-        .unwrap()
-    });
-    let help =
-        "$1$5\n$3= help: if this is intentional, add this comment above line $2:\n$3        $4";
-    report.split("\n\n").map(|it| NOTE.replace(it, help)).collect::<Vec<_>>().join("\n\n")
 }
 
 /// Turns the IDs of other rules, and references such as `moby/moby#35048`, into links.

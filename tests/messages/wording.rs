@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan::diagnostic::Diagnostic;
+use swarm_plan::diagnostic::Finding;
 use swarm_plan::testing::findings_of_problem;
 use swarm_plan_core::source::Unreadable;
 use swarm_plan_core::source::{Sources, Span, ValueLocation};
@@ -186,7 +186,7 @@ fn violations() -> impl Iterator<Item = Violation> {
         (under("depends_on"), wrong(Type::Mapping)),
         (under("env_file"), wrong(Type::Mapping)),
         (service(), ViolationKind::MissingKey { key: "type" }),
-        (under("dns"), ViolationKind::DuplicateItem { index: 1, first_index: 0, first }),
+        (under("dns"), ViolationKind::DuplicateItem { first }),
         (under("stop_grace_period"), ViolationKind::InvalidDuration),
         (under("ports"), ViolationKind::InvalidPort),
         (under("order"), ViolationKind::NotInEnum { allowed: &["a", "b"] }),
@@ -320,7 +320,7 @@ fn every_kind_of_problem_is_reported_by_exactly_one_rule() {
         assert_eq!(words.len(), expected, "{:?} is worded {:?}", problem.fact, words);
         for finding in words {
             assert!(
-                finding.help.is_some(),
+                finding.help_text().is_some(),
                 "{}: say what to do: {}",
                 finding.rule,
                 finding.message
@@ -350,7 +350,7 @@ fn forbidden(text: &str) -> Vec<&'static str> {
 }
 
 /// Returns the style violations in a finding's message, help and notes.
-fn faults(finding: &Diagnostic) -> Vec<String> {
+fn faults(finding: &Finding) -> Vec<String> {
     let mut faults = Vec::new();
     let message = &finding.message;
     // Long names count only up to `LONGEST_NAME`.
@@ -366,17 +366,18 @@ fn faults(finding: &Diagnostic) -> Vec<String> {
     if message.ends_with('.') || message.contains('\n') {
         faults.push("is no clause in one line without a period".to_owned());
     }
-    let help = finding.help.as_deref().unwrap_or_default();
+    let help = &finding.help_text().unwrap_or_default();
     if help.is_empty() {
         faults.push("has no help".to_owned());
     }
     // Docker's errors are quoted verbatim, so the style does not apply.
-    let notes = finding.notes.iter().filter(|it| !it.contains("'s error: "));
+    let notes = finding.note_texts();
+    let notes = notes.iter().filter(|it| !it.contains("'s error: "));
     // A note with a colon ends in a quotation or a list, and needs no period.
     for note in notes.clone().filter(|it| !it.ends_with('.') && !it.contains(": ")) {
         faults.push(format!("{note:?} is no full sentence"));
     }
-    let texts = notes.map(AsRef::as_ref).chain([message.as_ref(), help]);
+    let texts = notes.map(String::as_str).chain([message.as_ref(), help.as_str()]);
     faults.extend(texts.flat_map(forbidden).map(|word| format!("says {word:?}")));
     faults
 }
@@ -393,7 +394,7 @@ fn findings_are_worded_plainly() {
     findings.extend(checked_cases().flat_map(|(_, found)| found).cloned());
     let mut wrong = BTreeSet::new();
     for finding in findings {
-        let help = finding.help.as_deref().unwrap_or_default();
+        let help = &finding.help_text().unwrap_or_default();
         let printed = format!("{}: {}\n  help: {help}", finding.rule, finding.message);
         wrong.extend(faults(&finding).into_iter().map(|fault| format!("{printed}\n  {fault}\n")));
     }

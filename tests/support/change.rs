@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use swarm_plan::analysis::Analysis;
-use swarm_plan::diagnostic::{Diagnostic, Severity};
+use swarm_plan::diagnostic::Severity;
 use swarm_plan::testing;
 use swarm_plan_core::source::{Sources, Span};
 
@@ -53,9 +53,9 @@ impl Case {
                 testing::lookup(text("rule")).unwrap().id,
                 Severity::parse(text("severity")).unwrap(),
             );
-            let mut finding =
-                Diagnostic::new(rule, level, Span::new(id, line.start, line.end), text("message"));
-            finding.help(text("help"));
+            let span = Span::new(id, line.start, line.end);
+            let finding =
+                testing::finding(rule, level, span, [text("message"), text("help")], None);
             analysis.diagnostics.push(finding);
         }
         Findings { sources, analysis }

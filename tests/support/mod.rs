@@ -15,7 +15,7 @@ use std::{env, fs, io};
 
 use serde_json::Value;
 use swarm_plan::analysis::{Analysis, Request};
-use swarm_plan::diagnostic::Diagnostic;
+use swarm_plan::diagnostic::Finding;
 use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
 use swarm_plan::settings::Levels;
 use swarm_plan::testing::Fixed;
@@ -423,7 +423,7 @@ pub struct Findings {
 impl Findings {
     /// Returns the file name, 1-based line and rule id of each finding, sorted.
     pub fn places(&self) -> Vec<(String, usize, String)> {
-        let place = |finding: &Diagnostic| {
+        let place = |finding: &Finding| {
             let source = self.sources.get(finding.span.source);
             let line = source.line_of(finding.span.start()) + 1;
             (file_name(&source.name), line, finding.rule.to_owned())
@@ -467,13 +467,14 @@ impl Findings {
 
     pub fn report(&self, format: CheckFormat) -> String {
         let silenced = &self.analysis.silenced;
-        let stack = StackDiagnostics::new(&self.sources, &self.analysis.diagnostics);
-        write(StackDiagnostics { silenced, ..stack }, format)
+        let mut stack = StackDiagnostics::new(&self.sources, &self.analysis.diagnostics);
+        stack.silenced = silenced;
+        write(stack, format)
     }
 }
 
 /// Renders a report without colors.
-pub fn report(sources: &Sources, diagnostics: &[Diagnostic], format: CheckFormat) -> String {
+pub fn report(sources: &Sources, diagnostics: &[Finding], format: CheckFormat) -> String {
     write(StackDiagnostics::new(sources, diagnostics), format)
 }
 

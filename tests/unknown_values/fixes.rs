@@ -68,6 +68,6 @@ fn the_host_network_is_advised_only_for_network_mode_host() {
         let found = service(&format!("image: example/web:1.4\nnetwork_mode: {mode}")).check();
         let ignored =
             found.analysis.diagnostics.iter().find(|it| it.rule == "key-ignored").unwrap();
-        assert_eq!(ignored.advice().unwrap().contains("named `host`"), is_advised, "{mode}");
+        assert_eq!(ignored.help_text().unwrap().contains("named `host`"), is_advised, "{mode}");
     }
 }

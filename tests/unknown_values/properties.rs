@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::PathBuf;
 
-use swarm_plan::diagnostic::{Diagnostic, Severity};
+use swarm_plan::diagnostic::{Finding, Severity};
 use swarm_plan::testing;
 use swarm_plan::testing::Safety;
 use swarm_plan_core::source::{SourceId, Span};
@@ -146,20 +146,22 @@ fn a_stack_that_loads_still_loads_after_its_fixes() {
 }
 
 /// Returns the rule and the service of each error and warning.
-fn warnings(findings: &[Diagnostic]) -> BTreeSet<(&'static str, Option<String>)> {
+fn warnings(findings: &[Finding]) -> BTreeSet<(&'static str, Option<String>)> {
     let is_about_variable = |rule| matches!(rule, "unset-variable" | "secret-from-variable");
     let is_relevant =
-        |it: &&Diagnostic| it.severity >= Severity::Warning && !is_about_variable(it.rule);
+        |it: &&Finding| it.severity >= Severity::Warning && !is_about_variable(it.rule);
     findings.iter().filter(is_relevant).map(|it| (it.rule, it.service.clone())).collect()
 }
 
 /// Returns each rule that shows an amount which may be the stand-in for an unknown value.
-fn stand_ins(findings: &[Diagnostic]) -> BTreeSet<(&'static str, &'static str)> {
+fn stand_ins(findings: &[Finding]) -> BTreeSet<(&'static str, &'static str)> {
     const AMOUNTS: &[&str] =
         &[" 1 GiB", " 1 CPU", " 1m", " 1 replica", " 1 restart", "port 1", " 1/tcp"];
     let mut found = BTreeSet::new();
     for finding in findings {
-        for text in [&finding.message].into_iter().chain(&finding.notes).chain(&finding.help) {
+        for text in
+            [&finding.message].into_iter().chain(&finding.note_texts()).chain(&finding.help_text())
+        {
             let is_shown = |amount: &&&str| {
                 text.split(**amount).skip(1).any(|rest| !rest.starts_with(char::is_numeric))
             };

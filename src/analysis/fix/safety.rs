@@ -10,7 +10,8 @@ use swarm_plan_core::stack::{Problem, Stack};
 use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::fix::select::{self, FixCandidate};
-use crate::rules::framework::diagnostic::{Diagnostic, Effect, Safety};
+use crate::rules::framework::diagnostic::{Effect, Safety};
+use crate::rules::framework::finding::Finding;
 
 /// The maximum number of edited versions that are compared for one deploy. Untested fixes count as unsafe.
 const MAX_TRIALS: usize = 64;
@@ -71,19 +72,19 @@ pub(crate) fn rejections(stack: &Stack) -> impl Iterator<Item = &Problem> {
 }
 
 /// Whether a finding is about something for which Docker rejects the stack.
-pub(crate) fn is_rejection(finding: &Diagnostic, stack: &Stack) -> bool {
+pub(crate) fn is_rejection(finding: &Finding, stack: &Stack) -> bool {
     rejections(stack).any(|it| it.span == finding.span)
 }
 
 /// Whether a fix has to be compared for the stack that reports it. One that is declared to have no effect doesn't,
 /// because it is never applied if it has one.
-pub(crate) fn may_change_own_stack(finding: &Diagnostic, stack: &Stack) -> bool {
+pub(crate) fn may_change_own_stack(finding: &Finding, stack: &Stack) -> bool {
     finding.fix.as_ref().is_some_and(|it| it.effect == Effect::Changed)
         && !is_rejection(finding, stack)
 }
 
 /// Whether a finding has a fix that counts as safe so far.
-pub(crate) fn has_safe_fix(finding: &Diagnostic) -> bool {
+pub(crate) fn has_safe_fix(finding: &Finding) -> bool {
     finding.fix.as_ref().is_some_and(|it| it.safety == Safety::Safe)
 }
 
@@ -93,7 +94,7 @@ pub(crate) fn has_safe_fix(finding: &Diagnostic) -> bool {
 /// The fixes are tried on copies of `texts`, the source files. `deploy` returns the specs and Docker's rejections for
 /// such a copy. `description` names that deploy in a note, as in "the stack `shop`".
 pub(crate) fn require_same_specs(
-    mut findings: Vec<&mut Diagnostic>,
+    mut findings: Vec<&mut Finding>,
     texts: &Sources,
     description: &str,
     deploy: &mut dyn FnMut(&Sources) -> DeployResult,
@@ -111,7 +112,7 @@ pub(crate) fn require_same_specs(
 
     let files = texts.all().map(|(file, _)| file).collect();
     let mut comparison = Comparison { texts, files, before, deploy, trials_left: MAX_TRIALS };
-    let harmless = comparison.harmless(findings.iter().map(|it| Diagnostic::clone(it)).collect());
+    let harmless = comparison.harmless(findings.iter().map(|it| Finding::clone(it)).collect());
 
     for finding in findings.into_iter().filter(|it| !harmless.contains(&(it.rule, it.span))) {
         if let Some(fix) = &mut finding.fix {
@@ -134,7 +135,7 @@ struct Comparison<'a> {
 
 impl Comparison<'_> {
     /// Returns the rule and the span of each finding whose fix leaves the deploy as it is.
-    fn harmless(&mut self, mut untried: Vec<Diagnostic>) -> BTreeSet<(&'static str, Span)> {
+    fn harmless(&mut self, mut untried: Vec<Finding>) -> BTreeSet<(&'static str, Span)> {
         let mut harmless = BTreeSet::new();
         // Fixes that overlap can't be applied together, so there can be several batches.
         loop {

@@ -9,7 +9,8 @@ use swarm_plan_core::source::{SourceId, Sources, Span};
 
 use crate::analysis::fix::Applied;
 use crate::analysis::fix::merge::merged;
-use crate::rules::framework::diagnostic::{Change, Diagnostic, Edit, Effect, Fix, Safety};
+use crate::rules::framework::diagnostic::{Change, Edit, Effect, Fix, Safety};
+use crate::rules::framework::finding::Finding;
 
 /// A fix, and the findings that it resolves.
 #[derive(Clone, Debug)]
@@ -57,7 +58,7 @@ impl FixCandidate {
     }
 
     /// Adds the finding with the index `at`, whose `fix` has the same edits.
-    fn join(&mut self, at: usize, finding: &Diagnostic, fix: &Fix) {
+    fn join(&mut self, at: usize, finding: &Finding, fix: &Fix) {
         self.indexes.push(at);
         self.findings.push((finding.rule, finding.span));
         self.changes.extend_from_slice(&fix.changes);
@@ -86,7 +87,7 @@ impl FixCandidate {
 /// A fix qualifies if it edits only `files`, and is no riskier than `max_safety`. Each candidate's `at` is the index of
 /// its first finding in `diagnostics`.
 pub(super) fn select(
-    diagnostics: &[Diagnostic],
+    diagnostics: &[Finding],
     files: &[SourceId],
     max_safety: Safety,
 ) -> Vec<FixCandidate> {
@@ -95,7 +96,7 @@ pub(super) fn select(
 
 /// Like [`select`], for some `findings` with their indexes.
 pub(super) fn select_among<'a>(
-    findings: impl Iterator<Item = (usize, &'a Diagnostic)>,
+    findings: impl Iterator<Item = (usize, &'a Finding)>,
     files: &[SourceId],
     max_safety: Safety,
 ) -> Vec<FixCandidate> {

@@ -25,7 +25,7 @@ use crate::analysis::indentation::outline::{indent_of, lines_of_objects};
 use crate::analysis::indentation::search::{Reindentation, SuspectFile};
 use crate::rules::framework::diagnostic::{Edit, Severity};
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::finding::JudgedFinding;
+use crate::rules::framework::finding::{Finding, FindingCause};
 use crate::rules::framework::rule::Group;
 use crate::rules::{self, id};
 
@@ -38,11 +38,7 @@ const MAX_SEARCHES: usize = 3;
 /// For example, if `deploy:` is indented like the name of its service, Docker sees a service called `deploy` without an
 /// image. Such a *symptom* misleads the user, so this searches for the shift of lines that removes it, and reports that
 /// shift with a fix.
-pub(super) fn explain_indentation(
-    findings: &mut Vec<JudgedFinding>,
-    stack: &Stack,
-    sources: &Sources,
-) {
+pub(super) fn explain_indentation(findings: &mut Vec<Finding>, stack: &Stack, sources: &Sources) {
     // The search is slow, and needless if no finding is a possible symptom.
     if !findings.iter().any(|it| symptom_rank(it).is_some()) {
         return;
@@ -81,7 +77,7 @@ pub(super) fn reports_symptoms(rule: &str) -> bool {
 }
 
 /// Returns how well an error stands for a mistake of indentation, where 0 is best, or `None` if it cannot follow from one.
-fn symptom_rank(finding: &JudgedFinding) -> Option<usize> {
+fn symptom_rank(finding: &Finding) -> Option<usize> {
     let rank = id::SYMPTOMS_OF_INDENTATION.iter().position(|it| it.contains(&finding.rule));
     rank.filter(|_| finding.severity == Severity::Error)
 }
@@ -90,7 +86,7 @@ fn symptom_rank(finding: &JudgedFinding) -> Option<usize> {
 ///
 /// The results are indexes into `file.rows`. In valid YAML, they come from *symptoms*: findings that a misplaced key
 /// can cause, such as a service called `deploy` that has no image.
-fn suspect_rows(file: &SuspectFile, findings: &[JudgedFinding], stack: &Stack) -> Vec<usize> {
+fn suspect_rows(file: &SuspectFile, findings: &[Finding], stack: &Stack) -> Vec<usize> {
     // A shift could take a line out of its script.
     if file.document.errors.iter().any(|it| it.may_be_text) {
         return Vec::new();
@@ -188,13 +184,13 @@ impl<'a> Mistake<'a> {
     }
 
     /// Rewords the error that stands best for the mistake, and removes the other findings that follow from it.
-    fn report(&self, findings: &mut Vec<JudgedFinding>) {
+    fn report(&self, findings: &mut Vec<Finding>) {
         let symptoms: Vec<_> = (findings.iter().enumerate())
             .filter(|(_, it)| it.unlisted.is_none() && self.causes(it))
             .filter_map(|(at, it)| Some((symptom_rank(it)?, it.span, at)))
             .collect();
         let Some(&(_, _, at)) = symptoms.iter().min() else { return };
-        findings[at].cause.is_indentation = true;
+        findings[at].cause = FindingCause::Indentation;
         if symptoms.len() == 1 && self.is_explained_by(&findings[at]) {
             return;
         }
@@ -206,7 +202,7 @@ impl<'a> Mistake<'a> {
     }
 
     /// Whether a finding might disappear with the correction.
-    fn causes(&self, finding: &JudgedFinding) -> bool {
+    fn causes(&self, finding: &Finding) -> bool {
         let Self { file, correction, affected } = self;
         let group = rules::lookup(finding.rule).map(|it| it.group);
         if finding.span.source != file.source || group == Some(Group::Secrets) {
@@ -235,7 +231,7 @@ impl<'a> Mistake<'a> {
     }
 
     /// Whether the only error about the mistake has a fix that is at least as good as the correction.
-    fn is_explained_by(&self, finding: &JudgedFinding) -> bool {
+    fn is_explained_by(&self, finding: &Finding) -> bool {
         let Some(fix) = &finding.fix else { return false };
         let (rows, shift) = (&self.file.rows, self.correction.shift);
         if self.file.alignment.first_misfit.is_some() {
@@ -250,7 +246,7 @@ impl<'a> Mistake<'a> {
         !regains_children && !shift.is_one_level_deeper(rows)
     }
 
-    fn reword(&self, finding: &mut JudgedFinding) {
+    fn reword(&self, finding: &mut Finding) {
         let Self { file, correction, .. } = self;
         let shift = correction.shift;
         let is_aligned = file.alignment.first_misfit.is_none();

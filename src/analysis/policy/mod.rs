@@ -25,7 +25,7 @@ use swarm_plan_core::yaml::{self, Node, Value};
 
 use crate::masking::confidential::ConfidentialValues;
 use crate::rules::framework::collected::CollectedFindings;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 
 use declaration::PolicyDeclaration;
@@ -83,7 +83,8 @@ fn read_schema(
         let help = "write the path of a local file, relative to the settings file";
         declaration.error(&format!("cannot be read: {}", Unreadable::from(&error)), Some(help))
     })?;
-    source::decode(bytes).map_err(|_| declaration.error("is not text", None))
+    source::decode(&bytes)
+        .map_err(|error| declaration.error(&format!("cannot be read: {error}"), None))
 }
 
 /// Returns the usable policies of a settings file whose schemas [`read_schemas`] has added.
@@ -116,7 +117,7 @@ impl CompiledPolicy {
             return Err(error(format!("is larger than {} MiB", MAX_SCHEMA_SIZE >> 20), None));
         }
 
-        let root: Json = serde_json::from_str(text.trim_start_matches('\u{feff}'))
+        let root: Json = serde_json::from_str(text)
             .map_err(|it| error(format!("is not valid JSON: {it}"), None))?;
         let schema = PolicySchema::new(root).map_err(unusable)?;
 
@@ -152,12 +153,12 @@ impl CompiledPolicy {
         view: &PolicyView,
         stack: &Stack,
         budget: &mut PolicyBudget,
-    ) -> Result<Vec<Diagnostic>, TooMuchWork> {
+    ) -> Result<Vec<Finding>, TooMuchWork> {
         // This finds the results that depend on unknown values. It fails if the schema needs more work than `budget`
         // has left.
         let doubts = survey::survey(&self.schema, view, budget)?;
 
-        let mut findings: IndexMap<Span, (Diagnostic, usize)> = IndexMap::new();
+        let mut findings: IndexMap<Span, (Finding, usize)> = IndexMap::new();
         for error in self.validator.iter_errors(&view.config).filter(|it| !doubts.cover(it)) {
             let is_missing = matches!(error.kind(), ValidationErrorKind::Required { .. });
             // A file that is not here can have the key.
@@ -181,17 +182,11 @@ impl CompiledPolicy {
     }
 
     /// The finding for the first violation at a place, without its notes.
-    fn violation(
-        &self,
-        service: &str,
-        place: ValueLocation,
-        error: &ValidationError,
-    ) -> Diagnostic {
+    fn violation(&self, service: &str, place: ValueLocation, error: &ValidationError) -> Finding {
         let PolicyDeclaration { id, schema, message, level, .. } = &self.declaration;
         let message = message.clone().unwrap_or_else(|| default_message(service, error));
 
-        let mut finding =
-            Diagnostic::new(id, level.unwrap_or(Severity::Error), place.span, message);
+        let mut finding = Finding::new(id, level.unwrap_or(Severity::Error), place.span, message);
         finding.service = Some(service.to_owned());
         finding.help(format!("change the service so that it satisfies `{schema}`"));
         if let Some(via) = place.via {
@@ -201,13 +196,13 @@ impl CompiledPolicy {
     }
 
     /// The finding for the service at which the policy ran out of steps.
-    fn too_much_work(&self, service: &Named<Service>) -> Diagnostic {
+    fn too_much_work(&self, service: &Named<Service>) -> Finding {
         let PolicyDeclaration { id, schema, level, .. } = &self.declaration;
         let name = &service.name.value;
         let message = format!("the policy takes too many steps to check `{name}`");
 
         let mut finding =
-            Diagnostic::new(id, level.unwrap_or(Severity::Error), service.name.span(), message);
+            Finding::new(id, level.unwrap_or(Severity::Error), service.name.span(), message);
         finding.service = Some(name.clone());
         finding
             .note("It did not check this service or the later ones.")
@@ -236,10 +231,10 @@ pub(crate) fn check(
         let first = found.listed.len();
         for (service, view) in &views {
             let Ok(findings) = policy.check(service, view, stack, &mut budget) else {
-                found.listed.push(Finding::from(policy.too_much_work(service)));
+                found.listed.push(policy.too_much_work(service));
                 break;
             };
-            found.listed.extend(findings.into_iter().map(Finding::from));
+            found.listed.extend(findings);
         }
         // As for a built-in rule, only a limited number of the findings are listed, and the rest are counted.
         found.settle(first);

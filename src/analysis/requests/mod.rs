@@ -182,7 +182,7 @@ fn is_checked(service: &Named<Service>, stack: &Stack) -> Option<bool> {
     let mut tests = service.healthcheck.iter().filter_map(|it| it.test.first());
     let is_disabled = disables.is(|it| *it) || tests.any(|it| it.value == "NONE");
     let image_has_none = || match stack.images.config(service) {
-        Some(config) => config.is_complete(),
+        Some(_) => stack.images.inherits_no_health_check(service),
         // Docker's official images have no health check.
         None => FieldValue::of(&service.image).is(|it| is_official(image_repository_name(it))),
     };

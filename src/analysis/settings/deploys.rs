@@ -1,4 +1,4 @@
-//! The settings that say how stacks are deployed and checked. Released types do not show them.
+//! The settings that say how stacks are deployed and checked.
 
 use std::collections::BTreeMap;
 

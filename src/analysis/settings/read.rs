@@ -49,7 +49,7 @@ pub fn parse(source: SourceId, text: &str) -> (Settings, Vec<Mistake>) {
     (settings, mistakes)
 }
 
-/// Reads all keys of a settings file. [`parse`] returns the released part of them.
+/// Reads all keys of a settings file. [`parse`] returns those that the analysis of one stack needs.
 pub(crate) fn parse_all(source: SourceId, text: &str) -> (Settings, DeploySettings, Vec<Mistake>) {
     let (settings, reader) = parse_settings(source, text);
     (settings, reader.deploys, reader.mistakes)

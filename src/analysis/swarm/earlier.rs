@@ -246,22 +246,21 @@ impl EarlierSwarm {
 
     /// Returns the `nodes` with the services and tasks of one stack and of the inventory. Only the simulation
     /// needs those of the other stacks.
-    pub(crate) fn part(&self, earlier: &Specs, nodes: Cluster) -> Cluster {
+    pub(crate) fn part(&self, earlier: &Specs, mut nodes: Cluster) -> Cluster {
         let names: FxHashSet<&str> = (earlier.services.values().map(|it| &*it.name))
             .chain(nodes.services.iter().flatten().map(|it| &*it.name.value))
             .chain(nodes.tasks.iter().flatten().map(|it| &*it.service.value))
             .collect();
 
         let Cluster { services, tasks, .. } = &*self.0;
-        Cluster {
-            services: services.as_ref().map(|all| {
-                all.iter().filter(|it| names.contains(&*it.name.value)).cloned().collect()
-            }),
-            tasks: tasks.as_ref().map(|all| {
-                all.iter().filter(|it| names.contains(&*it.service.value)).cloned().collect()
-            }),
-            ..nodes
-        }
+        let services = services
+            .as_ref()
+            .map(|all| all.iter().filter(|it| names.contains(&*it.name.value)).cloned().collect());
+        let tasks = tasks.as_ref().map(|all| {
+            all.iter().filter(|it| names.contains(&*it.service.value)).cloned().collect()
+        });
+        (nodes.services, nodes.tasks) = (services, tasks);
+        nodes
     }
 }
 
@@ -284,7 +283,7 @@ impl PreparedDeploy<'_> {
         let running = self.context.running()?.services_of(self.context.request.stack_name);
         let services = running.map(|(name, it)| (name.to_owned(), it.spec.clone())).collect();
         let EarlierSwarm(swarm_before) = EarlierSwarm::with_room_for(
-            &Specs { services, ..Specs::default() },
+            &Specs::of_services(services),
             None,
             &Arc::new(nodes),
             Vec::new,

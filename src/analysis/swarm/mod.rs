@@ -19,9 +19,10 @@ use swarm_plan_core::plan::{self, Assumptions, Plan, Progress, WhatIf};
 use swarm_plan_core::scheduler::Scheduled;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::{Problem, Stack, Step};
-use swarm_plan_core::swarm::facts::{JobRun, SpecFacts};
+use swarm_plan_core::swarm::facts::JobRun;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::value::constraint::{self, Key, Operator};
+use swarm_plan_core::value::inventory_facts::InventoryFacts;
 
 use crate::analysis::problems::lacks_file_object;
 use crate::analysis::removed_services::ServiceRemoval;
@@ -44,7 +45,8 @@ pub(crate) struct SwarmMember {
     pub specs: Specs,
     /// The keys of the services whose unknown values decide how much room they take.
     pub(super) uncertain: BTreeSet<String>,
-    pub facts: SpecFacts,
+    /// The facts of the inventory that it was read with.
+    pub inventory: InventoryFacts,
     /// Finding these takes time, and only the effect of a failure depends on them, so a check needs them only for `survive`.
     pub links: Option<Arc<StackLinks>>,
     /// The services that are removed before any is created.
@@ -93,7 +95,7 @@ impl SwarmMember {
             has_assumed_nodes: false,
             name: context.request.stack_name.to_owned(),
             uncertain: uncertain_services(stack, &specs),
-            facts: prepared.facts.clone(),
+            inventory: context.inventory_facts.clone(),
             links: context
                 .must_survive_failures()
                 .then(|| Arc::new(StackLinks::of(prepared, sources))),
@@ -107,9 +109,9 @@ impl SwarmMember {
         for spec in member.specs.services.values().filter(|it| it.mode.is_job()) {
             let run =
                 if member.jobs.contains(&spec.name) { JobRun::OfDeploy } else { JobRun::Current };
-            member.facts.entry(spec).job_run = Some(run);
+            member.specs.facts.entry(spec).job_run = Some(run);
         }
-        if member.facts.inventory.reported.is_node_table {
+        if member.inventory.reported.is_node_table {
             member.omit_untestable_placement();
         }
         member
@@ -122,11 +124,11 @@ impl SwarmMember {
             let Some(placement) = &mut spec.task_template.placement else { continue };
             placement.platforms.clear();
             let is_untestable = |text: &mut String| {
-                constraint::read(text).is_ok_and(|it| self.facts.inventory.omits(&it.key))
+                constraint::read(text).is_ok_and(|it| self.inventory.omits(&it.key))
             };
             let omitted: Vec<_> = placement.constraints.extract_if(.., is_untestable).collect();
             let mut omitted = omitted.iter().filter_map(|it| constraint::read(it).ok());
-            self.facts.entry(spec).needs_unknown_label = omitted
+            self.specs.facts.entry(spec).needs_unknown_label = omitted
                 .any(|it| it.operator == Operator::Equal && !matches!(it.key, Key::Os | Key::Arch));
         }
     }

@@ -2,8 +2,8 @@
 
 use crate::analysis::outcome::DeployStatus;
 use crate::rules;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::FailureScope;
 
 /// What a problem does to a deploy, from the least to the most serious.
@@ -80,7 +80,7 @@ impl Effect {
 
 impl ProblemAssessment {
     /// Weighs a finding that gives its deploy this `status`.
-    pub(crate) fn in_deploy(finding: &TrackedFinding, status: DeployStatus, blame: Blame) -> Self {
+    pub(crate) fn in_deploy(finding: &Finding, status: DeployStatus, blame: Blame) -> Self {
         let effect = match Effect::of_status(status) {
             Effect::Breaks if finding.stops == FailureScope::Deploy => Effect::Rejects,
             effect => effect,
@@ -88,31 +88,22 @@ impl ProblemAssessment {
         Self { severity: finding.severity, effect, blame }
     }
 
-    /// Weighs a finding that `check` lists. `facts` is missing if a user of the library has supplied it.
-    pub(crate) fn of_listed(finding: &Diagnostic, facts: Option<&TrackedFinding>) -> Self {
-        Self::of_rule(finding.rule, finding.severity, facts)
-    }
-
-    /// Like [`Self::of_listed`], for a finding that has not become a diagnostic.
-    pub(crate) fn of_tracked(finding: &TrackedFinding) -> Self {
-        Self::of_rule(finding.rule, finding.severity, Some(finding))
-    }
-
-    fn of_rule(rule: &str, severity: Severity, facts: Option<&TrackedFinding>) -> Self {
-        let effect = match facts {
-            _ if rules::is_doubt(rule, severity) => Effect::Unknown,
+    /// Weighs a finding that `check` lists.
+    pub(crate) fn of_listed(finding: &Finding) -> Self {
+        let severity = finding.severity;
+        let effect = match finding.stops {
+            _ if rules::is_doubt(finding.rule, severity) => Effect::Unknown,
             _ if severity < Severity::Warning => Effect::None,
-            Some(it) if it.fails_deploy() && it.stops == FailureScope::Deploy => Effect::Rejects,
-            Some(it) if it.fails_deploy() => Effect::Breaks,
-            None if rules::is_refusal(rule, severity) => Effect::Rejects,
-            _ => Effect::Risk,
+            _ if !finding.fails_deploy() => Effect::Risk,
+            FailureScope::Deploy => Effect::Rejects,
+            FailureScope::Tasks | FailureScope::Nothing => Effect::Breaks,
         };
         Self { severity, effect, blame: Blame::Change }
     }
 
     /// Weighs a finding that a caller lists without options. Even one at the level info takes the `✓` from its report.
-    pub(crate) fn of_supplied(finding: &Diagnostic) -> Self {
-        let weight = Self::of_listed(finding, None);
+    pub(crate) fn of_supplied(finding: &Finding) -> Self {
+        let weight = Self::of_listed(finding);
         if weight.is_notable() { weight } else { weight.with_effect(Effect::Risk) }
     }
 
@@ -127,8 +118,8 @@ impl ProblemAssessment {
     }
 
     /// Weighs a finding that only `check` reports in a CI job. Its stack is not deployed, so only its severity counts.
-    pub(crate) fn of_other_in_job(finding: &Diagnostic) -> Self {
-        let weight = Self::of_listed(finding, None);
+    pub(crate) fn of_other_in_job(finding: &Finding) -> Self {
+        let weight = Self::of_listed(finding);
         Self { effect: weight.effect.min(Effect::Risk), ..weight }
     }
 
@@ -157,7 +148,7 @@ impl ProblemAssessment {
 
     /// Joins the weight with the `same` finding of `check`, in a CI job that fails at the level `fail_on`. Both get the
     /// higher severity, because each analysis lowers a finding only if it lacks evidence. Whatever `check` lists counts.
-    pub(crate) fn joined_with(self, same: &mut Diagnostic, fail_on: Severity) -> Self {
+    pub(crate) fn joined_with(self, same: &mut Finding, fail_on: Severity) -> Self {
         let severity = self.severity.max(same.severity);
         same.severity = severity;
         let blame = if severity >= fail_on { Blame::Change } else { self.blame };
@@ -187,7 +178,7 @@ impl ProblemAssessment {
     }
 
     /// Returns the status that the problem gives a command that does not fail.
-    pub(super) fn status_if_passing(self) -> DeployStatus {
+    pub(crate) fn status_if_passing(self) -> DeployStatus {
         match self.effect {
             _ if !self.is_of_change() => DeployStatus::Works,
             Effect::None => DeployStatus::Works,
@@ -197,7 +188,7 @@ impl ProblemAssessment {
     }
 
     /// Describes the weight for the debug log. The text follows the name of the rule.
-    pub(super) fn explanation(self) -> String {
+    pub(crate) fn explanation(self) -> String {
         let effect = match self.effect {
             Effect::None => "has no effect",
             Effect::Unknown => "has an unknown effect",

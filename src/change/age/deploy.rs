@@ -16,7 +16,7 @@ use crate::deploy::DeployInputs;
 use crate::rules;
 use crate::rules::framework::age::{Age, WhyExisting};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::Group;
 use crate::rules::framework::suppression::Silenced;
 
@@ -46,7 +46,7 @@ pub(in crate::change) fn set_ages(
         let reverts = report.change.as_ref().map(|it| &it.reverts);
         let earlier_swarm =
             reverts.and_then(|it| it.swarm_before_last_deploy(diff, &prepared.stack));
-        let earlier_diff = earlier_swarm.as_ref().map(|it| prepared.compare_with(it, old.facts()));
+        let earlier_diff = earlier_swarm.as_ref().map(|it| prepared.compare_with(it));
         set_ages_from_edits(
             findings,
             &edits_in(diff),
@@ -56,7 +56,7 @@ pub(in crate::change) fn set_ages(
     } else if let Some(old_files) = old.stack() {
         // `diff` must agree with `check --new`, so start from the ages that `check` has decided.
         let check_findings = findings_of_check(old, old_files, inputs);
-        let mut decided: Vec<&TrackedFinding> = check_findings.iter().map(Cow::as_ref).collect();
+        let mut decided: Vec<&Finding> = check_findings.iter().map(Cow::as_ref).collect();
         // The deploy can have findings that `check` lacks, such as those of the simulation. Look for those in the old
         // files. Then carry over the new findings of `check`, which the deploy may lack or not have marked.
         compare_remaining(findings, &decided, old_files, least);
@@ -70,16 +70,16 @@ pub(in crate::change) fn set_ages(
 /// If the deploy undoes the last one, `since_earlier` has its edits since the state before that. A finding that comes
 /// back with that state is not new, unless it is about a reference: a service that was removed since leaves no trace.
 fn set_ages_from_edits(
-    findings: &mut [TrackedFinding],
+    findings: &mut [Finding],
     edits: &SwarmEdits,
     since_earlier: Option<&SwarmEdits>,
     least: Severity,
 ) {
-    let comes_back = |finding: &TrackedFinding| {
+    let comes_back = |finding: &Finding| {
         since_earlier.is_some_and(|it| matches!(it.age_of(finding), Age::Existing(_)))
             && rules::definition(finding.rule).group != Group::References
     };
-    let age_of = |finding: &TrackedFinding| match edits.age_of(finding) {
+    let age_of = |finding: &Finding| match edits.age_of(finding) {
         Age::New(_) if comes_back(finding) => Age::Existing(WhyExisting::PresentBeforeLastDeploy),
         age => age,
     };
@@ -102,12 +102,12 @@ fn findings_of_check<'a>(
     old: &'a OldState,
     old_files: &OldStack,
     inputs: &DeployInputs,
-) -> Vec<Cow<'a, TrackedFinding>> {
+) -> Vec<Cow<'a, Finding>> {
     let Some(impact) = old.impact() else {
         return findings_on_listed_nodes(inputs, old_files).into_iter().map(Cow::Owned).collect();
     };
 
-    let findings = impact.findings.iter().map(|it| &it.tracked);
+    let findings = impact.findings.iter();
     let replaces_rejected_base =
         matches!(old.fixed_rejection(), Some(FixedRejection::ComparedWith(_)));
     if replaces_rejected_base {
@@ -120,11 +120,11 @@ fn findings_of_check<'a>(
 /// Corrects the ages of `findings` if the `deployable` version replaces a base that Docker rejects. A finding that only
 /// the rejected base lacks is not new.
 fn compared_with_deployable<'a>(
-    findings: impl Iterator<Item = &'a TrackedFinding>,
+    findings: impl Iterator<Item = &'a Finding>,
     deployable: &OldStack,
-) -> Vec<TrackedFinding> {
+) -> Vec<Finding> {
     let mut findings: Vec<_> = findings.cloned().collect();
-    if findings.iter().any(TrackedFinding::is_new) {
+    if findings.iter().any(Finding::is_new) {
         let are_absent = deployable.findings().locate_new(&mut findings);
         for (finding, is_absent) in findings.iter_mut().zip(are_absent) {
             if !is_absent && finding.origin == FindingOrigin::State {
@@ -137,11 +137,7 @@ fn compared_with_deployable<'a>(
 
 /// Whether a finding of `check` takes the room of a service whose tasks the deploy leaves alone, so that the
 /// `deploy_findings` lack it. `check` schedules all tasks from scratch, but Swarm never evicts a running task.
-fn evicts_running_task(
-    finding: &TrackedFinding,
-    deploy_findings: &[TrackedFinding],
-    diff: &Diff,
-) -> bool {
+fn evicts_running_task(finding: &Finding, deploy_findings: &[Finding], diff: &Diff) -> bool {
     finding.rule == rules::id::UNPLACEABLE_TASK
         && !deploy_findings.iter().any(|it| it.is_at_place_of(finding))
         && diff.changes().any(|it| {
@@ -151,7 +147,7 @@ fn evicts_running_task(
 
 /// Returns the findings of `check` with their ages, if there is an inventory. A comparison starts from the tasks of the
 /// `old` files, so it misses what only applies to the listed services, or to a first deploy.
-fn findings_on_listed_nodes(inputs: &DeployInputs, old: &OldStack) -> Vec<TrackedFinding> {
+fn findings_on_listed_nodes(inputs: &DeployInputs, old: &OldStack) -> Vec<Finding> {
     if inputs.cluster.is_none() || inputs.in_editor {
         return Vec::new();
     }
@@ -166,13 +162,13 @@ fn findings_on_listed_nodes(inputs: &DeployInputs, old: &OldStack) -> Vec<Tracke
 /// Looks in the old files for the findings that are not among the `decided` ones. For example, `check` does not report
 /// a finding that depends on the tasks that already run, and `diff old.yml new.yml` has no decided findings at all.
 fn compare_remaining(
-    findings: &mut [TrackedFinding],
-    decided: &[&TrackedFinding],
+    findings: &mut [Finding],
+    decided: &[&Finding],
     old: &OldStack,
     least: Severity,
 ) {
     let decided: FxHashSet<_> = decided.iter().map(|it| (it.rule, it.span)).collect();
-    let needs_comparison = |finding: &TrackedFinding| {
+    let needs_comparison = |finding: &Finding| {
         let is_about_update =
             matches!(finding.origin, FindingOrigin::Change | FindingOrigin::Restart);
         !is_about_update && !decided.contains(&(finding.rule, finding.span))
@@ -194,23 +190,19 @@ fn compare_remaining(
 ///
 /// `decided` comes from checking the files, and `findings` from judging the deploy after the old state. The two can
 /// differ, but `diff` must not miss a problem that `check --new` reports, or give it a lower severity.
-fn adopt_new_findings(
-    findings: &mut Vec<TrackedFinding>,
-    decided: &[&TrackedFinding],
-    silenced: &[Silenced],
-) {
+fn adopt_new_findings(findings: &mut Vec<Finding>, decided: &[&Finding], silenced: &[Silenced]) {
     for &new_finding in decided.iter().filter(|it| it.is_new()) {
         // A finding about the change can report the same problem more precisely, even if a comment has `silenced` it.
         let has_more_specific = findings
             .iter()
             .any(|it| it.origin == FindingOrigin::Change && new_finding.is_covered_by(it))
-            || silenced.iter().any(|it| new_finding.is_covered_by_silenced(&it.diagnostic));
+            || silenced.iter().any(|it| new_finding.is_covered_by_silenced(&it.finding));
         if has_more_specific {
             continue;
         }
 
         // Among identical findings, take one that has not been marked yet.
-        let is_same = |it: &&mut TrackedFinding| {
+        let is_same = |it: &&mut Finding| {
             it.is_at_place_of(new_finding) && it.subjects == new_finding.subjects
         };
         match findings.iter_mut().filter(is_same).min_by_key(|it| it.is_new()) {

@@ -20,12 +20,12 @@ mod uncovered;
 use crate::analysis::match_findings::{FindingTally, is_of_leaks};
 use crate::change::old_state::OldState;
 use crate::change::{ChangeProximity, RepositoryChange};
-use crate::deploy::report::{RepositoryFinding, RepositoryReport, StackReport};
+use crate::deploy::report::{RepositoryReport, StackReport};
 use crate::rules::framework::age::{Age, WhyExisting, WhyNew};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 
-impl TrackedFinding {
+impl Finding {
     /// Records the final age. Some rules are only info for an existing stack, and get their full severity if new.
     fn settle_age(&mut self, age: Age) {
         self.age = age;
@@ -63,12 +63,7 @@ impl RepositoryChange {
     /// That shortcut is taken in a *bystander*, an unedited stack that the rest of the change can still affect.
     /// `only_neighbors_differ` means that this can only happen through other stacks, and not through scripts or
     /// settings.
-    fn initial_age(
-        &self,
-        finding: &RepositoryFinding,
-        relation: ChangeProximity,
-        least: Severity,
-    ) -> Age {
+    fn initial_age(&self, finding: &Finding, relation: ChangeProximity, least: Severity) -> Age {
         match relation {
             ChangeProximity::Unaffected => Age::Existing(WhyExisting::FilesAreUnchanged),
             // An edit to another stack can cause a port conflict here, but not a plaintext password.
@@ -77,7 +72,7 @@ impl RepositoryChange {
             {
                 Age::Existing(WhyExisting::FilesAreUnchanged)
             }
-            ChangeProximity::Bystander if finding.is_accepted => {
+            ChangeProximity::Bystander if finding.listing.is_accepted => {
                 Age::Existing(WhyExisting::AcceptedByBaseline)
             }
             ChangeProximity::Bystander if finding.severity < least => {
@@ -102,9 +97,9 @@ impl RepositoryChange {
             .filter(|stack| self.relations[stack.index] != ChangeProximity::CountsInFull);
         let findings = compared_stacks.flat_map(|stack| &mut stack.findings);
         for finding in findings.filter(|it| it.is_new()) {
-            let age = if !finding.is_accepted {
+            let age = if !finding.listing.is_accepted {
                 finding.age
-            } else if finding.is_other_secret {
+            } else if finding.listing.is_other_secret {
                 Age::New(WhyNew::ReplacesAcceptedSecret)
             } else {
                 Age::Existing(WhyExisting::AcceptedByBaseline)
@@ -115,7 +110,7 @@ impl RepositoryChange {
 }
 
 /// Sets the ages of one stack's `findings`, given those of its `earlier` version.
-pub(crate) fn compare_with(earlier: &FindingTally, findings: &mut [TrackedFinding]) {
+pub(crate) fn compare_with(earlier: &FindingTally, findings: &mut [Finding]) {
     let are_absent = earlier.locate_new(findings);
     for (finding, is_absent) in findings.iter_mut().zip(are_absent) {
         let age = match finding.origin {
@@ -128,7 +123,7 @@ pub(crate) fn compare_with(earlier: &FindingTally, findings: &mut [TrackedFindin
 
 /// Sets the ages of the `findings` of a stack that Docker cannot load, if no revision can be compared with it. A swarm
 /// runs, so it cannot have the mistakes. Whether it has the other findings is not known.
-pub(super) fn of_rejected_stack(findings: &mut [TrackedFinding], old: &OldState) {
+pub(super) fn of_rejected_stack(findings: &mut [Finding], old: &OldState) {
     match old.stack() {
         Some(files) => compare_with(files.findings(), findings),
         None => {
@@ -151,11 +146,11 @@ fn age_in_base(is_absent: bool) -> Age {
 ///
 /// If the report already has a finding of the same rule in the same location, the more severe one is kept. On a tie,
 /// that of the report stays.
-pub(crate) fn add_consequences(stack: &mut StackReport, consequences: Vec<TrackedFinding>) {
+pub(crate) fn add_consequences(stack: &mut StackReport, consequences: Vec<Finding>) {
     let age = Age::New(WhyNew::CausedByUpdate);
     let mut added = Vec::new();
     for mut consequence in consequences {
-        let covers_consequence = |known: &&mut RepositoryFinding| {
+        let covers_consequence = |known: &&mut Finding| {
             known.is_at_place_of(&consequence) && known.severity >= consequence.severity
         };
         if let Some(known) = stack.findings.iter_mut().find(covers_consequence) {
@@ -165,7 +160,7 @@ pub(crate) fn add_consequences(stack: &mut StackReport, consequences: Vec<Tracke
             }
         } else {
             consequence.age = age;
-            added.push(RepositoryFinding::new(consequence, &stack.label));
+            added.push(consequence.listed_under(&stack.label));
         }
     }
 
@@ -179,13 +174,17 @@ pub(crate) fn add_consequences(stack: &mut StackReport, consequences: Vec<Tracke
 /// Marks the findings as new that came with a base that Docker rejects, because this change is the first to deploy
 /// them. `are_added` says which findings the last deployable version lacks. Returns the highest severity among them.
 pub(super) fn mark_never_deployed(
-    findings: &mut [RepositoryFinding],
+    findings: &mut [Finding],
     are_added: Vec<bool>,
     fail_on: Severity,
 ) -> Option<Severity> {
     let mut highest = None;
     for (finding, is_added) in findings.iter_mut().zip(are_added) {
-        if is_added && !finding.is_new() && !finding.is_accepted && finding.severity >= fail_on {
+        if is_added
+            && !finding.is_new()
+            && !finding.listing.is_accepted
+            && finding.severity >= fail_on
+        {
             finding.settle_age(Age::New(WhyNew::NeverDeployed));
             highest = highest.max(Some(finding.severity));
         }

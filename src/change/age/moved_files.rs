@@ -7,7 +7,8 @@ use std::path::Path;
 use swarm_plan_core::source::Files;
 
 use crate::change::base::{ChangeBase, Predecessor};
-use crate::deploy::report::{RepositoryFinding, RepositoryReport, StacksToCheck};
+use crate::deploy::report::{RepositoryReport, StacksToCheck};
+use crate::rules::framework::finding::{Finding, FindingCause};
 
 impl ChangeBase {
     /// Gives each `earlier` finding about a file that has moved the identities that it has in `today`'s `report`.
@@ -21,28 +22,28 @@ impl ChangeBase {
             FileVersions { old: &*self.stacks.workspace.files, new: &*today.workspace.files };
         for stack in &report.stacks {
             let Predecessor::SameStack(index) = self.predecessors[stack.index] else { continue };
-            let about_paths = stack.findings.iter().filter(|it| it.cause.resolved_path.is_some());
+            let about_paths = stack.findings.iter().filter(|it| it.cause.resolved_path().is_some());
             for new in about_paths {
                 let old_stack = earlier.stacks.iter_mut().find(|it| it.index == index);
                 let mut old_findings = old_stack.into_iter().flat_map(|it| &mut it.findings);
-                if new.cause.is_path_off_nodes {
+                if matches!(new.cause, FindingCause::RelativePath { is_off_nodes: true, .. }) {
                     // If the stack file has moved too, the path is written as before, but the warning is new.
-                    let is_outdated = |old: &&mut RepositoryFinding| {
-                        let path = &old.cause.resolved_path;
+                    let is_outdated = |old: &&mut Finding| {
+                        let path = old.cause.resolved_path();
                         has_same_subject(old, new)
-                            && stack.findings.iter().all(|it| it.cause.resolved_path != *path)
+                            && stack.findings.iter().all(|it| it.cause.resolved_path() != path)
                     };
-                    old_findings.filter(is_outdated).for_each(|old| old.tracked.identities.clear());
+                    old_findings.filter(is_outdated).for_each(|old| old.identities.clear());
                 } else if let Some(old) = old_findings.find(|old| versions.follows_move(old, new)) {
-                    old.tracked.identities.clone_from(&new.identities);
+                    old.identities.clone_from(&new.identities);
                 }
             }
         }
     }
 }
 
-fn has_same_subject(old: &RepositoryFinding, new: &RepositoryFinding) -> bool {
-    let subject = |finding: &RepositoryFinding| finding.identities.first().map(|it| it.subject);
+fn has_same_subject(old: &Finding, new: &Finding) -> bool {
+    let subject = |finding: &Finding| finding.identities.first().map(|it| it.subject);
     (old.rule, subject(old)) == (new.rule, subject(new))
 }
 
@@ -54,8 +55,8 @@ struct FileVersions<'a> {
 
 impl FileVersions<'_> {
     /// Whether two findings are about one mount of a service, whose file or directory has moved.
-    fn follows_move(&self, old: &RepositoryFinding, new: &RepositoryFinding) -> bool {
-        let paths = old.cause.resolved_path.as_ref().zip(new.cause.resolved_path.as_ref());
+    fn follows_move(&self, old: &Finding, new: &Finding) -> bool {
+        let paths = old.cause.resolved_path().zip(new.cause.resolved_path());
         has_same_subject(old, new)
             && paths
                 .is_some_and(|(from, to)| from != to && self.has_moved(from.as_ref(), to.as_ref()))

@@ -27,7 +27,7 @@ use crate::models::subject::FindingSubject;
 use crate::rules;
 use crate::rules::framework::age::{Age, WhyExisting, WhyNew};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, FindingOrigin, TrackedFinding};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::{Check, FailureScope, Group};
 
 /// The objects that a deploy creates in a running swarm, and the fields that it edits.
@@ -68,7 +68,7 @@ impl<'a> SwarmEdits<'a> {
     ///
     /// After the obvious cases, the best evidence comes from exporting the services to stack files and checking those.
     /// If that gives no answer, a finding is new if the deploy edits the setting that it points at.
-    pub(super) fn age_of(&self, finding: &TrackedFinding) -> Age {
+    pub(super) fn age_of(&self, finding: &Finding) -> Age {
         // Any restart of the running service would bring this finding, so the edit is not its cause.
         if finding.origin == FindingOrigin::Restart {
             return Age::Existing(WhyExisting::CausedByAnyRestart);
@@ -105,7 +105,7 @@ impl<'a> SwarmEdits<'a> {
 
     /// Whether an error will stop the deploy, or the tasks that it starts for a service that is not already down. The
     /// running version cannot have that error, whatever an export of it shows.
-    fn breaks_what_works(&self, finding: &TrackedFinding) -> bool {
+    fn breaks_what_works(&self, finding: &Finding) -> bool {
         let service = finding.service.as_ref().and_then(|key| {
             let mut changes = self.diff.changes();
             changes.find(|it| it.object == diff::Object::Service && it.key.as_ref() == Some(key))
@@ -116,7 +116,7 @@ impl<'a> SwarmEdits<'a> {
 
     /// Whether a finding about the nodes concerns a service whose host port gets other nodes. The exports are checked
     /// without nodes, so they cannot show that a new constraint takes the port behind a firewall.
-    fn moves_host_port_of(&self, finding: &TrackedFinding) -> bool {
+    fn moves_host_port_of(&self, finding: &Finding) -> bool {
         let Some(new) = finding.service.as_ref().and_then(|it| self.diff.specs.services.get(it))
         else {
             return false;
@@ -127,7 +127,7 @@ impl<'a> SwarmEdits<'a> {
             && constraints(&old.spec) != constraints(new)
     }
 
-    fn edits_location_of(&self, finding: &TrackedFinding) -> bool {
+    fn edits_location_of(&self, finding: &Finding) -> bool {
         // A finding about a whole service, such as a missing health check, points at `image`. A new tag does not cause it.
         let fields = self
             .edited_fields
@@ -175,7 +175,7 @@ impl ExportComparison {
     }
 
     /// Returns the age of a finding in the real files, or `None` if the export has none for its rule and service.
-    fn age_of(&self, finding: &TrackedFinding) -> Option<Age> {
+    fn age_of(&self, finding: &Finding) -> Option<Age> {
         let has_new_finding =
             *self.has_new_finding.get(&(finding.rule, finding.service.clone()))?;
         let is_in_both =

@@ -7,11 +7,10 @@ use rustc_hash::FxHashSet;
 use crate::analysis::match_findings::{FindingTally, TallyEntry, is_of_leaks};
 use crate::change::ChangeProximity;
 use crate::change::base::{ChangeBase, Predecessor};
-use crate::deploy::report::{
-    ReportOptions, RepositoryFinding, RepositoryReport, StackReport, StacksToCheck,
-};
+use crate::deploy::report::{ReportOptions, RepositoryReport, StackReport, StacksToCheck};
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::age::WhyExisting;
+use crate::rules::framework::finding::Finding;
 
 /// The findings of a base. The home of each is the index of today's stack in which it is looked for.
 #[derive(Default)]
@@ -27,13 +26,13 @@ impl EarlierFindings {
     const REMOVED_STACK: u64 = u64::MAX;
 
     /// Whether a finding is about a secret, and the baseline accepted a secret under the same key of this stack.
-    fn has_accepted_secret_at(&self, stack: usize, finding: &RepositoryFinding) -> bool {
+    fn has_accepted_secret_at(&self, stack: usize, finding: &Finding) -> bool {
         let mut keys = finding.identities.iter().map(|it| (stack as u64, it.subject));
         is_of_leaks(finding.rule) && keys.any(|key| self.accepted_secrets.contains(&key))
     }
 
-    fn add(&mut self, home: u64, finding: &RepositoryFinding, can_leave: bool) {
-        if !finding.is_accepted {
+    fn add(&mut self, home: u64, finding: &Finding, can_leave: bool) {
+        if !finding.listing.is_accepted {
             self.listed.add(home, finding, can_leave);
             return;
         }
@@ -229,8 +228,7 @@ impl ChangeBase {
         let old = self.earlier_findings(earlier, fully_checked, report);
         let current_findings = || {
             let stacks = report.stacks.iter();
-            stacks
-                .flat_map(|stack| stack.findings.iter().map(|it| (stack.index as u64, &it.tracked)))
+            stacks.flat_map(|stack| stack.findings.iter().map(|it| (stack.index as u64, it)))
         };
         // The base has two kinds of findings: those that its report lists, and those that its baseline accepts.
         let against_listed = old.listed.matches(current_findings());
@@ -250,7 +248,7 @@ impl ChangeBase {
                 }
                 // A baseline stores the location of a password but not its value, so it would also accept a new
                 // password there. Only the base can show that the value has changed.
-                finding.is_other_secret = finding.is_new()
+                finding.listing.is_other_secret = finding.is_new()
                     && !was_accepted
                     && old.has_accepted_secret_at(stack.index, finding);
             }

@@ -25,7 +25,7 @@ impl RepositoryChange {
                 continue;
             };
             let is_edited = self.relations[stack.index] == ChangeProximity::Touched;
-            if is_edited && stack.findings.iter().any(|it| it.is_new()) {
+            if is_edited && stack.findings.iter().any(Finding::is_new) {
                 self.mark_uncovered_findings(stack, old, today);
             }
         }

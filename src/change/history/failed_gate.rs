@@ -10,11 +10,10 @@ use crate::change::history::timeline::{
 use crate::change::history::uncertain::conditional_warning;
 use crate::change::read::OrLog;
 use crate::change::{StackImpact, age};
-use crate::deploy::report::RepositoryFinding;
 use crate::deploy::{StackDeploy, Workspace};
 use crate::repository::disk::history::MAX_LOOK_BACK;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::finding::Finding;
 
 /// The number of commits for which a finding is repeated. The rest of the listed history shows whether the failing
 /// commit was itself a revert.
@@ -60,7 +59,7 @@ impl StackImpact {
         // If CI blocked an earlier update, such as PostgreSQL 16 to 17, this change would deploy that update too.
         for warning in repeated_warnings(&mut timeline) {
             highest_severity = highest_severity.max(Some(warning.severity));
-            self.findings.push(RepositoryFinding::new(warning, &new.deploy.label()));
+            self.findings.push(warning.listed_under(&new.deploy.label()));
         }
 
         self.is_touched |= highest_severity.is_some();
@@ -69,7 +68,7 @@ impl StackImpact {
 }
 
 /// Returns a warning for each unresolved failure. The team might have deployed its commit manually, so it is no error.
-fn repeated_warnings(timeline: &mut VersionTimeline) -> Vec<TrackedFinding> {
+fn repeated_warnings(timeline: &mut VersionTimeline) -> Vec<Finding> {
     let mut warnings = Vec::new();
     for (failure, origin) in unresolved_failures(timeline) {
         let commit = &timeline.commit_replacing(origin.first_with.older()).commit;

@@ -17,11 +17,10 @@ use crate::change::history::timeline::{BASE, FailureFilter, NEW, Position, Versi
 use crate::change::old_state::{OldFiles, OldState};
 use crate::change::read::{self, OrLog};
 use crate::deploy::footprint::LoadedStack;
-use crate::deploy::report::RepositoryFinding;
 use crate::deploy::{DeployInputs, Workspace};
 use crate::repository::disk::{Disk, is_in_index, normalize_path};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::FailureScope;
 
 /// How far Docker gets with a version of a stack, whatever was deployed before it.
@@ -99,7 +98,7 @@ impl Acceptance {
 }
 
 /// Whether one of the `certain_errors` confirms a problem that would stop Docker at `failing_step`.
-fn is_confirmed(problem: &Problem, failing_step: Step, certain_errors: &[TrackedFinding]) -> bool {
+fn is_confirmed(problem: &Problem, failing_step: Step, certain_errors: &[Finding]) -> bool {
     let first_step_after_loading = Step::Networks;
     if failing_step < first_step_after_loading {
         // We can report a mistake in loading on another line than Docker does, so any error counts.
@@ -249,7 +248,7 @@ impl StackHistory {
     pub(crate) fn added_since_deployable(
         &self,
         new: &DeployInputs,
-        findings: &[RepositoryFinding],
+        findings: &[Finding],
     ) -> Option<Vec<bool>> {
         self.timeline_of_errors(new)?.added_since_deployable(new, findings)
     }
@@ -260,7 +259,7 @@ impl VersionTimeline<'_> {
     pub(super) fn added_since_deployable(
         &mut self,
         new: &DeployInputs,
-        findings: &[RepositoryFinding],
+        findings: &[Finding],
     ) -> Option<Vec<bool>> {
         if self[BASE].acceptance() != Acceptance::Rejected {
             return None;
@@ -268,7 +267,7 @@ impl VersionTimeline<'_> {
 
         let version = self.previous(BASE)?;
         let deployable = self.reportable_state(version, new)?.stack;
-        Some(deployable.findings().lacks(findings.iter().map(|it| &it.tracked)))
+        Some(deployable.findings().lacks(findings.iter()))
     }
 
     /// Returns the version before the base if Docker rejects the update from it to the base, but not to the new one.

@@ -21,7 +21,7 @@ use crate::repository::disk::history::{self, CommitChanges};
 use crate::repository::disk::revision::Revision;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::Subjects;
 
 /// The maximum number of versions that one search goes back.
@@ -104,7 +104,7 @@ pub(super) struct FailureKey {
 }
 
 impl FailureKey {
-    pub(super) fn of(finding: &TrackedFinding, diff: &Diff) -> Self {
+    pub(super) fn of(finding: &Finding, diff: &Diff) -> Self {
         let object = changed_object(finding, diff).map(|it| vec![it.name.clone()]);
         Self {
             rule: finding.rule,
@@ -114,7 +114,7 @@ impl FailureKey {
 }
 
 /// Returns the change of the object that a finding is about.
-pub(super) fn changed_object<'a>(finding: &TrackedFinding, diff: &'a Diff) -> Option<&'a Change> {
+pub(super) fn changed_object<'a>(finding: &Finding, diff: &'a Diff) -> Option<&'a Change> {
     diff.changes().find(|change| match &finding.service {
         Some(_) => change.object == Object::Service && change.key == finding.service,
         None => change.span == Some(finding.span),
@@ -124,7 +124,7 @@ pub(super) fn changed_object<'a>(finding: &TrackedFinding, diff: &'a Diff) -> Op
 /// The result of deploying one version after another.
 #[derive(Default)]
 pub(super) struct Transition {
-    pub failures: Vec<(FailureKey, TrackedFinding)>,
+    pub failures: Vec<(FailureKey, Finding)>,
     /// Whether Docker stops before it updates any service.
     stops_early: bool,
     /// Whether Docker stops, or might stop, at any step.

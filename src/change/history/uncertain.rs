@@ -17,14 +17,14 @@ use crate::change::history::timeline::{
 use crate::change::old_state::OldState;
 use crate::deploy::DeployInputs;
 use crate::rules;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::FailureScope;
 
 /// The corrections for a base that might not be what runs.
 pub(in crate::change) struct UncertainBase {
     /// They replace the findings at the same locations.
-    pub warnings: Vec<TrackedFinding>,
+    pub warnings: Vec<Finding>,
     /// The specs of the base, without the updates that Docker has probably rejected.
     pub specs: Specs,
 }
@@ -84,7 +84,7 @@ impl UncertainBase {
     ///
     /// For example, a config's file has always been missing. The commit that adds it also edits another config, which
     /// Docker would refuse to update. But that config was probably never created.
-    fn never_accepted(old: &OldState, diff: &Diff, findings: &[TrackedFinding]) -> Option<Self> {
+    fn never_accepted(old: &OldState, diff: &Diff, findings: &[Finding]) -> Option<Self> {
         let mut base = Self { warnings: Vec::new(), specs: old.specs().clone() };
         for finding in findings.iter().filter(|it| would_fail(it)) {
             base.add_warning(finding, "Docker rejects the previous version; if it ran anyway");
@@ -105,7 +105,7 @@ impl UncertainBase {
         new: &DeployInputs,
         history: &StackHistory,
         diff: &Diff,
-        findings: &[TrackedFinding],
+        findings: &[Finding],
     ) {
         // The earlier versions are only judged by the rules that fail now, which keeps the search short.
         let failing = findings.iter().filter(|it| would_fail(it));
@@ -146,7 +146,7 @@ impl UncertainBase {
         new: &DeployInputs,
         history: &StackHistory,
         diff: &Diff,
-        findings: &[TrackedFinding],
+        findings: &[Finding],
     ) {
         let filter = FailureFilter::from_level(Severity::Warning);
         let Some(mut timeline) = VersionTimeline::new(new, history, filter) else { return };
@@ -193,7 +193,7 @@ impl UncertainBase {
     }
 
     /// Adds a warning that replaces any finding at the same place. Its message is `condition`, then that of `finding`.
-    fn add_warning(&mut self, finding: &TrackedFinding, condition: &str) {
+    fn add_warning(&mut self, finding: &Finding, condition: &str) {
         if !self.warnings.iter().any(|it| it.is_at_place_of(finding)) {
             let mut warning = conditional_warning(finding, condition);
             warning.help("run `swarm-plan diff --live` to compare with what is running");
@@ -232,11 +232,11 @@ fn specs_before_rejected_base(
     new: &DeployInputs,
     old: &OldState,
     history: &StackHistory,
-    findings: &[TrackedFinding],
+    findings: &[Finding],
 ) -> Option<Specs> {
     let is_repair = old.impact().is_some_and(|it| it.facts.fixes_rejection());
     if !is_repair
-        || !findings.iter().any(TrackedFinding::is_consequence)
+        || !findings.iter().any(Finding::is_consequence)
         || findings.iter().any(would_fail)
     {
         return None;
@@ -254,22 +254,15 @@ fn specs_before_rejected_base(
 }
 
 /// Whether a finding about a change fails `diff`. The hook reports the same finding as a warning.
-fn would_fail(finding: &TrackedFinding) -> bool {
+fn would_fail(finding: &Finding) -> bool {
     finding.origin == FindingOrigin::Change
         && (finding.severity == Severity::Error || finding.stops != FailureScope::Nothing)
 }
 
 /// Returns a warning that a finding applies under a `condition`, which starts the message.
-pub(super) fn conditional_warning(finding: &TrackedFinding, condition: &str) -> TrackedFinding {
+pub(super) fn conditional_warning(finding: &Finding, condition: &str) -> Finding {
     let message = format!("{condition}, {}", finding.message());
-    let mut warning = finding.clone();
-    warning.replace_diagnostic(Diagnostic::new(
-        finding.rule,
-        Severity::Warning,
-        finding.span,
-        message,
-    ));
-    warning.service.clone_from(&finding.service);
+    let mut warning = finding.restated(Severity::Warning, message);
     warning.is_certain = false;
     warning.is_error_in_diff = false;
     warning.stops = FailureScope::Nothing;

@@ -15,9 +15,9 @@ use crate::change::indirect_inputs::outline::{FileUse, ScriptOutline, Statement}
 use crate::change::indirect_inputs::purpose::is_application_file;
 use crate::change::indirect_inputs::versions::FileVersions;
 use crate::change::indirect_inputs::{ChangeReach, DeployUnknowns, cached};
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::interpreting::programs::ProgramAction;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::{is_specific, path_matcher};
 
 /// The maximum number of files that one path can match. Changed files are kept beyond this limit.

@@ -10,9 +10,9 @@ use crate::change::indirect_inputs::ChangeReach;
 use crate::change::indirect_inputs::names::referenced_variables;
 use crate::change::indirect_inputs::outline::command::ParsedCommand;
 use crate::change::indirect_inputs::outline::{FileUse, ScriptOutline, Statement};
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::interpreting::programs::is_command_file;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
 
 /// What decides the effect of one call.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]

@@ -42,7 +42,7 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use rustc_hash::{FxBuildHasher, FxHashMap};
-use swarm_plan_core::source::{Files, decode};
+use swarm_plan_core::source::{Files, decode_lossy};
 
 use crate::change::indirect_inputs::call_chain::{CallChain, FileCall, ReferencedPaths};
 use crate::change::indirect_inputs::names::referenced_variables;
@@ -51,8 +51,8 @@ use crate::change::indirect_inputs::versions::FileVersions;
 use crate::change::read;
 use crate::deploy::StackDeploy;
 use crate::repository::discovery::SkippedFile;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::{
     DeployGap, Project, Reason, RepositoryOverview, deployed_by, is_stack_template,
 };
@@ -367,9 +367,7 @@ impl ChangeReach {
         let bytes = read::if_readable(files.read_hint(&path), &path)
             .filter(|it| it.len() as u64 <= MAX_BYTES)
             .unwrap_or_default();
-        let text =
-            decode(bytes.clone()).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned());
-        text.trim_start_matches('\u{feff}').replace('\r', "")
+        decode_lossy(&bytes).replace('\r', "")
     }
 
     /// Returns a file as it is before and after the change.

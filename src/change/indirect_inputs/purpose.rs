@@ -1,7 +1,7 @@
 //! Classifies a file as a script, an application file, or a file that might contain settings.
 
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::script_format::{ScriptFormat, detect_script_format};
 
 /// The extensions of source code and media. Such files go into an image, and do not set variables for a deploy.
 const APPLICATION_EXTENSIONS: &str = "c cc cjs cpp cs css dart ex exs gif go h html ico ipynb java jpeg jpg \

@@ -9,8 +9,8 @@ use swarm_plan_core::source::Files;
 use crate::change::indirect_inputs::names::referenced_variables;
 use crate::change::indirect_inputs::outline::{FileUse, ScriptOutline, Statement};
 use crate::change::read;
+use crate::repository::discovery::base::path;
 use crate::repository::discovery::interpreting::programs::ProgramAction;
-use crate::repository::discovery::reading::path;
 
 /// Whether `script`, which is known to read the removed `file`, cannot work without it. That is the case unless the
 /// script handles its absence or might create it.

@@ -10,9 +10,9 @@ use crate::change::indirect_inputs::ChangeReach;
 use crate::change::indirect_inputs::outline::ScriptOutline;
 use crate::change::indirect_inputs::outline::syntax_error::{SyntaxError, line_index};
 use crate::change::read;
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::mentions_deploy;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::disk::is_stored_with_cr;
 use crate::rules::framework::change::ScriptError;
 

@@ -28,8 +28,8 @@ use crate::change::indirect_inputs::versions::FileVersions;
 use crate::change::indirect_inputs::visibility::{Audience, StatementId, Visibility};
 use crate::change::indirect_inputs::{ChangeReach, DeployUnknowns};
 use crate::repository::discovery::EnvironmentSet;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::script_format::{ScriptFormat, detect_script_format};
 
 /// The most times that the search starts again with the readers that it has found. After that, all assignments count.
 const MAX_ROUNDS: usize = 8;

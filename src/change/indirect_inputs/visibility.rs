@@ -16,8 +16,8 @@ use crate::change::indirect_inputs::outline::lifetime::Lifetime;
 use crate::change::indirect_inputs::outline::{ScriptOutline, Statement};
 use crate::change::indirect_inputs::versions::FileVersions;
 use crate::change::indirect_inputs::{ChangeReach, DeployUnknowns};
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::script_format::{ScriptFormat, detect_script_format};
 
 /// The most statements that are followed for one deploy. Beyond them, a variable counts as visible everywhere.
 const MAX_STATEMENTS: usize = 20_000;

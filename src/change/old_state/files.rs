@@ -99,8 +99,7 @@ impl OldFiles {
         let routing = prepared.stack.context.routing.clone();
         // A network with an invalid subnet never existed, so fixing the subnet must not look like an update.
         remove_uncreatable_objects(&mut prepared.specs, &prepared.stack);
-        let specs = std::mem::take(&mut prepared.specs);
-        let mut facts = std::mem::take(&mut prepared.facts);
+        let mut specs = std::mem::take(&mut prepared.specs);
 
         let object_names_by_file = inputs.object_names(&prepared.stack);
         let is_missing =
@@ -115,7 +114,7 @@ impl OldFiles {
         // `is_refused` is narrower: Docker cannot even load the files. The state is returned in that case too.
         let load_error = match RejectedFiles::require_loadable(prepared, &sources) {
             Ok(loaded) => {
-                facts.stack = Some(with_config_contents(loaded.stack, inputs, depth));
+                specs.facts.stack = Some(with_config_contents(loaded.stack, inputs, depth));
                 None
             }
             Err(rejected) => Some(rejected),
@@ -128,7 +127,6 @@ impl OldFiles {
             object_names: object_names_by_file,
             routing,
             specs,
-            facts,
             inputs: Some(inputs.clone()),
             rejected_inputs: None,
             findings: OnceLock::new(),
@@ -175,8 +173,7 @@ impl OldFiles {
     pub(in crate::change) fn corrected(&self, specs: Specs) -> Self {
         let own = &self.stack;
         let stack = OldStack {
-            specs,
-            facts: own.deployed_facts().clone(),
+            specs: specs.with_facts(own.deployed_specs().facts.clone()),
             sources: own.sources.clone(),
             hidden: own.hidden.clone(),
             routing: own.routing.clone(),
@@ -234,7 +231,7 @@ impl OldFiles {
             self.restore_earlier_names(&mut running, inputs);
             self.add_services_of_other_stacks(&mut running);
             free_ports_of_removed_stacks(&mut running, inputs);
-            Cluster { running: Some(Box::new(running)), ..cluster }
+            cluster.with_running(Some(running))
         })
     }
 

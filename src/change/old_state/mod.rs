@@ -13,7 +13,6 @@ use std::sync::{Arc, LazyLock};
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::{DeployedState, belongs_to_stack};
-use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::swarm::StackInSwarm;
@@ -101,11 +100,6 @@ impl OldState {
     pub(super) fn change_context(&self) -> &ChangeContext {
         static NONE: LazyLock<ChangeContext> = LazyLock::new(ChangeContext::default);
         self.impact().map_or(&NONE, |it| &it.context)
-    }
-
-    /// The facts about the running services that only their stack files have.
-    pub(super) fn facts(&self) -> &SpecFacts {
-        self.stack().map_or(SpecFacts::NONE, OldStack::deployed_facts)
     }
 
     /// The specs that the stack files have deployed.

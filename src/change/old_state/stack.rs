@@ -4,12 +4,10 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::{LazyLock, OnceLock};
 
-use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::source::{Files, Sources};
 use swarm_plan_core::stack::derived::DerivedCache;
 use swarm_plan_core::stack::environment::Environment;
-use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis;
@@ -35,7 +33,6 @@ pub(crate) struct OldStack {
     pub routing: DerivedCache,
     /// As much of its specs as can be made, also if Docker refuses the files.
     pub(super) specs: Specs,
-    pub(super) facts: SpecFacts,
     /// `None` if the stack did not exist.
     pub(in crate::change) inputs: Option<DeployInputs>,
     /// The files that Docker rejects, if the state has only their valid parts.
@@ -73,7 +70,6 @@ impl OldStack {
         });
         let stack = Self {
             specs,
-            facts: self.facts.clone(),
             sources: self.sources.clone(),
             hidden: self.hidden.clone(),
             rejected_inputs: self.inputs.clone(),
@@ -88,11 +84,6 @@ impl OldStack {
         if self.is_refused { &NONE } else { &self.specs }
     }
 
-    /// The facts about the services that the files have deployed.
-    pub(super) fn deployed_facts(&self) -> &SpecFacts {
-        if self.is_refused { SpecFacts::NONE } else { &self.facts }
-    }
-
     /// The variables of the deploy; `None` if the stack did not exist.
     pub(crate) fn environment(&self) -> Option<&Environment> {
         Some(&self.inputs.as_ref()?.environment)
@@ -102,8 +93,7 @@ impl OldStack {
         self.findings.get_or_init(|| {
             let Some(inputs) = &self.inputs else { return FindingTally::default() };
             // The new side always has a cluster, so the same rules must run here.
-            let cluster =
-                Cluster { running: None, ..inputs.cluster.as_deref().cloned().unwrap_or_default() };
+            let cluster = inputs.cluster.as_deref().cloned().unwrap_or_default().with_running(None);
             let mut sources = inputs.sources.clone();
             let analyzed =
                 analysis::findings_of(vec![(&mut sources, inputs.context_on(&cluster))]).pop();

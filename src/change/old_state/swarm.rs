@@ -42,6 +42,6 @@ impl OldSwarm {
             copy_ids(saved, &mut cluster);
         }
         free_ports_of_removed_stacks(&mut running, inputs);
-        Cluster { running: Some(Box::new(running)), ..cluster }
+        cluster.with_running(Some(running))
     }
 }

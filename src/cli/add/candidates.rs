@@ -21,7 +21,7 @@ use crate::deploy_tools::compose::DEFAULT_FILES;
 use crate::masking::mask::stream;
 use crate::repository::discovery::{has_merge_tags, mentions_deploy};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::FailureScope;
 use crate::rules::id;
 
@@ -96,7 +96,7 @@ pub(super) fn complete(plain: &Draft, global: &GlobalArgs) -> Result<Completed, 
 
 /// Fails if a file is for another program, such as Kubernetes.
 fn refuse_other_formats(trial: &Trial) -> Result<(), Error> {
-    let mut findings = trial.report.tracked_findings();
+    let mut findings = trial.report.findings.iter();
     match findings.find(|it| it.rule == id::NOT_A_STACK_FILE && it.severity == Severity::Error) {
         Some(finding) => {
             Err(not_a_stack_file(trial.report.sources.get(finding.span.source).name.as_ref()))
@@ -135,7 +135,7 @@ impl Attempt {
     /// Returns the words in upper case that each error touches.
     fn marker_groups(&self) -> Vec<Vec<String>> {
         let report = &self.trial.report;
-        let groups = report.tracked_findings().map(|it| uppercase_markers(it, &report.sources));
+        let groups = report.findings.iter().map(|it| uppercase_markers(it, &report.sources));
         let groups: IndexSet<_> = groups.map(without_secrets).filter(|it| !it.is_empty()).collect();
         groups.into_iter().take(MAX_MARKER_GROUPS).collect()
     }
@@ -231,7 +231,7 @@ impl Trial {
         let lacking = |trial: &Self| -> BTreeSet<_> {
             let findings = trial.findings_about(SuppliedInput::StackFile);
             let errors = findings.filter(|it| it.severity == Severity::Error);
-            let place = |it: &TrackedFinding| {
+            let place = |it: &Finding| {
                 (it.rule, trial.report.sources.get(it.span.source).name.clone(), it.span.start())
             };
             errors.map(place).collect()
@@ -240,7 +240,7 @@ impl Trial {
     }
 
     fn rejection(&self) -> Option<Rejection> {
-        let findings = self.report.tracked_findings();
+        let findings = self.report.findings.iter();
         let errors = findings
             .filter(|it| it.severity == Severity::Error && it.stops == FailureScope::Deploy);
         let kinds = errors.map(|it| match SuppliedInput::that_resolves(it, &self.report.sources) {
@@ -250,8 +250,8 @@ impl Trial {
         kinds.max()
     }
 
-    fn findings_about(&self, input: SuppliedInput) -> impl Iterator<Item = &TrackedFinding> {
-        let findings = self.report.tracked_findings();
+    fn findings_about(&self, input: SuppliedInput) -> impl Iterator<Item = &Finding> {
+        let findings = self.report.findings.iter();
         findings
             .filter(move |it| SuppliedInput::that_resolves(it, &self.report.sources) == Some(input))
     }
@@ -264,7 +264,7 @@ impl Trial {
         let env_files = stack.services.iter().flat_map(|it| &it.env_file);
         let files = objects.map(|it| (it, 1)).chain(env_files.map(|it| (it, 0)));
 
-        let typos = self.report.tracked_findings().filter(|it| it.cause.is_typo);
+        let typos = self.report.findings.iter().filter(|it| it.cause.is_typo());
         let typos: BTreeSet<_> = typos.map(|it| it.span).collect();
         let mut misspelled = BTreeSet::new();
         let mut absent = BTreeSet::new();

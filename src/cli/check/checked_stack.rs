@@ -6,13 +6,10 @@ use crate::cli::check::arguments::Arguments;
 use crate::deploy::report::StackReport;
 use crate::deploy::{StackDeploy, full_path};
 use crate::deploy_tools::Tool;
-use crate::output::{
-    FindingMetadata, ReportedDeploy, ReportedStack, Secrets, StackDescription, StackDiagnostics,
-};
+use crate::output::{ReportedDeploy, ReportedStack, Secrets, StackDescription, StackDiagnostics};
 use crate::repository::discovery::{DeployEvidence, is_repository, is_spare};
 use crate::repository::disk::Disk;
-use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::finding::Finding;
 use crate::rules::id;
 
 /// Explains why a file can fail although its directory passes.
@@ -34,10 +31,9 @@ pub(super) struct CheckedStack {
     pub(super) open_questions: OpenQuestions,
     /// How it is deployed, unless no entry in the settings could correct that.
     pub(super) correctable: Option<StackDeploy>,
-    pub(super) diagnostics: Vec<Diagnostic>,
-    pub(super) marks: Vec<FindingMetadata>,
+    pub(super) diagnostics: Vec<Finding>,
     /// The findings that the report leaves out, such as copies and those in the baseline.
-    unshown: Vec<Diagnostic>,
+    unshown: Vec<Finding>,
     /// The number of findings in `unshown` that the baseline accepts.
     accepted: usize,
 }
@@ -46,24 +42,13 @@ impl CheckedStack {
     /// Prepares the `report` on one stack for printing. It splits the findings into those that are listed and those
     /// that are left out, such as copies and those in the baseline.
     ///
-    /// `chosen` has all stacks that the command checks, and `report.index` points into it. `marks` gets the metadata of
-    /// each listed finding, at the same index as in `diagnostics`.
+    /// `chosen` has all stacks that the command checks, and `report.index` points into it.
     pub(super) fn new(mut report: StackReport, chosen: &[StackDeploy]) -> Self {
-        let mut diagnostics = Vec::new();
-        let mut marks = Vec::new();
-        let mut unshown = Vec::new();
-        let mut accepted = 0;
-        for finding in std::mem::take(&mut report.findings) {
-            if finding.is_listed() {
-                let (diagnostic, mark) = FindingMetadata::split(finding);
-                diagnostics.push(diagnostic);
-                marks.push(mark);
-            } else {
-                // A finding without a `listing` is only a copy of one in another stack, and is not counted.
-                accepted += usize::from(finding.listing.is_some());
-                unshown.push(finding.to_diagnostic());
-            }
-        }
+        let (listed, unshown): (Vec<_>, Vec<_>) =
+            std::mem::take(&mut report.findings).into_iter().partition(Finding::is_listed);
+        let mut diagnostics: Vec<_> =
+            listed.into_iter().map(Finding::with_note_on_stacks).collect();
+        let accepted = unshown.iter().filter(|it| !it.listing.is_copy).count();
 
         let deploy = &chosen[report.index];
         // `check stack.yml` gives a file that no command deploys (`is_named`) only the variables of this shell, so it
@@ -83,33 +68,20 @@ impl CheckedStack {
             open_questions: OpenQuestions::about(deploy, chosen.len()),
             correctable: is_correctable(deploy, chosen.len()).then(|| deploy.clone()),
             diagnostics,
-            marks,
             unshown,
             accepted,
         }
     }
 
     /// Removes the listed findings that `is_hidden` accepts from the report.
-    pub(super) fn hide(
-        &mut self,
-        mut is_hidden: impl FnMut(&Diagnostic, &FindingMetadata) -> bool,
-    ) {
-        let listed =
-            std::mem::take(&mut self.diagnostics).into_iter().zip(std::mem::take(&mut self.marks));
-        for (finding, mark) in listed {
-            if is_hidden(&finding, &mark) {
-                self.unshown.push(finding);
-            } else {
-                self.diagnostics.push(finding);
-                self.marks.push(mark);
-            }
-        }
+    pub(super) fn hide(&mut self, is_hidden: impl Fn(&Finding) -> bool) {
+        self.unshown.extend(self.diagnostics.extract_if(.., |it| is_hidden(it)));
     }
 
     /// Returns the findings that a setting may answer. A change that adds an error needs a repair instead.
-    pub(super) fn older_findings(&self, args: &Arguments) -> impl Iterator<Item = &TrackedFinding> {
+    pub(super) fn older_findings(&self, args: &Arguments) -> impl Iterator<Item = &Finding> {
         let is_change = args.is_about_change();
-        self.marks.iter().map(|it| &it.facts).filter(move |it| !(is_change && it.is_new()))
+        self.diagnostics.iter().filter(move |it| !(is_change && it.is_new()))
     }
 
     /// Returns the stack as a part of a report.
@@ -122,13 +94,7 @@ impl CheckedStack {
                 || self.path_in_repository.as_deref().is_some_and(is_spare),
             dead_workers: &self.report.dead_workers,
         };
-        ReportedStack::of_deploy(
-            self.summary_view(),
-            &self.report,
-            &self.marks,
-            &self.about,
-            deploy,
-        )
+        ReportedStack::of_deploy(self.summary_view(), &self.report, &self.about, deploy)
     }
 
     /// Returns a view for counting findings. It masks no secrets, so it must not be used to quote
@@ -150,7 +116,7 @@ impl Secrets for StackReport {
 }
 
 /// Adds [`NAMED_FILE`] to the first of the worst findings about an unset variable.
-fn explain_unset_variables(findings: &mut [Diagnostic]) {
+fn explain_unset_variables(findings: &mut [Finding]) {
     let rules = [id::UNSET_VARIABLE, id::REQUIRED_VARIABLE_MISSING];
     let unset = findings.iter_mut().filter(|it| rules.contains(&it.rule));
     if let Some(worst) = unset.rev().max_by_key(|it| it.severity) {

@@ -14,7 +14,7 @@ use crate::output::Corrections;
 use crate::repository::discovery::DeployEvidence;
 use crate::repository::disk::regular_files;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::finding::Finding;
 use crate::rules::{self, id};
 
 /// Decides which hints about the settings the report should end with, in case we have misunderstood how the `checked`
@@ -50,8 +50,7 @@ pub(super) fn suggest(
         }
         // The other two hints answer an error with which Docker refuses the files. A typo gets neither, because its
         // remedy is to correct the file.
-        for finding in stack.marks.iter().map(|it| &it.facts).filter(|it| is_repairable_refusal(it))
-        {
+        for finding in stack.diagnostics.iter().filter(|it| is_repairable_refusal(it)) {
             if [id::MISSING_FILE, id::ENV_FILE_MISSING].contains(&finding.rule) {
                 // The hint only helps if the files that Git ignores count as unknown for this stack.
                 corrections.suggests_ignoring |= questions.may_have_ignored_files;
@@ -91,13 +90,13 @@ fn listing(stack: &CheckedStack, args: &Arguments) -> Option<SuggestedListing> {
     let tracked_files = LazyCell::new(|| regular_files(&deploy.source.root));
 
     // `add` does not excuse a file that the repository has at another path, and writes no path that has a secret.
-    let has_wrong_path = |finding: &TrackedFinding| {
+    let has_wrong_path = |finding: &Finding| {
         let text = &sources.get(finding.span.source).text;
         let written = text.get(finding.span.range()).unwrap_or_default().trim_matches(['"', '\'']);
         let path = deploy.directory().unwrap_or_default().join(written);
         is_misplaced(&full_path(&path), &deploy.source.root, &tracked_files)
     };
-    let has_secret_path = |finding: &TrackedFinding| {
+    let has_secret_path = |finding: &Finding| {
         let mut shown = stack.diagnostics.iter().filter(|it| it.span == finding.span);
         shown.any(|it| stream::would_hide(&it.message))
     };
@@ -141,7 +140,7 @@ fn looks_like_template(line: &str) -> bool {
 }
 
 /// Whether Docker refuses the file as it is, for another reason than a typo.
-fn is_repairable_refusal(finding: &TrackedFinding) -> bool {
+fn is_repairable_refusal(finding: &Finding) -> bool {
     finding.severity >= Severity::Warning
         && rules::is_refusal(finding.rule, Severity::Error)
         && !finding.has_spelling_fix()

@@ -16,6 +16,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::terminal::{self, Terminal};
 use crate::deploy::report::{RepositoryReport, StackReport};
 use crate::output::ChangeOmissions;
+use crate::review::verdict;
 use crate::rules::framework::diagnostic::Severity;
 
 /// The result of checking all selected stacks.
@@ -117,7 +118,7 @@ impl CheckResults {
 
         if global.quiet {
             for stack in &mut self.stacks {
-                stack.hide(|finding, _| finding.severity < self.fail_on);
+                stack.hide(|finding| finding.severity < self.fail_on);
             }
         }
     }
@@ -126,12 +127,10 @@ impl CheckResults {
     pub(super) fn entries(&self) -> Vec<Entry> {
         let mut entries = Vec::new();
         for stack in &self.stacks {
-            entries.extend(stack.diagnostics.iter().zip(&stack.marks).map(|(finding, mark)| {
-                Entry {
-                    stack: stack.report.label.clone(),
-                    rule: Some(finding.rule),
-                    weight: ProblemAssessment::of_listed(finding, Some(&mark.facts)),
-                }
+            entries.extend(stack.diagnostics.iter().map(|finding| Entry {
+                stack: stack.report.label.clone(),
+                rule: Some(finding.rule),
+                weight: ProblemAssessment::of_listed(finding),
             }));
         }
 
@@ -153,7 +152,7 @@ impl CheckResults {
         } else {
             self.has_pending_fixes.then_some(Objection::PendingFixes)
         };
-        Verdict::of_command(&self.entries(), Policy { objection, ..Policy::of_check(self.fail_on) })
+        verdict::of_command(&self.entries(), Policy { objection, ..Policy::of_check(self.fail_on) })
     }
 
     /// Returns the outcome that follows from the `verdict`. Fails if an input could not be read or fixed.

@@ -28,8 +28,8 @@ use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{self, DeployInputs, StackDeploy, Workspace, neighbors};
 use crate::output;
 use crate::repository::phase::Phase;
-use crate::rules::framework::diagnostic::{Diagnostic, Safety, Severity};
-use crate::rules::framework::finding::{FindingOrigin, TrackedFinding};
+use crate::rules::framework::diagnostic::{Safety, Severity};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 
 /// The most withheld fixes that are named. Each finding has its reason as a note too.
 const MAX_WITHHELD: usize = 10;
@@ -220,7 +220,7 @@ impl FixApplier {
 
         let least = self.least;
         let remove_unwanted =
-            |findings: &mut [TrackedFinding]| remove_unwanted_fixes(findings, old_findings, least);
+            |findings: &mut [Finding]| remove_unwanted_fixes(findings, old_findings, least);
         let choice = FixChoice {
             files: &files,
             given: &compared
@@ -352,11 +352,13 @@ impl FixApplier {
         let hidden_before = self.clues(inputs, &stack).hidden(&sources);
 
         for &file in files {
-            let version = |sources: &Sources, hidden: &Redactions| PatchText {
-                text: text(sources, file).to_owned(),
-                starred: output::starred(sources, file, &hidden.spans),
-            };
             let name = &before.get(file).name;
+            // A patch quotes the first line of the file, which includes a byte order mark.
+            let mark = deploy::read_mark(Path::new(name));
+            let version = |sources: &Sources, hidden: &Redactions| PatchText {
+                text: mark.to_owned() + text(sources, file),
+                starred: mark.to_owned() + &output::starred(sources, file, &hidden.spans),
+            };
             self.patch.add(name, version(before, &hidden_before), version(&fixed.sources, hidden));
             self.files.insert(patch::path_of(name));
         }
@@ -427,15 +429,11 @@ impl FixApplier {
 }
 
 fn old_findings(stack: &StackReport) -> FindingTally<'static> {
-    FindingTally::of(stack.tracked_findings().filter(|it| !it.is_new()))
+    FindingTally::of(stack.findings.iter().filter(|it| !it.is_new()))
 }
 
 /// Takes the fix from each finding that is milder than `least`, or that the base of the change has too.
-fn remove_unwanted_fixes(
-    findings: &mut [TrackedFinding],
-    old: Option<&FindingTally>,
-    least: Severity,
-) {
+fn remove_unwanted_fixes(findings: &mut [Finding], old: Option<&FindingTally>, least: Severity) {
     if let Some(old) = old {
         age::compare_with(old, findings);
     }
@@ -451,7 +449,7 @@ fn findings_about_change(
     report: &StackReport,
     least: Severity,
     inputs: &DeployInputs,
-) -> Vec<Diagnostic> {
+) -> Vec<Finding> {
     // The fixes for another stack can have edited a shared file since the report was made.
     if inputs.files.iter().any(|it| text(&inputs.sources, *it) != text(&report.sources, *it)) {
         return Vec::new();
@@ -459,7 +457,7 @@ fn findings_about_change(
     let of_change =
         report.findings.iter().filter(|it| it.origin == FindingOrigin::Change && it.is_listed());
     let fixable = of_change.filter(|it| it.fix.is_some() && it.severity >= least);
-    fixable.map(|it| it.to_diagnostic()).collect()
+    fixable.cloned().collect()
 }
 
 /// A file that fixes may edit: its path as the user gave it, and its ID.
@@ -486,7 +484,7 @@ fn write_file(
         // This is the user's own file, which redaction would corrupt.
         terminal.finish()?;
         let mut out = Terminal::verbatim(ColorArg::Never);
-        write!(out.out(), "{new}")?;
+        write!(out.out(), "{}{new}", deploy::read_mark(path))?;
         out.finish()?;
     } else if outcome.files.contains(&file) {
         write::replace(path, text(&outcome.before, file), new)
@@ -521,10 +519,10 @@ fn report_remaining(
     for (finding, noted) in analyzed.report.findings.iter_mut().zip(fixed.analysis.diagnostics) {
         // This copy has the severity in the change, the fix as it was judged, and notes that say why that was rejected.
         finding.severity = noted.severity;
-        finding.fix = noted.fix;
-        for note in noted.notes.into_iter().skip(finding.notes().count()) {
-            finding.note(note);
+        for note in noted.notes().skip(finding.notes().count()) {
+            finding.note(note.text);
         }
+        finding.fix = noted.fix;
     }
     StackReport::new(index, inputs, fixed.sources, &mut analyzed, clues)
 }

@@ -18,6 +18,7 @@ use crate::deploy::read_text;
 use crate::masking::mask::stream;
 use crate::output::{CheckOptions, CheckReport, GateReport, ReportFormat};
 use crate::repository::phase::Phase;
+use crate::review::gate;
 use crate::rules::framework::diagnostic::Severity;
 
 /// Adds the result of `diff` to a report. That command builds on this one, so the caller provides it.
@@ -61,9 +62,8 @@ impl<'a> CiGate<'a> {
         }
 
         // A problem that both commands find gets the higher of its two severities.
-        let stacks =
-            checked.iter_mut().map(|it| (&it.report.sources, &mut it.diagnostics, &mut it.marks));
-        report.join(stacks.collect());
+        let stacks = checked.iter_mut().map(|it| (&it.report.sources, &mut it.diagnostics));
+        gate::join(&mut report, stacks.collect());
         Some(Self { directory, report })
     }
 
@@ -84,7 +84,7 @@ impl<'a> CiGate<'a> {
         self.report.is_incomplete |= findings.is_incomplete;
 
         let stacks = findings.stacks.iter().map(CheckedStack::reported).collect();
-        let checked = CheckReport::new(stacks, self.report.verdict(), options);
+        let checked = CheckReport::new(stacks, gate::verdict(&self.report), options);
         self.save_annotations(&checked)?;
         if self.report.is_touched() {
             save(self.directory, "touched", "")?;

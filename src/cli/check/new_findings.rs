@@ -14,14 +14,15 @@ use crate::cli::error::Error;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal;
 use crate::deploy::StackDeploy;
-use crate::deploy::report::{RepositoryFinding, RepositoryReport, StackReport, StacksToCheck};
-use crate::output::{ChangeOmissions, OldFailure, StackDiagnostics, masked, place};
+use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
+use crate::output::{ChangeOmissions, OldFailure, StackDiagnostics, in_saved_form, masked, place};
 use crate::repository::discovery::root_of;
 use crate::repository::disk::revision::TreeSource;
 use crate::repository::disk::{Disk, history};
 use crate::repository::phase::Phase;
 use crate::review::status_findings::located;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::FailureScope;
 
 /// Sets up the comparison for `check --new` and `--changed`: finds the commit that the change starts from, and which of
@@ -68,6 +69,7 @@ pub(super) fn open(
         settings: projects.named_settings.clone(),
         nodes: args.stack.nodes.clone(),
         baseline: args.baseline.clone(),
+        in_saved_form,
         searched: Arc::clone(&projects.texts),
         apply_options,
     };
@@ -192,7 +194,7 @@ fn reduce_bystanders(report: &mut RepositoryReport, change: &RepositoryChange) {
         }
 
         stack.not_checked = NotChecked::default();
-        stack.findings.retain(|it| it.is_new());
+        stack.findings.retain(Finding::is_new);
         !stack.findings.is_empty()
     });
 }
@@ -219,7 +221,7 @@ fn old_failure(stack: &StackReport, consequences: Option<&Consequences>) -> Opti
     // An error that only stops new tasks does no harm if the deploy starts none for that service.
     let gets_no_new_tasks =
         |service: &String| !deploy_fails && consequences.is_none_or(|it| it.idle.contains(service));
-    let is_dormant = |finding: &RepositoryFinding| {
+    let is_dormant = |finding: &Finding| {
         finding.stops == FailureScope::Tasks
             && finding.service.as_ref().is_some_and(gets_no_new_tasks)
     };
@@ -242,7 +244,7 @@ fn old_failure(stack: &StackReport, consequences: Option<&Consequences>) -> Opti
     })
 }
 
-fn place_and_rule(finding: &RepositoryFinding, stack: &StackReport) -> String {
+fn place_and_rule(finding: &Finding, stack: &StackReport) -> String {
     let (line, _) = place(&stack.sources, finding.span, finding.span.start());
     format!("{}:{line} (rule {})", stack.file_of(finding.span), finding.rule)
 }
@@ -250,11 +252,11 @@ fn place_and_rule(finding: &RepositoryFinding, stack: &StackReport) -> String {
 /// Takes the findings that were there before out of the report, and counts them.
 pub(super) fn hide_kept(checked: &mut [CheckedStack], novelty: &mut ChangeOmissions) {
     for stack in checked {
-        for (finding, mark) in stack.diagnostics.iter().zip(&stack.marks) {
-            if !mark.listing.is_new && finding.severity >= Severity::Warning {
+        for finding in &stack.diagnostics {
+            if !finding.listing.is_new && finding.severity >= Severity::Warning {
                 novelty.kept.push(finding.severity);
             }
         }
-        stack.hide(|_, mark| !mark.listing.is_new);
+        stack.hide(|it| !it.listing.is_new);
     }
 }

@@ -18,7 +18,8 @@ use crate::deploy::{DeployInputs, is_stdin};
 use crate::output::{CheckOptions, ReportFormat};
 use crate::repository::phase::Phase;
 use crate::rules;
-use crate::rules::framework::diagnostic::{Diagnostic, Fix, Safety, Severity};
+use crate::rules::framework::diagnostic::{Fix, Safety, Severity};
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Subjects;
 
 /// Tells a finding from the others of its stack, both in the report and in a trial.
@@ -116,7 +117,7 @@ fn has_fixes(stack: &CheckedStack) -> bool {
 }
 
 /// Returns the findings that a new analysis of a stack would have, which include those that the report leaves out.
-fn all_findings(stack: &CheckedStack) -> impl Iterator<Item = &Diagnostic> {
+fn all_findings(stack: &CheckedStack) -> impl Iterator<Item = &Finding> {
     let view = stack.summary_view();
     view.diagnostics.iter().chain(view.unshown)
 }
@@ -125,12 +126,12 @@ fn count_unsafe_fixes(stack: &CheckedStack) -> usize {
     stack.diagnostics.iter().filter(|it| has_unsafe_fix(it)).count()
 }
 
-fn has_unsafe_fix(finding: &Diagnostic) -> bool {
+fn has_unsafe_fix(finding: &Finding) -> bool {
     finding.fix.as_ref().is_some_and(|it| it.safety == Safety::Unsafe)
 }
 
 /// Whether a report in this format offers the fix of a finding.
-fn is_offered(finding: &Diagnostic, format: ReportFormat, options: CheckOptions) -> bool {
+fn is_offered(finding: &Finding, format: ReportFormat, options: CheckOptions) -> bool {
     match format {
         ReportFormat::Json | ReportFormat::Sarif => true,
         ReportFormat::Human => options.again.is_some() && finding.severity >= options.least,
@@ -172,7 +173,7 @@ fn try_offered_fixes(
     keep_fixes(&mut before.diagnostics, |it| offered.contains(&key(it)));
 
     let findings = std::mem::take(&mut before.diagnostics);
-    let mut verify = |findings: Vec<Diagnostic>| -> BTreeMap<_, _> {
+    let mut verify = |findings: Vec<Finding>| -> BTreeMap<_, _> {
         before.diagnostics = findings;
         fixer.keep_offers(&inputs, &inputs.sources, &files, &mut before);
         before
@@ -182,7 +183,7 @@ fn try_offered_fixes(
             .collect()
     };
 
-    let is_fixed = |it: &Diagnostic| it.severity >= least_fixed;
+    let is_fixed = |it: &Finding| it.severity >= least_fixed;
     if !share_edits(&findings, is_fixed) {
         return Some(verify(findings));
     }
@@ -198,7 +199,7 @@ fn try_offered_fixes(
 }
 
 /// Whether a finding that `is_fixed` has the same edits as one that is not.
-fn share_edits(findings: &[Diagnostic], is_fixed: impl Fn(&Diagnostic) -> bool) -> bool {
+fn share_edits(findings: &[Finding], is_fixed: impl Fn(&Finding) -> bool) -> bool {
     let edits = |wanted: bool| -> BTreeSet<_> {
         let chosen = findings.iter().filter(|it| is_fixed(it) == wanted);
         chosen.filter_map(|it| Some(&it.fix.as_ref()?.edits)).collect()
@@ -218,14 +219,14 @@ pub(super) fn editable_files(inputs: &DeployInputs, files: &[SourceId]) -> Vec<S
     files.iter().copied().filter(|it| from_stdin.contains(&it) || is_inside(*it)).collect()
 }
 
-fn keep_fixes(findings: &mut [Diagnostic], is_kept: impl Fn(&Diagnostic) -> bool) {
+fn keep_fixes(findings: &mut [Finding], is_kept: impl Fn(&Finding) -> bool) {
     for finding in findings.iter_mut().filter(|it| !is_kept(it)) {
         finding.fix = None;
     }
 }
 
-fn key(finding: &Diagnostic) -> Key {
-    let Diagnostic { rule, span, service, .. } = finding;
+fn key(finding: &Finding) -> Key {
+    let Finding { rule, span, service, .. } = finding;
     Key {
         rule,
         file: (*rule != rules::id::ENV_LINE_MISREAD).then_some(span.source),

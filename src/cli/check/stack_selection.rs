@@ -21,7 +21,7 @@ use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{live, running_stacks, terminal};
 use crate::deploy::report::{Baseline, ReportOptions, RepositoryReport, StacksToCheck};
 use crate::deploy::{self, StackDeploy, Workspace, lookups};
-use crate::output::StackDescription;
+use crate::output::{StackDescription, in_saved_form};
 use crate::remote::progress::TransientProgressBar;
 use crate::repository::discovery::{DeployId, SkippedFile};
 use crate::repository::phase::Phase;
@@ -93,7 +93,12 @@ pub(super) fn select(args: &Arguments, global: &GlobalArgs) -> Result<SelectedSt
     }
     let mut stacks = StacksToCheck {
         others,
-        baselines: Baseline::all(args.baseline.as_deref(), &chosen, &args.judged.checkout)?,
+        baselines: Baseline::all(
+            args.baseline.as_deref(),
+            &chosen,
+            &args.judged.checkout,
+            in_saved_form,
+        )?,
         workspace: Workspace::of(projects.texts.clone()),
         chosen,
     };

@@ -16,7 +16,7 @@ use crate::repository::discovery::{
 use crate::repository::disk::Disk;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::FailureScope;
 
 /// The most files that are searched for in the deploy code. Each search reads all scripts.
@@ -59,7 +59,7 @@ fn suspect<'s>(
     let is_processed = !source.unknown.steps.is_empty()
         || matches!(source.unknown.doubt, Some(Doubt::GeneratedCopy(_)));
     let has_new_error = args.is_about_change()
-        && stack.marks.iter().any(|it| it.facts.is_new() && it.facts.severity == Severity::Error);
+        && stack.diagnostics.iter().any(|it| it.is_new() && it.severity == Severity::Error);
     if !source.has_other_stacks || is_processed || has_new_error {
         return None;
     }
@@ -103,6 +103,6 @@ fn folder(stack: &CheckedStack) -> Option<&Path> {
 }
 
 /// Whether Docker rejects a stack for a finding, or might.
-fn is_rejection(finding: &TrackedFinding) -> bool {
+fn is_rejection(finding: &Finding) -> bool {
     finding.stops == FailureScope::Deploy || rules::is_refusal(finding.rule, Severity::Error)
 }

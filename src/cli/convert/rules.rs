@@ -7,7 +7,8 @@ use crate::analysis::settings::Levels;
 use crate::analysis::{self, Request};
 use crate::deploy_tools::convert::{DraftFinding, DraftFindingKind, DraftStackFile};
 use crate::rules;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Group;
 
 /// The rule about a command that Compose runs once.
@@ -44,24 +45,23 @@ pub(super) fn check(draft: &DraftStackFile) -> Vec<DraftFinding> {
     let refused_spans: Vec<_> = refused_spans.map(|it| it.span).collect();
 
     let mut findings = Vec::new();
-    for diagnostic in analysis.diagnostics.into_iter().filter(|it| it.severity >= Severity::Warning)
-    {
-        let Some(rule) = rules::lookup(diagnostic.rule) else { continue };
+    for finding in analysis.diagnostics.into_iter().filter(|it| it.severity >= Severity::Warning) {
+        let Some(rule) = rules::lookup(finding.rule) else { continue };
         findings.push(DraftFinding {
-            kind: kind_of(&diagnostic, rule.group, &refused_spans),
-            is_error: diagnostic.severity == Severity::Error,
-            rule: diagnostic.rule,
+            kind: kind_of(&finding, rule.group, &refused_spans),
+            is_error: finding.severity == Severity::Error,
+            rule: finding.rule,
             summary: rule.summary,
-            help: diagnostic.help,
-            range: (diagnostic.span.source == file).then(|| diagnostic.span.range()),
-            service: diagnostic.service,
+            help: finding.help_text(),
+            range: (finding.span.source == file).then(|| finding.span.range()),
+            service: finding.service,
         });
     }
     findings
 }
 
 /// Tells whether a finding comes from the move to Swarm. Docker refuses the spans in `refused`.
-fn kind_of(finding: &Diagnostic, group: Group, refused: &[Span]) -> DraftFindingKind {
+fn kind_of(finding: &Finding, group: Group, refused: &[Span]) -> DraftFindingKind {
     if finding.rule == REPEATED_JOB {
         return DraftFindingKind::RepeatedJob;
     }

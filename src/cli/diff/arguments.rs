@@ -147,7 +147,7 @@ pub(in crate::cli) enum DiffSection {
 
 impl Arguments {
     /// Returns the sections and the width of the report.
-    fn view(&self, global: &GlobalArgs, width: usize) -> View {
+    pub(super) fn view(&self, global: &GlobalArgs, width: usize) -> View {
         let shows =
             |it| global.verbose || self.show.iter().any(|at| [it, DiffSection::All].contains(at));
         View {

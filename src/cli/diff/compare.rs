@@ -30,9 +30,12 @@ use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::stand_ins::shown_mark;
 use crate::output::{
     ComparedStack, DeployLikelihood, PlanFormat, ReportOptions, ReviewedComparison, StackState,
+    WIDTH,
 };
 use crate::repository::disk::path_for_display;
 use crate::review::compare::{self, ComparisonOptions, UnchangedStackOptions};
+use crate::review::compared;
+use crate::rules::framework::finding::Finding;
 
 /// How a stack is treated if none of its files has changed since the revision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -105,10 +108,14 @@ impl<'a> Comparer<'a> {
         }
 
         let new = NewSide { inputs: &inputs, workspace: &workspace, assumed: &assumed };
-        let with_edited_source =
-            impact.as_ref().map(|it| it.services_with_edited_source(&inputs, &workspace));
+        let rebuilt = impact.as_ref().map(|it| it.services_with_rebuilt_image(&inputs, &workspace));
+        let with_edited_source = impact
+            .as_ref()
+            .filter(|it| it.is_touched)
+            .map(|it| it.services_with_edited_source(&inputs, &workspace, &|_| true));
         let mut stack = self.compare_sides(old, new, impact, inspect)?;
-        stack.add_rebuilt_images(with_edited_source.unwrap_or_default());
+        stack.add_rebuilt_images(rebuilt.unwrap_or_default());
+        stack.with_edited_source = with_edited_source.unwrap_or_default();
         // This tells stacks of one name apart, as in `shop (prod)`.
         stack.qualifier.clone_from(&inputs.deploy.source.qualifier);
         stack.namesake = stack.qualifier.is_some().then(|| Arc::new(inputs.deploy.clone()));
@@ -279,12 +286,17 @@ impl<'a> Comparer<'a> {
                 format: PlanFormat::Json,
                 ..ReportOptions::new(self.options.policy)
             };
-            let json =
-                |it: &ReviewedComparison| ComparedStack::of(about.clone(), is_new, it, options);
+            let json = |reviewed: &ReviewedComparison| {
+                ComparedStack::of(about.clone(), is_new, reviewed, options, |stack| {
+                    compared::settle(stack, options.policy)
+                })
+            };
             self.saved.masked.push(json(reviewed)?);
             self.saved.unmasked.push(json(&saved::unmasked(reviewed))?);
         }
-        Ok(ComparedStack::of(about, is_new, reviewed, self.options)?)
+        Ok(ComparedStack::of(about, is_new, reviewed, self.options, |it| {
+            compared::settle(it, self.options.policy)
+        })?)
     }
 
     /// Returns the result for a stack whose files Docker cannot load.
@@ -300,7 +312,13 @@ impl<'a> Comparer<'a> {
             error.split_whitespace().collect::<Vec<_>>().join(" ")
         });
         let deploy = &inputs.deploy;
-        Ok(ComparedStack::of_rejected(deploy.about(), deploy.label(), &rejected, self.options)?)
+        Ok(ComparedStack::of_rejected(
+            deploy.about(),
+            deploy.label(),
+            &rejected,
+            self.options,
+            |it| compared::settle(it, self.options.policy),
+        )?)
     }
 }
 
@@ -360,13 +378,15 @@ fn options(args: &Arguments, global: &GlobalArgs) -> Result<ComparisonOptions, E
         simulation: Some(PlanRequest { assumptions, is_brief: false }),
         order: args.order_sections(global),
         show_secrets: args.stack.show_secrets,
+        shows_failures: PlanFormat::from(args.format) == PlanFormat::Html,
+        shows_lines: args.is_for_people() && args.view(global, WIDTH).shows_all(),
         fail_on: args.fail_on.map(Into::into),
         excuses_outage: args.new,
     })
 }
 
 fn has_status_finding(impact: &StackImpact) -> bool {
-    impact.findings.iter().any(|it| it.affects_status())
+    impact.findings.iter().any(Finding::affects_status)
 }
 
 fn old_state(

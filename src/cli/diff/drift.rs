@@ -31,6 +31,7 @@ use crate::output::{
     ComparedChange, ComparedStack, NO_NETWORKS, ReviewedComparison, StackDescription, StackState,
     SwarmTrouble, UndeclaredObjects, join_abbreviated,
 };
+use crate::review::compared;
 use crate::rules;
 
 /// How much the report on a whole swarm says.
@@ -170,7 +171,7 @@ impl SwarmOverview {
 
         match outcome {
             Ok(mut stack) => {
-                stack.excuse_as_undeployed();
+                compared::excuse_as_undeployed(&mut stack);
                 return Ok(Some(stack));
             }
             Err(Error::Told) => {}

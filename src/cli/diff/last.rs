@@ -25,6 +25,7 @@ use crate::repository::discovery::{StackDeclarations, root_of};
 use crate::repository::disk::Disk;
 use crate::repository::disk::history::{self, CommitChanges};
 use crate::repository::disk::revision::Revision;
+use crate::review::commits;
 
 /// The most commits in a row that are compared without finding a change to a stack.
 const MAX_FRUITLESS: usize = 100;
@@ -146,8 +147,8 @@ impl HistoryReview<'_> {
             };
 
             match self.compare_commit(&step) {
-                Ok(change) if !change.changes_a_stack() => {
-                    unchecked_commits += usize::from(change.has_unchecked_edit());
+                Ok(change) if !commits::changes_a_stack(&change) => {
+                    unchecked_commits += usize::from(commits::has_unchecked_edit(&change));
                     fruitless_in_a_row += 1;
                 }
                 compared => {
@@ -233,9 +234,11 @@ impl HistoryReview<'_> {
         let mask = Mask::of((!self.args.stack.show_secrets).then_some(&[]));
         let subject = mask.prose(&history::subject_of(&self.root, &commit));
         match compared {
-            Ok(change) => {
-                CommitVerdict::new(commit, subject, change, ReportOptions::new(self.args.policy()))
-            }
+            Ok(change) => CommitVerdict::new(
+                commit,
+                subject,
+                commits::assess(change, ReportOptions::new(self.args.policy())),
+            ),
             Err(Error::Told) => CommitVerdict::unread(
                 commit,
                 subject,

@@ -50,12 +50,12 @@ pub(super) fn run(
 
     let mut projects = operands::resolve(&mut args, global)?;
     let mut sides = sides(&args, &mut projects, global)?;
-    // Earlier releases inferred other names for some stacks, and the changes that they saved only match under those.
-    if let Some(path) = &args.check {
-        saved::use_saved_names(path, &mut sides.pairs);
+    let expected = args.check.as_deref().map(saved::SavedChanges::read).transpose()?;
+    if let Some(expected) = &expected {
+        expected.restore_names(&mut sides.pairs);
     }
 
-    let outcome = run::report(sides, &projects.texts.checkout, &args, global, terminal)?;
+    let outcome = run::report(sides, expected, &projects.texts.checkout, &args, global, terminal)?;
     if let Some(tip) = saved::tip_for_report(&args) {
         // Above a long report, the tip would scroll out of sight.
         terminal.finish()?;

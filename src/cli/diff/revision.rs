@@ -17,7 +17,7 @@ use crate::cli::{check, choose, terminal};
 use crate::deploy::report::{ReportOptions, StacksToCheck};
 use crate::deploy::{StackDeploy, Workspace};
 use crate::models::stand_ins::shown_mark;
-use crate::output::DeployLikelihood;
+use crate::output::{DeployLikelihood, in_saved_form};
 use crate::repository::discovery::{Reason, SkippedFile, root_of};
 use crate::repository::disk::revision::{Revision, TreeSource};
 use crate::repository::disk::{Checkout, Disk, history};
@@ -115,6 +115,7 @@ fn open_change<'a>(
         settings: projects.named_settings.clone(),
         nodes: args.stack.nodes.clone(),
         baseline: args.baseline.clone(),
+        in_saved_form,
         searched: Arc::clone(&projects.texts),
         // The old stacks get the same options as today's, so that only the edits make them differ.
         apply_options: &|deploy| {

@@ -1,13 +1,13 @@
 //! Compares all stacks of `diff`, decides the verdict, and prints the report. Every form of the command takes this path.
 
 use crate::analysis::outcome::DeployStatus;
-use crate::analysis::verdict::{Objection, Policy, Verdict};
+use crate::analysis::verdict::{Objection, Policy};
 use crate::cli::args::GlobalArgs;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::compare::{Comparer, IfSame};
 use crate::cli::diff::drift::{self, Detail, SwarmOverview};
 use crate::cli::diff::pair::StackPair;
-use crate::cli::diff::saved::{self, CurrentChanges};
+use crate::cli::diff::saved::{self, CurrentChanges, SavedChanges};
 use crate::cli::diff::sides::Sides;
 use crate::cli::error::Error;
 use crate::cli::history_tip;
@@ -19,7 +19,7 @@ use crate::output::{
 };
 use crate::repository::disk::Checkout;
 use crate::repository::phase::Phase;
-use crate::review::status_findings;
+use crate::review::{status_findings, verdict};
 
 /// The result of comparing all stacks.
 pub(super) struct Compared {
@@ -36,6 +36,7 @@ pub(super) struct Compared {
 /// `new_side` is only used to say what was compared.
 pub(super) fn report(
     sides: Sides,
+    expected: Option<SavedChanges>,
     new_side: &Checkout,
     args: &Arguments,
     global: &GlobalArgs,
@@ -55,13 +56,16 @@ pub(super) fn report(
 
     // An objection fails the command even without a finding: the changes are not those that `--check` expects, or
     // `--exit-code` allows none.
-    let objection = if args.is_saved() && !saved::check_and_save(args, saved, change.shape)? {
-        Some(Objection::OtherChanges)
-    } else {
-        (args.exit_code && has_differences).then_some(Objection::Changes)
-    };
+    let objection =
+        if args.is_saved() && !saved::check_and_save(args, expected, saved, change.shape)? {
+            Some(Objection::OtherChanges)
+        } else {
+            (args.exit_code && has_differences).then_some(Objection::Changes)
+        };
     options.policy = Policy { objection, ..options.policy };
-    let verdict = Verdict::of_command(&change.entries(), options.policy);
+    let entries = change.entries();
+    let verdict = verdict::of_command(&entries, options.policy);
+    change.verdict_of_deploys = verdict::decide(&entries, Policy::DEPLOY);
 
     let has_no_changes =
         !has_differences && !change.has_effect() && verdict.status() == DeployStatus::Works;

@@ -19,7 +19,7 @@ use crate::deploy::lookups;
 use crate::deploy::report::{Baseline, StacksToCheck};
 use crate::deploy::{self, LiveSwarm, StackDeploy, Workspace, neighbors};
 use crate::models::traefik::polling::RunningProxies;
-use crate::output::PlanFormat;
+use crate::output::{PlanFormat, in_saved_form};
 use crate::repository::discovery::root_of;
 use crate::repository::disk::Disk;
 use crate::repository::disk::path_for_display;
@@ -61,8 +61,13 @@ pub(super) fn sides(
     let is_named = !words.is_empty() || !args.stack.files.is_empty() || args.stack.name.is_some();
     if args.has_old_tree() {
         // `check` reports a baseline that cannot be read.
-        let baselines = Baseline::all(args.baseline.as_deref(), &deploys, &projects.texts.checkout)
-            .unwrap_or_default();
+        let baselines = Baseline::all(
+            args.baseline.as_deref(),
+            &deploys,
+            &projects.texts.checkout,
+            in_saved_form,
+        )
+        .unwrap_or_default();
         let today = StacksToCheck { chosen: deploys, others, baselines, workspace };
         let (pairs, rest) = revision::pairs(today, is_named, args, global, projects)?;
         // An edit to a skipped file is worth a report even without a stack. JSON and `--exit-code` only describe

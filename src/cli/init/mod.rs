@@ -3,9 +3,12 @@
 //!
 //! Start at `run`. `proposal` chooses the list of stacks for the settings: `stack_list` writes each candidate as
 //! TOML, and `trial` checks the repository with it. `inventories` proposes the nodes, and `conflicts` finds the stacks
-//! that cannot share them.
+//! that cannot share them. With `--hook`, the command only runs `hook`.
 
 mod conflicts;
+mod hook;
+mod hook_manager;
+mod hook_script;
 mod inventories;
 mod proposal;
 mod stack_list;
@@ -39,6 +42,9 @@ pub(super) struct Arguments {
     /// Directory in which to create the files
     #[arg(default_value = ".")]
     pub folder: PathBuf,
+    /// Install the Git hook that checks each commit, and create nothing else
+    #[arg(long)]
+    pub hook: bool,
 }
 
 const SETTINGS: &str = include_str!("swarm-plan.toml");
@@ -54,6 +60,10 @@ pub(super) fn run(
 ) -> Result<Outcome, Error> {
     // `directory_of` takes the path of a file, so any name in the folder serves.
     let folder = deploy::directory_of(Some(&args.folder.join("-")))?;
+    if args.hook {
+        return hook::install(&folder, terminal.out());
+    }
+
     let mut projects = OpenProjects::new(global)?;
     let deploys = choose::below_directory(&folder, None, &mut projects).unwrap_or_default();
 

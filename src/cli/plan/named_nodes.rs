@@ -31,10 +31,10 @@ impl UnavailableNodes {
 
     /// Looks the names up. Fails for an unknown one.
     pub(super) fn resolve(&self, cluster: &Cluster, source: &NodeSource) -> Result<WhatIf, Error> {
-        Ok(WhatIf {
-            down: indexes(cluster, source, &self.down)?,
-            drain: indexes(cluster, source, &self.drain)?,
-        })
+        Ok(WhatIf::new(
+            indexes(cluster, source, &self.down)?,
+            indexes(cluster, source, &self.drain)?,
+        ))
     }
 }
 

@@ -15,6 +15,7 @@ use crate::output::{
 };
 use crate::repository::disk::Checkout;
 use crate::repository::phase::Phase;
+use crate::review::verdict;
 
 /// Prints the report of `plan` on all `swarms`, and returns its verdict. With `--maintenance`, it has the steps of the
 /// maintenance instead of the deploys.
@@ -59,10 +60,8 @@ pub(super) fn report(
             plan.not_checked = None;
         }
 
-        let facts = swarm.planned.swarm.whole().facts();
         let steps = plan.as_ref().filter(|_| args.maintenance);
-        let steps =
-            steps.map(|it| maintenance::simulate(it, facts, &args.live, format)).transpose()?;
+        let steps = steps.map(|it| maintenance::simulate(it, &args.live, format)).transpose()?;
         // With `--maintenance`, the status of the steps replaces that of the deploy.
         let swarm_entries = match &steps {
             Some(steps) => vec![simulation_entry(&swarm.title, steps.status())],
@@ -70,13 +69,13 @@ pub(super) fn report(
         };
 
         // A swarm that is not shown still counts for the verdict. Both lists get a section, but only one is printed.
-        let is_shown = !is_brief || Verdict::of(&swarm_entries, Policy::DEPLOY).fails();
+        let is_shown = !is_brief || verdict::decide(&swarm_entries, Policy::DEPLOY).fails();
         plans.push(section(swarm, plan.filter(|_| is_shown)));
         maintenances.push(section(swarm, steps.filter(|_| is_shown)));
         entries.extend(swarm_entries);
     }
 
-    let verdict = Verdict::of_command(&entries, Policy::DEPLOY);
+    let verdict = verdict::of_command(&entries, Policy::DEPLOY);
     // Print nothing if the HTML page would have no plan, or if `--quiet` has no failure to report.
     if is_page_empty || (is_brief && !verdict.fails()) {
         return Ok(verdict);

@@ -1,5 +1,6 @@
 //! Simulates one swarm, and decides its status.
 
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -10,17 +11,18 @@ use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::outcome::{self, DeployStatus, PlanBasis};
 use crate::analysis::swarm::{PlanQuestion, ShownPlan};
-use crate::analysis::verdict::{Entry, Policy, ProblemAssessment, Verdict};
+use crate::analysis::verdict::{Entry, Policy, ProblemAssessment};
 use crate::cli::args::GlobalArgs;
 use crate::cli::diff::is_outside_git;
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::plan::arguments::{Arguments, assumptions};
 use crate::cli::plan::prepare::PreparedSwarm;
 use crate::output::{
-    AssumedNodes, DisprovedPart, PlanFormat, PlanSection, ReportedFinding, SwarmPlan,
+    AssumedNodes, DisprovedPart, PlanFormat, PlanSection, ReportedFinding, SinglePoints, SwarmPlan,
 };
 use crate::remote::progress::TransientProgressBar;
 use crate::repository::phase::Phase;
+use crate::review::{single_points, verdict};
 
 /// The plan of a swarm with its problems. It owns what a [`SwarmPlan`] borrows.
 pub(super) struct SimulatedSwarm<'p> {
@@ -28,6 +30,8 @@ pub(super) struct SimulatedSwarm<'p> {
     plan: Plan<'p>,
     after_loss: Option<Plan<'p>>,
     failures: FailureModel,
+    /// Found on first use.
+    single_points: OnceCell<Option<SinglePoints>>,
     /// The problems of the stacks in the plan.
     pub entries: Vec<Entry>,
     status: DeployStatus,
@@ -103,7 +107,7 @@ impl<'p> SimulatedSwarm<'p> {
         // The verdict weighs one entry for each finding that affects the status, and one for the simulation as a whole.
         let mut entries: Vec<_> = status_findings.iter().map(|it| it.entry(plan.stack)).collect();
         entries.push(simulation_entry(plan.stack, outcome::status_of_plan(&plan, basis)));
-        let verdict = Verdict::of(&entries, Policy::DEPLOY);
+        let verdict = verdict::decide(&entries, Policy::DEPLOY);
 
         Ok(Some(Self {
             prepared,
@@ -124,6 +128,7 @@ impl<'p> SimulatedSwarm<'p> {
             status_findings,
             findings_by_stack: planned.findings_by_stack(),
             broken: planned.broken(),
+            single_points: OnceCell::new(),
         }))
     }
 
@@ -141,10 +146,10 @@ impl<'p> SimulatedSwarm<'p> {
             are_shown: asks_about_nodes,
         });
 
-        SwarmPlan {
+        let described = SwarmPlan {
+            single_points: None,
             plan: &self.plan,
             after_loss: self.after_loss.as_ref(),
-            facts: planned.swarm.whole().facts(),
             failures: &self.failures,
             selection,
             is_in_repository: !is_outside_git(Path::new(".")),
@@ -167,7 +172,9 @@ impl<'p> SimulatedSwarm<'p> {
             broken: &self.broken,
             connections: &planned.connections,
             entrances: &planned.connections.entrances,
-        }
+        };
+        let single_points = self.single_points.get_or_init(|| single_points::of(&described));
+        SwarmPlan { single_points: single_points.as_ref(), ..described }
     }
 }
 

@@ -19,8 +19,6 @@ use crate::output::{escape_control_chars, hidden_in_settings, wrap_to};
 use crate::repository::discovery::{NAME, is_repository, root_of};
 use crate::repository::disk::Disk;
 
-const BYTE_ORDER_MARK: &str = "\u{feff}";
-
 /// A settings file that is being edited.
 #[derive(Clone)]
 pub(super) struct SettingsDocument {
@@ -50,7 +48,7 @@ impl SettingsDocument {
     pub(super) fn open(path: PathBuf) -> Result<Self, Error> {
         let original = if path.exists() { Some(deploy::read_text(&path)?) } else { None };
         let text = original.as_deref().unwrap_or_default();
-        let parsed = text.trim_start_matches(BYTE_ORDER_MARK).replace("\r\n", "\n").parse();
+        let parsed = text.replace("\r\n", "\n").parse();
 
         let document = Self { path, original, toml: DocumentMut::new() };
         let toml = parsed.map_err(|_| document.cannot_edit())?;
@@ -123,11 +121,10 @@ impl SettingsDocument {
         items
     }
 
-    /// Returns the whole file, with the line breaks and the byte order mark of the original.
+    /// Returns the whole file, with the line breaks of the original.
     pub(super) fn text(&self) -> String {
         let original = self.original.as_deref().unwrap_or_default();
-        let mark = if original.starts_with(BYTE_ORDER_MARK) { BYTE_ORDER_MARK } else { "" };
-        let text = format!("{mark}{}", self.toml);
+        let text = self.toml.to_string();
         if original.contains("\r\n") { text.replace('\n', "\r\n") } else { text }
     }
 

@@ -10,9 +10,9 @@ use crate::cli::choose;
 use crate::cli::project::OpenProjects;
 use crate::cli::watch::versions::ServicesSnapshot;
 use crate::deploy::StackDeploy;
+use crate::repository::discovery::base::script_format::is_program;
 use crate::repository::discovery::interpreting::programs::ProgramAction;
 use crate::repository::discovery::mentions_rollout;
-use crate::repository::discovery::reading::script_format::is_program;
 
 /// The size in bytes above which a file is not taken for a script.
 const MAX_SCRIPT: u64 = 256 * 1024;

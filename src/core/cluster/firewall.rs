@@ -1,6 +1,6 @@
 //! The firewall of a node, as described in the inventory.
 
-use crate::source::{Span, Spanned};
+use crate::source::Spanned;
 use crate::value::constraint::Address;
 use std::fmt;
 use std::net::IpAddr;
@@ -27,7 +27,6 @@ pub enum Policy {
 pub struct Allow {
     pub from: Spanned<Peer>,
     pub ports: Vec<Spanned<Ports>>,
-    pub span: Span,
 }
 
 /// The source of incoming traffic.
@@ -161,7 +160,7 @@ impl Peer {
             (Self::Network(network), Some((_, address))) => {
                 address.parse::<IpAddr>().is_ok_and(|it| network.contains(it))
             }
-            (Self::Network(network), None) => matches!(network, Address::Network(_, 0)),
+            (Self::Network(network), None) => network.is_everywhere(),
             (Self::Node(node), from) => from.is_some_and(|(name, _)| node == name),
         }
     }
@@ -191,7 +190,6 @@ mod tests {
                 .into_iter()
                 .map(|value| Spanned { value, ..Spanned::default() })
                 .collect(),
-            span: Span::default(),
         };
         let port = Ports::Of(Transport::Tcp, 90..=90);
         for (from, ports, node, anyone) in [

@@ -4,8 +4,7 @@
 //! Start with `Cluster`, whose parts are in `node` and `object`. `inventory` reads it from a file, with
 //! `inspect` for Docker's JSON. `export` writes it back, and `drift` compares a file with the live swarm.
 //! `snapshot` holds the Engine's responses, from which `hide` removes secrets, and whose `free_text` can be private.
-//! `running` has the more detailed
-//! state that a diff needs, and `encoded` the facts for which the released structs have no field.
+//! `running` has the more detailed state that a diff needs.
 
 pub mod drift;
 pub mod export;
@@ -41,6 +40,7 @@ use crate::source::{Named, Spanned};
 use crate::swarm::convert::Existing;
 use crate::value::client::DockerClient;
 use crate::value::constraint::Role;
+use crate::value::inventory_facts::InventoryFacts;
 use crate::value::release::{Release, Version};
 
 /// The networks that exist on every Docker host.
@@ -58,6 +58,7 @@ pub const BUILT_IN_NETWORKS: [&str; 3] = ["bridge", "host", "none"];
 /// replicas: 2}`. `running` is for comparing versions: it can also have each service's previous spec and the
 /// versions of its tasks. A handwritten inventory doesn't supply it.
 #[derive(Clone, Debug, Default)]
+#[non_exhaustive]
 pub struct Cluster {
     pub settings: Settings,
     pub defaults: Defaults,
@@ -73,9 +74,21 @@ pub struct Cluster {
     pub tasks: Option<Vec<Task>>,
     /// The complete running state that a deploy is compared with, if it is available.
     pub running: Option<Box<DeployedState>>,
+    /// Further facts about the swarm, such as the directories that all nodes mount.
+    pub facts: InventoryFacts,
 }
 
 impl Cluster {
+    /// Returns a swarm of which only the `nodes` are known.
+    pub fn of_nodes(nodes: Vec<Named<Node>>) -> Self {
+        Self { nodes, ..Self::default() }
+    }
+
+    /// Returns the same swarm with another state to compare a deploy with.
+    pub fn with_running(self, running: Option<DeployedState>) -> Self {
+        Self { running: running.map(Box::new), ..self }
+    }
+
     /// Infers the Docker client release from the Engine versions of the managers. Uses the newest,
     /// because clients are updated first.
     pub fn release(&self) -> Option<Release> {

@@ -1,6 +1,6 @@
 //! The settings, networks, volumes, services and tasks of a swarm.
 
-use crate::source::{Span, Spanned};
+use crate::source::Spanned;
 use crate::swarm::spec::ServiceSpec;
 use std::collections::BTreeMap;
 
@@ -98,7 +98,6 @@ pub struct Task {
     pub count: u64,
     pub state: TaskState,
     pub desired: TaskState,
-    pub span: Span,
 }
 
 /// The state of a task. The variants are in Swarm's lifecycle order.

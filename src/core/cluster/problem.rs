@@ -30,8 +30,6 @@ pub enum Kind {
     UnknownWord { key: String, word: String, known: Vec<&'static str> },
     /// A required key is missing.
     MissingKey { key: &'static str },
-    /// Never reported: a label that YAML reads as a number or a boolean is used as it is spelled.
-    LabelNotText { label: String, text: String },
     /// Two nodes have the same name, ID or address.
     DuplicateNode { what: Twice, value: String, first: Span },
     /// A task refers to a node that does not exist.
@@ -116,9 +114,6 @@ impl std::fmt::Display for Kind {
                 write!(f, "`{key}` cannot be `{word}`, only {}", known.join(", "))
             }
             Self::MissingKey { key } => write!(f, "`{key}` is missing"),
-            Self::LabelNotText { label, text } => {
-                write!(f, "the label `{label}` is not a string: write \"{text}\"")
-            }
             Self::DuplicateNode { what, value, .. } => {
                 write!(f, "2 nodes have the {} `{value}`", what.word())
             }

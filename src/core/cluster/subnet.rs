@@ -1,50 +1,36 @@
 //! IP subnets and their overlaps.
 
-use crate::value::cidr::{CidrBlock, number};
-use crate::value::constraint::Address;
 use std::net::IpAddr;
 
-/// The range of IPv4 or IPv6 addresses in a subnet.
+use ipnet::IpNet;
+
+use crate::value::cidr;
+
+/// An IPv4 or IPv6 subnet, without host bits. Subnets are sorted by their first address, and then the widest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Subnet {
-    is_v6: bool,
-    first: u128,
-    last: u128,
-}
+pub struct Subnet(IpNet);
 
 impl Subnet {
     /// Parses a subnet such as `10.1.0.0/24`. Host bits are ignored.
     ///
     /// Returns `None` for one such as `0.0.0.0/22`, which since Engine 29.0 asks for any free subnet of that size.
     pub fn read(text: &str) -> Option<Self> {
-        let Address::Network(address, length) = Address::read(text)? else { return None };
-        if address.is_unspecified() && length > 0 {
-            return None;
-        }
-        let (first, last) = CidrBlock { address, bits: length }.bounds();
-        Some(Self { is_v6: address.is_ipv6(), first, last })
+        let network = cidr::parse(text)?;
+        let asks_for_any = network.addr().is_unspecified() && network.prefix_len() > 0;
+        (!asks_for_any).then(|| Self(network.trunc()))
     }
 
     pub fn contains(self, address: IpAddr) -> bool {
-        address.is_ipv6() == self.is_v6 && (self.first..=self.last).contains(&number(address))
+        self.0.contains(&address)
     }
 
     /// Returns this subnet, and all that contain it.
     pub fn enclosing(self) -> impl Iterator<Item = Self> {
-        std::iter::successors(Some(self), |it| {
-            let hosts = it.last - it.first;
-            let most = if it.is_v6 { u128::MAX } else { u32::MAX.into() };
-            if hosts >= most {
-                return None;
-            }
-
-            let wider = hosts << 1 | 1;
-            Some(Self { first: it.first & !wider, last: it.last | wider, ..*it })
-        })
+        std::iter::successors(Some(self.0), IpNet::supernet).map(Self)
     }
 
     pub fn overlaps(self, other: Self) -> bool {
-        self.is_v6 == other.is_v6 && self.first <= other.last && other.first <= self.last
+        self.0.contains(&other.0) || other.0.contains(&self.0)
     }
 }
 
@@ -52,7 +38,7 @@ impl Subnet {
 /// contains it.
 pub fn overlaps(subnets: &[Subnet]) -> Vec<(usize, usize)> {
     let mut order: Vec<usize> = (0..subnets.len()).collect();
-    order.sort_by_key(|&it| (subnets[it].is_v6, subnets[it].first, !subnets[it].last, it));
+    order.sort_by_key(|&it| subnets[it]);
     let mut found = Vec::new();
     let mut widest: Option<usize> = None;
     for index in order {

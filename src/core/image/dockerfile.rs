@@ -288,7 +288,6 @@ fn first_word(text: &str) -> (&str, &str) {
 
 /// Returns the instructions, each as one line, without comments and here-documents.
 fn instructions(text: &str) -> Vec<String> {
-    let text = text.trim_start_matches('\u{feff}');
     // An `# escape=` directive at the top can make the backtick continue lines, as is usual on Windows.
     let mut directives = text.lines().map_while(|it| it.strip_prefix('#'));
     let has_backtick = directives.any(|it| it.replace(' ', "").eq_ignore_ascii_case("escape=`"));

@@ -27,8 +27,6 @@ pub struct Product {
     pub single_writer: bool,
     pub curl: Tool,
     pub wget: Tool,
-    /// The typical duration of the first start, in seconds, or 0 if it is short.
-    pub boot: u32,
 }
 
 /// The purpose of an image.

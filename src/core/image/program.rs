@@ -136,9 +136,6 @@ pub struct Program {
     pub wget: Tool,
     /// How its images start.
     pub start: Option<Start>,
-    /// The typical duration of the first start in seconds, or 0 if it is short.
-    #[serde(default)]
-    pub boot: u32,
     /// The files and directories from which it reads settings. The first is the usual place.
     #[serde(default)]
     pub config: Vec<Config>,

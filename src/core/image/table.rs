@@ -14,8 +14,8 @@ use crate::image::program::{Program, Protocol, is_before};
 const OF_NAMES: [&str; 5] = ["last-release", "moved", "newest", "variant", "without-latest"];
 
 /// The fields that `runs` takes.
-const OF_PROGRAM: [&str; 8] =
-    ["boot", "kind", "one-writer", "port-option", "ports", "speaks", "title", "upgrade"];
+const OF_PROGRAM: [&str; 7] =
+    ["kind", "one-writer", "port-option", "ports", "speaks", "title", "upgrade"];
 
 /// A row of the table, in its two forms.
 #[derive(Clone, Copy, Debug)]
@@ -163,7 +163,6 @@ fn product(program: &'static Program) -> Product {
         single_writer: program.one_writer,
         curl: program.curl,
         wget: program.wget,
-        boot: program.boot,
     }
 }
 

@@ -2,7 +2,6 @@
 //! `traefik_keys.txt`.
 
 use std::iter::Peekable;
-use std::ops::Range;
 use std::sync::LazyLock;
 
 /// The major, minor and patch number of a release. `u32::MAX` stands for the newest.
@@ -240,69 +239,47 @@ pub fn options() -> impl Iterator<Item = String> {
     TraefikKey::options().paths(|it| it.is_offered).into_iter()
 }
 
-/// An option that Traefik does not have.
-#[derive(Debug, PartialEq, Eq)]
-pub struct Unknown {
-    /// The byte range of the unknown word in the label.
-    pub range: Range<usize>,
-    /// The words that are valid at this position. Empty if the label should have ended before it.
-    pub known: &'static [&'static str],
-}
-
-/// Returns the first word of a lowercase label that Traefik does not know. Only labels in the
-/// `http`, `tcp` and `udp` sections are checked.
-pub fn unknown_option(label: &str) -> Option<Unknown> {
-    let (root, rest) = label.split_once('.')?;
-    if !["http.", "tcp.", "udp."].iter().any(|it| rest.starts_with(it)) {
-        return None;
-    }
-
-    let mut key = TraefikKey::routes();
-    let mut start = root.len() + 1;
-    for word in rest.split('.') {
-        let Some(child) = key.child(word).filter(|it| !it.is_for_files()) else {
-            let unknown = Unknown { range: start..start + word.len(), known: &key.names };
-            return (!key.is_open).then_some(unknown);
-        };
-        key = child;
-        start += word.len() + 1;
-    }
-    None
-}
-
 #[cfg(test)]
 mod tests {
-    use super::unknown_option;
+    use super::TraefikKey;
 
-    fn word(label: &str) -> Option<&str> {
-        unknown_option(label).map(|it| &label[it.range])
+    fn first_unknown_word(path: &str) -> Option<&str> {
+        let child = |key: &'static TraefikKey, word| key.child(word).ok_or(word);
+        path.split('.').try_fold(TraefikKey::routes(), child).err()
     }
 
     #[test]
     fn options_are_known_by_their_whole_path() {
-        for label in [
-            "traefik.http.routers.shop.rule",
-            "traefik.http.routers.shop.tls",
-            "traefik.http.routers.shop.tls.domains[0].main",
-            "traefik.http.middlewares.zip.compress",
-            "traefik.http.middlewares.a.headers.customrequestheaders.x-from",
-            "traefik.http.middlewares.a.plugin.geo.countries.allow",
-            "traefik.http.services.shop.loadbalancer.server.port",
-            "traefik.udp.services.dns.loadbalancer.server.port",
-            "traefik.docker.network",
-            "traefik.frontend.rule",
+        for path in [
+            "http.routers.shop.rule",
+            "http.routers.shop.tls",
+            "http.routers.shop.tls.domains[0].main",
+            "http.middlewares.zip.compress",
+            "http.middlewares.a.headers.customrequestheaders.x-from",
+            "http.services.shop.loadbalancer.server.port",
+            "udp.services.dns.loadbalancer.server.port",
         ] {
-            assert_eq!(word(label), None, "{label}");
+            assert!(TraefikKey::routes().find(path).is_some(), "{path}");
         }
     }
 
     #[test]
+    fn a_plugin_takes_any_option() {
+        let plugin = ["http.middlewares.a.plugin", "http.middlewares.a.plugin.geo"];
+        assert!(plugin.iter().filter_map(|it| TraefikKey::routes().find(it)).any(|it| it.is_open));
+    }
+
+    #[test]
     fn the_first_unknown_word_is_found() {
-        assert_eq!(word("traefik.http.routers.shop.entrypoint"), Some("entrypoint"));
-        assert_eq!(word("traefik.http.routers.shop.example.org.rule"), Some("example"));
-        assert_eq!(word("traefik.http.services.shop.loadbalancer.port"), Some("port"));
-        assert_eq!(word("traefik.http.router.shop.rule"), Some("router"));
-        assert_eq!(word("traefik.http.routers.shop.rule.host"), Some("host"));
-        assert_eq!(word("traefik.udp.routers.dns.rule"), Some("rule"));
+        for (path, word) in [
+            ("http.routers.shop.entrypoint", "entrypoint"),
+            ("http.routers.shop.example.org.rule", "example"),
+            ("http.services.shop.loadbalancer.port", "port"),
+            ("http.router.shop.rule", "router"),
+            ("http.routers.shop.rule.host", "host"),
+            ("udp.routers.dns.rule", "rule"),
+        ] {
+            assert_eq!(first_unknown_word(path), Some(word), "{path}");
+        }
     }
 }

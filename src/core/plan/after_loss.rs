@@ -4,7 +4,6 @@ use crate::cluster::Availability;
 use crate::plan::planner::Planner;
 use crate::plan::{DeployedStacks, Plan, Request};
 use crate::scheduler::PlacementSearch;
-use crate::swarm::facts::SpecFacts;
 
 /// Returns a `plan` as it is after the loss in [`Plan::what_if`], with the capacities and the updates that the remaining
 /// nodes allow. The other arguments are those with which [`full`](super::full) has made it.
@@ -13,7 +12,6 @@ use crate::swarm::facts::SpecFacts;
 pub fn after_loss<'a>(
     plan: &Plan<'a>,
     request: &Request,
-    facts: &SpecFacts,
     stacks: &DeployedStacks,
     is_shown: &dyn Fn(&str) -> bool,
 ) -> Option<Plan<'a>> {
@@ -28,7 +26,7 @@ pub fn after_loss<'a>(
     // The tasks already have their nodes, so no order of the services has to be found.
     let search = PlacementSearch::default();
     let request = Request { cluster: &cluster, ..*request };
-    let planner = Planner::new(&request, facts, stacks, &search);
+    let planner = Planner::new(&request, stacks, &search);
     let mut placed = planner.place();
     planner.analyze_placement(&mut placed, &mut after, is_shown, &|_| {});
     for (service, remaining) in after.services.iter_mut().zip(placed.services) {

@@ -8,7 +8,6 @@ use crate::cluster::running::{Content, DeployedState, RunningObject, belongs_to_
 use crate::plan::stored_spec::comparable;
 use crate::stack::placeholder::Placeholders;
 use crate::swarm::convert::id_of;
-use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{Data, ServiceSpec, Specs};
 use crate::swarm::unknown::{ServiceUnknowns, UnknownSpecPart, fill, is_within, may_equal};
 
@@ -21,10 +20,8 @@ use crate::swarm::unknown::{ServiceUnknowns, UnknownSpecPart, fill, is_within, m
 /// `placeholders` has the variables with unknown values, and `namespace` is the name of the stack.
 pub fn assume(
     specs: &mut Specs,
-    facts: &mut SpecFacts,
     placeholders: &Placeholders,
     running: &DeployedState,
-    earlier: &SpecFacts,
     namespace: &str,
 ) {
     if placeholders.is_empty() {
@@ -51,9 +48,9 @@ pub fn assume(
 
         // A new service has no values to take over, and one without unknown values needs none.
         let Some(old) = running.services.get(&spec.name) else { continue };
-        let facts = facts.entry(spec);
+        let facts = specs.facts.entry(spec);
         let Some(written) = facts.unknown.clone() else { continue };
-        let old_unknown = earlier.of(&old.spec).unknown.clone().unwrap_or_default();
+        let old_unknown = running.facts.of(&old.spec).unknown.clone().unwrap_or_default();
         if let Some((assumed, rest)) = assume_service(spec, &written, &old.spec, &old_unknown) {
             facts.unknown = Some(rest);
             let written_spec = std::mem::replace(spec, assumed);

@@ -215,14 +215,14 @@ pub(super) struct LossFacts {
 
 impl LossFacts {
     /// Returns the facts about each service.
-    pub(super) fn of_all(services: &[Service], facts: &SpecFacts) -> Vec<Self> {
+    pub(super) fn of_all(services: &[Service], facts: &SpecFacts, cluster: &Cluster) -> Vec<Self> {
         let of = |service: &Service| Self {
             has_finished: match service.one_shot(services) {
                 // The swarm can have a job that really runs.
                 Some(OneShot::Job) => facts.of(service.spec).job_run == Some(JobRun::OfDeploy),
                 other => other.is_some(),
             },
-            left_behind: node_local_storage(service.spec, &facts.inventory.shared_paths),
+            left_behind: node_local_storage(service.spec, &cluster.facts.shared_paths),
         };
         services.iter().map(of).collect()
     }
@@ -435,7 +435,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
         let is_finished = matches!(service.spec.mode, Mode::GlobalJob(_)) && lost_count == *before;
         if lost_count > 0 && !is_finished {
             let at_once = before - lost_count;
-            let slowest = match self.conditions.facts.inventory.reported.leader {
+            let slowest = match self.settled.facts.reported.leader {
                 Some(leader) if down.contains(&leader) => LossKind::LeaderDown,
                 _ if down.is_empty() => LossKind::Drained,
                 _ => LossKind::Down,

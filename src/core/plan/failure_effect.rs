@@ -12,7 +12,6 @@ use crate::cluster::running::shortfall::{constraints, matches};
 use crate::plan::needs::{self, KnownLinks, Links};
 use crate::plan::{Breach, DisplacedTask, Failure, Hit, Lost, Outcome, Plan, Service, reserves};
 use crate::scheduler::is_restarted;
-use crate::swarm::facts::SpecFacts;
 use crate::swarm::local_data::node_local_storage;
 
 /// What a failure does to one service, from the worst to the mildest.
@@ -69,9 +68,9 @@ pub struct GuessedPlacement {
 
 impl GuessedPlacement {
     /// Returns `None` if the service has tasks on several nodes, or can only be where the plan has it.
-    fn of(service: &Service, plan: &Plan, facts: &SpecFacts) -> Option<Self> {
+    fn of(service: &Service, plan: &Plan) -> Option<Self> {
         let candidates = &service.why.as_ref()?.candidates;
-        let assumed = &facts.of(service.spec).assumed_constraints;
+        let assumed = &plan.facts.of(service.spec).assumed_constraints;
         let is_pinned = !assumed.is_empty() && candidates.len() == 1;
         let is_single = service.wanted() == 1 && !service.spec.mode.is_per_node();
         if !(is_single || is_pinned)
@@ -89,7 +88,8 @@ impl GuessedPlacement {
         nodes.retain(|node| is_large_enough(*node, service, plan));
         nodes.sort_unstable();
         let stays_down = is_pinned || !is_restarted(service.spec, TaskState::Running);
-        let has_data = !node_local_storage(service.spec, &facts.inventory.shared_paths).is_empty();
+        let has_data =
+            !node_local_storage(service.spec, &plan.cluster.facts.shared_paths).is_empty();
         (nodes.len() > 1).then_some(Self { nodes, has_data, stays_down })
     }
 
@@ -167,6 +167,15 @@ pub struct FailureEffect<'m> {
     pub stops_unrelated: bool,
 }
 
+impl FailureEffect<'_> {
+    /// Returns the services that have no task once Swarm has replaced what it can.
+    pub fn staying_down(&self) -> Vec<usize> {
+        let is_lasting =
+            |it: &Outage| matches!(it, Outage::NotRestarted | Outage::UntilNodeReturns);
+        self.outages.iter().filter(|(_, it)| is_lasting(it)).map(|(service, _)| *service).collect()
+    }
+}
+
 /// What all failures of one swarm have in common.
 #[derive(Clone, Debug, Default)]
 pub struct FailureModel {
@@ -183,13 +192,13 @@ pub struct FailureModel {
 
 impl FailureModel {
     /// Takes the plan of a whole swarm, before it is narrowed to some stacks.
-    pub fn new(plan: &Plan, facts: &SpecFacts, links: &KnownLinks) -> Self {
+    pub fn new(plan: &Plan, links: &KnownLinks) -> Self {
         let listed: FxHashSet<_> =
             plan.cluster.tasks.iter().flatten().map(|it| it.service.value.as_str()).collect();
         let unlisted = plan.services.iter().enumerate().filter(|(_, it)| !listed.contains(it.name));
         let guessed = unlisted
             .clone()
-            .filter_map(|(index, it)| Some((index, GuessedPlacement::of(it, plan, facts)?)));
+            .filter_map(|(index, it)| Some((index, GuessedPlacement::of(it, plan)?)));
         Self {
             links: needs::links(&plan.services, links),
             unlisted: unlisted.map(|(index, _)| index).collect(),

@@ -23,8 +23,8 @@ impl<'a> Plan<'a> {
     #[doc(hidden)]
     pub fn freeze(self) -> FrozenValue<'a, Self> {
         freeze!(self, Self {
-            stack, cluster, services, loads, pending, order, order_waits, order_remedies, quorum,
-            failures, failures_left_out, what_if, addresses, capacities, jobs, assumptions,
+            stack, cluster, facts, services, loads, pending, order, order_waits, order_remedies,
+            quorum, failures, failures_left_out, what_if, addresses, capacities, jobs, assumptions,
             breaches, is_abridged;
             updates: each(update)
         })

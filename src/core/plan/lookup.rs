@@ -1,9 +1,19 @@
 //! Looks up the results for one service. All lists are sorted by service index, so lookups use
 //! binary search.
 
-use crate::plan::{DisplacedTask, Failure, Hit, Job, Pending, Plan, Update};
+use crate::plan::{DisplacedTask, Failure, Hit, Job, Pending, Plan, Service, Update};
 
-impl Plan<'_> {
+impl<'a> Plan<'a> {
+    /// Returns the full name of the service with this index as a report prints it, such as `shop_web-{{ zone }}`.
+    pub fn shown_name(&self, service: usize) -> &'a str {
+        self.facts.shown_name(self.services[service].name)
+    }
+
+    /// Returns [`Service::short_name`] as a report prints it.
+    pub fn shown_short_name(&self, service: &Service<'a>) -> &'a str {
+        self.facts.shown_key(service.name, service.short_name())
+    }
+
     /// Returns the index of the service with this full name.
     pub fn place_of(&self, name: &str) -> Option<usize> {
         let own = &self.services[..self.services.partition_point(|it| it.key.is_some())];

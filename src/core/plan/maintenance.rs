@@ -12,7 +12,6 @@ use crate::plan::{
     DisplacedTask, Failure, Lost, Outcome, Plan, Quorum, Service, budget, is_running, place,
 };
 use crate::scheduler::{self, Options, TaskDisposition};
-use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{Mode, ServiceSpec, Specs};
 use crate::value::constraint::Role;
 
@@ -67,7 +66,6 @@ impl Plan<'_> {
     #[doc(hidden)]
     pub fn maintenance(
         &self,
-        facts: &SpecFacts,
         can_spread: &dyn Fn(&Service, &[DisplacedTask]) -> bool,
     ) -> Option<Maintenance> {
         // Each node is one step, and each step visits all nodes and tasks.
@@ -76,13 +74,13 @@ impl Plan<'_> {
             return None;
         }
 
-        let loss_facts = LossFacts::of_all(&self.services, facts);
+        let loss_facts = LossFacts::of_all(&self.services, self.facts, self.cluster);
         let mut swarm = Swarm::of(self, &loss_facts);
-        let conditions = TaskConditions::new(self.assumptions, facts);
+        let conditions = TaskConditions::new(self.assumptions, self.facts);
 
         // An interrupted maintenance continues with the node that it has drained. `activated` is `Some` for a drained
         // node that a service waits for, so such nodes come first.
-        let mut nodes = order(self.cluster, facts.inventory.reported.leader);
+        let mut nodes = order(self.cluster, self.cluster.facts.reported.leader);
         nodes.sort_by_cached_key(|node| swarm.activated(*node).is_none());
 
         let mut steps = Vec::new();

@@ -126,9 +126,12 @@ pub struct Request<'a> {
 
 /// The predicted result of a deploy.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Plan<'a> {
     pub stack: &'a str,
     pub cluster: &'a Cluster,
+    /// The facts that came with the specs.
+    pub facts: &'a SpecFacts,
     /// The stack's services sorted by name, followed by the other services in the swarm.
     pub services: Vec<Service<'a>>,
     /// The load on each node, in the order of the cluster's nodes.
@@ -167,32 +170,27 @@ pub struct Plan<'a> {
 
 /// Plans a deploy. The result is deterministic.
 pub fn plan<'a>(request: &Request<'a>) -> Plan<'a> {
-    watched(request, &|_| {})
-}
-
-/// Like [`plan`], but reports its progress to `watch`.
-pub fn watched<'a>(request: &Request<'a>, watch: &dyn Fn(Progress)) -> Plan<'a> {
     let stacks = DeployedStacks::one(request.specs);
-    let search = stacks.search(request.specs, request.cluster, SpecFacts::NONE);
-    full(request, SpecFacts::NONE, &stacks, &search, &|_| true, watch)
+    let search = stacks.search(request.specs, request.cluster);
+    full(request, &stacks, &search, &|_| true, &|_| {})
 }
 
 /// Computes a whole plan: places the tasks, simulates updates and the loss of nodes, and checks the policy. Unlike
-/// [`watched`], it can plan several `stacks` that share a swarm. The specs of the request supply the networks.
+/// [`plan`], it can plan several `stacks` that share a swarm. The specs of the request supply the networks
+/// and the facts of all.
 ///
-/// `facts` has what the specs can't express, such as unknown values. `search` has the best order in which to deploy
+/// `search` has the best order in which to deploy
 /// the services. `is_shown` takes the full name of a service, and says whether its update is simulated. `watch`
 /// receives the progress. For a very large swarm the plan is *abridged*: it skips the slower simulations.
 pub fn full<'a>(
     request: &Request<'a>,
-    facts: &SpecFacts,
     stacks: &DeployedStacks<'a>,
     search: &PlacementSearch,
     is_shown: &dyn Fn(&str) -> bool,
     watch: &dyn Fn(Progress),
 ) -> Plan<'a> {
     watch(Progress { stage: Stage::Placing, done: 0, of: 0 });
-    let planner = Planner::new(request, facts, stacks, search);
+    let planner = Planner::new(request, stacks, search);
     let mut placed = planner.place();
     let mut plan = Plan { is_abridged: planner::is_too_large(&placed), ..Plan::empty(request) };
 
@@ -214,13 +212,12 @@ pub fn full<'a>(
 /// Like [`full`], with only the parts that explain and remedy a shortage. Rules take their helps from it.
 pub fn with_remedies<'a>(
     request: &Request<'a>,
-    facts: &SpecFacts,
     stacks: &DeployedStacks<'a>,
     search: &PlacementSearch,
     shortage: Shortage,
     is_shown: &dyn Fn(&str) -> bool,
 ) -> Plan<'a> {
-    let planner = Planner::new(request, facts, stacks, search);
+    let planner = Planner::new(request, stacks, search);
     let mut placed = planner.place();
     let mut plan = Plan { is_abridged: false, ..Plan::empty(request) };
     match shortage {
@@ -242,13 +239,8 @@ pub enum Shortage {
     InSomeOrders,
 }
 
-/// Returns the cluster as it is after deploying `specs`.
-pub fn deployed(specs: &Specs, cluster: Cluster) -> Cluster {
-    after_deploys(&DeployedStacks::one(specs), specs, cluster, &[], None)
-}
-
 /// Returns `cluster` with the services and tasks that it has after `stacks` are deployed. `specs` has their
-/// networks.
+/// networks and facts.
 ///
 /// If possible, the tasks are placed so that the `upcoming` services of a later deploy fit too. A *trial* is one
 /// order of the services, with one way to break ties between nodes. `known_search` is the result of
@@ -262,19 +254,19 @@ pub fn after_deploys(
 ) -> Cluster {
     let wanted = stacks.specs();
     let options = stacks.options(specs, &cluster);
-    let facts = SpecFacts::NONE;
+    let facts = &specs.facts;
     let place_as_in = |trial: &SchedulingTrial| {
         let conditions = TaskConditions { assumptions: Assumptions::default(), facts, trial };
         place::place(&wanted, &cluster, &options, conditions)
     };
 
-    let preferred = stacks.trial_with_room_for(upcoming, &cluster, &options);
+    let preferred = stacks.trial_with_room_for(upcoming, &cluster, &options, facts);
     let mut placed = place_as_in(&preferred.unwrap_or_default());
     // Pending tasks may be due to an unlucky order. The search for a better one is slow, so it runs only then.
     if placed.services.iter().any(|service| service.waiting() > 0) {
         placed = match known_search {
             Some(search) => place_as_in(search.best_trial()),
-            None => place_as_in(stacks.search(specs, &cluster, facts).best_trial()),
+            None => place_as_in(stacks.search(specs, &cluster).best_trial()),
         };
     }
 
@@ -289,6 +281,7 @@ impl<'a> Plan<'a> {
         Self {
             stack: request.stack,
             cluster: request.cluster,
+            facts: &request.specs.facts,
             services: Vec::new(),
             loads: Vec::new(),
             pending: Vec::new(),
@@ -332,21 +325,13 @@ impl<'a> Plan<'a> {
 
 /// Plans only the placement of tasks and the updates that the deploy itself makes, in the best
 /// order. Unlike [`plan`], it skips node failures, remedies, future updates and crash
-/// simulations.
-pub fn brief<'a>(request: &Request<'a>) -> Plan<'a> {
-    let stacks = DeployedStacks::one(request.specs);
-    let search = stacks.search(request.specs, request.cluster, SpecFacts::NONE);
-    brief_with(request, SpecFacts::NONE, &stacks, &search)
-}
-
-/// Like [`brief`], with the arguments of [`full`].
-pub fn brief_with<'a>(
+/// simulations. The arguments are those of [`full`].
+pub fn brief<'a>(
     request: &Request<'a>,
-    facts: &SpecFacts,
     stacks: &DeployedStacks<'a>,
     search: &PlacementSearch,
 ) -> Plan<'a> {
-    let planner = Planner::new(request, facts, stacks, search);
+    let planner = Planner::new(request, stacks, search);
     let placed = planner.place();
 
     let all = placed.specs();

@@ -12,6 +12,7 @@ use std::collections::BTreeSet;
 
 /// A service that has pending tasks.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Pending {
     /// An index into the plan's services.
     pub service: usize,

@@ -10,7 +10,7 @@ use crate::plan::existing::OutdatedTasks;
 use crate::plan::service::{Change, Down, Service, is_pending, is_running};
 use crate::rollout::{Effect, Timeline};
 use crate::scheduler::{self, EmptyCluster, Options, Schedule, TaskDisposition};
-use crate::source::{Named, Span, Spanned, ValueLocation};
+use crate::source::{Named, Spanned, ValueLocation};
 use crate::swarm::spec::ServiceSpec;
 use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::BTreeMap;
@@ -312,6 +312,7 @@ pub(super) fn settled_cluster(
         networks: cluster.networks.clone(),
         services: Some(services.iter().map(running).collect()),
         tasks: Some(settled_tasks(services, cluster)),
+        facts: cluster.facts.clone(),
         ..Cluster::default()
     }
 }
@@ -351,7 +352,6 @@ pub(super) fn settled_tasks(services: &[Service], cluster: &Cluster) -> Vec<Task
                 count: 1,
                 state,
                 desired: state,
-                span: Span::default(),
             });
         }
     }

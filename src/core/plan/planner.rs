@@ -11,7 +11,6 @@ use crate::plan::{
 };
 use crate::rollout::Settled;
 use crate::scheduler::{EmptyCluster, Options, PlacementSearch};
-use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::ServiceSpec;
 
 /// The maximum number of nodes and tasks for a full plan. Larger plans are abridged.
@@ -36,7 +35,6 @@ pub(super) struct Planner<'p, 'a> {
 impl<'p, 'a> Planner<'p, 'a> {
     pub(super) fn new(
         request: &'p Request<'a>,
-        facts: &'p SpecFacts,
         stacks: &'p DeployedStacks<'a>,
         search: &'p PlacementSearch,
     ) -> Self {
@@ -48,7 +46,7 @@ impl<'p, 'a> Planner<'p, 'a> {
             options: stacks.options(request.specs, request.cluster),
             conditions: TaskConditions {
                 assumptions: request.assumptions,
-                facts,
+                facts: &request.specs.facts,
                 trial: search.best_trial(),
             },
         }
@@ -90,7 +88,7 @@ impl<'p, 'a> Planner<'p, 'a> {
         {
             let cluster = self.request.cluster;
             let positions = self.stacks.positions(self.conditions.facts);
-            let shared_paths = &self.conditions.facts.inventory.shared_paths;
+            let shared_paths = &self.request.cluster.facts.shared_paths;
             plan.order_waits = order::waits(wanted, cluster, options, order);
             plan.order_remedies =
                 order::remedies(wanted, &positions, cluster, options, order, shared_paths);
@@ -181,7 +179,7 @@ impl<'p, 'a> Planner<'p, 'a> {
         plan.failures_left_out = left_out;
 
         let PlacedServices { settled, services, .. } = placed;
-        let facts = LossFacts::of_all(services, self.conditions.facts);
+        let facts = LossFacts::of_all(services, self.conditions.facts, self.request.cluster);
         let mut simulator = FailureSimulator::new(
             settled,
             services,

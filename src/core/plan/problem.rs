@@ -4,7 +4,6 @@
 //! agree with them.
 
 use crate::plan::{Plan, Service, Update};
-use crate::swarm::facts::SpecFacts;
 
 /// The kind of a problem, ordered from most to least severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -62,12 +61,6 @@ impl Plan<'_> {
     /// The exit codes of `plan` and `diff` follow from this list. It also has risks that don't fail the deploy,
     /// such as an unlucky order of the services. [`Cause::is_fatal`] tells them apart.
     pub fn problems(&self) -> Vec<Problem> {
-        self.problems_with(SpecFacts::NONE)
-    }
-
-    /// Like [`Self::problems`], but blames a missing image even if some tasks of its service are also pending.
-    #[doc(hidden)]
-    pub fn problems_with(&self, facts: &SpecFacts) -> Vec<Problem> {
         let mut found = Vec::new();
         // The index is that of the service, update or network, and 0 for the plan as a whole.
         let mut add = |cause: Cause, index: usize| found.push(Problem { cause, at: index });
@@ -77,7 +70,7 @@ impl Plan<'_> {
         }
 
         for (index, service) in self.services.iter().enumerate() {
-            if let Some(cause) = self.problem_of_service(index, service, facts) {
+            if let Some(cause) = self.problem_of_service(index, service) {
                 add(cause, index);
             }
         }
@@ -115,15 +108,10 @@ impl Plan<'_> {
     }
 
     /// Returns the first reason why the service at `index` does not run as wanted.
-    fn problem_of_service(
-        &self,
-        index: usize,
-        service: &Service,
-        facts: &SpecFacts,
-    ) -> Option<Cause> {
+    fn problem_of_service(&self, index: usize, service: &Service) -> Option<Cause> {
         if service.is_refused() {
             Some(Cause::Refused)
-        } else if service.is_rejected(facts) {
+        } else if service.is_rejected(self.facts) {
             Some(Cause::Rejected)
         } else if self.missing(index) > 0 {
             let is_deployed = service.key.is_some();

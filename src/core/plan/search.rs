@@ -12,9 +12,9 @@ use crate::swarm::spec::{ServiceSpec, Specs};
 
 impl<'a> DeployedStacks<'a> {
     /// Searches for an order of the services, and a choice of nodes, with which all tasks can run.
-    /// `specs` has the networks of all stacks.
-    pub fn search(&self, specs: &Specs, cluster: &Cluster, facts: &SpecFacts) -> PlacementSearch {
-        let options = self.options(specs, cluster);
+    /// `specs` has the networks and the facts of all stacks.
+    pub fn search(&self, specs: &Specs, cluster: &Cluster) -> PlacementSearch {
+        let (options, facts) = (self.options(specs, cluster), &specs.facts);
         search(&self.specs(), &self.positions(facts), cluster, &options, facts)
     }
 
@@ -35,6 +35,7 @@ impl<'a> DeployedStacks<'a> {
         upcoming: &[ServiceSpec],
         cluster: &Cluster,
         options: &Options,
+        facts: &SpecFacts,
     ) -> Option<SchedulingTrial> {
         if upcoming.is_empty() {
             return None;
@@ -44,13 +45,7 @@ impl<'a> DeployedStacks<'a> {
         services.push(upcoming.iter().map(|spec| (spec.name.as_str(), spec)).collect());
         let all = DeployedStacks { sequences: vec![0; services.len()], services };
         let options = Options { deploy: Deploy::Sequential, ..options.clone() };
-        let found = search(
-            &all.specs(),
-            &all.positions(SpecFacts::NONE),
-            cluster,
-            &options,
-            SpecFacts::NONE,
-        );
+        let found = search(&all.specs(), &all.positions(facts), cluster, &options, facts);
         if !found.best_pending().is_empty() || !found.has_worse_trial() {
             return None;
         }

@@ -1,7 +1,7 @@
 //! Computes the number of assignable addresses in a subnet.
 
 use crate::swarm::spec::{IpamConfig, NetworkSpec};
-use crate::value::cidr::CidrBlock;
+use crate::value::cidr;
 use std::net::Ipv4Addr;
 
 /// The addresses that an IPv4 subnet has for tasks and services.
@@ -62,9 +62,9 @@ pub(super) fn addresses(prefix: u32) -> Option<u64> {
 
 /// Parses CIDR notation into the first address, the last address and the prefix length.
 fn range(text: &str) -> Option<(u64, u64, u32)> {
-    let block = CidrBlock::parse(text).filter(|it| it.address.is_ipv4())?;
-    let (first, last) = block.bounds();
-    Some((first as u64, last as u64, block.bits))
+    let ipnet::IpNet::V4(block) = cidr::parse_strictly(text)? else { return None };
+    let [first, last] = [block.network(), block.broadcast()].map(|it| it.to_bits().into());
+    Some((first, last, block.prefix_len().into()))
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! Tests that the work of planning grows linearly with the number of services.
 
 use crate::cluster::{Cluster, inventory};
-use crate::plan::{Assumptions, Policy, Request, WhatIf, deployed, plan};
+use crate::plan::{Assumptions, DeployedStacks, Policy, Request, WhatIf, after_deploys, plan};
 use crate::scheduler::groups_so_far;
 use crate::source::SourceId;
 use crate::swarm::spec::Specs;
@@ -25,7 +25,7 @@ fn specs(services: usize, image: &str, nano_cpus: usize) -> Specs {
         });
         (name, serde_json::from_value(spec).expect("a service"))
     };
-    Specs { services: (0..services).map(service).collect(), ..Specs::default() }
+    Specs::of_services((0..services).map(service).collect())
 }
 
 fn nodes() -> Cluster {
@@ -59,7 +59,8 @@ fn work_grows_linearly_with_services() {
     let works = |services| {
         let first = specs(services, "web:1", 10_000_000);
         let second = specs(services, "web:2", 10_000_000);
-        let running = deployed(&first, Cluster { tasks: Some(Vec::new()), ..nodes() });
+        let empty = Cluster { tasks: Some(Vec::new()), ..nodes() };
+        let running = after_deploys(&DeployedStacks::one(&first), &first, empty, &[], None);
         (work(&first, &nodes(), 0), work(&second, &running, 0))
     };
     let few = works(40);

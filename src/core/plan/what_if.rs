@@ -8,6 +8,7 @@ use crate::value::{cpus, size};
 
 /// The nodes to take down or drain after the deploy.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct WhatIf {
     /// The indices of the nodes that go down.
     pub down: Vec<u32>,
@@ -16,6 +17,11 @@ pub struct WhatIf {
 }
 
 impl WhatIf {
+    /// Takes the indices of the nodes that go `down`, and of those to `drain`.
+    pub const fn new(down: Vec<u32>, drain: Vec<u32>) -> Self {
+        Self { down, drain }
+    }
+
     /// Returns the indices of the nodes that a word selects: the name of a node, or `KEY=VALUE` for a zone,
     /// a host or a label.
     #[doc(hidden)]

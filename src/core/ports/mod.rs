@@ -139,23 +139,12 @@ impl<'a> ClientPorts<'a> {
     }
 }
 
-/// Computes the required ports for a swarm with its running and planned services.
-pub fn matrix<'a>(
-    stack: Option<&'a str>,
-    specs: &'a Specs,
-    cluster: &'a Cluster,
-    schedule: &Schedule<'a>,
-) -> Matrix<'a> {
-    matrix_of(stack, specs, cluster, &[], &[schedule])
-}
-
 /// Lists the ports that a firewall must open on each node, both between nodes and for clients, and where the
 /// inventory's firewall blocks them.
 ///
-/// Unlike [`matrix`], it takes several `schedules`: alternative deploys on the same nodes. They show where a port
-/// in host mode is needed. The `services` replace the scheduled ones of their names, and one that no schedule has
-/// may run on any node. In the result, `unforeseen` has the services whose host port Docker chooses when a task
-/// starts.
+/// The `schedules` are alternative deploys on the same nodes. They show where a port in host mode is needed. The
+/// `services` replace the scheduled ones of their names, and one that no schedule has may run on any node. In the
+/// result, `unforeseen` has the services whose host port Docker chooses when a task starts.
 pub fn matrix_of<'a>(
     stack: Option<&'a str>,
     specs: &'a Specs,
@@ -210,7 +199,7 @@ fn client_ports<'a>(
     ports
 }
 
-/// Returns the rows of a [`matrix`] for the traffic between nodes.
+/// Returns the rows of a [`Matrix`] for the traffic between nodes.
 pub fn between_nodes<'a>(specs: &'a Specs, cluster: &'a Cluster) -> Vec<Row<'a>> {
     let mut rows = node_ports(specs, cluster);
     for row in &mut rows {
@@ -327,7 +316,7 @@ fn has_only_nodes(peer: &Peer, cluster: &Cluster) -> bool {
         Peer::Network(Address::Single(address)) => {
             nodes.any(|it| it.address.value.parse() == Ok(*address))
         }
-        Peer::Network(Address::Network(..)) | Peer::Any => false,
+        Peer::Network(Address::Network(_)) | Peer::Any => false,
     }
 }
 

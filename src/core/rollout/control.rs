@@ -153,7 +153,7 @@ impl<'a> RolloutRun<'a> {
         let key = "new".to_owned();
         services.insert(key.clone(), spec.clone());
 
-        let all = Specs { services, ..Specs::default() };
+        let all = Specs::of_services(services);
         let clashes = validate::stack(&all);
         let clash = clashes.iter().find(|it| it.subject == validate::Subject::Service(key.clone()));
         clash.map(|it| it.refusal.to_string())

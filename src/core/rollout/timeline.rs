@@ -149,13 +149,6 @@ impl Left {
     }
 }
 
-impl Stuck {
-    /// Returns Swarm's message for a pending task. It is empty for other tasks.
-    pub fn sentence(&self) -> Sentence {
-        (*self.message).into()
-    }
-}
-
 impl Timeline {
     pub fn course(&self, service: &str) -> Option<&RolloutSummary> {
         self.services.iter().find(|it| it.service == service)

@@ -15,7 +15,6 @@ pub type NetworkDrivers = BTreeMap<String, String>;
 /// The scheduling requirements of one task, extracted from the spec of its service.
 #[derive(Clone, Debug, Default)]
 pub struct Demand<'a> {
-    pub service: &'a str,
     /// The CPU reservation, in billionths of a CPU.
     pub nano_cpus: i64,
     pub memory_bytes: i64,
@@ -69,7 +68,6 @@ impl<'a> Demand<'a> {
         let ports = spec.endpoint_spec.as_ref().map_or(&[][..], |it| &it.ports);
 
         Self {
-            service: &spec.name,
             nano_cpus: reserved.map_or(0, |it| it.nano_cpus),
             memory_bytes: reserved.map_or(0, |it| it.memory_bytes),
             generic: reserved.map(generic).unwrap_or_default(),

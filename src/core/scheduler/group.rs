@@ -451,13 +451,14 @@ pub struct Pass<'a> {
     pub placed: Vec<TaskAllocation<'a>>,
     /// Swarm's message for the remaining tasks. It counts only the nodes that were rejected after
     /// the last accepted one.
-    pub message: String,
+    pub message: Sentence,
 }
 
 impl<'a> State<'a> {
     /// Runs one scheduling pass that places up to `count` pending tasks of a service.
     ///
-    /// `failures` maps nodes to the number of recent failures of the service.
+    /// Tests compare the shortcuts of a whole deploy with a sequence of such passes. `failures` maps nodes to the
+    /// number of recent failures of the service.
     pub fn pass(
         &mut self,
         demand: &Demand<'a>,
@@ -471,17 +472,6 @@ impl<'a> State<'a> {
         self.load_index = LoadIndex::default();
 
         let outcome = group::place(self, demand, live, failures, count, choice, false);
-        Pass::new(outcome.placed, no_suitable_node(&outcome.refused))
-    }
-}
-
-impl<'a> Pass<'a> {
-    fn new(placed: Vec<TaskAllocation<'a>>, message: Sentence) -> Self {
-        Self { placed, message: message.into() }
-    }
-
-    /// Returns Swarm's message for the tasks that are still pending.
-    pub fn sentence(&self) -> &Sentence {
-        Sentence::of(&self.message)
+        Pass { placed: outcome.placed, message: no_suitable_node(&outcome.refused) }
     }
 }

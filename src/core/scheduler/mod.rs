@@ -81,9 +81,9 @@ pub use run::schedule;
 pub use schedule::{
     Deploy, Failure, Options, Schedule, Scheduled, Task, TaskDisposition, network_drivers,
 };
+pub use search::OrderMatters;
 pub(crate) use search::{DeployPosition, SchedulingTrial, SearchSpace};
 pub use search::{OrderCoverage, PlacementSearch, UnluckyDeploy};
-pub use search::{OrderMatters, order_matters};
 pub use sensitivity::{by_lot, varies};
 pub use state::{Live, Own, State, TaskAllocation};
 pub(crate) use surplus::{Replica, by_priority};

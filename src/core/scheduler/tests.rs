@@ -10,10 +10,10 @@ use crate::scheduler::rejection_cache::RejectionCache;
 use crate::scheduler::round_robin::RoundRobin;
 use crate::scheduler::run::SchedulerRun;
 use crate::scheduler::{
-    Deploy, DeployPosition, FILTERS, Live, Options, OrderCoverage, Schedule, Scheduled,
-    SearchSpace, TaskDisposition, TieBreaker, by_lot, order_matters, schedule, varies,
+    Deploy, DeployPosition, FILTERS, Live, Options, OrderCoverage, OrderMatters, Schedule,
+    Scheduled, SearchSpace, TaskDisposition, TieBreaker, by_lot, schedule, varies,
 };
-use crate::source::{Named, Span, Spanned};
+use crate::source::{Named, Spanned};
 use crate::swarm::spec::ServiceSpec;
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -135,7 +135,6 @@ fn cluster(nodes: Vec<Named<Node>>, old: Vec<(usize, u64, TaskState)>) -> Cluste
         count,
         state: TaskState::Running,
         desired,
-        span: Span::default(),
     };
     let tasks = Some(old.into_iter().map(task).collect());
     Cluster { nodes, tasks, ..Cluster::default() }
@@ -367,16 +366,22 @@ fn sized(cpus: &[i64]) -> Cluster {
     cluster(nodes.collect(), Vec::new())
 }
 
+fn order_matters(services: &[&ServiceSpec], cluster: &Cluster) -> Option<OrderMatters> {
+    let positions = vec![DeployPosition::default(); services.len()];
+    let options = Options::default();
+    SearchSpace::new(services, &positions, cluster, &options).search().order_matters(&|_| true)
+}
+
 #[test]
 fn deploy_order_can_leave_tasks_pending() {
     let cluster = sized(&[3, 2]);
     let large = replicas("large", 1, 3);
     let small = replicas("small", 1, 2);
     let services = [&large, &small];
-    let matters = order_matters(&services, &cluster, &Options::default()).expect("it matters");
+    let matters = order_matters(&services, &cluster).expect("it matters");
     assert_eq!((matters.better_pending, matters.worse_pending), (0, 1));
     assert_eq!((matters.better, matters.worse), (vec![0, 1], vec![1, 0]));
-    assert_eq!(order_matters(&services, &sized(&[3, 2, 9]), &Options::default()), None);
+    assert_eq!(order_matters(&services, &sized(&[3, 2, 9])), None);
 }
 
 #[test]
@@ -394,10 +399,10 @@ fn finds_orders_that_fail_only_with_unlucky_ties() {
     let large = replicas("a", 2, 5120);
     let middle = replicas("b", 4, 1800);
     let services = [&large, &middle, &spread];
-    let matters = order_matters(&services, &cluster, &Options::default()).expect("it matters");
+    let matters = order_matters(&services, &cluster).expect("it matters");
     assert_eq!((matters.better_pending, matters.worse_pending), (0, 1));
     assert_eq!(matters.worse, [2, 1, 0]);
-    assert_eq!(order_matters(&services[..1], &cluster, &Options::default()), None);
+    assert_eq!(order_matters(&services[..1], &cluster), None);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::secret::command::{LeakInItem, hit};
+use crate::secret::command::{LeakInItem, NO_OPTION, hit};
 use crate::secret::name::{NameSensitivity, name_sensitivity};
 use crate::secret::public_id::is_public_id;
 use crate::secret::purpose;
@@ -157,7 +157,7 @@ fn by_name(word: &UnquotedWord, hits: &mut Vec<LeakInItem>) {
     }
     // Some words have a password at a fixed position, such as `pass:hunter2` and `ann:hunter2:1001`.
     if let Some(part) = place_of_password(text) {
-        report("-u", word, part, NameSensitivity::Password, hits);
+        report(NO_OPTION, word, part, NameSensitivity::Password, hits);
         return;
     }
 
@@ -208,6 +208,10 @@ fn is_socat_address(text: &str) -> bool {
     const MODES: [&str; 5] = ["client", "connect", "datagram", "dtls-client", "sendto"];
 
     let Some((kind, target)) = text.split_once(':') else { return false };
+    // These have a proxy before the host, as in `socks5-connect:proxy:1080:catalog:7000`.
+    if matches!(kind, "socks5" | "socks5-connect" | "socks5-listen") {
+        return target.matches(':').count() == 3;
+    }
     let (protocol, mode) = kind.split_once('-').unwrap_or((kind, "connect"));
     PROTOCOLS.contains(&protocol.trim_end_matches(['4', '6']))
         && MODES.contains(&mode)

@@ -1,5 +1,7 @@
 //! Checksums that some vendors put into their tokens.
 
+use crc32fast::hash as crc32;
+
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
@@ -53,18 +55,6 @@ fn base62(mut number: u32) -> String {
         number /= 62;
     }
     digits.iter().map(|it| char::from(*it)).collect()
-}
-
-/// CRC-32 as in zip files.
-fn crc32(bytes: &[u8]) -> u32 {
-    let mut sum = u32::MAX;
-    for byte in bytes {
-        sum ^= u32::from(*byte);
-        for _ in 0..8 {
-            sum = if sum & 1 == 1 { (sum >> 1) ^ 0xEDB8_8320 } else { sum >> 1 };
-        }
-    }
-    !sum
 }
 
 #[cfg(test)]

@@ -21,6 +21,9 @@ const NESTING: usize = 3;
 /// `user:password`.
 const READERS: &[(&str, bool)] = &[("chpasswd", true), ("--password-stdin", false)];
 
+/// The name of a password that only its position gives away, as in `echo ann:hunter2 | chpasswd`.
+pub(super) const NO_OPTION: &str = "";
+
 /// A credential and the index of the list item that contains it.
 pub(super) type LeakInItem = (usize, RawLeak);
 
@@ -79,7 +82,7 @@ fn reader(commands: &[Vec<UnquotedWord>]) -> Option<&'static (&'static str, bool
 fn piped(words: &[UnquotedWord], has_users: bool, hits: &mut Vec<LeakInItem>) {
     for word in words.iter().filter(|it| !it.text.starts_with(['-', '%'])) {
         let from = if has_users { word.text.find(':').map(|it| it + 1) } else { Some(0) };
-        hits.extend(from.and_then(|from| password("-p", word, &(from..word.text.len()))));
+        hits.extend(from.and_then(|from| password(NO_OPTION, word, &(from..word.text.len()))));
     }
 }
 
@@ -147,6 +150,6 @@ pub(super) fn hit(
 
     let range = word.range(part.start, part.end);
     let kind = LeakKind::ProgramOption;
-    let name = Some(name.to_owned());
+    let name = (name != NO_OPTION).then(|| name.to_owned());
     (word.item, RawLeak { range, kind, name, gravity, confidence })
 }

@@ -74,6 +74,7 @@ pub use purpose::takes_value;
 pub(crate) use purpose::{is_plain_setting, looks_like_name};
 pub use repeated::is_distinctive;
 pub use shell::with_joined_lines;
+pub use stand_in::was_stand_in;
 pub(crate) use strength::is_sample;
 pub use text::{Context, Text};
 

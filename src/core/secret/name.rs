@@ -207,13 +207,13 @@ pub(super) fn name_sensitivity(name: &str) -> NameSensitivity {
     if is_location || is_switch(before) { level.min(NameSensitivity::Evidence) } else { level }
 }
 
-/// Whether a name suggests a credential only by `BASIC` or `PRIVATE`, which can also describe a plan or a network.
-pub(super) fn is_only_adjective(name: &str) -> bool {
+/// Whether a name suggests a credential, but only by some of these `ambiguous` words.
+pub(super) fn has_only_keywords(name: &str, ambiguous: &[&str]) -> bool {
     let name = segments(name);
     let words: Vec<&str> = name.iter().collect();
     let mut keywords =
         (1..=words.len()).filter(|&end| last_word_level(&words[..end]).is_some()).peekable();
-    keywords.peek().is_some() && keywords.all(|end| matches!(words[end - 1], "basic" | "private"))
+    keywords.peek().is_some() && keywords.all(|end| ambiguous.contains(&words[end - 1]))
 }
 
 /// Whether the preceding words make the name a flag, as in `ALLOW_EMPTY_PASSWORD`.

@@ -14,13 +14,38 @@ pub(super) fn is_stand_in(leak: &RawLeak, text: &str) -> bool {
         && is_example_login(&text[..leak.range.start], value, &text[leak.range.end..]);
     is_example_url
         || says_not_real(value)
-        || leak.name.as_ref().is_some_and(|name| repeats_name(name, value))
+        || leak
+            .name
+            .as_ref()
+            .is_some_and(|name| repeats_name(name, value) && !is_chosen_by_owner(name))
+}
+
+/// Whether release 44eab02b took a value for a placeholder, even if it works as it is. Its baselines have such a
+/// value at a lower severity.
+pub fn was_stand_in(name: Option<&str>, value: &str) -> bool {
+    let is_only_words = value.chars().all(|it| it.is_alphabetic() || "-_ .".contains(it));
+    (is_only_words && after_denial(&segments(value).iter().collect::<String>()).is_some())
+        || name.is_some_and(|name| repeats_name(name, value))
+}
+
+/// Returns what follows "not real" at the start of some words, which are in lower case and have no separators.
+fn after_denial(words: &str) -> Option<&str> {
+    words.strip_prefix("notreal").or_else(|| words.strip_prefix("notareal"))
+}
+
+/// Whether no provider issues the token with this name. Vaultwarden accepts any `ADMIN_TOKEN`, even `admin_token`.
+fn is_chosen_by_owner(name: &str) -> bool {
+    let is_role =
+        |word: &str| matches!(word.trim_end_matches("token"), "admin" | "master" | "root");
+    segments(name).iter().any(is_role)
 }
 
 /// Whether a value is only words, which say that it is not real, as in `this-is-not-a-real-token` or `fake_api_key`.
 fn says_not_real(value: &str) -> bool {
     const FILLERS: [&str; 10] =
         ["a", "access", "api", "client", "fake", "is", "my", "test", "this", "value"];
+    const NOUNS: [&str; 8] =
+        ["credential", "key", "one", "pass", "password", "pw", "secret", "token"];
 
     // Digits and scattered capitals show a generated part.
     let is_word = |word: &str| {
@@ -36,8 +61,18 @@ fn says_not_real(value: &str) -> bool {
     let words: Vec<&str> = segments.iter().collect();
     let without_articles: Vec<_> =
         words.iter().copied().filter(|it| !matches!(*it, "a" | "the")).collect();
+    // `notarealkey` has no separators. `not-really-secure` starts with the same letters, but is a working password.
+    let is_denied = |rest: &str| {
+        if let Some(rest) = rest.strip_prefix("ly") {
+            return matches!(rest, "needed" | "used")
+                || NOUNS.contains(&rest.trim_start_matches('a'));
+        }
+        rest.is_empty()
+            || FILLERS.iter().chain(&NOUNS).any(|it| rest.starts_with(it) && *it != "is")
+            || NOUNS.iter().any(|it| rest.ends_with(it))
+    };
     let denies = without_articles.windows(2).any(|it| it == ["not", "real"])
-        || ["notreal", "notareal"].iter().any(|start| words.concat().starts_with(start));
+        || after_denial(&words.concat()).is_some_and(is_denied);
     // A passphrase such as `fake-horse-staple` can have this word too.
     let is_filler =
         |it: &&str| FILLERS.contains(it) || name_sensitivity(it) > NameSensitivity::None;

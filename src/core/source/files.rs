@@ -1,4 +1,4 @@
-//! Access to the files that a stack refers to, with decoding and error handling.
+//! Access to the files that a stack refers to, and the reasons why one cannot be read.
 
 use std::io;
 use std::path::{Component, Path, PathBuf};
@@ -93,33 +93,6 @@ pub fn normalize_path(path: &Path) -> PathBuf {
         }
     }
     found
-}
-
-/// Decodes a file as UTF-8, or as UTF-16 if it starts with a byte order mark.
-///
-/// # Errors
-///
-/// Returns the offset of the first invalid byte.
-pub fn decode(bytes: Vec<u8>) -> Result<String, usize> {
-    let wide = |order: fn([u8; 2]) -> u16| {
-        let units: Vec<u16> = bytes.chunks_exact(2).map(|it| order([it[0], it[1]])).collect();
-        let mut text = String::with_capacity(units.len());
-        let mut at = 0;
-        for unit in char::decode_utf16(units) {
-            let Ok(c) = unit else { return Err(at) };
-            text.push(c);
-            at += 2 * c.len_utf16();
-        }
-        if bytes.len().is_multiple_of(2) { Ok(text) } else { Err(at) }
-    };
-
-    if bytes.starts_with(&[0xff, 0xfe]) {
-        return wide(u16::from_le_bytes);
-    }
-    if bytes.starts_with(&[0xfe, 0xff]) {
-        return wide(u16::from_be_bytes);
-    }
-    String::from_utf8(bytes).map_err(|error| error.utf8_error().valid_up_to())
 }
 
 /// The reason that a file cannot be read. It displays as Go's error message.

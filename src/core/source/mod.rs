@@ -6,6 +6,7 @@
 //! inputs.
 
 pub mod conflict;
+mod encoding;
 mod files;
 mod json;
 mod lines;
@@ -13,9 +14,8 @@ mod lines;
 use std::num::NonZeroU32;
 use std::ops::{Deref, Range};
 
-pub use files::{
-    Files, NoFiles, Unreadable, decode, go_error, is_ours, normalize_path, without_number,
-};
+pub use encoding::{NotText, decode, decode_lossy, decode_utf8, has_byte_order_mark, utf8_mark};
+pub use files::{Files, NoFiles, Unreadable, go_error, is_ours, normalize_path, without_number};
 pub use json::read_json;
 
 /// Identifies a file in [`Sources`].

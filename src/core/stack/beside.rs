@@ -51,6 +51,9 @@ pub struct StackContext {
     pub data_path_port: Option<u16>,
     /// The paths of secret files that are tracked in Git, and that give a secret away.
     pub tracked: IndexSet<String>,
+    /// The paths of the files with exposed secrets, and of empty secret files, that no commit can get: Git ignores them,
+    /// or they are outside the repository.
+    pub outside_git: IndexSet<String>,
     /// The contents of the configuration files that can name hosts, by their absolute paths. The caller of
     /// [`Self::read`] sets them.
     pub config_contents: BTreeMap<String, String>,

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use crate::image::build::{Builds, Recipe};
 use crate::image::dockerfile;
 use crate::image::facts::{DeployImages, HealthCheck, ImageConfig, ImageFacts};
-use crate::source::{self, Files, Named, Spanned};
+use crate::source::{self, Files, Named, Spanned, decode_lossy};
 use crate::stack::model::{Build, Service, Text, is_true};
 use crate::stack::{Input, Stack, placeholder};
 
@@ -71,6 +71,16 @@ impl StackImages {
         from_registry.or_else(|| self.dockerfile(service))
     }
 
+    /// Whether the image of a service, in which no health check was found, is known to inherit none either.
+    pub fn inherits_no_health_check(&self, service: &Named<Service>) -> bool {
+        // Docker's official images have no health check, so a Dockerfile based on one inherits none.
+        let is_official =
+            |base: &str| crate::image::is_official(crate::image::image_repository_name(base));
+        self.config(service).is_some_and(|config| {
+            config.healthcheck.is_some() || config.base.as_deref().is_none_or(is_official)
+        })
+    }
+
     /// Returns the check that the Engine runs: that of the stack file, completed by that of the
     /// image. Returns `None` if no check with a command is known.
     pub fn health_check(&self, service: &Named<Service>) -> Option<HealthCheck> {
@@ -120,5 +130,5 @@ fn read_dockerfile(build: &Build, input: &Input) -> Option<ImageConfig> {
 fn read(recipe: &Recipe, disk: &dyn Files) -> Option<ImageConfig> {
     disk.size(&recipe.dockerfile).ok().filter(|it| *it <= MAX_DOCKERFILE)?;
     let bytes = disk.read(&recipe.dockerfile).ok()?;
-    dockerfile::read(&String::from_utf8_lossy(&bytes), recipe.target.as_deref(), &recipe.arguments)
+    dockerfile::read(&decode_lossy(&bytes), recipe.target.as_deref(), &recipe.arguments)
 }

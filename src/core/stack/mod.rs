@@ -87,6 +87,7 @@ use crate::yaml::{Document, Node};
 /// `neighbors`, `exposures`, `beside` and `context`, and adds the `problems` of the later steps of a
 /// deploy, such as the manager's refusals.
 #[derive(Clone, Debug, Default)]
+#[non_exhaustive]
 pub struct Stack {
     pub files: Vec<File>,
     /// The release of the Docker client whose behavior is modeled.

@@ -159,7 +159,6 @@ pub struct Logging {
 /// How a service is attached to a network.
 #[derive(Clone, Debug, Default)]
 pub struct Attachment {
-    pub place: ValueLocation,
     pub aliases: Texts,
     pub ipv4_address: Option<Text>,
     pub ipv6_address: Option<Text>,
@@ -281,7 +280,6 @@ pub struct Resource {
 
 #[derive(Clone, Debug, Default)]
 pub struct GenericResource {
-    pub place: ValueLocation,
     /// Whether `discrete_resource_spec` is there at all.
     pub discrete: bool,
     pub kind: Option<Text>,
@@ -312,7 +310,6 @@ pub struct Placement {
 /// A network of the stack.
 #[derive(Clone, Debug, Default)]
 pub struct Network {
-    pub place: ValueLocation,
     pub name: Option<Text>,
     pub driver: Option<Text>,
     pub driver_opts: Labels,
@@ -338,7 +335,6 @@ impl Named<Network> {
 /// A volume of the stack.
 #[derive(Clone, Debug, Default)]
 pub struct Volume {
-    pub place: ValueLocation,
     pub name: Option<Text>,
     pub driver: Option<Text>,
     pub driver_opts: Option<Labels>,

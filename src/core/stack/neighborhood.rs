@@ -47,22 +47,11 @@ type Owners = Arc<Vec<(usize, Option<usize>)>>;
 
 type Index<K> = FxHashMap<K, Owners>;
 
-/// The facts about a stack for which the released [`NeighborStack`] has no field.
-#[derive(Clone, Debug, Default)]
-pub struct NeighborDetails {
-    /// Its proxies with their files.
-    pub routing: DerivedCache,
-    /// The paths of its stack files for messages, by the sources that its spans refer to.
-    pub files: Vec<(SourceId, String)>,
-}
-
 /// What speaks against a deploy of a stack.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct DeployStanding {
     /// Whether the commands that deploy most stacks leave it out.
     pub is_left_out: bool,
-    /// Whether its file only looks like a stack, and nothing is known to deploy it.
-    pub is_undeployed: bool,
 }
 
 /// The stacks of a run.
@@ -73,8 +62,6 @@ pub struct StackDirectory {
     /// One for each of `stacks`.
     standings: Vec<DeployStanding>,
     relate: Relate,
-    /// The details of the stacks that were loaded, by their indexes.
-    details: OnceLock<FxHashMap<usize, NeighborDetails>>,
     /// The decoded labels of the services.
     labels: DerivedCache,
     /// An [`Index`] for each type of key.
@@ -95,7 +82,6 @@ impl StackDirectory {
             copies,
             standings,
             relate,
-            details: OnceLock::new(),
             labels: DerivedCache::default(),
             indexes: Mutex::default(),
         })
@@ -197,12 +183,6 @@ impl Neighborhood {
                 || others.all(|at| directory.standings[at].is_left_out))
     }
 
-    /// Whether nothing is known to deploy this stack, or the neighbor with this index.
-    pub fn is_either_undeployed(&self, neighbor: usize) -> bool {
-        let standing = |at: usize| self.directory.as_ref()?.standings.get(at);
-        [self.own, neighbor].into_iter().filter_map(standing).any(|it| it.is_undeployed)
-    }
-
     /// Lists all neighbors. This visits every stack of the run.
     pub fn all(&self) -> Neighbors {
         let all = 0..self.directory.as_ref().map_or(0, |it| it.stacks.len());
@@ -248,26 +228,16 @@ impl Neighborhood {
         })
     }
 
-    /// Gives all stacks of the run their details, by their indexes, unless they have them already.
-    pub fn set_details(&self, all: impl Iterator<Item = (usize, NeighborDetails)>) {
-        if let Some(directory) = &self.directory {
-            directory.details.get_or_init(|| all.collect());
-        }
-    }
-
     /// Returns the proxies of the stack at this index.
     pub fn routing(&self, at: usize) -> Option<&DerivedCache> {
-        Some(&self.details(at)?.routing)
+        Some(&self.directory.as_ref()?.stacks.get(at)?.routing)
     }
 
     /// Returns the path of a file of the stack at this index.
     pub fn file(&self, at: usize, source: SourceId) -> Option<&str> {
-        let (_, path) = self.details(at)?.files.iter().find(|(it, _)| *it == source)?;
+        let (_, path) =
+            self.directory.as_ref()?.stacks.get(at)?.files.iter().find(|(it, _)| *it == source)?;
         Some(path)
-    }
-
-    fn details(&self, at: usize) -> Option<&NeighborDetails> {
-        self.directory.as_ref()?.details.get()?.get(&at)
     }
 
     /// Returns the services that have one of the keys, each once and in order.

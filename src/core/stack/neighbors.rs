@@ -4,7 +4,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use crate::source::{Named, ValueLocation};
+use crate::source::{Named, SourceId, ValueLocation};
+use crate::stack::derived::DerivedCache;
 use crate::stack::model::{Text, is_true, text};
 use crate::stack::neighborhood::NeighborKey;
 use crate::stack::{Network, Service, Stack};
@@ -73,6 +74,10 @@ pub struct NeighborStack {
     pub networks: BTreeSet<String>,
     /// The subnets of the networks that its deploy creates, each with the network's name in the swarm.
     pub subnets: Vec<(String, String)>,
+    /// Its proxies with their files.
+    pub routing: DerivedCache,
+    /// The paths of its stack files for messages, by the sources that its spans refer to.
+    pub files: Vec<(SourceId, String)>,
 }
 
 impl NeighborStack {
@@ -124,6 +129,7 @@ pub fn of_stack(stack: &Stack, name: &str, file: &str) -> NeighborStack {
         services: stack.services.iter().map(|service| of_service(service, stack, name)).collect(),
         networks: created(stack).map(|it| it.value.clone()).collect(),
         subnets: subnets.collect(),
+        ..NeighborStack::default()
     }
 }
 

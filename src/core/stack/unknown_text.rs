@@ -41,7 +41,7 @@ impl WrittenFile<'_> {
             ViolationKind::WrongType { found: Type::Null, .. } => {
                 !self.is_filled_after(problem.span.end())
             }
-            ViolationKind::DuplicateItem { first, .. } if first.source == problem.span.source => {
+            ViolationKind::DuplicateItem { first } if first.source == problem.span.source => {
                 self.confirms_duplicate(first, problem)
             }
             _ => true,

@@ -93,19 +93,3 @@ impl Verdict {
         Sentence::of(&self.text)
     }
 }
-
-impl Step {
-    /// Returns the name of the stage: `name`, `load`, `networks`, `secrets`, `configs`, `services`
-    /// or `manager`.
-    pub fn stage(self) -> &'static str {
-        match self {
-            Self::Name => "name",
-            Self::Read | Self::File(..) | Self::Image => "load",
-            Self::Networks => "networks",
-            Self::Secrets => "secrets",
-            Self::Configs => "configs",
-            Self::Services => "services",
-            Self::Manager => "manager",
-        }
-    }
-}

@@ -1,4 +1,4 @@
-//! What is known about the services of a deploy, but has no field in their specs.
+//! What is known about the services of a deploy, but is not sent to the manager.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -7,15 +7,14 @@ use crate::stack::Stack;
 use crate::swarm::env_files::EnvFilePath;
 use crate::swarm::spec::{HealthConfig, ServiceSpec};
 use crate::swarm::unknown::ServiceUnknowns;
-use crate::value::inventory_facts::InventoryFacts;
 
 /// The facts about the services of one or more deploys.
 #[derive(Clone, Debug, Default)]
 pub struct SpecFacts {
     /// The facts about each service, by its name in the swarm.
     services: BTreeMap<String, ServiceFacts>,
-    /// The facts that come with the nodes, such as the directories that all of them mount.
-    pub inventory: InventoryFacts,
+    /// Whether `docker stack rm` runs before the deploy.
+    pub removes_stack: bool,
     /// For the earlier side of a comparison, its stack with the contents of its configuration files.
     pub stack: Option<Arc<Stack>>,
 }
@@ -46,6 +45,8 @@ pub struct ServiceFacts {
     pub is_scaled_up: bool,
     /// Its env files, if it comes from a stack file.
     pub env_files: Option<Vec<EnvFilePath>>,
+    /// Its full name with the placeholders that its key has in the file: `shop_web-{{ zone }}` for `shop_web-ZONE`.
+    pub written_name: Option<String>,
 }
 
 /// Which run of a job a plan is about.
@@ -68,6 +69,7 @@ static NO_FACTS: ServiceFacts = ServiceFacts {
     job_run: None,
     is_scaled_up: false,
     env_files: None,
+    written_name: None,
     assumed_constraints: Vec::new(),
 };
 
@@ -90,12 +92,22 @@ impl ServiceFacts {
 
 impl SpecFacts {
     /// No facts about any service.
-    pub const NONE: &Self =
-        &Self { services: BTreeMap::new(), inventory: InventoryFacts::NONE, stack: None };
+    pub const NONE: &Self = &Self { services: BTreeMap::new(), removes_stack: false, stack: None };
 
     /// Returns the facts about a service.
     pub fn of(&self, spec: &ServiceSpec) -> &ServiceFacts {
         self.services.get(&spec.name).unwrap_or(&NO_FACTS)
+    }
+
+    /// Returns the form in which a report prints the service with this full name. Only `name` identifies it.
+    pub fn shown_name<'a>(&'a self, name: &'a str) -> &'a str {
+        self.services.get(name).and_then(|it| it.written_name.as_deref()).unwrap_or(name)
+    }
+
+    /// Like [`Self::shown_name`], for the `key` with which that name ends.
+    pub fn shown_key<'a>(&'a self, name: &'a str, key: &'a str) -> &'a str {
+        let prefix = name.strip_suffix(key);
+        prefix.and_then(|it| self.shown_name(name).strip_prefix(it)).unwrap_or(key)
     }
 
     /// Returns the facts about a service, to add to them.
@@ -103,15 +115,9 @@ impl SpecFacts {
         self.services.entry(spec.name.clone()).or_default()
     }
 
-    /// Adds the facts of another deploy.
+    /// Adds the facts about the services of another deploy.
     pub fn extend(&mut self, other: &Self) {
         self.services
             .extend(other.services.iter().map(|(name, facts)| (name.clone(), facts.clone())));
-        // The stacks of a swarm have one inventory, but a stack that could not be read has no facts.
-        if self.inventory == InventoryFacts::NONE {
-            self.inventory.clone_from(&other.inventory);
-        }
-        // Stacks with different inventories can still be deployed to one live swarm.
-        self.inventory.shared_paths.extend(&other.inventory.shared_paths);
     }
 }

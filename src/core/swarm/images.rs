@@ -3,12 +3,11 @@
 use crate::image::facts::{Access, ImageConfig, ImageFacts, ImagePlatform};
 use crate::source::Named;
 use crate::stack::{Service, Stack};
-use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{HealthConfig, Platform, ServiceSpec, Specs};
 use crate::value::image::Image;
 
 /// Adds the platforms that the Docker CLI would add, and records the facts that a spec has no field for.
-pub fn apply(stack: &Stack, specs: &mut Specs, facts: &mut SpecFacts) {
+pub fn apply(stack: &Stack, specs: &mut Specs) {
     let images = &stack.images;
     for service in &stack.services {
         let Some(spec) = specs.services.get_mut(&service.name.value) else { continue };
@@ -18,10 +17,10 @@ pub fn apply(stack: &Stack, specs: &mut Specs, facts: &mut SpecFacts) {
             spec.task_template.placement.get_or_insert_default().platforms = platforms(image);
         }
         if is_certainly_missing(stack, service) {
-            facts.entry(spec).lacks_image = true;
+            specs.facts.entry(spec).lacks_image = true;
         }
         if let Some(check) = health_check(stack, service, spec) {
-            facts.entry(spec).health_check = Some(check);
+            specs.facts.entry(spec).health_check = Some(check);
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Finds the configs, secrets and networks that are not used by any service, rollback spec, active
 //! task or stack file.
 //!
-//! Start with `unused`. `files` collects the names that stack files declare, and `reverts` the objects that a
-//! failing service may need again.
+//! `removable` lists the candidates, and `ObjectUsers` says which of them are needed. `files` collects the names that
+//! stack files declare, and `reverts` the objects that a failing service may need again.
 
 mod files;
 mod reverts;
@@ -43,12 +43,6 @@ pub struct Unused {
     pub stack: Option<String>,
     /// Whether another object of this kind has the same name, so that a command must use the ID.
     pub is_ambiguous: bool,
-}
-
-/// Returns the unused objects, sorted by kind and name. Unknown lists are skipped.
-pub fn unused(swarm: &Swarm, declared: &Declared) -> Vec<Unused> {
-    let users = ObjectUsers::new(swarm, &[], declared, 0);
-    removable(swarm).into_iter().filter(|it| !users.need(it)).collect()
 }
 
 /// All that can need a config, a secret or a network.

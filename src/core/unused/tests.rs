@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use crate::source::{Files, Sources};
 use crate::stack::environment::Environment;
 use crate::stack::{Input, load};
-use crate::unused::{Declared, Swarm, unused};
+use crate::unused::{Declared, ObjectUsers, Swarm, Unused, removable};
 
 fn object(name: &str) -> Value {
     let stack = json!({ "com.docker.stack.namespace": "shop" });
@@ -32,6 +32,11 @@ fn spec(config: &str, secret: &str, network: &str) -> Value {
 
 fn task(state: &str, spec: &Value) -> Value {
     json!({ "ID": "t", "Status": { "State": state }, "Spec": spec["TaskTemplate"] })
+}
+
+fn unused(swarm: &Swarm, declared: &Declared) -> Vec<Unused> {
+    let users = ObjectUsers::new(swarm, &[], declared, 0);
+    removable(swarm).into_iter().filter(|it| !users.need(it)).collect()
 }
 
 fn names(swarm: &Swarm, declared: &Declared) -> Vec<String> {

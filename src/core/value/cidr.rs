@@ -1,64 +1,36 @@
-//! Blocks of IP addresses in CIDR notation.
+//! Networks in CIDR notation, such as `10.1.0.0/24`. Docker reads them with two functions of Go, which disagree about
+//! leading zeros. `IpNet::from_str` matches neither: it accepts `/08`, but not `/024`.
 
-use std::net::IpAddr;
+use ipnet::IpNet;
 
-/// A CIDR block: the address as written, and the prefix length.
-#[derive(Clone, Copy)]
-pub(crate) struct CidrBlock {
-    pub address: IpAddr,
-    pub bits: u32,
+/// Parses a network as `net.ParseCIDR` does, which allows leading zeros in the length. Host bits are kept.
+pub(crate) fn parse(text: &str) -> Option<IpNet> {
+    let (address, length) = text.split_once('/')?;
+    if length.starts_with('+') {
+        return None;
+    }
+    IpNet::new(address.parse().ok()?, length.parse().ok()?).ok()
 }
 
-impl CidrBlock {
-    /// Parses a block as Go does, such as `10.1.0.0/24`.
-    pub(crate) fn parse(text: &str) -> Option<Self> {
-        let (address, bits) = text.split_once('/')?;
-        let address: IpAddr = address.parse().ok()?;
-        let leading_zero = bits.len() > 1 && bits.starts_with('0');
-        if leading_zero || !bits.bytes().all(|it| it.is_ascii_digit()) {
-            return None;
+/// Like [`parse`], but refuses leading zeros, as `netip.ParsePrefix` does.
+pub(crate) fn parse_strictly(text: &str) -> Option<IpNet> {
+    parse(text).filter(|network| text.ends_with(&format!("/{}", network.prefix_len())))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{parse, parse_strictly};
+
+    #[test]
+    fn only_the_strict_parser_refuses_leading_zeros() {
+        for text in ["10.0.0.0/08", "10.0.0.0/024", "0.0.0.0/00", "fd00::/064"] {
+            assert!(parse(text).is_some() && parse_strictly(text).is_none(), "{text}");
         }
-        let bits = bits.parse().ok().filter(|&it| it <= width(address))?;
-        Some(Self { address, bits })
-    }
-
-    /// The block's first address.
-    pub(crate) fn start(self) -> IpAddr {
-        match self.address {
-            IpAddr::V4(address) => {
-                let mask = u32::MAX.checked_shl(32 - self.bits).unwrap_or(0);
-                IpAddr::V4((u32::from(address) & mask).into())
-            }
-            IpAddr::V6(address) => {
-                let mask = u128::MAX.checked_shl(128 - self.bits).unwrap_or(0);
-                IpAddr::V6((u128::from(address) & mask).into())
-            }
+        for text in ["10.0.0.1/8", "0.0.0.0/0", "fd00::/128"] {
+            assert_eq!(parse_strictly(text).map(|it| it.to_string()).as_deref(), Some(text));
         }
-    }
-
-    /// The first and the last address, as numbers.
-    pub(crate) fn bounds(self) -> (u128, u128) {
-        let free = width(self.address).saturating_sub(self.bits);
-        let host = u128::MAX.checked_shr(128 - free).unwrap_or(0);
-        let number = number(self.address);
-        (number & !host, number | host)
-    }
-
-    /// Whether the block has an address.
-    pub(crate) fn contains(self, address: IpAddr) -> bool {
-        width(address) == width(self.address)
-            && Self { address, bits: self.bits }.start() == self.start()
-    }
-}
-
-fn width(address: IpAddr) -> u32 {
-    if address.is_ipv4() { 32 } else { 128 }
-}
-
-/// Returns an address as a number.
-pub(crate) fn number(address: IpAddr) -> u128 {
-    match address {
-        IpAddr::V4(it) => it.to_bits().into(),
-        IpAddr::V6(it) => it.to_bits(),
+        for text in ["010.0.0.0/8", "10.0.0.0/+8", "10.0.0.0/33", "10.0.0.0/", "10.0.0.0"] {
+            assert_eq!(parse(text), None, "{text}");
+        }
     }
 }

@@ -4,72 +4,32 @@ use std::fmt;
 use std::str::FromStr;
 use std::time::Duration;
 
+use jiff::Timestamp;
+use jiff::civil::{Date, date};
+use jiff::tz::Offset;
 use serde::Deserialize;
 
 /// A day in UTC.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize)]
 #[serde(try_from = "String")]
-#[expect(clippy::struct_field_names, reason = "`day` is the day of the month")]
-pub struct Day {
-    year: u16,
-    month: u8,
-    day: u8,
-}
+pub struct Day(Date);
 
 impl Day {
     /// Returns a date that is known to be valid.
-    pub(crate) const fn new(year: u16, month: u8, day: u8) -> Self {
-        Self { year, month, day }
+    pub(crate) const fn new(year: i16, month: i8, day: i8) -> Self {
+        Self(date(year, month, day))
     }
 
-    /// Returns the date at the given time after the Unix epoch.
+    /// Returns the date at the given time after the Unix epoch, at the latest in the year 9999.
     pub fn at(since: Duration) -> Self {
-        let mut left = since.as_secs() / 86_400;
-        let mut year = 1970;
-        while left >= days_of(year) {
-            left -= days_of(year);
-            year += 1;
-        }
-        let mut month = 1;
-        while left >= days_in(year, month) {
-            left -= days_in(year, month);
-            month += 1;
-        }
-        Self { year, month, day: left as u8 + 1 }
+        let time = Timestamp::UNIX_EPOCH.checked_add(since).unwrap_or(Timestamp::MAX);
+        Self(Offset::UTC.to_datetime(time).date())
     }
-
-    /// Returns the number of days since `other`, or 0 if `other` is later.
-    pub fn since(self, other: Self) -> u64 {
-        self.number().saturating_sub(other.number())
-    }
-
-    fn number(self) -> u64 {
-        let years: u64 = (1970..self.year).map(days_of).sum();
-        let months: u64 = (1..self.month).map(|it| days_in(self.year, it)).sum();
-        years + months + u64::from(self.day)
-    }
-}
-
-fn days_of(year: u16) -> u64 {
-    if is_leap(year) { 366 } else { 365 }
-}
-
-fn days_in(year: u16, month: u8) -> u64 {
-    match month {
-        2 if is_leap(year) => 29,
-        2 => 28,
-        4 | 6 | 9 | 11 => 30,
-        _ => 31,
-    }
-}
-
-fn is_leap(year: u16) -> bool {
-    year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400))
 }
 
 impl fmt::Display for Day {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:04}-{:02}-{:02}", self.year, self.month, self.day)
+        write!(f, "{}", self.0)
     }
 }
 
@@ -82,13 +42,8 @@ impl FromStr for Day {
     type Err = NoDay;
 
     fn from_str(text: &str) -> Result<Self, NoDay> {
-        let numbers: Vec<u16> = text.split('-').map_while(|it| it.parse().ok()).collect();
-        let &[year, month @ 1..=12, day] = numbers.as_slice() else { return Err(NoDay) };
-        let month = month as u8;
-        let day = day as u8;
-        let found = Self { year, month, day };
-        let is_day = (1..=days_in(year, month)).contains(&u64::from(day));
-        if is_day && found.to_string() == text { Ok(found) } else { Err(NoDay) }
+        // `Date` also reads other forms, such as `20261112` and `2026-11-12T08:00`.
+        text.parse().ok().map(Self).filter(|day| day.to_string() == text).ok_or(NoDay)
     }
 }
 
@@ -118,8 +73,7 @@ mod tests {
         for text in ["", "2026-2-01", "2026-02-29", "2026-13-01", "2026-01-01-01", "x"] {
             assert!(text.parse::<Day>().is_err(), "{text}");
         }
-        let day = |text: &str| text.parse::<Day>().expect("the text is a day");
-        assert_eq!(day("2026-01-01").since(day("2025-12-30")), 2);
-        assert_eq!(day("2025-12-30").since(day("2026-01-01")), 0);
+        assert!("20260101".parse::<Day>().is_err() && "2026-01-01T08:00".parse::<Day>().is_err());
+        assert!(Day::at(Duration::MAX).to_string().starts_with("9999-"));
     }
 }

@@ -3,13 +3,13 @@
 use std::io;
 use std::ops::Range;
 
+use crate::source::utf8_mark;
 use crate::value::{Refusal, ValueParseError};
 
 /// Docker rejects lines of this many bytes or more.
 const LONGEST_LINE: usize = 1 << 16;
 /// The most lines that are read. The variables of so many do not fit into a service.
 const MAX_LINES: usize = 100_000;
-const BYTE_ORDER_MARK: &str = "\u{feff}";
 
 /// A variable in an env file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -65,11 +65,6 @@ impl BadLine {
     fn new(misfit: ValueParseError<Reason>, line: usize) -> Self {
         Self { reason: misfit.reason.clone(), refusal: misfit.into(), line }
     }
-
-    /// Returns Docker's complete message for the file at `path`.
-    pub fn message(&self, path: &str) -> String {
-        format!("invalid env file ({path}): {}", self.refusal)
-    }
 }
 
 /// Returns the content of an env file, or the error of a file that is too large if it has more than
@@ -83,12 +78,17 @@ pub fn within_limit(file: Vec<u8>) -> io::Result<Vec<u8>> {
 }
 
 /// Returns the variables in file order. Duplicates are included, and the last one takes effect.
+///
+/// Ranges start after a byte order mark, as the decoded text of the file does.
 pub fn parse(file: &[u8]) -> Result<Vec<Variable>, BadLine> {
     let mut variables = Vec::new();
+    let mark = utf8_mark(file).len();
     let mut start = 0;
     for (bytes, line) in file.split(|it| *it == b'\n').zip(1..) {
-        variables.extend(read_line(bytes, line, start).map_err(|it| BadLine::new(it, line))?);
-        start += bytes.len() + 1;
+        let skipped = if line == 1 { mark } else { 0 };
+        let variable = read_line(bytes, skipped, line, start);
+        variables.extend(variable.map_err(|it| BadLine::new(it, line))?);
+        start += bytes.len() - skipped + 1;
     }
     Ok(variables)
 }
@@ -98,24 +98,23 @@ pub fn parse(file: &[u8]) -> Result<Vec<Variable>, BadLine> {
 ///
 /// This follows the Docker client's rules for `env_file`: the value is everything after the first `=`, including
 /// quotes and trailing spaces. A line with only a name has no value. `line` is the line's number, counted from 1.
+/// The first `skipped` bytes are a byte order mark, which Docker only drops after it has checked the line.
 fn read_line(
     bytes: &[u8],
+    skipped: usize,
     line: usize,
     start: usize,
 ) -> Result<Option<Variable>, ValueParseError<Reason>> {
     if bytes.len() >= LONGEST_LINE {
-        return Err(ValueParseError::new(Reason::TooLong, start..start + bytes.len()));
+        return Err(ValueParseError::new(Reason::TooLong, start..start + bytes.len() - skipped));
     }
 
     let bytes = bytes.strip_suffix(b"\r").unwrap_or(bytes);
-    let end = start + bytes.len();
+    let end = start + bytes.len() - skipped;
     let text = str::from_utf8(bytes).map_err(|_| {
         ValueParseError::new(Reason::NotUtf8 { line, bytes: numbers(bytes) }, start..end)
     })?;
-    let content = match text.strip_prefix(BYTE_ORDER_MARK) {
-        Some(rest) if line == 1 => rest.trim_start(),
-        _ => text.trim_start(),
-    };
+    let content = text[skipped..].trim_start();
 
     let range = end - content.len()..end;
     let (name, value) =
@@ -178,6 +177,9 @@ mod tests {
         let found = parse("# é\r\n  A=b\r\nB".as_bytes()).expect("a file");
         let places: Vec<_> = found.iter().map(|it| (it.line, it.range.clone())).collect();
         assert_eq!(places, [(2, 8..11), (3, 13..14)]);
+
+        let found = parse("\u{feff}A=b\nB".as_bytes()).expect("a file");
+        assert_eq!((found[0].range.clone(), found[1].range.clone()), (0..3, 4..5));
     }
 
     #[test]
@@ -190,7 +192,7 @@ mod tests {
             (b"A=\xff\r\n", "invalid utf8 bytes at line 1: [65 61 255]", 1, 0..3),
         ] {
             let error = parse(file).expect_err(message);
-            assert_eq!(error.message("@/e.env"), format!("invalid env file (@/e.env): {message}"));
+            assert_eq!(error.refusal.to_string(), message);
             assert_eq!((error.line, error.refusal.range), (line, range));
         }
     }

@@ -2,8 +2,6 @@
 
 use std::fmt;
 
-use crate::value::number::format_float_plainly;
-
 /// A host name and its address. Neither is validated, and the address can be `host-gateway`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ExtraHost {
@@ -24,35 +22,6 @@ pub fn from_item(item: &str) -> Option<ExtraHost> {
     Some(from_pair(&format!("{name}:{address}")))
 }
 
-/// Converts the non-null entries of a mapping. Like Docker, sorts them by `NAME:ADDRESS`.
-pub fn from_mapping<'a>(entries: impl IntoIterator<Item = (&'a str, Value<'a>)>) -> Vec<ExtraHost> {
-    let pairs = entries.into_iter().map(|(name, value)| format!("{name}:{value}"));
-    let mut pairs: Vec<String> = pairs.collect();
-    pairs.sort_unstable();
-    pairs.iter().map(|it| from_pair(it)).collect()
-}
-
-/// A value in the mapping form. Docker formats it with `%s`, so a number becomes `%!s(int=3)`.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Value<'a> {
-    Text(&'a str),
-    Integer(i64),
-    /// An integer beyond the range of [`Value::Integer`].
-    Unsigned(u64),
-    Float(f64),
-}
-
-impl fmt::Display for Value<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Text(text) => f.write_str(text),
-            Self::Integer(number) => write!(f, "%!s(int={number})"),
-            Self::Unsigned(number) => write!(f, "%!s(uint64={number})"),
-            Self::Float(number) => write!(f, "%!s(float64={})", format_float_plainly(*number)),
-        }
-    }
-}
-
 /// Splits at the first colon, and removes one pair of brackets from the address.
 fn from_pair(pair: &str) -> ExtraHost {
     let (name, address) = pair.split_once(':').unwrap_or((pair, ""));
@@ -63,7 +32,7 @@ fn from_pair(pair: &str) -> ExtraHost {
 
 #[cfg(test)]
 mod tests {
-    use super::{Value, from_item, from_mapping};
+    use super::from_item;
 
     #[test]
     fn items_are_split_at_an_equals_sign_or_else_a_colon() {
@@ -85,19 +54,5 @@ mod tests {
         ] {
             assert_eq!(from_item(item).map(|it| it.to_string()).as_deref(), line, "{item}");
         }
-    }
-
-    #[test]
-    fn mappings_are_sorted_and_numbers_misprinted() {
-        let hosts = from_mapping([
-            ("z", Value::Text("[::1]")),
-            ("b", Value::Float(1.5)),
-            ("a", Value::Integer(3)),
-            ("c", Value::Unsigned(u64::MAX)),
-            ("a", Value::Text("")),
-        ]);
-        let lines: Vec<_> = hosts.iter().map(ToString::to_string).collect();
-        let unsigned = "%!s(uint64=18446744073709551615) c";
-        assert_eq!(lines, [" a", "%!s(int=3) a", "%!s(float64=1.5) b", unsigned, "::1 z"]);
     }
 }

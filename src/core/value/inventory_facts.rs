@@ -1,4 +1,4 @@
-//! The facts in an inventory for which the released `Cluster` has no field.
+//! What a description of a swarm says besides its nodes and objects.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -6,7 +6,8 @@ use std::time::Duration;
 use crate::value::constraint::Key;
 use crate::value::shared_paths::SharedPaths;
 
-/// The facts that are read together with the nodes. Rules get them in `stack.context`, and the planner in `SpecFacts`.
+/// The facts that are read together with the nodes. They are a part of the `Cluster`. Rules get them in
+/// `stack.context`, because some run without nodes.
 ///
 /// A new top-level key of `nodes.yml` needs only a field here. It then also applies to a live swarm and to a snapshot.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -47,6 +48,16 @@ impl InventoryFacts {
             read_at: None,
         },
     };
+
+    /// Adds the facts that another stack of the same swarm was read with.
+    pub fn extend(&mut self, other: &Self) {
+        // The stacks of a swarm have one inventory, but a stack that could not be read has no facts.
+        if *self == Self::NONE {
+            self.clone_from(other);
+        }
+        // Stacks with different inventories can still be deployed to one live swarm.
+        self.shared_paths.extend(&other.shared_paths);
+    }
 
     /// Whether the nodes can have any value for this key of a constraint, because their description omits it.
     pub fn omits(&self, key: &Key) -> bool {

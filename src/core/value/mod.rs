@@ -23,7 +23,6 @@ pub mod file_system;
 pub mod image;
 pub mod interpolation;
 pub mod inventory_facts;
-pub mod key_value;
 pub mod keyword;
 pub mod mount;
 pub mod name;

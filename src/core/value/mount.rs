@@ -3,7 +3,6 @@
 use std::ops::Range;
 
 use crate::value::keyword::MountType;
-use crate::value::path::{Resolved, resolve_bind};
 use crate::value::quote::is_letter;
 use crate::value::{Part, ValueParseError};
 
@@ -30,7 +29,7 @@ impl Kind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mount {
     pub kind: Kind,
-    /// The source as written. See [`Mount::resolve_source`].
+    /// The source as written. For a bind mount, Docker sends the result of `path::resolve_bind`.
     pub source: Option<Part>,
     pub target: Part,
     pub read_only: bool,
@@ -120,15 +119,6 @@ fn sections(text: &str) -> Vec<Range<usize>> {
 }
 
 impl Mount {
-    /// Returns the source as Docker sends it: an absolute path for a bind mount, and otherwise
-    /// unchanged.
-    pub fn resolve_source(&self, home: Option<&str>, working_dir: &str) -> Option<Resolved> {
-        self.source.as_ref().map(|source| match self.kind {
-            Kind::Bind => resolve_bind(&source.text, home, working_dir),
-            Kind::Volume => Resolved { path: source.text.clone(), home_missing: false },
-        })
-    }
-
     fn add_options(&mut self, text: &str, range: Range<usize>) {
         let mut start = range.start;
         for option in text.get(range).unwrap_or_default().split(',') {

@@ -41,12 +41,8 @@ fn unknown(text: &str, release: Release) -> String {
     }
 }
 
-/// Parses a policy such as `on-failure:3`. Docker prefixes the error with `service NAME: `.
-pub fn read(text: &str) -> Result<Policy, ValueParseError<Reason>> {
-    read_as(text, Release::default())
-}
-
 /// Parses a service's `restart`, such as `on-failure:3`, into the policy that the client `release` sends.
+/// Docker prefixes the error with `service NAME: `.
 pub fn read_as(text: &str, release: Release) -> Result<Policy, ValueParseError<Reason>> {
     if text.starts_with(':') {
         return Err(ValueParseError::new(Reason::NoPolicy, 0..1));

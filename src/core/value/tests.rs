@@ -7,7 +7,7 @@ use proptest::prelude::*;
 use crate::value::release::Release;
 use crate::value::{
     capability, cast, constraint, cpus, digest, duration, env_file, extra_host, image,
-    interpolation, key_value, mount, number, path, port, quote, restart, shlex, size, template,
+    interpolation, mount, number, path, port, quote, restart, shlex, size, template,
 };
 
 /// Runs every parser on `text`, and returns a range of an error or a part that is not within it.
@@ -18,7 +18,6 @@ fn misplaced(text: &str) -> Option<Range<usize>> {
     let _ = path::resolve_bind(text, Some(text), text);
     let _ = path::is_windows_absolute(text);
     let _ = extra_host::from_item(text);
-    let _ = key_value::split(text);
     let _ = template::placeholders(text);
     let _ = cast::Cast::for_path(text);
     let constraint = constraint::read(text);

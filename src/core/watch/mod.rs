@@ -262,13 +262,8 @@ impl Watch {
         Self { services: services.into_iter().map(entry).collect(), stopping: BTreeMap::new() }
     }
 
-    /// Judges the responses received at `now`, in milliseconds. The result is sorted by service name.
-    pub fn see(&mut self, now: u64, answers: &Answers) -> Vec<Progress> {
-        let reports = self.observe(now, answers, &WatchContext::default());
-        reports.into_iter().map(|(progress, _)| progress).collect()
-    }
-
-    /// Like [`Watch::see`], but also uses the status of nodes and the delays of services.
+    /// Judges the responses received at `now`, in milliseconds. The `context` has the status of nodes and the delays
+    /// of services. The result is sorted by service name.
     pub fn observe(
         &mut self,
         now: u64,

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use crate::watch::{Answers, Progress, Service, State, Task, Watch};
+use crate::watch::{Answers, Progress, Service, State, Task, Watch, WatchContext};
 
 /// The polling interval, in milliseconds.
 const POLL_INTERVAL: u64 = 500;
@@ -44,7 +44,7 @@ fn replay(name: &str) -> (u64, Progress) {
     let last = recorded[recorded.len() - 1].0;
     for now in (0..last + 20_000).step_by(POLL_INTERVAL as usize) {
         let seen = recorded.iter().rfind(|it| it.0 <= now).expect("the first is at 0");
-        let found = watch.see(now, &seen.1).remove(0);
+        let (found, _) = watch.observe(now, &seen.1, &WatchContext::default()).remove(0);
         if found.state.is_final() {
             return (now, found);
         }

@@ -69,8 +69,9 @@ struct Draft {
 impl Exporter {
     pub(crate) fn new(snapshot: &Snapshot) -> Self {
         let version = snapshot.info.get("ServerVersion").and_then(Value::as_str);
+        let mut running = DeployedState::of_snapshot(snapshot);
         // The services contain only fields that their Engine knows.
-        let running = DeployedState { api: None, ..DeployedState::of_snapshot(snapshot) };
+        running.api = None;
         let notes = snapshot.services.iter().flatten().filter_map(|raw| {
             let spec = &running.services.get(raw["Spec"]["Name"].as_str()?)?.spec;
             let notes = notes::unknown_fields(&raw["Spec"], spec).into_iter();
@@ -89,11 +90,12 @@ impl Exporter {
 
     /// Like [`Exporter::new`], for a swarm with Docker's default settings, and files for some of its configs.
     pub(crate) fn with_defaults(
-        running: DeployedState,
+        mut running: DeployedState,
         config_files: BTreeMap<String, PathBuf>,
     ) -> Self {
+        running.api = None;
         Self {
-            running: DeployedState { api: None, ..running },
+            running,
             pool: DefaultAddressPool::from_info(&Snapshot::default().info),
             release: Release::default(),
             notes: BTreeMap::new(),

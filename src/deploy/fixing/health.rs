@@ -7,7 +7,8 @@ use crate::analysis::fix::safety::rejections;
 use crate::analysis::fix::{FixTrial, Objection};
 use crate::deploy::fixing::passwords::external_secrets;
 use crate::models::message_format::backticked;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::id;
 
 /// A severity from warning on, and a rule. A finding counts for its own severity, and for the lower ones.
@@ -19,7 +20,7 @@ pub(crate) struct ProblemCounts(BTreeMap<ProblemKind, usize>);
 
 impl ProblemCounts {
     /// Counts the warnings and errors among the `findings` of a stack.
-    pub(crate) fn of<'a>(findings: impl IntoIterator<Item = &'a Diagnostic>) -> Self {
+    pub(crate) fn of<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Self {
         let mut counts = BTreeMap::new();
         for kind in findings.into_iter().flat_map(kinds) {
             *counts.entry(kind).or_default() += 1;
@@ -34,7 +35,7 @@ impl ProblemCounts {
     }
 }
 
-fn kinds(finding: &Diagnostic) -> impl Iterator<Item = ProblemKind> {
+fn kinds(finding: &Finding) -> impl Iterator<Item = ProblemKind> {
     let levels = [Severity::Warning, Severity::Error].into_iter();
     levels.filter(|it| finding.severity >= *it).map(|it| (it, finding.rule))
 }

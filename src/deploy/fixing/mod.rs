@@ -31,8 +31,8 @@ use crate::deploy::fixing::review::Review;
 use crate::deploy::fixing::safety::real_path;
 use crate::deploy::{DeployInputs, StackDeploy, Workspace};
 use crate::rules;
-use crate::rules::framework::diagnostic::{Diagnostic, Safety};
-use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::diagnostic::Safety;
+use crate::rules::framework::finding::Finding;
 use crate::rules::shared::first_start::warning_after_fix;
 
 /// Fixes the stacks of a repository, one after the other.
@@ -52,7 +52,7 @@ pub(crate) struct FixChoice<'a> {
     pub files: &'a [SourceId],
     /// Findings in the unedited text, whose fixes are applied first, whatever their safety. A new analysis need not have
     /// them, as with a config that was edited since the last commit.
-    pub given: &'a [Diagnostic],
+    pub given: &'a [Finding],
     /// The other fixes to apply, if any.
     pub further: Option<FurtherFixes<'a>>,
 }
@@ -62,7 +62,7 @@ pub(crate) struct FixChoice<'a> {
 pub(crate) struct FurtherFixes<'a> {
     pub max_safety: Safety,
     /// Takes the fix from each finding that is to be left alone.
-    pub remove_unwanted: &'a dyn Fn(&mut [TrackedFinding]),
+    pub remove_unwanted: &'a dyn Fn(&mut [Finding]),
 }
 
 /// The result of fixing one stack. Nothing has been written yet.
@@ -259,7 +259,7 @@ impl<'a> RepositoryFixer<'a> {
 
 /// Applies only the fixes of the `given` findings, which are located in `texts`.
 fn apply_given(
-    given: &[Diagnostic],
+    given: &[Finding],
     texts: &Sources,
     files: &[SourceId],
     review: &mut Review,
@@ -286,11 +286,11 @@ fn apply_given(
 struct StepsOfFixes(BTreeMap<(&'static str, String), BTreeSet<String>>);
 
 impl StepsOfFixes {
-    fn record(&mut self, finding: &TrackedFinding) {
+    fn record(&mut self, finding: &Finding) {
         let Some(fix) = &finding.fix else { return };
         let of_config =
             (finding.rule == rules::id::RELATIVE_BIND_MOUNT).then(|| RENAME_CONFIGS.to_owned());
-        let of_volume = finding.cause.first_start_variable.as_deref().map(warning_after_fix);
+        let of_volume = finding.first_start_variable.as_deref().map(warning_after_fix);
         let steps =
             finding.typed_help().common_steps().into_iter().chain(of_volume).chain(of_config);
         self.0.entry((finding.rule, fix.title.clone())).or_default().extend(steps);

@@ -19,7 +19,7 @@ use crate::deploy::fixing::safety::real_path;
 use crate::deploy::{DeployInputs, StackDeploy};
 use crate::deploy_tools::shell_file::misread::referenced_names;
 use crate::models::message_format::backticked;
-use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::finding::Finding;
 use crate::rules::{self, id};
 
 /// The readers of the files of one stack, other than its own deploy. Each is looked for when a fix first needs it.
@@ -52,7 +52,7 @@ impl OtherReaders {
         let lines: BTreeMap<_, _> =
             stack.tool.misread_lines.iter().map(|it| (it.span, it)).collect();
 
-        let mut reason_against = |finding: &Diagnostic| match finding.rule {
+        let mut reason_against = |finding: &Finding| match finding.rule {
             id::SERVICE_LABELS_WRONG_LEVEL => compose.map(str::to_owned),
             id::ENV_LINE_MISREAD => self.harm_of_quotes(lines.get(&finding.span)?, guard, texts),
             _ => None,

@@ -35,6 +35,8 @@ pub(crate) struct RemovedPassword {
     swarms: Vec<SecretSwarm>,
     /// The last commit and the number of a line in its version of the file, if that has the password.
     committed: Option<(String, usize)>,
+    /// Whether the file has `$$` for each `$` of the value.
+    is_escaped: bool,
 }
 
 /// Returns the passwords that the fixes remove from the files `before` them, and the steps that create the other
@@ -111,7 +113,10 @@ impl RemovedPassword {
             let committed = commit.as_ref().and_then(|(commit, text)| {
                 Some((commit.clone(), line_with(span, &source.text, text)?))
             });
+            let written = source.text.get(span.range()).unwrap_or_default();
             Self {
+                is_escaped: written.contains("$$")
+                    && written.matches('$').count() > value.matches('$').count(),
                 name: name.to_owned(),
                 value: value.to_owned(),
                 file: path.to_owned(),
@@ -135,7 +140,11 @@ impl RemovedPassword {
             let place =
                 format!("line {line} of {} in commit {commit}", path_for_display(&self.file));
             return Some(match &self.secret {
-                Some(secret) => format!("{} with the value from {place}", create(secret, swarms)),
+                Some(secret) => format!(
+                    "{} with the value from {place}{}",
+                    create(secret, swarms),
+                    self.unescaping()
+                ),
                 None => format!("the removed value of `{name}` is in {place}"),
             });
         }
@@ -155,7 +164,15 @@ impl RemovedPassword {
     /// Says what the user would have to do, for fixes that are only shown.
     pub(crate) fn instruction_in_preview(&self) -> Option<String> {
         let create = create(self.secret.as_ref()?, &self.swarms);
-        Some(format!("{create} with the value that would be removed from the file"))
+        Some(format!(
+            "{create} with the value that would be removed from the file{}",
+            self.unescaping()
+        ))
+    }
+
+    /// Returns the end of a sentence that tells the user to copy the value from its file.
+    fn unescaping(&self) -> &'static str {
+        if self.is_escaped { ", but with a single `$` for each `$$`" } else { "" }
     }
 }
 
@@ -273,7 +290,7 @@ fn is_kept(written: &str, old_text: &str, file: SourceId, new: Version) -> bool 
 /// Returns the written values of the variables that the `new` version reads from a secret instead. They need not look
 /// like passwords, because the editor can move any value.
 fn replaced_by_secrets<'a>(old: Version<'a>, new: Version<'a>) -> Vec<RemovedValue<'a>> {
-    let added_secrets = &external_secrets(new.stack) - &external_secrets(old.stack);
+    let mut added_secrets = &external_secrets(new.stack) - &external_secrets(old.stack);
     let new_services: BTreeMap<_, _> =
         new.stack.services.iter().map(|it| (&it.name.value, it)).collect();
 
@@ -292,7 +309,8 @@ fn replaced_by_secrets<'a>(old: Version<'a>, new: Version<'a>) -> Vec<RemovedVal
                 })
             };
             let written = service.environment.iter().filter(|it| it.env_file.is_none());
-            let new_secret = added_secrets.contains(secret).then_some(secret);
+            // A client and its account share a secret, which is created only once.
+            let new_secret = added_secrets.remove(secret).then_some(secret);
             values
                 .extend(written.filter(is_replaced).filter_map(|it| value_of(it, new_secret, old)));
         }

@@ -16,7 +16,7 @@ use crate::deploy::fixing::other_readers::OtherReaders;
 use crate::deploy::fixing::passwords::{RemovedPassword, Version, external_secrets};
 use crate::deploy::fixing::safety::AffectedStack;
 use crate::models::message_format::backticked;
-use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Group;
 use crate::rules::{self, id};
 
@@ -284,7 +284,7 @@ impl FixReview for Review<'_> {
 }
 
 /// Whether a finding at a password says that the service might get another value than the one that is meant.
-fn is_about_spelling(finding: &Diagnostic) -> bool {
+fn is_about_spelling(finding: &Finding) -> bool {
     rules::lookup(finding.rule)
         .is_some_and(|it| matches!(it.group, Group::Compose | Group::Variables | Group::Yaml))
 }

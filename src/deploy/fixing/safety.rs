@@ -20,7 +20,7 @@ use crate::analysis::fix::safety::{
 use crate::analysis::{self, DeployContext, PreparationDepth, Request, prepare};
 use crate::deploy::{DeployInputs, StackDeploy, Workspace, full_path};
 use crate::models::message_format::backticked;
-use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::finding::Finding;
 
 /// The known stacks of a repository, which no safe fix may change.
 ///
@@ -51,7 +51,7 @@ impl<'a> FixSafetyGuard<'a> {
         inputs: &DeployInputs,
         texts: &Sources,
         stack: &Stack,
-        findings: &mut [Diagnostic],
+        findings: &mut [Finding],
     ) {
         if !findings.iter().any(has_safe_fix) {
             return;
@@ -95,7 +95,7 @@ impl<'a> FixSafetyGuard<'a> {
     }
 
     /// Returns the other stacks that use a file which a safe fix edits.
-    fn other_users(&self, inputs: &DeployInputs, findings: &[Diagnostic]) -> Vec<&'a StackDeploy> {
+    fn other_users(&self, inputs: &DeployInputs, findings: &[Finding]) -> Vec<&'a StackDeploy> {
         let fixes = findings.iter().filter(|it| has_safe_fix(it)).flat_map(|it| &it.fix);
         let edited: BTreeSet<_> = fixes.flat_map(|it| &it.edits).map(|it| it.span.source).collect();
 
@@ -165,7 +165,7 @@ impl<'a> AffectedStack<'a> {
     /// Tests the fixes against a deploy with this `environment`. In a note, `condition` follows the name of the stack.
     fn compare(
         &self,
-        findings: Vec<&mut Diagnostic>,
+        findings: Vec<&mut Finding>,
         texts: &Sources,
         environment: &Environment,
         condition: &str,
@@ -182,12 +182,12 @@ impl<'a> AffectedStack<'a> {
     /// With `mode: ${MODE:-global}`, Docker rejects `replicas` here, but uses it wherever `MODE` is `replicated`.
     fn compare_with_other_values(
         &self,
-        findings: &mut [Diagnostic],
+        findings: &mut [Finding],
         texts: &Sources,
         being_fixed: &Stack,
     ) {
         let is_affected =
-            |it: &Diagnostic| has_safe_fix(it) && may_depend_on_variables(it, being_fixed);
+            |it: &Finding| has_safe_fix(it) && may_depend_on_variables(it, being_fixed);
         if !findings.iter().any(is_affected) {
             return;
         }
@@ -263,7 +263,7 @@ impl<'a> AffectedStack<'a> {
 }
 
 /// Whether a fix edits a value that has a variable, or repairs a rejection, which a variable in another key can cause.
-fn may_depend_on_variables(finding: &Diagnostic, stack: &Stack) -> bool {
+fn may_depend_on_variables(finding: &Finding, stack: &Stack) -> bool {
     let has_variable = |edited: Span| {
         let mut values = stack.variables.iter().map(|it| it.place.span);
         values.any(|it| {

@@ -204,7 +204,7 @@ pub(crate) fn update(
 
 /// Reads an inventory, and fails unless it is one YAML document without a mistake that an update could make worse.
 fn read_editable(text: &str) -> Result<Cluster, UpdateRefusal> {
-    let json = serde_json::Deserializer::from_str(text.trim_start_matches('\u{feff}'));
+    let json = serde_json::Deserializer::from_str(text);
     let first_value = json.into_iter::<serde_json::Value>().next().and_then(Result::ok);
     if first_value.is_some_and(|it| it.is_object() || it.is_array())
         || inventory::is_node_table(text)

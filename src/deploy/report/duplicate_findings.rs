@@ -2,9 +2,10 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::deploy::report::{ListingFacts, StackReport, shared_ignores};
+use crate::deploy::report::{StackReport, shared_ignores};
 use crate::rules::framework::duplicates::{CopyKeys, first_holders};
 use crate::rules::framework::finding::FindingOrigin;
+use crate::rules::framework::finding::Listing;
 
 /// Where a finding is in a report, as indexes.
 #[derive(Clone, Copy)]
@@ -32,7 +33,7 @@ pub(super) fn list_once(stacks: &mut [StackReport]) -> Vec<(Position, Position)>
     let occurrences = occurrences(stacks);
     let representatives = representative_indexes(&occurrences);
 
-    // A representative's group has all its copies, including itself. Other groups stay empty, and get no listing.
+    // A representative's group has all its copies, including itself. Other groups stay empty.
     let mut groups = vec![Vec::new(); occurrences.len()];
     for (occurrence, representative) in occurrences.iter().zip(&representatives) {
         groups[*representative].push(occurrence.position);
@@ -44,8 +45,12 @@ pub(super) fn list_once(stacks: &mut [StackReport]) -> Vec<(Position, Position)>
         let is_about_one_file = keys.conflict.is_none();
         // For example, staging and production share the file, but only staging has the finding.
         let is_partial = is_about_one_file && group.len() < stacks_with_file;
-        stacks[position.stack].findings[position.finding].listing =
-            listing(&group, is_partial, stacks);
+        let mut labels: Vec<_> = group.iter().map(|it| stacks[it.stack].label.clone()).collect();
+        labels.dedup();
+        let is_new = group.iter().any(|it| stacks[it.stack].findings[it.finding].is_new());
+
+        let listing = &mut stacks[position.stack].findings[position.finding].listing;
+        *listing = Listing { labels, is_partial, is_new, is_copy: group.is_empty(), ..*listing };
     }
 
     let position_of = |index: usize| occurrences[index].position;
@@ -88,16 +93,4 @@ fn occurrences(stacks: &[StackReport]) -> Vec<Occurrence> {
         }
     }
     all
-}
-
-/// Returns how a `group` of equal findings is listed, or `None` if it is empty.
-fn listing(group: &[Position], is_partial: bool, stacks: &[StackReport]) -> Option<ListingFacts> {
-    if group.is_empty() {
-        return None;
-    }
-
-    let mut labels: Vec<_> = group.iter().map(|it| stacks[it.stack].label.clone()).collect();
-    labels.dedup();
-    let is_new = group.iter().any(|it| stacks[it.stack].findings[it.finding].is_new());
-    Some(ListingFacts { labels, is_partial, is_new })
 }

@@ -11,15 +11,13 @@ mod baseline;
 mod batch;
 mod duplicate_findings;
 mod encrypted_files;
-mod finding;
 pub(crate) mod requirements;
 mod shared_ignores;
 mod stack;
 mod without_subjects;
 
 pub(crate) use accessed_files::StackReads;
-pub(crate) use baseline::{Baseline, SavedFinding};
-pub(crate) use finding::{ListingFacts, RepositoryFinding};
+pub(crate) use baseline::{Baseline, InSavedForm, SavedFinding};
 pub(crate) use stack::StackReport;
 
 use swarm_plan_core::parallel;
@@ -96,13 +94,14 @@ impl RepositoryReport {
         let copies = duplicate_findings::list_once(&mut self.stacks);
 
         for finding in self.stacks.iter_mut().flat_map(|it| &mut it.findings) {
-            finding.is_accepted = false;
+            finding.listing.is_accepted = false;
         }
         self.refused_in_baseline = baselines.iter().map(|it| it.accept(&mut self.stacks)).sum();
 
         for (copy, listed) in copies {
-            let is_accepted = self.stacks[listed.stack].findings[listed.finding].is_accepted;
-            self.stacks[copy.stack].findings[copy.finding].is_accepted = is_accepted;
+            let is_accepted =
+                self.stacks[listed.stack].findings[listed.finding].listing.is_accepted;
+            self.stacks[copy.stack].findings[copy.finding].listing.is_accepted = is_accepted;
         }
     }
 

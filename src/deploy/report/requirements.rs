@@ -8,11 +8,11 @@ use swarm_plan_core::value::namespace::Namespace;
 use crate::analysis::partial::finding_in_file;
 use crate::analysis::settings::Levels;
 use crate::deploy::footprint::LoadedStack;
-use crate::deploy::report::{RepositoryFinding, RepositoryReport, StacksToCheck};
+use crate::deploy::report::{RepositoryReport, StacksToCheck};
 use crate::deploy::{StackDeploy, Workspace, relativize_path};
 use crate::repository::discovery::SettingsFile;
 use crate::rules;
-use crate::rules::framework::finding::TrackedFinding;
+use crate::rules::framework::finding::Finding;
 
 /// An entry of `min-available` that applies to nothing.
 pub(crate) struct UnmatchedRequirement<'a> {
@@ -29,7 +29,7 @@ impl UnmatchedRequirement<'_> {
     }
 
     /// Returns the warning about it, unless its rule is off. Adds the settings to the sources.
-    pub(crate) fn finding(&self, sources: &mut Sources) -> Option<TrackedFinding> {
+    pub(crate) fn finding(&self, sources: &mut Sources) -> Option<Finding> {
         let source = sources
             .add(relativize_path(self.settings.path.clone()).display().to_string(), self.text());
         let start = self.offset();
@@ -133,7 +133,7 @@ impl StacksToCheck {
             };
 
             let judged = entry.finding(&mut stack.sources);
-            stack.findings.extend(judged.map(|it| RepositoryFinding::new(it, &stack.label)));
+            stack.findings.extend(judged.map(|it| it.listed_under(&stack.label)));
             report.settle(&self.baselines);
         }
     }

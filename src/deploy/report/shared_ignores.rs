@@ -5,10 +5,11 @@ use std::path::Path;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::deploy::full_path;
-use crate::deploy::report::{RepositoryFinding, RepositoryReport, StackReport, StacksToCheck};
+use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
 use crate::rules;
+use crate::rules::framework::finding::Finding;
 
-fn is_unused_ignore(finding: &RepositoryFinding) -> bool {
+fn is_unused_ignore(finding: &Finding) -> bool {
     finding.rule == rules::id::UNUSED_IGNORE
 }
 

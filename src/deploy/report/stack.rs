@@ -13,13 +13,11 @@ use swarm_plan_core::value::constraint::Role;
 
 use crate::analysis::AnalyzedDeploy;
 use crate::analysis::not_checked::{Gap, GapKind, GapWeight, NotChecked};
-use crate::deploy::report::RepositoryFinding;
 use crate::deploy::{DeployInputs, make_names_relative};
 use crate::models::traefik;
 use crate::models::traefik::swarm_state;
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::finding::{Finding, TrackedFinding};
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::suppression::Silenced;
 
 /// The findings of a stack, and the files that they refer to.
@@ -36,11 +34,11 @@ pub(crate) struct StackReport {
     pub label: String,
     pub sources: Sources,
     /// Sorted by file and position.
-    pub findings: Vec<RepositoryFinding>,
+    pub findings: Vec<Finding>,
     /// The findings that comments in the files suppress.
     pub silenced: Vec<Silenced>,
     /// The impacts of its change that comments silence without naming them.
-    pub unnamed_impacts: Vec<Diagnostic>,
+    pub unnamed_impacts: Vec<Finding>,
     pub not_checked: NotChecked,
     /// The names of the workers that are down in its running swarm.
     pub dead_workers: Vec<String>,
@@ -113,7 +111,7 @@ impl StackReport {
         let label = inputs.deploy.label();
         Self {
             index,
-            findings: findings.into_iter().map(|it| RepositoryFinding::new(it, &label)).collect(),
+            findings: findings.into_iter().map(|it| it.listed_under(&label)).collect(),
             label,
             sources,
             silenced: std::mem::take(&mut analysis.report.silenced),
@@ -136,14 +134,9 @@ impl StackReport {
     }
 
     /// Returns the report of a file that belongs to no stack. Its `sources` must not have a secret.
-    pub(crate) fn of_file(label: String, sources: Sources, finding: TrackedFinding) -> Self {
-        let finding = RepositoryFinding::new(finding, &label);
+    pub(crate) fn of_file(label: String, sources: Sources, finding: Finding) -> Self {
+        let finding = finding.listed_under(&label);
         Self { label, sources, findings: vec![finding], ..Self::default() }
-    }
-
-    /// Returns its findings, whether or not they are listed.
-    pub(crate) fn tracked_findings(&self) -> impl Iterator<Item = &TrackedFinding> {
-        self.findings.iter().map(|it| &it.tracked)
     }
 
     /// Returns the name of the file that has a span.
@@ -189,7 +182,7 @@ fn assumed_nodes_gap(finding: &Finding, sources: &Sources) -> Option<Gap> {
 }
 
 /// Names the service in each finding of an exported stack, which has no file in which the user could look up a line.
-fn name_running_services(findings: &mut [TrackedFinding], stack_name: &str) {
+fn name_running_services(findings: &mut [Finding], stack_name: &str) {
     for finding in findings {
         if let Some(service) = finding.service.clone() {
             finding.note(format!("This is the running service `{stack_name}_{service}`."));

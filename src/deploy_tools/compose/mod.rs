@@ -200,9 +200,8 @@ fn declare_default_network(stack: &mut Stack) {
     if let Some(service) = on_default
         && stack.networks.iter().all(|it| it.name.value != "default")
     {
-        let place = service.name.place;
-        let name = Spanned::new("default".to_owned(), place);
-        stack.networks.push(Named { name, value: Network { place, ..Network::default() } });
+        let name = Spanned::new("default".to_owned(), service.name.place);
+        stack.networks.push(Named { name, value: Network::default() });
     }
 }
 

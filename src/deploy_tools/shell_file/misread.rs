@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use swarm_plan_core::memo::Memo;
 use swarm_plan_core::secret;
-use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::source::{Sources, Span, decode, has_byte_order_mark};
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::loader::{MisreadLine, Misreading, ToolEffects};
 
@@ -28,19 +28,21 @@ pub(crate) struct MisreadFile {
 
 impl MisreadFile {
     /// Returns those of the `loaded` files that have a misread line, given the variables that Docker gets. `read` returns
-    /// the name and the text for a path from the root.
+    /// the name and the content for a path from the root.
     ///
     /// For example, a shell that sources `TITLE=My shop` tries to run `shop`, instead of assigning both words.
     pub(crate) fn among(
         loaded: &LoadedEnvFiles,
         environment: &Environment,
-        read: impl Fn(&str) -> Option<(String, String)>,
+        read: impl Fn(&str) -> Option<(String, Vec<u8>)>,
     ) -> Vec<Self> {
         let files = loaded.files.iter().filter_map(|loading| {
-            let (name, text) = read(&loading.path)?;
+            let (name, bytes) = read(&loading.path)?;
+            let log = |error: &_| log::debug!("the lines of {name} are not checked: {error}");
+            let text = decode(&bytes).inspect_err(log).ok()?;
             // A shell that sources the file takes a byte order mark for a part of the first name, which spoils that
             // line.
-            let has_mark = loading.is_sourced() && text.starts_with('\u{feff}');
+            let has_mark = loading.is_sourced() && has_byte_order_mark(&bytes);
             // A shortcut for the usual case, in which a shell reads the file as it is meant. Its answer is cached.
             if loading.syntax == EnvFileSyntax::Shell && !has_mark && is_plain_for_shell(&text) {
                 return None;

@@ -6,7 +6,7 @@ use swarm_plan_core::source::Span;
 use crate::deploy::fixing::{FixChoice, FixOutcome, FurtherFixes, RepositoryFixer};
 use crate::lsp::actions::ExtraEffect;
 use crate::lsp::actions::{ActionContext, EditorAction};
-use crate::rules::framework::diagnostic::{Diagnostic, Edit, Fix, Safety};
+use crate::rules::framework::diagnostic::{Edit, Fix, Safety};
 use crate::rules::framework::edit::lines::{lines, steps};
 use crate::rules::framework::finding::Finding;
 use crate::rules::id;
@@ -26,7 +26,7 @@ pub(super) fn of(context: &ActionContext, fixer: &RepositoryFixer) -> Vec<Editor
     let findings = snapshot.all_findings();
     let in_range: Vec<_> =
         findings.filter(|it| context.touches(it.span)).take(MAX_FINDINGS).collect();
-    let mut diagnostics: Vec<_> = in_range.iter().map(|it| it.to_diagnostic()).collect();
+    let mut diagnostics: Vec<_> = in_range.iter().copied().cloned().collect();
     fixer.guard.mark_unsafe(
         snapshot,
         &snapshot.sources,
@@ -45,7 +45,7 @@ pub(super) fn of(context: &ActionContext, fixer: &RepositoryFixer) -> Vec<Editor
             continue;
         }
 
-        let Some(extra) = try_fix(context, fixer, &finding.to_diagnostic()) else { continue };
+        let Some(extra) = try_fix(context, fixer, finding) else { continue };
         let is_withheld = matches!(extra, ExtraEffect::Withheld(_));
         actions.push(EditorAction {
             title: title(fix.title()),
@@ -64,7 +64,7 @@ pub(super) fn of(context: &ActionContext, fixer: &RepositoryFixer) -> Vec<Editor
 pub(super) fn try_fix(
     context: &ActionContext,
     fixer: &RepositoryFixer,
-    finding: &Diagnostic,
+    finding: &Finding,
 ) -> Option<ExtraEffect> {
     let snapshot = context.snapshot;
     let given = std::slice::from_ref(finding);

@@ -13,8 +13,9 @@ use crate::lsp::actions::fixes::try_fix;
 use crate::lsp::actions::{ActionContext, EditorAction};
 use crate::lsp::complete::matches;
 use crate::lsp::target::{holds, written};
-use crate::rules::framework::diagnostic::{Diagnostic, Edit, Severity};
+use crate::rules::framework::diagnostic::{Edit, Severity};
 use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment, to_yaml_scalar};
+use crate::rules::framework::finding::Finding;
 use crate::rules::id;
 
 /// The code action kind of these refactorings.
@@ -285,7 +286,7 @@ fn to_secret(
     let mut passwords = context.snapshot.analysis.stack.exposures.iter().map(|it| it.span);
     let span = passwords.find(|it| entry.node.span().contains(*it)).unwrap_or(entry.key.span);
     let title = format!("Use the secret `{name}`");
-    let mut finding = Diagnostic::new(id::SECRET_IN_ENVIRONMENT, Severity::Hint, span, &title);
+    let mut finding = Finding::new(id::SECRET_IN_ENVIRONMENT, Severity::Hint, span, &title);
     finding.service = Some(service.key.text.clone());
     let edits = patch.edits.clone();
     finding.fix(Patch::risky(Some(patch), &title));

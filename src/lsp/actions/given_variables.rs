@@ -11,7 +11,8 @@ use crate::lsp::actions::fixes::between;
 use crate::lsp::actions::unset::VariableNames;
 use crate::lsp::actions::{ActionContext, EditorAction};
 use crate::lsp::project::ProjectCache;
-use crate::rules::framework::diagnostic::{Diagnostic, Edit};
+use crate::rules::framework::diagnostic::Edit;
+use crate::rules::framework::finding::Finding;
 
 /// Edits to a file outside the stack, such as the settings file.
 pub(in crate::lsp) struct ExternalEdit {
@@ -26,7 +27,7 @@ pub(in crate::lsp) struct ExternalEdit {
 pub(super) fn of(context: &ActionContext, projects: &ProjectCache) -> Vec<EditorAction> {
     let findings = context.snapshot.findings();
     let names = VariableNames::of(&context.snapshot.analysis.stack);
-    let is_about = |finding: &&Diagnostic| {
+    let is_about = |finding: &&Finding| {
         names.name(finding).is_some()
             && (context.touches(finding.span)
                 || finding.related.iter().any(|it| context.touches(it.span)))
@@ -48,7 +49,7 @@ pub(super) fn of(context: &ActionContext, projects: &ProjectCache) -> Vec<Editor
 fn declare(
     context: &ActionContext,
     projects: &ProjectCache,
-    finding: &Diagnostic,
+    finding: &Finding,
     names: &[String],
     title: String,
 ) -> Option<EditorAction> {

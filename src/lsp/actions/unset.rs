@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
 
-use crate::rules::framework::diagnostic::Diagnostic;
+use crate::rules::framework::finding::Finding;
 use crate::rules::id;
 
 /// The rules that report unset variables.
@@ -31,16 +31,13 @@ impl<'s> VariableNames<'s> {
 
     /// Returns the unset variable that a finding reports. Returns `None` for other findings, and
     /// for a misspelled name, which has its own fix.
-    pub(super) fn name(&self, it: &Diagnostic) -> Option<&'s str> {
+    pub(super) fn name(&self, it: &Finding) -> Option<&'s str> {
         let is_about = RULES.contains(&it.rule) && it.fix.is_none();
         if is_about { self.by_place.get(&it.span).copied() } else { None }
     }
 
     /// Returns the unset variables that `findings` report, in order and without duplicates.
-    pub(super) fn all<'a>(
-        &self,
-        findings: impl IntoIterator<Item = &'a Diagnostic>,
-    ) -> Vec<String> {
+    pub(super) fn all<'a>(&self, findings: impl IntoIterator<Item = &'a Finding>) -> Vec<String> {
         let mut seen = FxHashSet::default();
         let names =
             findings.into_iter().filter_map(|it| self.name(it)).filter(|it| seen.insert(*it));

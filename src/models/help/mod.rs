@@ -57,14 +57,6 @@ impl Help {
         Self::from(write(name)).of_kind(write(""))
     }
 
-    /// Creates a help from the text of a `Diagnostic`, which already has its lines. It is written back unchanged.
-    pub(crate) fn preformatted(text: String) -> Self {
-        Self::of_option(HelpOption {
-            is_preformatted: true,
-            ..HelpOption::new(HelpAction::Words(text))
-        })
-    }
-
     fn of_option(option: HelpOption) -> Self {
         Self { options: vec![option], ..Self::default() }
     }
@@ -259,6 +251,17 @@ impl Help {
         lines.chain(self.general_steps().map(str::to_owned)).collect::<Vec<_>>().join("; ")
     }
 
+    /// Returns a line for each alternative, numbered step and further clause.
+    pub(crate) fn lines_of_options(&self) -> Vec<String> {
+        let mut lines = Vec::new();
+        for alternative in Self::alternatives([self]) {
+            let HelpAlternative { line, steps, snippets, further_clauses } = alternative;
+            lines.push(line);
+            lines.extend(steps.into_iter().chain(snippets).chain(further_clauses));
+        }
+        lines
+    }
+
     /// Returns the actions that belong to no single option.
     pub(crate) fn general_steps(&self) -> impl Iterator<Item = &str> {
         let steps = self.options.first().into_iter().flat_map(HelpOption::further_steps);
@@ -329,12 +332,7 @@ impl fmt::Display for Help {
     /// Writes each alternative, numbered step, further clause and general step on a line, as JSON has them. The caveats
     /// are not part of this text.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut lines = Vec::new();
-        for alternative in Self::alternatives([self]) {
-            let HelpAlternative { line, steps, snippets, further_clauses } = alternative;
-            lines.push(line);
-            lines.extend(steps.into_iter().chain(snippets).chain(further_clauses));
-        }
+        let mut lines = self.lines_of_options();
         lines.extend(self.general_steps().map(str::to_owned));
         f.write_str(&lines.join("\n"))
     }

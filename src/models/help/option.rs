@@ -15,8 +15,6 @@ pub(super) struct HelpOption {
     pub costs: Vec<(CostRole, String)>,
     /// The lines to copy, such as a long command or a comment.
     pub snippets: Vec<String>,
-    /// Whether the action already has its lines, so that its third clause is not moved to a line of its own.
-    pub is_preformatted: bool,
 }
 
 /// The parts of an option that must be equal for findings to share a block in a report. They are never printed.
@@ -80,7 +78,7 @@ impl HelpOption {
 
     pub(super) fn new(action: HelpAction) -> Self {
         let (steps, costs, snippets) = Default::default();
-        Self { condition: None, action, steps, kind: None, costs, snippets, is_preformatted: false }
+        Self { condition: None, action, steps, kind: None, costs, snippets }
     }
 
     pub(super) fn costs(&self, role: CostRole) -> impl Iterator<Item = &str> {
@@ -133,11 +131,8 @@ impl HelpOption {
     }
 
     fn alternative(&self, mut line: String, mut steps: Vec<String>) -> HelpAlternative {
-        let mut further_clauses = Vec::new();
-        if !self.is_preformatted {
-            let texts = [&mut line].into_iter().chain(&mut steps);
-            further_clauses.extend(texts.flat_map(take_further_clauses));
-        }
+        let texts = [&mut line].into_iter().chain(&mut steps);
+        let further_clauses = texts.flat_map(take_further_clauses).collect();
 
         let colon = if steps.is_empty() && self.snippets.is_empty() { "" } else { ":" };
         HelpAlternative {

@@ -182,17 +182,18 @@ impl Reader<'_> {
     /// Reads the file if it is text in an encoding that Traefik accepts.
     fn decode(&self, bytes: &[u8]) -> PathContent {
         if bytes.starts_with(&APPLE_DOUBLE) {
-            return self.refuse(bytes, 0, "is a binary file of macOS", "remove the file");
+            return self.refuse(1, "is a binary file of macOS", "remove the file");
         }
         if self.source.is_toml && matches!(bytes, [0xff, 0xfe, ..] | [0xfe, 0xff, ..]) {
-            return self.refuse(bytes, 0, "is in UTF-16", "save the file as UTF-8");
+            return self.refuse(1, "is in UTF-16", "save the file as UTF-8");
         }
 
-        match source::decode(bytes.to_vec()) {
+        // A NUL in valid UTF-8 is left to the parser, as it is in Traefik.
+        match source::decode_utf8(bytes).map_or_else(|| source::decode(bytes), Ok) {
             Ok(text) => self.parse_text(&text),
             // It may be encrypted.
             Err(_) if bytes.contains(&0) => PathContent::Unknown,
-            Err(at) => self.refuse(bytes, at, "is not in UTF-8", "save the file as UTF-8"),
+            Err(error) => self.refuse(error.line, "is not in UTF-8", "save the file as UTF-8"),
         }
     }
 
@@ -233,7 +234,7 @@ impl Reader<'_> {
         } else {
             help
         };
-        self.refuse(text.as_bytes(), offset, &problem, help)
+        self.refuse(line_of(text.as_bytes(), offset), &problem, help)
     }
 
     /// Returns what becomes of a template that has a mistake, or whose actions can change its structure. Returns `None`
@@ -242,7 +243,7 @@ impl Reader<'_> {
         match template::check(text) {
             Err(TemplateMistake { offset, problem }) if !self.is_rendered => {
                 let help = "write a variable as `{{ env \"NAME\" }}`; the file is a Go template, also in its comments";
-                Some(self.refuse(text.as_bytes(), offset, &format!("has {problem}"), help))
+                Some(self.refuse(line_of(text.as_bytes(), offset), &format!("has {problem}"), help))
             }
             // Another program has other functions, so the check may have ended before a block.
             Err(_) if text.contains("end }}") || text.contains("end}}") => {
@@ -299,10 +300,9 @@ impl Reader<'_> {
         Some((offset, problem.to_owned(), help))
     }
 
-    fn refuse(&self, content: &[u8], offset: usize, problem: &str, help: &str) -> PathContent {
+    fn refuse(&self, line: usize, problem: &str, help: &str) -> PathContent {
         let TraefikFileSource { path, place, is_final, .. } = self.source;
-        let line = line_of(content, offset);
-        let part = TraefikFileRange { path: path.into(), line, range: offset..offset, is_final };
+        let part = TraefikFileRange { path: path.into(), line, range: 0..0, is_final };
         let message = format!("Traefik cannot read {}, which {problem}", backticked(part.name()));
         let at = TraefikLocation { place, origin: TraefikOrigin::File(part) };
         let fault = TraefikFault::new(FaultTopic::File, self.input.effect(), &at, message);

@@ -225,7 +225,7 @@ impl<'s, 'a> Comparison<'s, 'a> {
         Self { old, new, before, after, was_replaced }
     }
 
-    /// Drops the routes that a stack which may run elsewhere has for an edited address. They must not hide its loss.
+    /// Drops the routes that a stack which does not run has for an edited address. They must not hide its loss.
     fn drop_strangers(&mut self) {
         let Self { old, new, .. } = *self;
         let has_edited_owner = |route: &Route| route.owner.iter().any(|it| is_edited(it, old, new));
@@ -233,8 +233,7 @@ impl<'s, 'a> Comparison<'s, 'a> {
         let edited: BTreeSet<String> = edited.map(|it| it.address.clone()).collect();
 
         let is_stranger = |id: &ServiceId| {
-            old.services.get(id).is_some_and(|it| !it.is_certainly_in_swarm)
-                && !is_edited(id, old, new)
+            old.services.get(id).is_some_and(|it| it.is_absent) && !is_edited(id, old, new)
         };
         for routes in [&mut self.before.routes, &mut self.after.routes] {
             routes.retain(|it| !(edited.contains(&it.address) && it.owner.iter().any(is_stranger)));

@@ -47,6 +47,8 @@ pub(crate) struct RoutingService<'a> {
     pub ports: Option<BTreeMap<u32, u32>>,
     /// Whether it certainly runs in this swarm.
     pub is_certainly_in_swarm: bool,
+    /// Whether it only has a file, and the real swarm shows that it does not run.
+    pub is_absent: bool,
     /// Whether it belongs to the stack from which the swarm is seen. Another stack can have the same name.
     is_own: bool,
 }
@@ -85,6 +87,7 @@ impl<'a> RoutingService<'a> {
             // which ports need not be published.
             ports: if may_have_other_ports { None } else { ports.collect() },
             is_certainly_in_swarm: tie != Some(SameSwarmEvidence::Named),
+            is_absent: false,
             is_own: tie.is_none(),
         }
     }
@@ -104,6 +107,7 @@ impl<'a> RoutingService<'a> {
             has_unknown_replicas: false,
             ports: Some(ports.map(|it| (it.published_port, it.target_port)).collect()),
             is_certainly_in_swarm: true,
+            is_absent: false,
             is_own,
         }
     }
@@ -158,6 +162,10 @@ impl<'a> RoutingState<'a> {
     /// Returns the swarm before a deploy of only this stack, and gives the other stacks of both sides the labels
     /// with which they run. `earlier` has the proxies that the stack had before.
     pub(crate) fn before(&mut self, diff: &Diff, earlier: &DerivedCache) -> Self {
+        // Those that do run are replaced below.
+        for service in self.services.values_mut().filter(|it| !it.is_own) {
+            service.is_absent = diff.running.is_real_swarm();
+        }
         let mut old = Self { proxies: proxies(earlier, self.stack), ..self.without_stack() };
         for spec in diff.running.services.values().map(|it| &it.spec) {
             let Some(stack) = spec.labels.get(NAMESPACE_LABEL) else { continue };

@@ -1,8 +1,7 @@
 //! The values that Traefik decodes, but from which it cannot build an entry point, a middleware or a service.
 
-use std::net::IpAddr;
-
 use swarm_plan_core::image::traefik::{TraefikKeyType, TraefikValueKind};
+use swarm_plan_core::value::constraint::Address;
 
 use crate::models::calls::config::traefik::tree::{TraefikNode, boolean, has_unknown_part};
 use crate::models::files::may_exist;
@@ -17,9 +16,7 @@ const FAILS: FaultEffect = FaultEffect::Other("The router exists, but its reques
 
 /// Whether a text is an IP address, or a range in CIDR notation.
 pub(super) fn is_range(text: &str) -> bool {
-    let (address, bits) = text.split_once('/').unwrap_or((text, "0"));
-    let most = address.parse::<IpAddr>().map(|it| if it.is_ipv4() { 32 } else { 128 });
-    most.is_ok_and(|most| bits.parse::<u8>().is_ok_and(|it| it <= most))
+    Address::read(text).is_some()
 }
 
 /// Says why Traefik certainly can't compile a regular expression, as a clause such as "looks ahead or behind". `None`

@@ -3,12 +3,11 @@
 use swarm_plan_core::source::Span;
 
 use crate::analysis::verdict::FailureReason;
-use crate::masking::mask::Mask;
 use crate::output::check::{CheckReport, ListedFinding};
 use crate::output::finding::{FindingBlock, FindingLocation, IgnoreHint, OwnNames};
 use crate::output::outline::Outlines;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Help, NoteRole, TrackedFinding};
+use crate::rules::framework::finding::{Finding, Note, NoteRole};
 use crate::rules::framework::rule::FailureScope;
 
 impl ListedFinding<'_> {
@@ -21,10 +20,9 @@ impl ListedFinding<'_> {
     /// Docker's own error is quoted only with `-v`. A note that suggests an ignore comment becomes a hint with its
     /// location, and only if the finding fails this command or CI, or with `-v`.
     pub(super) fn block(self, report: &CheckReport) -> FindingBlock {
-        let facts = &self.mark.facts;
         let finding = self.masked();
         let mut block = self.mention_at(finding.span);
-        block.help = vec![self.masked_help()];
+        block.help = vec![finding.typed_help().clone()];
 
         // Docker would reject the file, but the finding is no error, because the deploy might pass Docker something
         // else. The usual notes say what Docker will do, so a more careful one replaces them.
@@ -33,48 +31,34 @@ impl ListedFinding<'_> {
             block.notes.push("Docker would reject the stack as it is written.".to_owned());
         }
 
-        // The diagnostic has the notes of the `facts` in their order, and any later ones are background.
-        let mut unmasked_notes = facts.notes();
-        for note in &finding.notes {
-            let unmasked = unmasked_notes.next();
-            match unmasked.as_ref().map_or(NoteRole::Background, |it| it.role) {
-                // The hint takes its name from `facts`, which are not masked. If masking has changed the note, that
-                // name could show a secret, so the next two arms treat the masked note as background instead.
-                NoteRole::IgnoreComment if unmasked.is_some_and(|it| it.text == *note) => {
+        for Note { text, role } in finding.notes() {
+            match role {
+                NoteRole::IgnoreComment => {
                     if self.needs_ignore_comment(report) {
                         let location = block.locations[0].clone();
                         block
                             .ignore_comments
-                            .push(IgnoreHint { location, name: facts.name_in_comment() });
+                            .push(IgnoreHint { location, name: finding.name_in_comment() });
                     }
                 }
-                NoteRole::Background | NoteRole::IgnoreComment if is_doubted_rejection => {}
-                NoteRole::Background | NoteRole::IgnoreComment => block.notes.push(note.clone()),
+                NoteRole::Background if is_doubted_rejection => {}
+                NoteRole::Background => block.notes.push(text.into_owned()),
                 NoteRole::DockerError if !report.options.shows_all => {}
                 NoteRole::Essential | NoteRole::Caveat | NoteRole::DockerError => {
-                    block.pinned_notes.push(note.clone());
+                    block.pinned_notes.push(text.into_owned());
                 }
             }
         }
         // If `diff` counts this finding as an error, warn that CI will fail.
-        block.pinned_notes.extend(note_about_diff(facts).map(str::to_owned));
+        block.pinned_notes.extend(note_about_diff(finding).map(str::to_owned));
         block
-    }
-
-    /// Returns its help, with the secrets masked.
-    pub(in crate::output) fn masked_help(self) -> Help {
-        let help = self.mark.facts.typed_help().clone();
-        if self.masked().help == self.unmasked().help {
-            return help;
-        }
-        Mask::of(Some(&[self.stack.masked()])).help(help)
     }
 
     /// Returns what `also:` needs to name the finding, or its repetition at another `span`.
     pub(super) fn mention_at(self, span: Span) -> FindingBlock {
         let stack = self.stack.masked();
         let finding = self.masked();
-        let facts = &self.mark.facts;
+        let facts = self.unmasked();
         FindingBlock {
             rule: Some(finding.rule),
             locations: vec![FindingLocation::of(stack.sources, span)],
@@ -92,7 +76,7 @@ impl ListedFinding<'_> {
 
     /// Whether Docker rejects the files as they are, but the deploy might pass it something else.
     pub(in crate::output) fn is_doubted_rejection(self) -> bool {
-        let facts = &self.mark.facts;
+        let facts = self.unmasked();
         self.severity < Severity::Error
             && facts.notes().any(|it| it.role == NoteRole::DockerError)
             && !facts.assumptions.is_empty()
@@ -104,19 +88,19 @@ impl ListedFinding<'_> {
             Some(FailureReason::Threshold(level)) => *level,
             _ => Severity::Error,
         };
-        self.severity >= fail_on || self.mark.facts.is_error_in_diff || report.options.shows_all
+        self.severity >= fail_on || self.unmasked().is_error_in_diff || report.options.shows_all
     }
 
     /// Whether the finding points at the top-level `services:` only because its service was removed.
     pub(super) fn is_line_deleted(self) -> bool {
         let sources = self.stack.unmasked().sources;
-        self.mark.facts.cause.removed_service.is_some()
+        self.unmasked().cause.removed_service().is_some()
             && FindingLocation::of(sources, self.unmasked().span).column == 1
     }
 }
 
 /// Warns that a commit which passes the hook will not pass the later checks.
-fn note_about_diff(finding: &TrackedFinding) -> Option<&'static str> {
+fn note_about_diff(finding: &Finding) -> Option<&'static str> {
     finding.is_error_in_diff.then_some(match finding.stops {
         FailureScope::Nothing => {
             "`swarm-plan diff` will report this as an error, and CI will fail."

@@ -17,11 +17,11 @@ use crate::output::finding::{
 };
 use crate::output::summary::finding_counts;
 use crate::output::text::join_abbreviated;
+use crate::rules::RuleTopic;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity};
 use crate::rules::framework::finding::PasswordKind;
 use crate::rules::framework::rule::FailureScope;
-use crate::rules::id::ORPHANED_SERVICE;
 use crate::rules::inventory::invalid_inventory;
 
 /// A longer report takes too long to read, so it counts the other findings. Each topic with errors still has a block.
@@ -196,7 +196,7 @@ fn most_blocks(groups: &[FindingGroup]) -> usize {
 }
 
 fn topic(finding: ListedFinding<'_>) -> Topic {
-    let password = finding.mark.facts.cause.password.as_ref();
+    let password = finding.unmasked().cause.password();
     password.map_or(Topic::Rule(finding.rule), |it| Topic::Passwords(it.kind))
 }
 
@@ -213,8 +213,8 @@ fn group_key(
         Topic::Passwords(kind) if merges_passwords(report) => GroupKey::Passwords {
             kind,
             severity: finding.severity,
-            is_new: finding.mark.listing.is_new,
-            is_error_in_diff: finding.mark.facts.is_error_in_diff,
+            is_new: finding.unmasked().listing.is_new,
+            is_error_in_diff: finding.unmasked().is_error_in_diff,
         },
         _ => GroupKey::Remedy(remedy_key(finding, report.options.shows_each_remedy)),
     }
@@ -223,12 +223,12 @@ fn group_key(
 /// Returns what findings with one remedy have in common. Only the first shows its notes and its ignore comment, so
 /// these must fit the others too.
 fn remedy_key(finding: ListedFinding<'_>, needs_same_help: bool) -> impl std::hash::Hash + Eq {
-    let (mark, facts) = (finding.mark, &finding.mark.facts);
+    let facts = finding.unmasked();
     let help = facts.typed_help();
     let remedy = Remedy::new(Some(finding.rule), finding.severity, std::slice::from_ref(help));
-    let context = (mark.listing.is_new, facts.is_error_in_diff, &mark.only_in);
+    let context = (facts.listing.is_new, facts.is_error_in_diff, facts.only_in());
     // The services that a stack leaves running share one command, and their block has an ignore comment for each.
-    let (removal, comment) = if finding.rule == ORPHANED_SERVICE {
+    let (removal, comment) = if RuleTopic::of(finding.rule) == RuleTopic::OrphanedService {
         let notes: String = facts.essential_notes().collect();
         (Some((finding.stack.label(), notes)), None)
     } else {
@@ -241,7 +241,7 @@ fn remedy_key(finding: ListedFinding<'_>, needs_same_help: bool) -> impl std::ha
 /// Returns the variables that have the passwords in some `groups`, or that have them as their defaults.
 fn variables_with_passwords<'a>(groups: &[FindingGroup<'a>]) -> FxHashSet<&'a str> {
     let findings = groups.iter().flat_map(|(first, rest)| once(first).chain(rest));
-    let passwords = findings.filter_map(|it| it.mark.facts.cause.password.as_deref());
+    let passwords = findings.filter_map(|it| it.unmasked().cause.password());
     passwords.flat_map(|it| it.name.iter().chain(&it.default_of)).map(String::as_str).collect()
 }
 
@@ -279,7 +279,7 @@ fn block_of_group<'a>(
 
     let mut block = with_keys(first.block(report), first, first.unmasked().span);
     let mentions = others.into_iter().map(|(it, span)| {
-        if it.rule == ORPHANED_SERVICE {
+        if RuleTopic::of(it.rule) == RuleTopic::OrphanedService {
             it.block(report)
         } else {
             with_keys(it.mention_at(span), it, span)

@@ -5,7 +5,6 @@
 //! Formats for programs, such as `sarif`, are in the parent folder.
 
 mod block;
-mod help;
 mod listing;
 pub(super) mod markdown;
 mod passwords;

@@ -9,10 +9,14 @@ use crate::output::finding::{FindingBlock, FindingLocation, OtherPlace};
 use crate::output::masked;
 use crate::output::text::{join_abbreviated, join_at_most};
 use crate::rules::advice::untrack_env_files;
-use crate::rules::framework::finding::{ExposedPassword, PasswordKind};
+use crate::rules::framework::finding::{ExposedPassword, PasswordKind, PasswordStrength};
 
 /// The most lines under `also:`. They stand for the blocks that each variable would otherwise have.
 const MAX_OTHER_LINES: usize = 10;
+
+/// The note for a block whose exact edit doesn't suit all its places.
+const OTHER_EDITS: &str =
+    "Not every image can read a file in this way. `-v` shows the help for each place.";
 
 /// A finding about a password in plain text.
 #[derive(Clone, Copy)]
@@ -21,17 +25,10 @@ pub(super) struct ListedPassword<'a> {
     facts: &'a ExposedPassword,
 }
 
-/// A note, and the passwords that have it.
-struct SharedNote<'a> {
-    /// Its index among the notes of the first owner.
-    index: usize,
-    owners: Vec<ListedPassword<'a>>,
-}
-
 impl<'a> ListedPassword<'a> {
     /// Returns `None` for a finding about something else.
     pub(super) fn of(finding: ListedFinding<'a>) -> Option<Self> {
-        Some(Self { finding, facts: finding.mark.facts.cause.password.as_deref()? })
+        Some(Self { finding, facts: finding.unmasked().cause.password()? })
     }
 
     fn location(self) -> FindingLocation {
@@ -40,6 +37,17 @@ impl<'a> ListedPassword<'a> {
 
     fn masked(self, text: &str) -> String {
         masked(&self.finding.stack.masked(), text)
+    }
+
+    /// The lowest is quoted. Of equally urgent ones, that is one with an exact edit, or else one whose help suits any image.
+    fn rank_for_quoting(self) -> (PasswordStrength, bool, bool) {
+        let urgency = self.facts.strength.max(PasswordStrength::Strong);
+        (urgency, self.facts.file_variable.is_none(), !self.facts.has_general_help)
+    }
+
+    fn is_at_place_of(self, other: Self) -> bool {
+        self.finding.unmasked().span.range() == other.finding.unmasked().span.range()
+            && self.finding.file() == other.finding.file()
     }
 
     /// Returns its line under `also:`.
@@ -58,10 +66,9 @@ pub(super) fn shared_block<'a>(
     mut all: Vec<ListedPassword<'a>>,
     report: &CheckReport,
 ) -> Option<(FindingBlock, ListedFinding<'a>)> {
-    // The reader applies the help of the quoted place to the others, and only the general one suits every image.
-    let rank =
-        |index: &usize| (all[*index].facts.is_substitute, !all[*index].facts.has_general_help);
-    let best = (0..all.len()).min_by_key(rank)?;
+    // A real token must not end up among the places that are only counted.
+    all.sort_by_key(|it| it.facts.strength);
+    let best = (0..all.len()).min_by_key(|index| all[*index].rank_for_quoting())?;
     all[..=best].rotate_right(1);
     let quoted = all[0];
 
@@ -76,7 +83,6 @@ pub(super) fn shared_block<'a>(
         let more = format_count(others.len(), "more variable");
         block.message = format!("{}, and so {verb} {more}", block.message);
     }
-    merge_notes(&mut block, &all);
     if !quoted.facts.can_leave_git {
         offer_to_untrack(&mut block, &others);
     }
@@ -84,6 +90,16 @@ pub(super) fn shared_block<'a>(
     let named = if others.len() > MAX_OTHER_LINES { MAX_OTHER_LINES - 1 } else { others.len() };
     block.others = others[..named].iter().map(|it| it.as_other_place()).collect();
     block.omitted_others = others.len() - named;
+
+    all.retain(|it| {
+        it.is_at_place_of(quoted) || others[..named].iter().any(|other| it.is_at_place_of(*other))
+    });
+    merge_notes(&mut block, &all);
+    if quoted.facts.file_variable.is_some()
+        && others.iter().any(|it| it.facts.file_variable.is_none())
+    {
+        block.pinned_notes.push(OTHER_EDITS.to_owned());
+    }
     Some((block, quoted.finding))
 }
 
@@ -96,22 +112,19 @@ fn other_places<'a>(all: &[ListedPassword<'a>]) -> Vec<ListedPassword<'a>> {
     places.skip(1).copied().collect()
 }
 
-/// Gives the `block` the notes of `all` passwords. One that only some have says which, and follows the common ones.
+/// Gives the `block` the notes of `all` passwords that it lists. One that only some have says which, and follows the common ones.
 fn merge_notes(block: &mut FindingBlock, all: &[ListedPassword]) {
-    let mut notes: IndexMap<&str, SharedNote> = IndexMap::new();
+    let mut owners_by_note: IndexMap<String, Vec<ListedPassword>> = IndexMap::new();
     for password in all {
-        for (index, text) in password.finding.unmasked().notes.iter().enumerate() {
-            let note = notes.entry(text).or_insert(SharedNote { index, owners: Vec::new() });
-            note.owners.push(*password);
+        for text in password.finding.masked().note_texts() {
+            owners_by_note.entry(text).or_default().push(*password);
         }
     }
 
-    for SharedNote { index, owners } in notes.into_values().filter(|it| it.owners.len() < all.len())
-    {
-        let text = &owners[0].finding.masked().notes[index];
+    for (text, owners) in owners_by_note.iter().filter(|(_, owners)| owners.len() < all.len()) {
         block.notes.retain(|it| it != text);
         block.pinned_notes.retain(|it| it != text);
-        block.pinned_notes.push(format!("For {}: {text}", name_some(&owners, all)));
+        block.pinned_notes.push(format!("For {}: {text}", name_some(owners, all)));
     }
 }
 

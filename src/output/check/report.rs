@@ -11,15 +11,13 @@ use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::{SourceId, Span, normalize_path};
 
 use crate::analysis::not_checked::NotChecked;
-use crate::analysis::verdict::{Entry, Policy, ProblemAssessment, Verdict};
+use crate::analysis::verdict::Verdict;
 use crate::deploy_tools::Tool;
 use crate::output::mask::{self, MaskedFindings};
-use crate::output::{
-    ChangeOmissions, Corrections, FindingMetadata, StackDiagnostics, WIDTH, from_folder,
-};
+use crate::output::{ChangeOmissions, Corrections, StackDiagnostics, WIDTH, from_folder};
 use crate::repository::discovery::DeployEvidence;
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
-use crate::rules::framework::finding::Help;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 
 /// Everything that a format of `check` needs.
 pub(crate) struct CheckReport<'a> {
@@ -77,14 +75,12 @@ pub(crate) trait Secrets: Sync {
 /// A stack in a report. To print its findings without secrets, get them from [`Self::masked`].
 ///
 /// There is one for each checked stack, such as `shop` from `base.yml` and `prod.yml`. A `StackReport` owns the
-/// results of the analysis, and [`StackDiagnostics`] only borrows sources and diagnostics. This type adds what else the
+/// results of the analysis, and [`StackDiagnostics`] only borrows sources and findings. This type adds what else the
 /// formats print about the stack and its findings, and masks the findings on first use.
 pub(crate) struct ReportedStack<'a> {
     pub about: Option<&'a StackDescription>,
     /// `None` if the findings do not come from the analysis of a deploy.
     pub deploy: Option<ReportedDeploy<'a>>,
-    /// The facts about each finding, in their order.
-    pub finding_metadata: Cow<'a, [FindingMetadata]>,
     unmasked: StackDiagnostics<'a>,
     secrets: &'a dyn Secrets,
     masked: OnceLock<Option<MaskedFindings>>,
@@ -105,7 +101,7 @@ pub(crate) struct ReportedDeploy<'a> {
 /// A handle to one finding of a [`CheckReport`], with which `check` and the hook count, group and select findings.
 ///
 /// For example, the verdict only needs the `severity` of a finding about `DB_PASSWORD=hunter2`. To print it, call
-/// `masked`, because the facts in `mark` are not masked.
+/// `masked`.
 ///
 /// Unlike a `ReportedFinding`, it borrows its stack with the sources, so it can be printed with an excerpt.
 #[derive(Clone, Copy)]
@@ -113,14 +109,13 @@ pub(in crate::output) struct ListedFinding<'a> {
     pub stack: &'a ReportedStack<'a>,
     pub rule: &'static str,
     pub severity: Severity,
-    pub mark: &'a FindingMetadata,
     /// Its index among the findings of its stack.
     index: usize,
 }
 
 /// The command-line arguments of `swarm-plan check`, as the user typed them.
 #[derive(Clone, Debug, Default)]
-pub struct RerunArgs {
+pub(crate) struct RerunArgs {
     pub options: Vec<String>,
     pub paths: Vec<String>,
 }
@@ -128,7 +123,7 @@ pub struct RerunArgs {
 /// The name and the inputs of a stack. Paths are in the form that the user sees.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub struct StackDescription {
+pub(crate) struct StackDescription {
     pub name: String,
     /// The stack files, in the order in which Docker merges them.
     pub files: Vec<String>,
@@ -163,18 +158,6 @@ impl Default for CheckOptions<'_> {
 }
 
 impl<'a> CheckReport<'a> {
-    /// Creates a report of findings that are not those of a deploy, such as the mistakes in an inventory.
-    pub(crate) fn of_findings(stacks: Vec<ReportedStack<'a>>, options: CheckOptions<'a>) -> Self {
-        let findings = stacks.iter().flat_map(|it| it.unmasked.diagnostics);
-        let entries = findings.map(|it| Entry {
-            stack: String::new(),
-            rule: Some(it.rule),
-            weight: ProblemAssessment::of_supplied(it),
-        });
-        let verdict = Verdict::of(&entries.collect::<Vec<_>>(), Policy::of_check(Severity::Error));
-        Self::new(stacks, verdict, options)
-    }
-
     /// Creates a report that has only findings and a verdict.
     pub(crate) fn new(
         stacks: Vec<ReportedStack<'a>>,
@@ -207,9 +190,10 @@ impl<'a> CheckReport<'a> {
     /// before older ones, and then by severity and by impact.
     pub(in crate::output) fn ranked(&self) -> Vec<ListedFinding<'_>> {
         let mut all: Vec<_> = self.findings().collect();
-        all.sort_by_key(|ListedFinding { severity, mark, .. }| {
+        all.sort_by_key(|it| {
+            let Finding { severity, listing, impact, .. } = it.unmasked();
             let tier = (*severity).min(Severity::Warning);
-            Reverse((tier, mark.listing.is_new, *severity, mark.facts.impact))
+            Reverse((tier, listing.is_new, *severity, *impact))
         });
         all
     }
@@ -260,33 +244,23 @@ impl<'a> ReportedStack<'a> {
     pub(crate) fn of_deploy(
         unmasked: StackDiagnostics<'a>,
         secrets: &'a dyn Secrets,
-        marks: &'a [FindingMetadata],
         about: &'a StackDescription,
         deploy: ReportedDeploy<'a>,
     ) -> Self {
         Self {
             about: Some(about),
             deploy: Some(deploy),
-            finding_metadata: marks.into(),
             unmasked,
             secrets,
             masked: OnceLock::new(),
         }
     }
 
-    /// Creates a stack of which only the diagnostics and their `helps` are known.
-    pub(crate) fn of_findings(
-        stack: StackDiagnostics<'a>,
-        helps: impl IntoIterator<Item = Help>,
-        about: Option<&'a StackDescription>,
-    ) -> Self {
-        let findings = stack.diagnostics.iter().zip(helps);
+    /// Creates a stack of which only the findings are known.
+    pub(crate) fn of_findings(stack: StackDiagnostics<'a>) -> Self {
         Self {
-            about,
+            about: None,
             deploy: None,
-            finding_metadata: findings
-                .map(|(it, help)| FindingMetadata::of_diagnostic(it, help))
-                .collect(),
             unmasked: stack,
             secrets: stack.hidden,
             masked: OnceLock::new(),
@@ -305,13 +279,11 @@ impl<'a> ReportedStack<'a> {
     }
 
     pub(in crate::output) fn findings(&self) -> impl Iterator<Item = ListedFinding<'_>> + Clone {
-        let findings =
-            self.unmasked.diagnostics.iter().zip(self.finding_metadata.iter()).enumerate();
-        findings.map(move |(index, (it, mark))| ListedFinding {
+        let findings = self.unmasked.diagnostics.iter().enumerate();
+        findings.map(move |(index, it)| ListedFinding {
             stack: self,
             rule: it.rule,
             severity: it.severity,
-            mark,
             index,
         })
     }
@@ -331,12 +303,12 @@ impl<'a> ReportedStack<'a> {
 
 impl<'a> ListedFinding<'a> {
     /// Returns the finding with its secrets masked.
-    pub(in crate::output) fn masked(self) -> &'a Diagnostic {
+    pub(in crate::output) fn masked(self) -> &'a Finding {
         &self.stack.masked().diagnostics[self.index]
     }
 
     /// Returns the finding for counting and comparing. Its texts must not be printed.
-    pub(in crate::output) fn unmasked(self) -> &'a Diagnostic {
+    pub(in crate::output) fn unmasked(self) -> &'a Finding {
         &self.stack.unmasked.diagnostics[self.index]
     }
 

@@ -6,6 +6,7 @@ use crate::output::check::{CheckReport, CheckScope, ListedFinding};
 use crate::output::finding::FindingBlock;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::FindingCause;
 use crate::rules::framework::rule::{FailureScope, Group, Impact};
 use crate::rules::{self, is_doubt};
 
@@ -21,12 +22,12 @@ pub(super) fn most_useful(report: &CheckReport) -> Option<FindingBlock> {
     }
 
     let best = report.findings().filter(is_worth_showing).min_by_key(|it| {
-        let facts = &it.mark.facts;
+        let facts = it.unmasked();
         (facts.stops != FailureScope::Tasks, Reverse(facts.impact))
     })?;
 
     let mut block = best.block(report);
-    block.help = vec![best.masked_help().into_first_option()];
+    block.help = vec![best.masked().typed_help().clone().into_first_option()];
     block.rule = None;
     block.notes.clear();
     Some(block)
@@ -34,7 +35,7 @@ pub(super) fn most_useful(report: &CheckReport) -> Option<FindingBlock> {
 
 /// Whether a finding can break something in the swarm that the owner has today.
 fn is_worth_showing(finding: &ListedFinding) -> bool {
-    let facts = &finding.mark.facts;
+    let facts = finding.unmasked();
     let is_remote = facts.assumptions.iter().any(|it| {
         matches!(
             it,
@@ -42,7 +43,8 @@ fn is_worth_showing(finding: &ListedFinding) -> bool {
         )
     });
     let is_for_trial = finding.stack.deploy.is_some_and(|it| it.is_for_trial);
-    let is_hypothetical = is_remote || is_for_trial || facts.cause.is_uncalled_name;
+    let is_hypothetical =
+        is_remote || is_for_trial || matches!(facts.cause, FindingCause::UncalledName);
     let is_serious_info = finding.severity == Severity::Info && facts.impact >= Impact::Failure;
     if is_hypothetical || !is_serious_info {
         return false;

@@ -86,7 +86,7 @@ pub(super) fn advice(
         (Object::Service, Outcome::Fails) if changes_field("Mode") => {
             let spec = diff.specs.services.get(change.key.as_ref()?)?;
             Some(advise_removal(
-                SuggestedAction::Recreate(spec, &reviewed.review.facts.inventory.shared_paths)
+                SuggestedAction::Recreate(spec, &reviewed.review.shared_paths)
                     .sentence_with_caveats("remove the service first"),
                 &change.name,
             ))

@@ -9,19 +9,24 @@ function timelineSection(view, restarting, failing) {
   element.open = true;
   element.querySelector("h2").textContent = "Timeline";
   const names = restarting.filter((it) => failing.includes(it));
-  if (names.length) element.firstChild.after(make("p", { class: "note bad" }, `Not shown, because the update will fail: ${few(names)}`));
+  if (names.length) element.firstChild.after(make("p", { class: "note bad" }, `Not shown, because the update will fail: ${few(names.map(view.shown))}`));
   return element;
 }
 
 /** The other sections of the plan, folded into one. */
 function outcomeSection(view, stops) {
-  const choose = (lost) => nodes.show(lost);
   const nodes = view.plan.nodes.length ? buildNodes(view, choose) : null;
+  const [services, pending] = [servicesSection(view, null), pendingSection(view)];
+  const last = [placementSection(view), addressesSection(view), capacitySection(view), quorumSection(view)];
+  let scenario = null;
+  function choose(lost) {
+    scenario = lost;
+    showScenario(view, lost, { services, nodes, unaffected: [pending, ...last] });
+  }
   nodes?.show(null);
+  document.addEventListener("keydown", (event) => { if (event.key === "Escape" && scenario) choose(null); });
   return section({ id: "outcome", title: stops ? "If the deploy did not stop" : "After the deploy", hint: "where the tasks will run, and what happens if a node fails" },
-    stops ? problemsSection(view) : null, servicesSection(view, null), nodes?.element, pendingSection(view),
-    failuresSection(view, (it) => { choose(it); reveal(nodes.element); }),
-    placementSection(view), addressesSection(view), capacitySection(view), quorumSection(view));
+    stops ? problemsSection(view) : null, services, nodes?.element, pending, failuresSection(view, (it) => { choose(it); reveal(nodes.element); }), last);
 }
 
 (() => {

@@ -28,7 +28,6 @@ use swarm_plan_core::private::{MASK, StoredHash};
 use swarm_plan_core::source::Span;
 
 use crate::masking::escape::write_json;
-use crate::output::service_note;
 use crate::output::{Connections, place};
 
 const SCHEMA: &str = "swarm-plan/diff/1";
@@ -304,7 +303,6 @@ impl<'a> DiffJson<'a> {
             versions: diff.running.versions(),
             plan: reviewed.plan.map(|plan| PlanJson {
                 plan,
-                facts: &reviewed.review.facts,
                 swarm: &reviewed.review.swarm,
                 entrances: &reviewed.review.connections.entrances,
             }),
@@ -396,7 +394,7 @@ impl<'a> StepBuilder<'_, 'a> {
         let message = change.message().as_ref().map(|it| self.mask.redact(it));
         let advice = advice::advice(self.comparison, change, message.as_deref());
 
-        let mut notes = self.notes(change, change.remarks.iter(), change.service_notes.iter());
+        let mut notes = self.notes(change, change.remarks.iter());
         notes.extend(advice.iter().map(ToString::to_string));
 
         JsonChange {
@@ -424,30 +422,25 @@ impl<'a> StepBuilder<'_, 'a> {
             // A service that keeps running under its old name has its own finding or row.
             diff::Remark::UsedBy { .. } | diff::Remark::RenamedFrom { runs_on: true, .. } => false,
             // A task that is only starting says nothing about an unchanged service.
-            diff::Remark::NotRunning { error: None, .. } => is_changed,
+            diff::Remark::NotRunning { error: None, .. }
+            | diff::Remark::RollbackOfKeysLost { .. } => is_changed,
             diff::Remark::RollbackLost { .. } => is_changed && !is_scaled,
             _ => true,
         });
-        let service_notes = change
-            .service_notes
-            .iter()
-            .filter(|note| is_changed || !matches!(note, diff::ServiceNote::RollbackLost { .. }));
 
-        self.notes(change, remarks, service_notes)
+        self.notes(change, remarks)
     }
 
-    /// Returns the masked sentences for some remarks and notes of a change, and the reason for its image.
+    /// Returns the masked sentences for some remarks of a change, and the reason for its image.
     fn notes(
         &self,
         change: &diff::Change,
         remarks: impl Iterator<Item = &'a diff::Remark>,
-        service_notes: impl Iterator<Item = &'a diff::ServiceNote>,
     ) -> Vec<String> {
-        let mut notes: Vec<_> =
-            remarks.filter_map(words::note).map(|it| self.mask.redact(&it)).collect();
-        notes.extend(
-            service_notes.filter_map(service_note::sentence).map(|it| self.mask.redact(&it)),
-        );
+        let mut remarks: Vec<_> = remarks.collect();
+        remarks.sort_by_key(|it| it.is_about_update());
+        let sentences = remarks.into_iter().filter_map(words::note);
+        let mut notes: Vec<_> = sentences.map(|it| self.mask.redact(&it)).collect();
 
         if change.object == Object::Service
             && let Some(reason) = self.comparison.review.image_reasons.get(&change.name)

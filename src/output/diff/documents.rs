@@ -7,7 +7,7 @@ use serde_json::Value;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
-use crate::analysis::verdict::{FailureReason, Objection, Policy, Verdict};
+use crate::analysis::verdict::{FailureReason, Objection};
 use crate::masking::escape::write_json;
 use crate::output::StackDescription;
 use crate::output::diff::document::UndeclaredStackJson;
@@ -201,7 +201,7 @@ impl ComparedChange {
             return Ok(());
         }
 
-        let verdict = Verdict::of(&self.entries(), Policy::DEPLOY);
+        let verdict = &self.verdict_of_deploys;
         document["summary"]["verdict"] = verdict_word(verdict.status().into()).into();
         if verdict.fails() {
             document["summary"]["succeeds"] = false.into();

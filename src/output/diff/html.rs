@@ -9,7 +9,7 @@ use crate::analysis::outcome::DeployStatus;
 use crate::output::diff::ReviewedComparison;
 use crate::output::diff::report::{ComparedStack, DiffReport, EditLine, Mark, Section, ShownRow};
 use crate::output::finding::{ALSO, FindingBlock};
-use crate::output::plan::{STYLE, SwarmPage, escaped_html as text};
+use crate::output::plan::{STYLE, SwarmPage};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::split_at_code;
 use crate::output::{escape_control_chars, join_abbreviated, not_checked};
@@ -44,10 +44,10 @@ impl PlanData {
 
         let mut data = SwarmPage::data_of_diff(
             plan,
-            &review.facts,
             &review.swarm,
             &review.connections.entrances,
             &broken,
+            review.single_points.as_ref(),
         )?;
         data["label"] = stack.label.as_str().into();
         data["stops"] = reviewed.diff.halt.is_some().into();
@@ -245,7 +245,7 @@ fn edit(edit: &EditLine) -> String {
 }
 
 fn shown(value: &str) -> String {
-    text(&escape_control_chars(value))
+    quick_xml::escape::escape(escape_control_chars(value)).into_owned()
 }
 
 /// Like [`shown`], for a sentence with code spans.

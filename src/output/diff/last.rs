@@ -9,9 +9,9 @@ use swarm_plan_core::plural::format_count;
 use termcolor::WriteColor;
 
 use crate::analysis::outcome::DeployStatus;
-use crate::analysis::verdict::{Effect, Verdict};
+use crate::analysis::verdict::Effect;
 use crate::masking::escape::write_json;
-use crate::output::diff::report::{ComparedChange, DiffReport, Problem, ReportOptions};
+use crate::output::diff::report::Problem;
 use crate::output::doubts::sentence;
 use crate::output::escape_control_chars;
 use crate::output::finding_json::StatusFindingJson;
@@ -21,7 +21,7 @@ use crate::output::schema;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::Style;
 use crate::output::text::{prose_width, wrap_to};
-use crate::rules;
+use crate::rules::RuleTopic;
 
 const SCHEMA: &str = "swarm-plan/commits/1";
 
@@ -82,38 +82,31 @@ pub(crate) struct CommitVerdict {
     inherited_failures: Vec<Problem>,
 }
 
-impl CommitVerdict {
-    /// Describes one commit of `diff --last`, with two verdicts.
-    ///
-    /// `verdict` covers everything that its deploy runs into. `own_verdict` leaves out inherited problems, so that
-    /// one broken commit is not blamed on all the commits after it.
-    pub(crate) fn new(
-        commit: String,
-        subject: String,
-        mut change: ComparedChange,
-        options: ReportOptions,
-    ) -> Self {
-        let verdict_of = |change: &ComparedChange| {
-            let verdict = Verdict::of(&change.entries(), options.policy);
-            (verdict.status(), DiffReport::new(change, &verdict, options).verdict_text)
-        };
-        let (whole_status, text) = verdict_of(&change);
-        let triggered = change.worst_triggered_problem().map(describe_triggered);
-        // Remove the problems that the parent commit had too. Those that make a deploy fail for certain are kept aside,
-        // for the remarks below the list of commits.
-        let mut inherited_failures = change.take_inherited_problems();
-        inherited_failures
-            .retain(|it| it.weight.is_of_change() && it.weight.effect().is_certain_failure());
-        // A commit that creates a service doesn't update it, so an error about its updates is only a risk.
-        change.defer_update_failures();
-        let (own_status, own_text) = verdict_of(&change);
-        let (status, summary) = match (change.worst_own_problem(), triggered) {
-            (Some(problem), _) => (own_status, describe(problem)),
-            (None, Some(text)) => (own_status.with_triggered_problem(), text),
-            (None, None) => (own_status, own_text),
-        };
+/// The verdicts on one commit, each with its last line, and the problems behind them.
+pub(crate) struct JudgedCommit {
+    /// Covers everything that its deploy runs into.
+    pub whole: (DeployStatus, String),
+    /// Leaves out the problems that its parent had too.
+    pub own: (DeployStatus, String),
+    /// Like the status in `own`, with the `triggered` problem.
+    pub row_status: DeployStatus,
+    pub worst_own: Option<Problem>,
+    /// The worst old problem that it runs into, if it has none of its own.
+    pub triggered: Option<Problem>,
+    pub own_problems: Vec<Problem>,
+    pub inherited_failures: Vec<Problem>,
+}
 
-        let own_problems = || change.problems().map(|(_, problem)| problem);
+impl CommitVerdict {
+    /// Describes one commit of `diff --last`.
+    pub(crate) fn new(commit: String, subject: String, judged: JudgedCommit) -> Self {
+        let JudgedCommit { row_status: status, inherited_failures, .. } = judged;
+        let ((whole_status, text), (own_status, own_text)) = (judged.whole, judged.own);
+        let worst = judged.worst_own.as_ref().map(describe);
+        let summary =
+            worst.or_else(|| judged.triggered.as_ref().map(describe_triggered)).unwrap_or(own_text);
+
+        let own_problems = || judged.own_problems.iter();
         Self {
             commit,
             subject,
@@ -270,8 +263,7 @@ impl LastCommits {
 
 /// Returns the message of a problem. A row has no notes, so it also names the clients that reject a repeated key.
 fn describe(problem: &Problem) -> String {
-    let is_repeated_key =
-        problem.block.rule.is_some_and(|it| rules::id::REPEATED_KEYS.contains(&it));
+    let is_repeated_key = RuleTopic::of(problem.block.rule) == RuleTopic::RepeatedKey;
     let clients = if is_repeated_key { ", which Docker 28 and later reject" } else { "" };
     format!("{}{clients}", problem.block.message)
 }

@@ -32,10 +32,15 @@ const KINDS: [Object; 3] = [Object::Network, Object::Secret, Object::Config];
 /// either all or none of them have former users. Groups are sorted by kind. Volumes come last, in one group without an
 /// `object`.
 pub(super) fn groups(diff: &Diff, swarm: &SwarmSelection) -> Vec<OrphanGroup> {
+    let facts = &diff.specs.facts;
+    let shown = |services: Vec<String>| -> Vec<String> {
+        services.iter().map(|it| facts.shown_name(it).to_owned()).collect()
+    };
+
     let mut groups: Vec<OrphanGroup> = Vec::new();
     for leftover in diff.left.iter().filter(|it| it.object != Object::Service) {
-        let users = diff.users(leftover);
-        let former_users = diff.former_users(leftover);
+        let users = diff.users(leftover).map(shown);
+        let former_users = shown(diff.former_users(leftover));
         let is_same = |group: &&mut OrphanGroup| {
             group.object == Some(leftover.object)
                 && group.users == users
@@ -60,7 +65,10 @@ pub(super) fn groups(diff: &Diff, swarm: &SwarmSelection) -> Vec<OrphanGroup> {
     groups.sort_by_key(|group| KINDS.iter().position(|it| Some(*it) == group.object));
 
     if !diff.volumes.is_empty() {
-        let names = diff.volumes.iter().map(|it| format!("{} of {}", it.name, it.service));
+        let names = diff
+            .volumes
+            .iter()
+            .map(|it| format!("{} of {}", it.name, facts.shown_name(&it.service)));
         groups.push(OrphanGroup {
             object: None,
             names: names.collect(),

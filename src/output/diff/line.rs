@@ -5,9 +5,7 @@ use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::Plan;
-use swarm_plan_core::plan::diff::{
-    Change, Diff, Field, Object, Outcome, Reach, Remark, ServiceNote, Stage,
-};
+use swarm_plan_core::plan::diff::{Change, Diff, Field, Object, Outcome, Reach, Remark, Stage};
 use swarm_plan_core::plural::format_count;
 
 use crate::masking::mask::Mask;
@@ -209,7 +207,7 @@ fn duration(plan: &Plan, change: &Change) -> Option<String> {
 
 /// Names the keys that restart tasks or might restart them, such as `image changed`.
 fn why(change: &Change) -> Option<String> {
-    if change.service_notes.contains(&ServiceNote::RemovedFirst) {
+    if change.remarks.contains(&Remark::RemovedFirst) {
         return Some("the deploy removes it first".to_owned());
     }
     let is_cause = |it: &&Field| it.outcome == change.outcome;

@@ -25,13 +25,13 @@ mod view;
 mod words;
 
 pub(crate) use documents::{JsonShape, SwarmTrouble, UndeclaredObjects};
-pub(crate) use gate::GateReport;
-pub(crate) use last::{CommitVerdict, LastCommits};
+pub(crate) use gate::{FindingKey, GateReport, key_of};
+pub(crate) use last::{CommitVerdict, JudgedCommit, LastCommits};
 pub(crate) use objects::{ExternalObject, ReplacedContent};
 pub(crate) use order::{CaptionedLines, SafeDeployOrder};
 pub(crate) use report::{
-    ComparedChange, ComparedStack, DeployLikelihood, DiffReport, EffectsIfAccepted, Problem,
-    ReportOptions, StackState, WrittenVersions,
+    ComparedChange, ComparedStack, DeployLikelihood, DeployVerdict, DiffReport, EffectsIfAccepted,
+    Problem, ReportOptions, StackState, WrittenVersions,
 };
 pub(crate) use review::{
     DiffReview, OldSideKind, OldSpecs, RejectedComparison, ReviewedComparison,

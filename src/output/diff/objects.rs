@@ -1,5 +1,7 @@
 //! Describes, for `diff`, which networks, secrets and configs a deploy starts to use or replaces.
 
+use crate::change::config_edit::ConfigEdit;
+
 /// A network, secret or config that the stack file declares.
 #[derive(Clone, Debug)]
 pub(crate) struct ExternalObject {
@@ -22,4 +24,6 @@ pub(crate) struct ReplacedContent {
     pub names: [String; 2],
     /// For example, `new content in site.ini`.
     pub remark: String,
+    /// The lines that differ, if it is a config whose text may be shown.
+    pub edit: Option<ConfigEdit>,
 }

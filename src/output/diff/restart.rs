@@ -79,7 +79,7 @@ impl ReviewedComparison<'_> {
             })
         };
         let losing = self.diff.changes().filter(|it| self.forecast(it).is_some_and(is_avoidable));
-        self.entrances().advice(losing.filter_map(|it| self.spec(it)))
+        self.entrances().advice(losing.filter_map(|it| self.spec(it)), &self.diff.specs.facts)
     }
 
     pub(in crate::output) fn spec(&self, change: &diff::Change) -> Option<&ServiceSpec> {
@@ -106,7 +106,7 @@ impl ReviewedComparison<'_> {
     pub(super) fn restart(&self, change: &diff::Change) -> RestartImpact {
         let Some(spec) = self.spec(change) else { return RestartImpact::Unknown };
         // The deploy removes the stack first, so the service is down whatever its `update_config` says.
-        if change.service_notes.contains(&diff::ServiceNote::RemovedFirst) {
+        if change.remarks.contains(&diff::Remark::RemovedFirst) {
             return RestartImpact::RemovedFirst;
         }
         // Only a rolling update can be forecast, and not a job that runs again or a change that replaces no task.
@@ -188,7 +188,7 @@ impl ReviewedComparison<'_> {
 fn is_update(change: &diff::Change) -> bool {
     change.outcome == Outcome::Restart
         && !change.remarks.contains(&diff::Remark::RunsAgain)
-        && !change.service_notes.contains(&diff::ServiceNote::RemovedFirst)
+        && !change.remarks.contains(&diff::Remark::RemovedFirst)
 }
 
 /// Whether a service exists, but only the deploy gets any of its tasks placed.

@@ -6,10 +6,11 @@ use std::sync::Arc;
 
 use swarm_plan_core::plan::diff::{Object, Outcome};
 use swarm_plan_core::source::Sources;
-use swarm_plan_core::swarm::facts::SpecFacts;
+use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::verdict::ProblemAssessment;
+use crate::change::config_edit::ConfigEdit;
 use crate::deploy::ChangedVariable;
 use crate::deploy::outside_values::ReleaseVariable;
 use crate::deploy_tools::command::SwarmSelection;
@@ -17,6 +18,7 @@ use crate::masking::mask::Mask;
 use crate::models::calls::stale::StaleCall;
 use crate::models::stand_ins::StandIns;
 use crate::models::traefik::route_change::RouteChange;
+use crate::output::SinglePoints;
 use crate::output::diff::{
     Comparison, EffectsIfAccepted, ExternalObject, ReplacedContent, SafeDeployOrder,
     WrittenVersions,
@@ -69,10 +71,14 @@ pub(crate) struct DiffReview {
     /// The variables that the old files don't need.
     pub new_variables: BTreeSet<String>,
     pub replaced_contents: Vec<ReplacedContent>,
+    /// The edits of the configs that keep their names, by those names.
+    pub config_edits: BTreeMap<String, ConfigEdit>,
     pub written: WrittenVersions,
     /// Their secrets are not fully masked yet.
     pub unshown_edits: Vec<UnshownEdit>,
 
+    /// Those of the stack alone, if the report is a page.
+    pub single_points: Option<SinglePoints>,
     pub connections: Connections,
     pub order: SafeDeployOrder,
     /// What the deploy does to the routes of Traefik. Secrets are not masked yet.
@@ -81,8 +87,8 @@ pub(crate) struct DiffReview {
     pub stale_calls: Vec<StaleCall>,
     /// The swarm that suggested commands reach.
     pub swarm: Arc<SwarmSelection>,
-    /// What is known about the new services besides their specs.
-    pub facts: SpecFacts,
+    /// The directories that all nodes mount.
+    pub shared_paths: SharedPaths,
 }
 
 /// The source of the state that the new files are compared with.

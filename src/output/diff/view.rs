@@ -21,7 +21,7 @@ impl View {
     }
 
     /// Whether the user asks for every detail.
-    pub(in crate::output) fn shows_all(self) -> bool {
+    pub(crate) fn shows_all(self) -> bool {
         self.unchanged && self.placement
     }
 }

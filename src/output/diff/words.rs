@@ -1,8 +1,9 @@
 //! The wording of a diff.
 
 use swarm_plan_core::plan::diff::{
-    Change, Diff, Field, FieldNote, Halt, Outcome, Reach, Remark, Stage,
+    Change, Diff, Field, FieldNote, Halt, Outcome, Reach, Remark, Retry, RetryKind, Stage,
 };
+use swarm_plan_core::plural::format_count;
 
 use crate::deploy::relativize_path;
 use crate::models::running_commit::{RunningCommit, ServiceHistory, WhyUnknown};
@@ -92,11 +93,9 @@ fn field_note(note: FieldNote) -> String {
     text.to_owned()
 }
 
-/// Returns a remark on an object as a sentence, or `None` if the row already shows it.
+/// Returns a remark on an object as a sentence, or `None` if the row or a finding already shows it.
 pub(super) fn note(note: &Remark) -> Option<String> {
     let text = match note {
-        // The text of the row already mentions this.
-        Remark::RunsAgain => return None,
         Remark::RollbackLost { image } => {
             let image = image.find('@').and_then(|at| image.get(..at + SHORT_DIGEST)).unwrap_or(image);
             format!("After this deploy, `docker service rollback` cannot go back to {image}.")
@@ -139,6 +138,52 @@ pub(super) fn note(note: &Remark) -> Option<String> {
              `object-names` in swarm-plan.toml."
         ),
         Remark::UsedBy { services } => format!("used by {}", join_abbreviated(services)),
+        // The effect in the row mentions the next run and the removal of the stack. The rule `image-overwritten` reports
+        // the lost digest, and `service-not-running` a version that was undone by hand.
+        Remark::RunsAgain
+        | Remark::RemovedFirst
+        | Remark::WithoutDigest
+        | Remark::Retry(Retry {
+            kind: RetryKind::RolledBackByHand | RetryKind::ReplacedByHand,
+            ..
+        }) => return None,
+        Remark::StopsLastWorkingTask => {
+            "The last working task can stop, so the service might be down if this version fails too.".to_owned()
+        }
+        Remark::Unpinned => {
+            "Without the digest, tasks will restart if the tag points to another image.".to_owned()
+        }
+        Remark::GlobalTasks { started, stopped } => {
+            let tasks = |number: u64, verb: &str| {
+                (number > 0).then(|| format!("{} will {verb}", format_count(number, "task")))
+            };
+            let parts: Vec<String> =
+                tasks(*started, "start").into_iter().chain(tasks(*stopped, "stop")).collect();
+            format!("With the new constraints, {}.", parts.join(" and "))
+        }
+        Remark::GlobalTasksUnknown => {
+            "Tasks will start and stop on the nodes that the new constraints add and remove."
+                .to_owned()
+        }
+        Remark::HostPortMoves(moved) => service_note::host_port_move(moved, "will move"),
+        Remark::NoNode => {
+            "No available node matches its constraints, so no task will run.".to_owned()
+        }
+        Remark::RolledBack => {
+            "Its last update was rolled back. Check that this is not the same version.".to_owned()
+        }
+        // The deploy starts a version that has failed before.
+        Remark::Retry(Retry { error, kind }) => {
+            let error = if error.is_empty() { "its task exited with 0" } else { error };
+            match kind {
+                RetryKind::RolledBack => format!("Swarm rolled this version back before: {error}"),
+                _ => format!("This version has failed: {error}"),
+            }
+        }
+        Remark::RollbackOfKeysLost { keys } => format!(
+            "After this deploy, `docker service rollback` cannot restore the previous {}.",
+            join_abbreviated(keys)
+        ),
     };
     Some(text)
 }

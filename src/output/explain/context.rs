@@ -42,6 +42,17 @@ impl NormalizedInput {
         let after = self.starts.iter().find(|it| **it >= range.end);
         before.copied().unwrap_or(0)..after.copied().unwrap_or(self.text.len())
     }
+
+    /// Whether the message at `range` is an error of a YAML parser, and not as Docker prints it for a stack file.
+    /// Prometheus and many other programs use the same parser, but put their own words before its message.
+    pub(super) fn is_of_other_yaml(&self, range: &Range<usize>) -> bool {
+        let Some(start) = self.text[..range.end].rfind("yaml: ") else { return false };
+        // The details of "unmarshal errors" have lines of their own.
+        let is_same_message = start >= self.lines(range).start
+            || self.text[start..].starts_with("yaml: unmarshal errors:");
+        let before = &self.text[self.lines(&(start..start)).start..start];
+        is_same_message && !PREFIX.as_ref().is_some_and(|it| it.is_match(before))
+    }
 }
 
 /// The conditions of an entry whose words have other meanings elsewhere.

@@ -110,6 +110,7 @@ impl Detail {
 
 /// The explanation of one error message found in the input.
 #[derive(Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Explanation {
     /// The matched text, with each run of whitespace replaced by one space.
     pub text: String,
@@ -225,7 +226,10 @@ impl Entry {
                 continue;
             }
 
-            let explained = self.explain_range(swarm, &input.text, &range, &words);
+            let mut explained = self.explain_range(swarm, &input.text, &range, &words);
+            if input.is_of_other_yaml(&range) {
+                explained.condition.get_or_insert("in a stack file");
+            }
             // A secondary message is sorted after the others on its line.
             let position = if self.is_secondary { lines.end - 1 } else { range.start };
             found.push(Located { range, position, explained });

@@ -5,10 +5,11 @@
 
 use crate::output::finding::{FindingBlock, OwnNames};
 use crate::rules;
+use crate::rules::RuleTopic;
 
 /// Returns the name in the swarm of the service that a finding of this `rule` reports as left running.
-pub(super) fn name<'a>(rule: Option<&str>, names: &'a OwnNames) -> Option<&'a str> {
-    if rule == Some(rules::id::ORPHANED_SERVICE) { names.subject.as_deref() } else { None }
+pub(super) fn name<'a>(rule: Option<&'static str>, names: &'a OwnNames) -> Option<&'a str> {
+    if RuleTopic::of(rule) == RuleTopic::OrphanedService { names.subject.as_deref() } else { None }
 }
 
 impl FindingBlock {

@@ -18,7 +18,8 @@ use crate::output::finding::FindingLocation;
 use crate::output::finding::terminal::{FindingFrame, MIN_MARGIN, border_color, severity_color};
 use crate::output::text::{prose_width, wrapped};
 use crate::output::{StackDiagnostics, escape_control_chars};
-use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic, Label};
+use crate::rules::framework::diagnostic::{ALSO_HERE, Label};
+use crate::rules::framework::finding::Finding;
 
 /// The maximum number of related spans that are underlined.
 const MAX_RELATED: usize = 3;
@@ -32,7 +33,7 @@ pub(in crate::output) struct Snippet<'a> {
     /// The directory that paths are relative to.
     folder: &'a Path,
     stack: &'a StackDiagnostics<'a>,
-    finding: &'a Diagnostic,
+    finding: &'a Finding,
     /// The span of the finding, followed by those of the `labels`.
     spans: Vec<Span>,
     labels: Vec<&'a Label>,
@@ -44,7 +45,7 @@ impl<'a> Snippet<'a> {
     /// Selects the spans to show in a terminal of `width` columns. Paths are relative to `folder`.
     pub(in crate::output) fn new(
         stack: &'a StackDiagnostics<'a>,
-        finding: &'a Diagnostic,
+        finding: &'a Finding,
         folder: &'a Path,
         width: usize,
     ) -> Self {

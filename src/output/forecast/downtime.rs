@@ -5,6 +5,7 @@ use std::iter::{once, repeat};
 
 use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::{Plan, Update};
+use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::analysis::requests::{
@@ -169,6 +170,7 @@ impl InboundRoutes {
     pub(in crate::output) fn advice<'a>(
         &self,
         services: impl IntoIterator<Item = &'a ServiceSpec>,
+        facts: &SpecFacts,
     ) -> Vec<String> {
         let OutageRemedy { edits, is_partial } = self.remedy(services);
         let mut previous = None;
@@ -176,13 +178,14 @@ impl InboundRoutes {
         for (edit, names) in &edits {
             // If the previous line has listed the same services, refer to them instead of listing them again.
             let is_repeated = previous.replace(names) == Some(names) && names.len() > 1;
+            let shown: Vec<_> = names.iter().map(|it| facts.shown_name(it)).collect();
             let services =
-                if is_repeated { "these services".to_owned() } else { join_abbreviated(names) };
+                if is_repeated { "these services".to_owned() } else { join_abbreviated(&shown) };
             clauses.push(match edit {
                 OutageEdit::Refresh { proxy, option } => {
                     // This line names no service, so the next one cannot refer to it.
                     previous = None;
-                    format!("configure {} with {option}", proxy.as_deref().unwrap_or("Traefik 3"))
+                    format!("configure {} with {option}", proxy.as_deref().map_or("Traefik 3", |it| facts.shown_name(it)))
                 }
                 OutageEdit::VirtualAddress { provider } => format!("add `traefik.{provider}.lbswarm=true` to the `deploy.labels` of {services}"),
                 OutageEdit::HealthCheck => format!("add a health check to {services}"),

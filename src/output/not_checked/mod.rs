@@ -9,6 +9,7 @@ pub(super) use sentences::{advice_for_commands, advice_for_files, paragraph};
 
 use std::io;
 
+use quick_xml::escape::escape;
 use swarm_plan_core::plural::NAMED;
 use termcolor::WriteColor;
 
@@ -16,7 +17,6 @@ use crate::analysis::not_checked::NotChecked;
 use crate::output::markdown::{escape_markdown, message_to_markdown};
 use crate::output::not_checked::sentences::{offline_limits, unread_inputs};
 use crate::output::not_checked::topic::{Coverage, UncheckedTopic, topics};
-use crate::output::plan::escaped_html;
 use crate::output::style::Style;
 use crate::output::text::{padded, prose_width, wrap_to};
 
@@ -170,9 +170,9 @@ fn html_item(topic: &UncheckedTopic) -> String {
     let mut explanation = String::new();
     for (index, part) in topic.explanation().split('`').enumerate() {
         let (open, close) = if index % 2 == 1 { ("<code>", "</code>") } else { ("", "") };
-        explanation.extend([open, &escaped_html(part), close]);
+        explanation.extend([open, &escape(part), close]);
     }
 
-    let subject = escaped_html(&topic.subject(NAMED));
+    let subject = escape(topic.subject(NAMED));
     format!("<li>{subject} <span class=\"soft\">({explanation})</span></li>\n")
 }

@@ -131,7 +131,7 @@ pub(in crate::output) fn advice_for_files(gaps: &NotChecked, least: GapWeight) -
 pub(in crate::output) fn advice_for_commands(gaps: &NotChecked) -> Option<String> {
     let commands =
         gaps.stacks().filter(|(kind, it)| *kind == GapKind::UnreadParts && it.limit.is_none());
-    let names: Vec<_> = commands.map(|(_, it)| &it.name).collect();
+    let names = Vec::from_iter(commands.map(|(_, it)| &it.name).collect::<indexmap::IndexSet<_>>());
     (!names.is_empty()).then(|| {
         let commands = join_at_most(&names, 1, "and");
         format!("To account for {commands}, run `swarm-plan add -c FILE NAME` with its files and stack name.")

@@ -181,7 +181,10 @@ impl UncheckedTopic<'_> {
             Gap::DEPLOYED_FILE_NOT_FOUND => {
                 format!("stack files that were not found (deployed by {names})")
             }
-            Gap::UNKNOWN_PLACEHOLDERS => format!("the placeholders in {names} ({})", gap.remedy?),
+            Gap::UNKNOWN_PLACEHOLDERS => match gap.remedy {
+                Some(remedy) => format!("the placeholders in {names} ({remedy})"),
+                None => format!("the placeholders in {names}"),
+            },
             cause if gap.limit.is_some() => format!("parts of {names} ({cause})"),
             _ => return None,
         })

@@ -33,7 +33,7 @@ pub(super) fn write_swarm(
     // With `--down` or `--drain`, the effect of that failure comes first, and the services are collapsed.
     if let Some(failure) = &plan.what_if {
         what_if(planned, failure, out)?;
-        let services = table_after(&swarm.services, failure).with_written_names(planned.stand_ins);
+        let services = table_after(&swarm.services, failure);
         details(out, "Services", |out| table(&services, out))?;
     } else if !plan.services.is_empty() {
         let (services, omission) = swarm.services.layout(shows_all_sections);
@@ -64,13 +64,12 @@ pub(super) fn write_swarm(
 /// Writes the effect of `--down` and `--drain` on each service.
 fn what_if(planned: &SwarmPlan, failure: &Failure, out: &mut dyn Write) -> io::Result<()> {
     let plan = planned.plan;
-    let written = |text: &str| planned.stand_ins.in_service_names(text);
     writeln!(out, "\nIf {}:\n", escape_markdown(&wording::lost(plan, &failure.lost)))?;
     for service in wording::FailureText::new(planned, failure).services() {
-        let name = escape_markdown(&written(service.name));
-        writeln!(out, "- {name}: {}", rich(&written(&service.text)))?;
+        let name = escape_markdown(service.name);
+        writeln!(out, "- {name}: {}", rich(&service.text))?;
         for text in service.sentences {
-            writeln!(out, "  - {}", escape_markdown(&written(&text)))?;
+            writeln!(out, "  - {}", escape_markdown(&text))?;
         }
     }
 
@@ -86,40 +85,38 @@ fn what_if(planned: &SwarmPlan, failure: &Failure, out: &mut dyn Write) -> io::R
 /// Writes the collapsed sections that depend on the nodes.
 fn node_sections(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
     let (plan, fault) = (planned.plan, planned.fault());
-    let written = |it: ColumnTable| it.with_written_names(planned.stand_ins);
     if let Some(failures) = human::failures(planned) {
-        details(out, "Failures", |out| table(&written(failures), out))?;
+        details(out, "Failures", |out| table(&failures, out))?;
     }
 
     details(out, "Nodes", |out| {
-        mermaid::nodes(plan, planned.stand_ins, out)?;
+        mermaid::nodes(plan, out)?;
         writeln!(out)?;
-        let (nodes, _) = human::nodes(plan, planned.facts);
-        table(&written(nodes), out)
+        let (nodes, _) = human::nodes(plan);
+        table(&nodes, out)
     })?;
 
     if !plan.addresses.is_empty() {
-        details(out, "Addresses", |out| table(&written(human::addresses(plan, fault)), out))?;
+        details(out, "Addresses", |out| table(&human::addresses(plan, fault), out))?;
     }
     if let Some(remaining) = planned.on_remaining_nodes()
         && !remaining.plan.capacities.is_empty()
     {
-        details(out, "Capacity", |out| table(&written(human::capacities(remaining.plan)), out))?;
+        details(out, "Capacity", |out| table(&human::capacities(remaining.plan), out))?;
     }
     Ok(())
 }
 
 fn updates(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
     let plan = planned.plan;
-    let written = |text: &str| planned.stand_ins.in_service_names(text);
     for update in plan.updates.iter().filter(|it| wording::updates_server(plan, it)) {
-        let name = escape_markdown(&written(plan.services[update.service].name));
+        let name = escape_markdown(plan.shown_name(update.service));
         writeln!(out, "- {name}: {}", rich(&wording::crash(plan, update, planned.entrances)))?;
         for (_, text) in wording::dead_ends(plan, update)
             .into_iter()
             .filter(|(blocks, _)| plan.what_if.is_some() || !blocks)
         {
-            writeln!(out, "  - {} {}", StatusSymbol::Risk.emoji(), rich(&written(&text)))?;
+            writeln!(out, "  - {} {}", StatusSymbol::Risk.emoji(), rich(&text))?;
         }
     }
     if planned.hides_nodes() {
@@ -128,7 +125,7 @@ fn updates(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
     if let Some(total) = wording::total_duration(planned).filter(|_| planned.broken.is_empty()) {
         writeln!(out, "\n{total}")?;
     }
-    mermaid::updates(plan, planned.stand_ins, out)
+    mermaid::updates(plan, out)
 }
 
 /// Writes a table with its headings in lower case.

@@ -6,7 +6,6 @@ use std::io::{self, Write};
 use swarm_plan_core::amount::{format_cpus, memory_next_to};
 use swarm_plan_core::plan::{Load, Plan, Share, Track, Update, is_running};
 
-use crate::models::stand_ins::StandIns;
 use crate::output::escape_control_chars;
 use crate::output::plan::chart::{in_order_of_update, ordinal};
 use crate::output::plan::wording::updates_server;
@@ -15,14 +14,14 @@ use crate::output::plan::wording::updates_server;
 const MOST: usize = 60;
 
 /// Writes a flowchart of the zones, their nodes, and the services on each node.
-pub(super) fn nodes(plan: &Plan, stand_ins: &StandIns, out: &mut dyn Write) -> io::Result<()> {
+pub(super) fn nodes(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
     if plan.cluster.nodes.len() > MOST {
         return Ok(());
     }
 
     writeln!(out, "```mermaid\nflowchart TB")?;
     let full = zones(plan, out)?;
-    services(plan, stand_ins, out)?;
+    services(plan, out)?;
 
     writeln!(out, "  classDef bad fill:#fdd,stroke:#c00,color:#600")?;
     if !full.is_empty() {
@@ -80,9 +79,9 @@ fn node_label(name: &str, load: &Load) -> String {
 }
 
 /// Writes a box for each service on each node, and one for its pending tasks.
-fn services(plan: &Plan, stand_ins: &StandIns, out: &mut dyn Write) -> io::Result<()> {
+fn services(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
     for (number, service) in plan.services.iter().enumerate() {
-        let name = text(&stand_ins.in_service_names(service.name));
+        let name = text(plan.shown_name(number));
         let mut counts: BTreeMap<u32, usize> = BTreeMap::new();
         for node in service.tasks.iter().filter(|it| is_running(it)).filter_map(|it| it.node) {
             *counts.entry(node).or_default() += 1;
@@ -100,7 +99,7 @@ fn services(plan: &Plan, stand_ins: &StandIns, out: &mut dyn Write) -> io::Resul
 }
 
 /// Writes a Gantt chart of when the old and the new tasks run.
-pub(super) fn updates(plan: &Plan, stand_ins: &StandIns, out: &mut dyn Write) -> io::Result<()> {
+pub(super) fn updates(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
     let drawn = plan.updates.iter().filter(|it| it.course.done_at.is_some());
     let drawn: Vec<_> = drawn.filter(|it| updates_server(plan, it)).collect();
     if drawn.is_empty() {
@@ -116,8 +115,7 @@ pub(super) fn updates(plan: &Plan, stand_ins: &StandIns, out: &mut dyn Write) ->
 
     let mut room = MOST;
     for update in drawn {
-        let name = stand_ins.in_service_names(plan.services[update.service].name);
-        writeln!(out, "  section {}", label(&name))?;
+        writeln!(out, "  section {}", label(plan.shown_name(update.service)))?;
         for (position, track) in in_order_of_update(update).into_iter().take(room).enumerate() {
             bars(&ordinal(position), update, track, out)?;
         }

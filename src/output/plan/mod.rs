@@ -12,12 +12,13 @@ mod mermaid;
 mod page;
 mod refusal;
 mod report;
+mod single_points;
 mod swarm;
 mod view;
 mod wording;
 
 pub(crate) use chart::UpdateChart;
-pub(in crate::output) use html::{STYLE, SwarmPage, escaped as escaped_html};
+pub(in crate::output) use html::{STYLE, SwarmPage};
 pub(crate) use inventory::write_nodes;
 pub(in crate::output) use json::PlanJson;
 pub(crate) use maintenance::{MaintenanceReport, ManagerFacts, SwarmMaintenance};
@@ -25,6 +26,7 @@ pub(in crate::output) use markdown::table as markdown_table;
 pub(in crate::output) use page::TerminalPage;
 pub(crate) use refusal::{NodeRefusal, node_refusals};
 pub(crate) use report::PlanReport;
+pub(crate) use single_points::SinglePoints;
 pub(crate) use swarm::{AssumedNodes, SwarmPlan};
 pub(crate) use view::PlanSection;
 pub(crate) use view::ShownSections;
@@ -34,7 +36,6 @@ pub(in crate::output) use wording::{capitalized, left_out, nowhere, resumes};
 use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::Plan;
-use swarm_plan_core::swarm::facts::SpecFacts;
 
 use crate::analysis::requests::InboundRoutes;
 use crate::deploy_tools::command::SwarmSelection;
@@ -52,15 +53,13 @@ pub(in crate::output) fn causes(plan: &Plan) -> Vec<String> {
 /// Returns the table of the services after the deploy of a diff. `broken` has what its errors break.
 pub(in crate::output) fn placement_table(
     plan: &Plan,
-    facts: &SpecFacts,
     entrances: &InboundRoutes,
     broken: &BTreeMap<String, DisprovedPart>,
 ) -> ColumnTable {
     let simulation = SwarmPlan::of_simulation(plan, SwarmSelection::DEFAULT);
-    let (table, _) =
-        report::ServiceTable::new(&SwarmPlan { facts, broken, entrances, ..simulation })
-            .with_whole_methods()
-            .layout(true);
+    let (table, _) = report::ServiceTable::new(&SwarmPlan { broken, entrances, ..simulation })
+        .with_whole_methods()
+        .layout(true);
     table
 }
 

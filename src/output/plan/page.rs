@@ -4,7 +4,6 @@ use std::io;
 
 use termcolor::WriteColor;
 
-use crate::models::stand_ins::StandIns;
 use crate::output::escape_control_chars;
 use crate::output::finding::FindingBlock;
 use crate::output::status_symbols::StatusSymbol;
@@ -16,8 +15,6 @@ use crate::output::text::{padded, wrap_to};
 pub(in crate::output) struct TerminalPage<'o> {
     pub(in crate::output) out: &'o mut dyn WriteColor,
     pub(in crate::output) width: usize,
-    /// The placeholders in the names of the services that the text can mention.
-    stand_ins: &'o StandIns,
 }
 
 /// The maximum width of prose, because longer lines are hard to read.
@@ -26,20 +23,7 @@ const PROSE: usize = 100;
 impl<'o> TerminalPage<'o> {
     /// Returns a page that writes lines of at most `width` columns to `out`.
     pub(in crate::output) fn new(out: &'o mut dyn WriteColor, width: usize) -> Self {
-        Self { out, width, stand_ins: StandIns::NONE }
-    }
-
-    /// Returns the same page, on which services have the names that their stack files give them.
-    pub(super) fn with_written_names<'a>(
-        &'a mut self,
-        stand_ins: &'a StandIns,
-    ) -> TerminalPage<'a> {
-        TerminalPage { out: self.out, width: self.width, stand_ins }
-    }
-
-    /// Returns a text as the page shows it, before it is wrapped.
-    fn printable(&self, text: &str) -> String {
-        escape_control_chars(&self.stand_ins.in_service_names(text)).into_owned()
+        Self { out, width }
     }
 
     /// Returns the width to which prose is wrapped. Output without a width, such as a file, is not
@@ -54,26 +38,26 @@ impl<'o> TerminalPage<'o> {
 
     /// Writes a paragraph with every line indented by `indent` spaces.
     pub(in crate::output) fn line(&mut self, indent: usize, text: &str) -> io::Result<()> {
-        let text = wrap_to(&self.printable(text), indent, indent, self.prose());
+        let text = wrap_to(&escape_control_chars(text), indent, indent, self.prose());
         Style::Prose.write_line(&(" ".repeat(indent) + &text), self.out)
     }
 
     /// Like `line`, but indents the continuation lines by two more spaces.
     pub(in crate::output) fn hanging_line(&mut self, indent: usize, text: &str) -> io::Result<()> {
-        let text = wrap_to(&self.printable(text), indent, indent + 2, self.prose());
+        let text = wrap_to(&escape_control_chars(text), indent, indent + 2, self.prose());
         Style::Prose.write_line(&(" ".repeat(indent) + &text), self.out)
     }
 
     /// Writes a heading in bold.
     pub(in crate::output) fn title(&mut self, text: &str) -> io::Result<()> {
-        let text = wrap_to(&self.printable(text), 0, 2, self.prose());
+        let text = wrap_to(&escape_control_chars(text), 0, 2, self.prose());
         self.bold(&text)?;
         writeln!(self.out)
     }
 
     /// Writes a command without wrapping it, so that it can be copied.
     pub(in crate::output) fn command(&mut self, indent: usize, text: &str) -> io::Result<()> {
-        writeln!(self.out, "{}{}", " ".repeat(indent), self.printable(text))
+        writeln!(self.out, "{}{}", " ".repeat(indent), escape_control_chars(text))
     }
 
     /// Writes a status and a paragraph. Continuation lines are aligned with the text.
@@ -87,7 +71,7 @@ impl<'o> TerminalPage<'o> {
         status.write(self.out)?;
         write!(self.out, " ")?;
         Style::Prose.write_line(
-            &wrap_to(&self.printable(text), indent + 2, indent + 2, self.prose()),
+            &wrap_to(&escape_control_chars(text), indent + 2, indent + 2, self.prose()),
             self.out,
         )
     }
@@ -100,7 +84,7 @@ impl<'o> TerminalPage<'o> {
     ) -> io::Result<()> {
         status.write(self.out)?;
         write!(self.out, " ")?;
-        let text = wrap_to(&self.printable(text), 2, 2, self.prose());
+        let text = wrap_to(&escape_control_chars(text), 2, 2, self.prose());
         self.bold(&text)?;
         writeln!(self.out)
     }
@@ -122,10 +106,10 @@ impl<'o> TerminalPage<'o> {
         items: &[(String, String)],
         most: usize,
     ) -> io::Result<()> {
-        let widths = items.iter().map(|(name, _)| self.printable(name).chars().count());
+        let widths = items.iter().map(|(name, _)| escape_control_chars(name).chars().count());
         let width = widths.filter(|it| *it <= most).max().unwrap_or(0);
         for (name, text) in items {
-            let mut name = padded(&self.printable(name), width);
+            let mut name = padded(&escape_control_chars(name), width);
             let column = indent + width + 2;
             // A name that is too long for its column gets a line of its own.
             if name.chars().count() > width {
@@ -133,7 +117,7 @@ impl<'o> TerminalPage<'o> {
                 writeln!(self.out)?;
                 name = padded("", width);
             }
-            let text = wrap_to(&self.printable(text), column, column, self.prose());
+            let text = wrap_to(&escape_control_chars(text), column, column, self.prose());
             self.bold(&(" ".repeat(indent) + &name))?;
             writeln!(self.out, "  {text}")?;
         }
@@ -146,6 +130,6 @@ impl<'o> TerminalPage<'o> {
 
     /// Writes a table, and wraps its cells to the width of the page.
     pub(in crate::output) fn table(&mut self, table: &ColumnTable) -> io::Result<()> {
-        table.clone().with_written_names(self.stand_ins).write(self.width, self.out)
+        table.write(self.width, self.out)
     }
 }

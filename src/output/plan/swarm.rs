@@ -3,11 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
-use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::Service;
 use swarm_plan_core::plan::failure_effect::FailureModel;
+use swarm_plan_core::plan::{OneShot, Plan};
 use swarm_plan_core::stack::Object;
-use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
@@ -15,7 +14,9 @@ use crate::analysis::outcome::{self, DeployStatus};
 use crate::analysis::requests::InboundRoutes;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::models::stand_ins::StandIns;
-use crate::output::reported_finding::DisprovedPart;
+use crate::output::finding::FindingBlock;
+use crate::output::plan::SinglePoints;
+use crate::output::reported_finding::{DisprovedPart, with_service};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::{Connections, ReportedFinding};
 use crate::rules::advice::RemedyWriter;
@@ -27,9 +28,9 @@ pub(crate) struct SwarmPlan<'a> {
     pub plan: &'a Plan<'a>,
     /// The plan after `--down` or `--drain`, for [`Self::on_remaining_nodes`].
     pub after_loss: Option<&'a Plan<'a>>,
-    /// What the specs don't say, such as which images are missing and which directories are shared.
-    pub facts: &'a SpecFacts,
     pub failures: &'a FailureModel,
+    /// `None` if the question has no useful answer, or was not asked.
+    pub single_points: Option<&'a SinglePoints>,
     /// The swarm that suggested commands reach.
     pub selection: &'a SwarmSelection,
     /// Whether the command runs in a Git repository, so that a suggested command can name a revision.
@@ -94,8 +95,8 @@ impl<'a> SwarmPlan<'a> {
         Self {
             plan,
             after_loss: None,
-            facts: SpecFacts::NONE,
             failures: &NO_LINKS,
+            single_points: None,
             selection,
             is_in_repository: false,
             stacks: &[],
@@ -124,7 +125,7 @@ impl<'a> SwarmPlan<'a> {
         RemedyWriter {
             plan: self.plan,
             swarm: self.selection,
-            shared_paths: &self.facts.inventory.shared_paths,
+            shared_paths: &self.plan.cluster.facts.shared_paths,
             service: &self.plan.services[service],
         }
     }
@@ -152,8 +153,15 @@ impl<'a> SwarmPlan<'a> {
         self.status.with_rejections(!self.rejected.is_empty())
     }
 
+    /// Whether a service has tasks after the deploy, unlike a migration or one with `replicas: 0`.
+    pub(crate) fn keeps_running(&self, index: usize) -> bool {
+        let services = &self.plan.services;
+        services[index].running() > 0
+            && !matches!(services[index].one_shot(services), Some(OneShot::Job | OneShot::Once))
+    }
+
     /// Returns who notices that a service is down, including the services whose files were not read.
-    pub(super) fn dependents(&self) -> Dependents<'a> {
+    pub(crate) fn dependents(&self) -> Dependents<'a> {
         let services = &self.plan.services;
         let mut dependents = self.connections.dependents();
         for (index, service) in services.iter().enumerate() {
@@ -237,7 +245,30 @@ impl<'a> SwarmPlan<'a> {
         // `grafana_grafana` says no more than `grafana`.
         let repeats_stack =
             service.name.strip_prefix(key).and_then(|it| it.strip_prefix('_')) == Some(key);
-        if self.stacks.is_empty() || repeats_stack { key } else { service.name }
+        if self.stacks.is_empty() || repeats_stack {
+            self.plan.shown_short_name(service)
+        } else {
+            self.plan.facts.shown_name(service.name)
+        }
+    }
+
+    /// Returns the key of the service of a finding, as the stack file has it.
+    pub(super) fn service_of(&self, finding: &'a ReportedFinding) -> Option<&'a str> {
+        finding.service.as_deref().map(|it| self.stand_ins.service(it))
+    }
+
+    /// Returns the block of a finding, with its services as the stack file has them.
+    pub(super) fn block(&self, finding: &ReportedFinding) -> FindingBlock {
+        let mut block = finding.block();
+        for service in &mut block.services {
+            *service = self.stand_ins.service(service).to_owned();
+        }
+        block
+    }
+
+    /// Returns the message of a finding, starting with its service unless it names that already.
+    pub(super) fn message_with_service(&self, finding: &'a ReportedFinding) -> String {
+        with_service(&finding.message, self.service_of(finding).filter(|_| !finding.names_service))
     }
 
     /// Returns the indexes of the deploys that have a finding, because they share its file.

@@ -104,7 +104,8 @@ fn limit(port: &Ports, firewalls: &[&Firewall], cluster: &Cluster) -> Option<Cli
         }
         seen.push(peer);
         match peer {
-            Peer::Any | Peer::Network(Address::Network(_, 0)) => return None,
+            Peer::Any => return None,
+            Peer::Network(source) if source.is_everywhere() => return None,
             Peer::Network(network) => clients.add(network),
             Peer::Cluster => address(None).iter().for_each(|it| clients.add(it)),
             Peer::Node(name) => address(Some(name)).iter().for_each(|it| clients.add(it)),

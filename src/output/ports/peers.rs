@@ -59,13 +59,10 @@ impl Clients {
 
     /// Adds an address or a network, unless it is listed.
     pub(super) fn add(&mut self, source: &Address) {
-        let (address, length) = match *source {
-            Address::Single(it) => (it, if it.is_ipv4() { 32 } else { 128 }),
-            Address::Network(it, length) => (it, length),
-        };
-
-        let of = if address.is_ipv4() { &mut self.v4 } else { &mut self.v6 };
-        let network = format!("{}/{length}", masked(address, length));
+        // Some firewalls reject a network that has host bits.
+        let network = source.network().trunc();
+        let of = if network.addr().is_ipv4() { &mut self.v4 } else { &mut self.v6 };
+        let network = network.to_string();
         if !of.contains(&network) {
             of.push(network);
         }
@@ -79,20 +76,6 @@ impl Clients {
     /// Returns whether access is unrestricted.
     pub(super) fn is_everybody(&self) -> bool {
         self.v4.is_empty() && self.v6.is_empty()
-    }
-}
-
-/// Clears the host bits of an address, because some firewalls reject networks that have them.
-fn masked(address: IpAddr, length: u32) -> IpAddr {
-    match address {
-        IpAddr::V4(it) => {
-            let mask = u32::MAX.checked_shl(32 - length.min(32)).unwrap_or_default();
-            IpAddr::V4(Ipv4Addr::from_bits(it.to_bits() & mask))
-        }
-        IpAddr::V6(it) => {
-            let mask = u128::MAX.checked_shl(128 - length.min(128)).unwrap_or_default();
-            IpAddr::V6(Ipv6Addr::from_bits(it.to_bits() & mask))
-        }
     }
 }
 

@@ -8,8 +8,9 @@ use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::summary::printed;
 use crate::output::{CheckReport, CheckScope, ReportedStack, RerunArgs};
 use crate::repository::discovery::DeployEvidence;
+use crate::rules::RuleTopic;
 use crate::rules::framework::diagnostic::{Safety, Severity};
-use crate::rules::{self, id};
+use crate::rules::{self};
 
 /// From this number of errors on, a report offers a way to leave the old ones for later.
 const MANY_ERRORS: usize = 3;
@@ -123,10 +124,8 @@ fn equals_plain_check(report: &CheckReport) -> bool {
 
 /// The files of the first stack that Docker refuses for several keys of Compose.
 fn compose_project(report: &CheckReport) -> Option<Vec<String>> {
-    const OF_COMPOSE: [&str; 4] =
-        [id::COMPOSE_ONLY_KEY, id::FORBIDDEN_KEY, id::DEPENDS_ON_LONG_FORM, id::ENV_FILE_LONG_FORM];
     let is_refused = |stack: &&ReportedStack| {
-        let keys = stack.findings().filter(|it| OF_COMPOSE.contains(&it.rule));
+        let keys = stack.findings().filter(|it| RuleTopic::of(it.rule) == RuleTopic::ComposeKey);
         keys.map(|it| 1 + it.unmasked().related.len()).sum::<usize>() > 1
     };
     report.stacks.iter().find(is_refused).map(ReportedStack::files)

@@ -6,8 +6,9 @@ use swarm_plan_core::plural::format_count;
 
 use crate::output::check::ListedFinding;
 use crate::output::{CheckReport, masked};
+use crate::rules::RuleTopic;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::id;
+use crate::rules::framework::finding::FindingCause;
 
 /// Returns one sentence about all such findings that the report does not print. Its blocks report the passwords of the
 /// `reported_variables`.
@@ -15,14 +16,17 @@ pub(super) fn sentence(
     report: &CheckReport,
     reported_variables: &FxHashSet<&str>,
 ) -> Option<String> {
-    let of_rule = |rule: &str| -> Vec<_> {
+    let about = |topic: RuleTopic| -> Vec<_> {
         let is_hidden = |severity| severity == Severity::Info && severity < report.options.least;
-        report.findings().filter(|it| it.rule == rule && is_hidden(it.severity)).collect()
+        report
+            .findings()
+            .filter(|it| RuleTopic::of(it.rule) == topic && is_hidden(it.severity))
+            .collect()
     };
 
-    let others = [id::REQUIRED_PORT_CLOSED, id::COMPOSE_OUTPUT_REFUSED];
-    let others = others.into_iter().filter_map(|rule| first_message(&of_rule(rule)));
-    let clauses: Vec<_> = secrets(&of_rule(id::SECRET_FROM_VARIABLE), reported_variables)
+    let others = [RuleTopic::ClosedSwarmPort, RuleTopic::ComposeOutput];
+    let others = others.into_iter().filter_map(|it| first_message(&about(it)));
+    let clauses: Vec<_> = secrets(&about(RuleTopic::PassedSecret), reported_variables)
         .into_iter()
         .chain(others)
         .collect();
@@ -35,8 +39,10 @@ pub(super) fn sentence(
 /// Names the first secret that is passed through a variable, and counts the others. Leaves out those that have the name
 /// or the value of one of the `reported_variables`.
 fn secrets(findings: &[ListedFinding], reported_variables: &FxHashSet<&str>) -> Option<String> {
-    let passed =
-        findings.iter().filter_map(|it| Some((it, it.mark.facts.cause.passed_secret.as_ref()?)));
+    let passed = findings.iter().filter_map(|it| match &it.unmasked().cause {
+        FindingCause::PassedSecret(secret) => Some((it, secret)),
+        _ => None,
+    });
     let unreported = passed.filter(|(_, secret)| {
         let mut variables = secret.sources.iter().chain([&secret.name]);
         !variables.any(|it| reported_variables.contains(it.as_str()))

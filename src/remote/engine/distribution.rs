@@ -89,9 +89,9 @@ impl<'a> ImageResolver<'a> {
     ) -> Result<ImageResolution, Error> {
         let EngineClient { http, version, .. } = &mut self.engine;
         http.renew(RequestDeadline::start());
-        let header = login.map(|it| format!("X-Registry-Auth: {it}\r\n")).unwrap_or_default();
+        let header = login.map(|it| ("X-Registry-Auth", it));
         let path = format!("/v{version}/distribution/{image}/json");
-        let answer = match http.get_with(&path, &header) {
+        let answer = match http.get_with(&path, header) {
             Err(error) if matches!(error.kind, EngineErrorKind::Slow { .. }) => {
                 return Ok(ImageResolution::Slow);
             }

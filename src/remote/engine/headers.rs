@@ -1,7 +1,7 @@
 //! The custom HTTP headers of the Docker CLI, with which a gateway such as Portainer authenticates.
 
 use std::collections::BTreeMap;
-use std::fmt::{self, Write};
+use std::fmt;
 
 use crate::remote::engine::error::{EngineErrorKind, Error};
 
@@ -46,13 +46,9 @@ impl Headers {
         Self::new(PLACE, headers)
     }
 
-    /// Returns the headers as lines of a request.
-    pub(super) fn lines(&self) -> String {
-        self.0.iter().fold(String::new(), |mut lines, (name, value)| {
-            // Writing to a string cannot fail.
-            let _ = write!(lines, "{name}: {value}\r\n");
-            lines
-        })
+    /// Returns the name and the value of each header.
+    pub(super) fn iter(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.0.iter().map(|(name, value)| (name.as_str(), value.as_str()))
     }
 
     /// Masks the values in a message from a server, also without a prefix such as `Bearer`.

@@ -5,8 +5,8 @@
 //! because the Docker CLI knows the user's keys.
 //!
 //! Start with `read`, which takes a snapshot of a swarm. `target` finds the address, `connection` opens it, and
-//! `http` sends a request. `answer` interprets the response, and keeps the fields that `keep` lists. `session`,
-//! `logs` and `distribution` make the requests that are not part of a snapshot.
+//! `transport` hands it to ureq, with which `http` sends a request. `answer` interprets the response, and keeps the
+//! fields that `keep` lists. `session`, `logs` and `distribution` make the requests that are not part of a snapshot.
 
 mod answer;
 mod client_options;
@@ -20,6 +20,7 @@ mod logs;
 mod manager_time;
 mod session;
 mod target;
+mod transport;
 
 pub(crate) use client_options::ClientOptions;
 pub(crate) use distribution::{ImageResolution, ImageResolver};

@@ -13,6 +13,7 @@ use crate::remote::progress::TransientProgressBar;
 const BATCH_TIME: Duration = Duration::from_secs(60);
 
 /// The results of earlier lookups, by the name of the image.
+#[derive(Debug)]
 pub(super) struct ImageLookupCache(Mutex<BTreeMap<String, ImageFacts>>);
 
 impl ImageLookupCache {

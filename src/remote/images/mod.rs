@@ -1,12 +1,14 @@
 //! Looks up the images of a deploy, and applies the results as the Docker CLI would.
 //!
 //! The manager reports what the deploy itself will see: digest and platforms. A registry also
-//! reports the config. Each image is requested once in a process, however many stacks use it.
+//! reports the config. Each image is requested once in a command, however many stacks use it.
 //!
 //! Start with `look_up`. `manager` asks the Engine, and `batch` runs the lookups in parallel and remembers them.
 
 mod batch;
 mod manager;
+
+pub(crate) use manager::ManagerLookups;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
@@ -23,7 +25,7 @@ use swarm_plan_core::value::namespace::Namespace;
 use crate::deploy_tools::DeployFlags;
 use crate::masking::confidential::ConfidentialValues;
 use crate::masking::mask::stream;
-use crate::remote::engine::{DockerClientEnv, Target};
+use crate::remote::engine::DockerClientEnv;
 use crate::remote::images::batch::ImageLookupCache;
 use crate::remote::registry::RegistryClient;
 
@@ -49,8 +51,8 @@ pub(crate) struct ImageLookupRequest<'a> {
     pub flags: DeployFlags,
     /// Whether the registries are read directly.
     pub reads_registries: bool,
-    /// The manager to ask, and the state of its swarm.
-    pub manager: Option<(&'a Target, &'a DeployedState)>,
+    /// The manager to ask.
+    pub manager: Option<&'a ManagerLookups>,
     /// Whether the progress bar is turned off.
     pub quiet: bool,
 }
@@ -64,21 +66,22 @@ pub(crate) fn look_up(request: ImageLookupRequest) -> BTreeMap<String, ImageFact
         images = read_registries(names.map(str::to_owned).collect(), request.quiet);
     }
 
-    if let Some((target, running)) = request.manager {
-        for (name, answer) in manager::ask(target, running, request) {
+    if let Some(manager) = request.manager {
+        for (name, answer) in manager.ask(request) {
             let facts = match images.remove(&name) {
                 Some(from_registry) => combine(answer, from_registry),
                 None => answer,
             };
             images.insert(name, facts);
         }
-        exempt_local_images(&mut images, running);
+        exempt_local_images(&mut images, &manager.running);
     }
 
     // An image name that contains a secret is never sent anywhere. So an image that was due for a lookup and still has
     // no facts is marked as withheld.
     let is_asked = |service: &&Named<Service>| {
-        let resolves = |(_, running)| is_resolved(service, request.name, request.flags, running);
+        let resolves =
+            |it: &ManagerLookups| is_resolved(service, request.name, request.flags, &it.running);
         request.reads_registries || request.manager.is_some_and(resolves)
     };
     for name in request.stack.services.iter().filter(is_asked).filter_map(|it| name(it)) {

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 
+use fluent_uri::UriRef;
 use ureq::http::{self, Uri};
 use ureq::unversioned::resolver::DefaultResolver;
 use ureq::unversioned::transport::{ConnectProxyConnector, Connector, TcpConnector};
@@ -308,30 +309,44 @@ fn failure(error: &ureq::Error) -> RegistryError {
 ///
 /// Plain HTTP is allowed only if `base` uses it too, and only for the same host or within loopback.
 pub(super) fn resolve(base: &Uri, location: &str) -> Result<Uri, RegistryError> {
-    let scheme = base.scheme_str().unwrap_or("https");
-    let authority = base.authority().map_or("", http::uri::Authority::as_str);
-    let before_query = location.split('?').next().unwrap_or_default();
-    let absolute = if before_query.contains("://") {
-        location.to_owned()
-    } else if location.starts_with("//") {
-        format!("{scheme}:{location}")
-    } else if location.starts_with('/') {
-        format!("{scheme}://{authority}{location}")
-    } else {
-        let (directory, _) = base.path().rsplit_once('/').unwrap_or_default();
-        format!("{scheme}://{authority}{directory}/{location}")
-    };
-
-    let url: Uri = absolute.parse().map_err(|_| RegistryError::Invalid)?;
+    let url = join(base, location).ok_or(RegistryError::Invalid)?;
     let is_same_machine = url.host() == base.host() || (is_loopback(base) && is_loopback(&url));
     match url.scheme_str() {
         Some("https") => Ok(url),
-        Some("http") if scheme == "http" && is_same_machine => Ok(url),
+        Some("http") if base.scheme_str() == Some("http") && is_same_machine => Ok(url),
         _ => Err(RegistryError::Insecure),
     }
+}
+
+/// Resolves a reference as RFC 3986 says.
+fn join(base: &Uri, reference: &str) -> Option<Uri> {
+    let base = fluent_uri::Uri::parse(base.to_string()).ok()?;
+    UriRef::parse(reference).ok()?.resolve_against(&base).ok()?.as_str().parse().ok()
 }
 
 fn is_loopback(url: &Uri) -> bool {
     let host = url.host().unwrap_or_default().trim_matches(['[', ']']);
     host.eq_ignore_ascii_case("localhost") || host.parse().is_ok_and(|it: IpAddr| it.is_loopback())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{RegistryError, Uri, resolve};
+
+    #[test]
+    fn a_location_is_relative_to_the_request() {
+        let base = Uri::from_static("https://registry.example/v2/shop/blobs/sha256:1?a=b");
+        let resolved = |location| resolve(&base, location).map(|it| it.to_string());
+        for (location, url) in [
+            ("https://cdn.example/a%2Fb?sig=c%3D~", "https://cdn.example/a%2Fb?sig=c%3D~"),
+            ("//cdn.example/a", "https://cdn.example/a"),
+            ("/token?to=http://a", "https://registry.example/token?to=http://a"),
+            ("other", "https://registry.example/v2/shop/blobs/other"),
+            ("../other", "https://registry.example/v2/shop/other"),
+        ] {
+            assert_eq!(resolved(location).ok().as_deref(), Some(url));
+        }
+        assert!(matches!(resolved("http://registry.example/"), Err(RegistryError::Insecure)));
+        assert!(matches!(resolved("/a b"), Err(RegistryError::Invalid)));
+    }
 }

@@ -1,10 +1,11 @@
 //! The registries that the Docker daemon of this machine may reach without TLS.
 
 use std::fs;
-use std::net::Ipv4Addr;
+use std::net::IpAddr;
 use std::path::PathBuf;
 
 use serde_json::Value;
+use swarm_plan_core::value::constraint::Address;
 
 /// The entries of `insecure-registries`: hosts with their port, and ranges of IPv4 addresses.
 pub(super) struct InsecureRegistries(Vec<String>);
@@ -23,16 +24,14 @@ impl InsecureRegistries {
     /// Returns whether a registry, such as `10.0.0.5:5000`, is listed.
     pub(super) fn contains(&self, authority: &str) -> bool {
         self.0.iter().any(|entry| {
-            entry.trim_start_matches("http://") == authority
-                || in_range(entry, authority) == Some(true)
+            entry.trim_start_matches("http://") == authority || in_range(entry, authority)
         })
     }
 }
 
-/// Returns whether the host is in a range such as `10.0.0.0/8`, or `None` unless both are IPv4.
-pub(super) fn in_range(range: &str, authority: &str) -> Option<bool> {
-    let (network, length) = range.split_once('/')?;
-    let address: Ipv4Addr = authority.split(':').next()?.parse().ok()?;
-    let difference = address.to_bits() ^ network.parse::<Ipv4Addr>().ok()?.to_bits();
-    Some(difference.leading_zeros() >= length.parse().ok()?)
+/// Returns whether the host is an IPv4 address in a range such as `10.0.0.0/8`.
+pub(super) fn in_range(range: &str, authority: &str) -> bool {
+    let Some(Address::Network(range)) = Address::read(range) else { return false };
+    let host = authority.split(':').next().unwrap_or_default();
+    host.parse().is_ok_and(|address: IpAddr| range.contains(&address))
 }

@@ -40,7 +40,7 @@ fn is_excluded(list: &str, scheme: &str, authority: &str) -> bool {
             subdomain.is_empty() || subdomain.ends_with('.') || domain.starts_with('.')
         });
         entry == "*"
-            || in_range(entry, &authority) == Some(true)
+            || in_range(entry, &authority)
             || (!domain.is_empty() && is_in_domain && only_port.is_none_or(|it| it == port))
     };
     list.to_ascii_lowercase().split(',').map(str::trim).any(matches)

@@ -3,7 +3,8 @@
 //! The evidence comes from deploy scripts, which are read but never run, and from the configuration
 //! of deploy tools. Files that neither of them names are judged by their names and contents.
 //!
-//! Each step has a directory. [`find`] runs the first five:
+//! Each step has a directory, and imports only from the steps before it and from `base`, which has the shared types and
+//! the tests of paths. [`find`] runs the first five:
 //!
 //! 1. `reading` classifies the relevant files as stack files or scripts.
 //! 2. `interpreting` finds the deploy commands in the scripts, with `script`, `shell` and `builds`.
@@ -19,6 +20,7 @@
 //! part of a string.
 
 mod assembling;
+pub(crate) mod base;
 mod builds;
 mod choosing;
 mod completing;
@@ -27,7 +29,7 @@ pub(crate) mod interpreting;
 mod label;
 mod neighbors;
 mod project;
-pub(crate) mod reading;
+mod reading;
 mod resolving;
 mod script;
 mod shell;
@@ -35,40 +37,40 @@ mod shell;
 pub(crate) use assembling::default_name::default_stack_name;
 pub(crate) use assembling::deployed_names::DeployedNames;
 pub(crate) use assembling::earlier_revision::name_of;
-pub(crate) use assembling::inventory::{Inventories, is_named_inventory};
 pub(crate) use assembling::inventory::{
-    SkippedInventory, has_assumed_nodes, mark_as_assumed, without_assumed_mark,
+    Inventories, SkippedInventory, has_assumed_nodes, is_named_inventory, mark_as_assumed,
+    without_assumed_mark,
 };
-pub(crate) use assembling::settings::ProjectSettings;
-pub(crate) use assembling::settings::{
-    NAME, SettingsCache, SettingsFile, Unreadable, is_repository,
+pub(crate) use assembling::skipped_files::SkippedFile;
+pub(crate) use base::deploy_facts::{DeployEvidence, DeployId, Qualifier};
+pub(crate) use base::name_words::EnvironmentSet;
+pub(crate) use base::path::is_template;
+pub(crate) use base::purpose::{is_retired, is_spare, mentions_swarm};
+pub(crate) use base::route::{DeployRoute, DeploySite};
+pub(crate) use base::stack_definition::{
+    ExcludedStackFile, Found, Origin, Reason, StackDefinition, deployed_by,
 };
-pub(crate) use assembling::stack_declarations::StackDeclarations;
-pub(crate) use choosing::evidence::DeployEvidence;
-pub(crate) use choosing::name_words::EnvironmentSet;
+pub use base::tree::Tree;
 pub(crate) use choosing::override_bases::{Completeness, UNKNOWN_BASE, with_base};
-pub(crate) use choosing::purpose::{is_retired, is_spare, mentions_swarm};
-pub(crate) use completing::deploy_facts::DeployFacts;
-pub(crate) use completing::overview::{DeployGap, RepositoryOverview};
-pub(crate) use completing::skipped::{SkippedFile, is_stack_template};
-pub(crate) use completing::stack_definition::{
-    ExcludedStackFile, Found, Origin, Reason, StackDefinition,
-};
+pub(crate) use choosing::stack_declarations::StackDeclarations;
+pub(crate) use completing::overview::RepositoryOverview;
 pub(crate) use env_templates::env_files_in;
-pub(crate) use interpreting::replaced_marks::{looks_like_mark, suspected_marks, template_marks};
-pub(crate) use interpreting::route::{DeployRoute, DeploySite};
-pub(crate) use label::{DeployId, Qualifier, is_in_label, label};
-pub(crate) use neighbors::{Home, deployed_by};
-pub(crate) use neighbors::{NeighborCandidate, ingress_ports, related_stacks};
+pub(crate) use interpreting::replaced_marks::{looks_like_mark, suspected_marks};
+pub(crate) use label::{is_in_label, label};
+pub(crate) use neighbors::{Home, NeighborCandidate, ingress_ports, related_stacks};
 pub use project::Project;
-pub(crate) use project::{Failure, root_of};
-pub(crate) use reading::stack_file::{has_merge_tags, resembles_stack};
-pub use reading::tree::Tree;
-pub(crate) use resolving::file_matching::{is_specific, path_matcher};
+pub(crate) use project::root_of;
+pub(crate) use reading::file_matching::{is_specific, path_matcher};
+pub(crate) use reading::marks::template_marks;
+pub(crate) use reading::script_text::mentions_deploy;
+pub(crate) use reading::settings::{
+    Failure, NAME, ProjectSettings, SettingsCache, SettingsFile, Unreadable, is_repository,
+};
+pub(crate) use reading::stack_file::{has_merge_tags, is_stack_template, resembles_stack};
+pub(crate) use resolving::deploy_gap::DeployGap;
 pub(crate) use resolving::missing_files::AbsentFile;
-pub(crate) use resolving::resolve::is_template;
 pub(crate) use script::make::MakeRule;
-pub(crate) use script::{mentions_deploy, mentions_rollout, recipes};
+pub(crate) use script::{mentions_rollout, recipes};
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -78,29 +80,29 @@ use rustc_hash::FxHashSet;
 use crate::analysis::not_checked::{Gap, GapWeight, UnreadFilePart, UnreadReason};
 use crate::deploy_tools::{SourceCode, Tool};
 use crate::repository::discovery::assembling::reused_files;
-use crate::repository::discovery::choosing::heuristics::RepositoryContext;
+use crate::repository::discovery::base::command_names::CommandNames;
+use crate::repository::discovery::base::script_format::{ScriptFile, ScriptFormat, command_name};
+use crate::repository::discovery::base::{path, placeholder, purpose};
+use crate::repository::discovery::choosing::heuristics::{self, RepositoryContext};
+use crate::repository::discovery::choosing::misread_commands::KnownCommands;
 use crate::repository::discovery::choosing::{
     compose_includes, compose_instructions, compose_only_files, entry_matching, evidence,
-    heuristics, local_twins, purpose, role, siblings,
+    local_twins, role, siblings,
 };
-use crate::repository::discovery::completing::deploy_facts::DiscoveredStack;
-use crate::repository::discovery::completing::uncertain_deploys::UnfollowedCommands;
 use crate::repository::discovery::completing::{
     forgotten_variables, merge_conflicts, refused_commands, skipped, stack_inputs,
     uncertain_deploys, unknown_inputs,
 };
-use crate::repository::discovery::interpreting::command_names::CommandNames;
 use crate::repository::discovery::interpreting::script_facts::{DeployCommand, ScriptFacts};
-use crate::repository::discovery::interpreting::{placeholder, programs, result_cache};
-use crate::repository::discovery::reading::classify::ClassifiedFiles;
-use crate::repository::discovery::reading::script_format::ScriptFormat;
-use crate::repository::discovery::reading::{classify, path};
-use crate::repository::discovery::resolving::file_matching::{DiscoveryFiles, SearchAmong};
-use crate::repository::discovery::resolving::misread_commands::KnownCommands;
+use crate::repository::discovery::interpreting::{programs, result_cache};
+use crate::repository::discovery::reading::classify::{self, ClassifiedFiles};
+use crate::repository::discovery::reading::file_matching::{DiscoveryFiles, SearchAmong};
+use crate::repository::discovery::reading::script_text::mentions_build;
+use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
+use crate::repository::discovery::resolving::unfollowed_commands::UnfollowedCommands;
 use crate::repository::discovery::resolving::{
     missing_files, resolve, unread_steps, written_files,
 };
-use crate::repository::discovery::script::ScriptFile;
 use crate::repository::disk::walk::link_target;
 
 /// Finds the stacks that a tree deploys, and the files that resemble stacks but were skipped.
@@ -109,6 +111,13 @@ pub fn find(tree: &Tree) -> Found {
         discover(tree, &StackDeclarations::default(), Vec::new(), &[]);
     let deployments = stacks.into_iter().map(|it| it.stack).filter(|it| is_requested(tree, it));
     Found { deployments: deployments.collect(), left_out }
+}
+
+impl Tree<'_> {
+    /// Whether a file is YAML that neither has services nor mentions a deploy. A script can still read it.
+    pub(crate) fn is_unrelated_yaml(&self, path: &str) -> bool {
+        classify::is_unrelated_yaml(self, path, script::lists)
+    }
 }
 
 /// Like [`Found`], with the facts about how each stack is deployed.
@@ -143,7 +152,7 @@ fn discover(
 ) -> Discovery {
     let needs_scripts = !declarations.are_complete_at("");
     let ClassifiedFiles { stack_files, stack_texts, scripts, possible_callers, set_aside, tools } =
-        classify::read(tree, needs_scripts);
+        classify::read(tree, needs_scripts, script::lists);
     let all_scripts: Vec<&ScriptFile> = scripts.iter().chain(&possible_callers).collect();
     let mut world =
         DiscoveryFiles::new(tree, stack_files, callable_scripts(&scripts, &possible_callers));
@@ -251,9 +260,9 @@ fn callable_scripts(
     possible_callers: &[ScriptFile],
 ) -> BTreeMap<String, String> {
     let found = with_callers(scripts.iter().chain(possible_callers), |text| {
-        script::mentions_deploy(text)
+        mentions_deploy(text)
             || script::mentions_removal(text)
-            || builds::mentions_build(text)
+            || mentions_build(text)
             || programs::mentions_renderer(text)
             || ["sed -i", "stack config"].iter().any(|word| text.contains(word))
     });
@@ -274,7 +283,7 @@ fn with_callers<'a>(
 
     let mut found = added.clone();
     for _ in 1..MAX_CHAIN {
-        let names = CommandNames::new(added.iter().map(|it| script::command_name(&it.path)));
+        let names = CommandNames::new(added.iter().map(|it| command_name(&it.path)));
         (added, rest) = rest.into_iter().partition(|it| names.are_called_in(&it.text));
         found.extend(&added);
     }
@@ -307,12 +316,12 @@ fn interpret_scripts(
     // combination of values.
     let callable =
         scripts.iter().chain(possible_callers).filter(|it| world.scripts.contains_key(&it.path));
-    let deploying = with_callers(callable, script::mentions_deploy);
-    let commands = CommandNames::new(deploying.iter().map(|it| script::command_name(&it.path)));
+    let deploying = with_callers(callable, mentions_deploy);
+    let commands = CommandNames::new(deploying.iter().map(|it| command_name(&it.path)));
     let may_deploy = |script: &ScriptFile| {
         // A pipeline can also deploy through an action or a file that it includes.
         script.kind == ScriptFormat::Yaml
-            || script::mentions_deploy(&script.text)
+            || mentions_deploy(&script.text)
             || commands.are_called_in(&script.text)
     };
 
@@ -438,7 +447,10 @@ fn repository_context(
         started: started_files(world, facts),
         instructed: compose_instructions::started_with_compose(world, scripts, deployed.is_empty()),
         has_production: world.stack_files.keys().any(|it| role::is_for_production(it)),
-        purposes: purpose::PathPurposes::of(deployed, scripts),
+        purposes: purpose::PathPurposes::of(
+            deployed.iter().map(|it| (&it.stack, &it.facts)),
+            scripts,
+        ),
         nothing_deployed: deployed.is_empty(),
     }
 }

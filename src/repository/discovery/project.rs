@@ -1,33 +1,45 @@
 //! Combines discovered stacks with the settings into the view of a repository that all commands and
 //! the editor share.
 
-use rustc_hash::{FxHashMap, FxHashSet};
-use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+
+use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::nodes::NodeSigns;
+use swarm_plan_core::stack::unknown::Elsewhere;
 
 use crate::analysis::not_checked::{GapWeight, UnreadFilePart};
 use crate::deploy_tools::shell_file::misread::MisreadFile;
 use crate::repository::discovery::assembling::default_name::name_siblings;
-use crate::repository::discovery::assembling::settings::{
-    ProjectSettings, SettingsCache, SettingsFile, Unreadable, is_repository,
-};
-use crate::repository::discovery::assembling::stack_declarations::StackDeclarations;
+use crate::repository::discovery::assembling::deployed_names::DeployedNames;
+use crate::repository::discovery::assembling::earlier_revision::name_of;
 use crate::repository::discovery::assembling::{debug_log, reused_files};
+use crate::repository::discovery::base::deploy_facts::{DeployEvidence, DeployFacts, DeployId};
+use crate::repository::discovery::base::path::relative_to;
+use crate::repository::discovery::base::route::DeployRoute;
+use crate::repository::discovery::base::stack_definition::{
+    ExcludedStackFile, Origin, Reason, StackDefinition,
+};
+use crate::repository::discovery::base::tree::Tree;
 use crate::repository::discovery::choosing::entry_matching;
 use crate::repository::discovery::choosing::role::NodesByEnvironment;
-use crate::repository::discovery::completing::deploy_facts::DiscoveredStack;
+use crate::repository::discovery::choosing::stack_declarations::StackDeclarations;
 use crate::repository::discovery::completing::forgotten_variables;
-use crate::repository::discovery::resolving::missing_files::AbsentFile;
-use crate::repository::discovery::{
-    DeployEvidence, DeployFacts, DeployId, DeployRoute, DeployedNames, ExcludedStackFile, Origin,
-    Reason, RepositoryOverview, StackDefinition, Tree, discover, label, name_of,
+use crate::repository::discovery::completing::overview::RepositoryOverview;
+use crate::repository::discovery::completing::stack_inputs::has_sample;
+use crate::repository::discovery::completing::unknown_inputs::submodules;
+use crate::repository::discovery::discover;
+use crate::repository::discovery::label;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::settings::{
+    Failure, ProjectSettings, SettingsCache, SettingsFile, is_repository,
 };
-use crate::repository::disk::{base, below, is_tidy, normalize_path};
+use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
+use crate::repository::discovery::resolving::missing_files::AbsentFile;
+use crate::repository::disk::{base, normalize_path};
 use crate::repository::phase::Phase;
 
 /// The stacks of a repository, both discovered and listed in the settings.
@@ -62,21 +74,11 @@ pub struct Project {
     by_file: FxHashMap<String, Vec<usize>>,
 }
 
-/// The path of a settings file that exists but cannot be read, and the error.
-pub(crate) type Failure = (PathBuf, Unreadable);
-
 /// Returns the root of the repository that contains `folder`, or `folder` itself if there is none.
 /// Both paths are absolute.
 pub(crate) fn root_of(folder: &Path, files: &dyn Files) -> PathBuf {
     let top = folder.ancestors().find(|it| is_repository(it, files));
     top.unwrap_or(folder).to_owned()
-}
-
-/// Returns an absolute `path` relative to `root`, with `/` as the separator. A path outside the root stays absolute.
-pub(super) fn relative_to(root: &Path, path: &Path) -> String {
-    let path = if is_tidy(path) { Cow::from(path) } else { normalize_path(path).into() };
-    let path = below(&path, root).unwrap_or(&path).to_string_lossy().into_owned();
-    if cfg!(windows) { path.replace('\\', "/") } else { path }
 }
 
 impl Project {
@@ -342,7 +344,7 @@ impl Project {
     ) -> Environment {
         let name = stack.name.as_deref().unwrap_or_default();
         let method = self.facts(stack).method;
-        let read = |it: &str| Some((tree.path(it).display().to_string(), tree.text(it)?));
+        let read = |it: &str| Some((tree.path(it).display().to_string(), tree.bytes(it)?));
         method.environment(
             MisreadFile::among(&method.loaded_env_files, &environment, read),
             environment,
@@ -406,5 +408,24 @@ impl Project {
         let base = base::base_of(path).into_iter();
         let names = base.chain([path.to_owned()]).map(|it| self.relative(&it)).collect();
         StackDefinition { files: names, ..StackDefinition::default() }
+    }
+}
+
+impl Project {
+    /// Whether a file that is absent from this clone may exist where the stack is deployed. `path` is absolute.
+    pub(crate) fn may_get_at_deploy(&self, path: &Path, files: &(dyn Files + Sync)) -> bool {
+        let tree = Tree::new(self.root.clone(), self.overview.files.clone(), files);
+        let world = DiscoveryFiles::new(&tree, BTreeMap::new(), BTreeMap::new());
+        let elsewhere = Elsewhere {
+            repository: Some(self.root.clone()),
+            created: submodules(&world),
+            given: self.given_files(),
+            ..Elsewhere::default()
+        };
+
+        let file = self.relative(path);
+        elsewhere.may_have(path, files)
+            || has_sample(&world, &file)
+            || tree.is_named_by_deploy_code(&file)
     }
 }

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use swarm_plan_core::source::Files;
 
-use crate::repository::discovery::completing::deploy_facts::DiscoveredStack;
+use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 use crate::repository::discovery::{DeployRoute, Tree, discover};
 
 const STACK: &str = "services:\n  web:\n    image: example/web:${TAG}\n";

@@ -3,11 +3,10 @@
 
 use std::path::{Path, PathBuf};
 
-use swarm_plan_core::source::{Files, SourceId};
+use swarm_plan_core::source::{Files, SourceId, decode};
 use swarm_plan_core::yaml::{self, Node};
 
 use crate::repository::disk::Disk;
-use crate::repository::disk::decode::decode;
 
 /// The names of base files, without the extension.
 const BASES: [&str; 4] = ["compose", "docker-compose", "docker-stack", "stack"];
@@ -27,7 +26,7 @@ pub(crate) fn base_of(path: &Path) -> Option<PathBuf> {
     let mut siblings =
         ["yml", "yaml"].map(|it| path.with_file_name(format!("{base}.{it}"))).into_iter();
     let base = siblings.find(|it| it.is_file())?;
-    lacks_images(&decode(Disk.read(path).ok()?).ok()?).then_some(base)
+    lacks_images(&decode(&Disk.read(path).ok()?).ok()?).then_some(base)
 }
 
 fn lacks_images(text: &str) -> bool {

@@ -12,8 +12,9 @@ use std::{env, fs};
 
 use rustc_hash::FxHashMap;
 
+use swarm_plan_core::source::decode_lossy;
+
 use crate::masking::mask::stream;
-use crate::repository::disk::decode::decode;
 use crate::repository::disk::{absolute, git, normalize_path};
 
 /// The paths on the command line.
@@ -73,8 +74,7 @@ pub(crate) fn is_outside(path: &Path) -> bool {
 pub(super) fn observe(path: &Path, is_regular: bool, content: &[u8]) {
     let is_inside = is_regular && BOUNDARY.get().is_some_and(|it| it.has_entry(path));
     if !is_inside && is_outside(path) {
-        let lossy = |_| String::from_utf8_lossy(content).into_owned();
-        stream::add_outside_file(path, &decode(content.to_vec()).unwrap_or_else(lossy));
+        stream::add_outside_file(path, &decode_lossy(content));
     }
 }
 

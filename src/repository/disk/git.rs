@@ -249,6 +249,15 @@ pub(crate) fn regular_files(root: &Path) -> Vec<String> {
     files.map(|(_, path)| path.to_owned()).collect()
 }
 
+/// Returns whether `git diff` shows the edits of the file at an absolute `path`. It doesn't for the target of a link, or
+/// after `--skip-worktree` or `--assume-unchanged`, with which people keep their real passwords out of commits.
+pub(crate) fn shows_edits_of(root: &Path, path: &Path) -> bool {
+    let is_linked = path.ancestors().take_while(|it| *it != root).any(Path::is_symlink);
+    let name = path.to_string_lossy();
+    let entry = answer(root, &["--literal-pathspecs", "ls-files", "-v", "--stage", "--", &name]);
+    !is_linked && entry.is_some_and(|it| it.starts_with("H 100"))
+}
+
 /// Returns whether the index has more than about a thousand files.
 pub(crate) fn has_many_files(root: &Path) -> bool {
     index(root).and_then(|it| it.metadata().ok()).is_some_and(|it| it.len() > 100_000)

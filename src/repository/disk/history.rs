@@ -6,6 +6,7 @@ use std::process::Stdio;
 use std::sync::Arc;
 use std::time::Duration;
 
+use rustc_hash::FxHashSet;
 use swarm_plan_core::value::day::Day;
 use swarm_plan_core::value::shell;
 
@@ -197,6 +198,18 @@ pub(crate) fn recent_edits(root: &Path, files: &[PathBuf]) -> Vec<EditedLines> {
         Some(EditedLines { parent, removed: lines('-'), added: lines('+') })
     });
     edits.collect()
+}
+
+/// Returns the lines that the last edits of some `files` have added or removed, on any branch. They are as Git stores
+/// them, so an encrypted file has none of its plain text. The result is empty if Git fails.
+pub(crate) fn committed_lines(root: &Path, files: &[PathBuf]) -> FxHashSet<String> {
+    const LOG: &str = "-c log.diffMerges=separate -c log.follow=false log HEAD --branches --remotes --tags -m --root \
+        --patch --text --unified=0 --no-renames --no-color --no-ext-diff --no-textconv --no-show-signature --format=";
+
+    let log =
+        log_of_files(root, LOG, &format!("--max-count={MAX_LOOK_BACK}"), files).unwrap_or_default();
+    let lines = log.lines().filter_map(|it| it.strip_prefix(['+', '-']));
+    lines.map(|it| it.trim_end_matches('\r').to_owned()).collect()
 }
 
 /// Whether any commit up to `HEAD` has a `text` in one of the `files`. Returns `None` if Git fails.

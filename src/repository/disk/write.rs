@@ -9,10 +9,9 @@ use std::sync::{Arc, LazyLock};
 
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::{flag, low_level};
-use swarm_plan_core::source::Files;
+use swarm_plan_core::source::{Files, decode, utf8_mark};
 use tempfile::{Builder, NamedTempFile};
 
-use crate::repository::disk::decode::decode;
 use crate::repository::disk::{Disk, boundary};
 
 /// Replaces the text of a file, and keeps its mode, owner and encoding. A link stays a link.
@@ -30,7 +29,7 @@ pub(crate) fn replace(path: &Path, read: &str, text: &str) -> io::Result<()> {
 
     let before = Disk.read(&path)?;
     let bytes = encode(text, &before);
-    if decode(before).ok().as_deref() != Some(read) {
+    if decode(&before).ok().as_deref() != Some(read) {
         return Err(io::Error::other(
             "another process changed it in the meantime; run the command again",
         ));
@@ -85,6 +84,21 @@ pub(crate) fn create(path: &Path, text: &str) -> io::Result<()> {
 /// Like [`create`], for a file that only its owner can read.
 pub(crate) fn create_private(path: &Path, text: &str) -> io::Result<()> {
     create_for(Readers::Owner, path, text)
+}
+
+/// Like [`create`], for a script that all its readers can run.
+pub(crate) fn create_executable(path: &Path, text: &str) -> io::Result<()> {
+    atomically(path, text.as_bytes(), Readers::All, |file| {
+        #[cfg(unix)]
+        {
+            use std::os::unix::fs::PermissionsExt;
+
+            let mode = file.as_file().metadata()?.permissions().mode();
+            let execution = (mode & 0o444) >> 2;
+            file.as_file().set_permissions(fs::Permissions::from_mode(mode | execution))?;
+        }
+        Ok(file.persist_noclobber(path).map(drop)?)
+    })
 }
 
 fn create_for(readers: Readers, path: &Path, text: &str) -> io::Result<()> {
@@ -207,7 +221,7 @@ fn uninterrupted<T>(work: impl FnOnce() -> T) -> T {
     result
 }
 
-/// Encodes a text like the previous content of its file.
+/// Encodes a text like the previous content of its file, with its byte order mark.
 fn encode(text: &str, before: &[u8]) -> Vec<u8> {
     let wide = |mark: [u8; 2], bytes: fn(u16) -> [u8; 2]| {
         mark.into_iter().chain(text.encode_utf16().flat_map(bytes)).collect()
@@ -215,7 +229,7 @@ fn encode(text: &str, before: &[u8]) -> Vec<u8> {
     match before {
         [0xff, 0xfe, ..] => wide([0xff, 0xfe], u16::to_le_bytes),
         [0xfe, 0xff, ..] => wide([0xfe, 0xff], u16::to_be_bytes),
-        _ => text.as_bytes().to_vec(),
+        _ => [utf8_mark(before), text].concat().into_bytes(),
     }
 }
 
@@ -247,6 +261,7 @@ mod tests {
     #[test]
     fn the_encoding_is_kept() {
         assert_eq!(encode("aä", b"x"), "aä".as_bytes());
+        assert_eq!(encode("a", b"\xef\xbb\xbfx"), b"\xef\xbb\xbfa");
         assert_eq!(encode("a", b"\xff\xfex\0"), b"\xff\xfea\0");
         assert_eq!(encode("a", b"\xfe\xff\0x"), b"\xfe\xff\0a");
     }

@@ -40,9 +40,9 @@ use swarm_plan_core::watch::{Progress, ProgressDetails};
 
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::models::calls::broken::lost_names;
-use crate::models::calls::published::PublishedPort;
+use crate::models::calls::published::{PortNeed, PortUser, PublishedPort};
 use crate::models::calls::{ServiceCall, incoming};
-use crate::models::message_format::backticked;
+use crate::models::message_format::{backticked, backticked_short_list};
 use crate::models::services::{
     known_replica_count, may_be_global, may_skip_virtual_ip, may_start_first,
 };
@@ -419,14 +419,39 @@ fn of_stack(specs: &Specs, others: &Specs) -> Vec<ActionCost> {
 
 /// Returns the services that call a published port at a node.
 fn callers(port: &Port, context: &RuleContext) -> Vec<String> {
-    let Some(stack) = context.stack() else { return Vec::new() };
-    let FieldValue::Known(published) = FieldValue::of(&port.published) else { return Vec::new() };
-    let Some(target) = &port.target else { return Vec::new() };
+    let names: BTreeSet<_> =
+        port_users(port, context).iter().map(|it| it.service.full_name()).collect();
+    names.into_iter().collect()
+}
+
+fn port_users(port: &Port, context: &RuleContext) -> BTreeSet<PortUser> {
+    let Some(stack) = context.stack() else { return BTreeSet::new() };
+    let FieldValue::Known(published) = FieldValue::of(&port.published) else {
+        return BTreeSet::new();
+    };
+    let Some(target) = &port.target else { return BTreeSet::new() };
 
     let port = PublishedPort { published: published.value, target: target.value, nodes: &[] };
-    let names: BTreeSet<_> =
-        port.users(stack, context.calls()).iter().map(|it| it.service.full_name()).collect();
-    names.into_iter().collect()
+    port.users(stack, context.calls())
+}
+
+/// The way to protect a port that stays published.
+pub(crate) const USE_FIREWALL: &str = "use the firewall chain `DOCKER-USER` to limit access";
+
+/// Returns the help for an exposed port that cannot be closed, because the Docker daemon connects to it. The daemon is
+/// on no overlay network, so it has no other address to change to.
+pub(crate) fn keep_port_for_daemon(port: &Port, context: &RuleContext) -> Option<Help> {
+    let users = port_users(port, context);
+    let purpose = users.first()?.purpose;
+    let names: Vec<_> =
+        users.iter().filter(|it| it.purpose == purpose).map(|it| it.service.full_name()).collect();
+    let services = backticked_short_list(names.iter().map(String::as_str));
+    let usage = match purpose {
+        PortNeed::Logs => format!("sends the logs of {services} to it"),
+        PortNeed::Image => format!("pulls the image of {services} from it"),
+        PortNeed::Call => return None,
+    };
+    Some(format!("{USE_FIREWALL}; keep the port, because the Docker daemon {usage}").into())
 }
 
 /// Returns `help`, which changes the address of a call, with the cost of editing the file that has it.

@@ -126,7 +126,10 @@ impl Drain<'_> {
                 dependents.of(plan.services[hit.service].name);
             if !callers.is_empty() || !routes.is_empty() {
                 losses.push(ActionCost::Dependents {
-                    callers: callers.into_iter().map(str::to_owned).collect(),
+                    callers: callers
+                        .into_iter()
+                        .map(|it| plan.facts.shown_name(it).to_owned())
+                        .collect(),
                     routes,
                 });
             }

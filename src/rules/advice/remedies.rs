@@ -156,7 +156,7 @@ impl RemedyWriter<'_> {
     /// that costs.
     fn action(self, fix: &Fix) -> String {
         let plan = self.plan;
-        let name_of = |service: &usize| plan.services[*service].name;
+        let name_of = |service: &usize| plan.shown_name(*service);
         match fix {
             Fix::Activate { .. } => "make the nodes active again".to_owned(),
             Fix::Label { nodes, labels } => self.risky_label(nodes, labels),

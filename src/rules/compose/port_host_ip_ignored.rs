@@ -31,7 +31,8 @@
 //! ## Details
 //!
 //! If you do need to publish the port, restrict access with firewall rules in the `DOCKER-USER`
-//! chain on each node.
+//! chain on each node. A port that receives the logs of a logging driver, or from which images are
+//! pulled, has to stay published, because the Docker daemon cannot use overlay networks.
 //!
 //! ## Source
 //!
@@ -41,7 +42,7 @@ use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::Problem;
 
 use crate::models::message_format::backticked;
-use crate::rules::advice::SuggestedAction;
+use crate::rules::advice::{SuggestedAction, USE_FIREWALL, keep_port_for_daemon};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleContext, RuleImpact};
@@ -62,19 +63,19 @@ pub(crate) const RULE: Rule = Rule {
 fn check(problem: &Problem, context: &mut RuleContext) {
     let StackProblemDetails::PortAddressIgnored { address, .. } = &problem.fact else { return };
 
-    let firewall = "use the firewall chain `DOCKER-USER` to limit access";
     let service =
         context.stack().zip(problem.service.as_ref()).and_then(|(stack, name)| stack.service(name));
     let port = service
         .and_then(|service| service.ports.iter().find(|it| it.place.span.contains(problem.span)));
-    let help = port.map_or_else(
-        || firewall.into(),
-        |port| {
-            SuggestedAction::ClosePort(port, context)
-                .help_with_caveats("remove the port")
-                .or(Help::from(firewall).provided("you need to publish it"))
-        },
-    );
+    let closing = |port| {
+        SuggestedAction::ClosePort(port, context)
+            .help_with_caveats("remove the port")
+            .or(Help::from(USE_FIREWALL).provided("you need to publish it"))
+    };
+    let help = match port {
+        Some(port) => keep_port_for_daemon(port, context).unwrap_or_else(|| closing(port)),
+        None => USE_FIREWALL.into(),
+    };
 
     let message =
         format!("Swarm ignores {} and will publish the port on every node", backticked(address));

@@ -7,7 +7,7 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::source::{SourceId, Span};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::rules::framework::finding::{Finding, JudgedFinding, NoteRole};
+use crate::rules::framework::finding::{Finding, NoteRole};
 use crate::rules::framework::suppression::{Directive, Name, Silenced, SuppressionUsage};
 
 impl Name {
@@ -77,11 +77,11 @@ pub(crate) fn accept(
     directives: &mut [Directive],
     stack_name: &str,
     line_of: impl Fn(Span) -> usize,
-    findings: &mut Vec<JudgedFinding>,
+    findings: &mut Vec<Finding>,
 ) -> Vec<Silenced> {
     let names_by_key = index_names_by_key(directives, stack_name);
     // Finds the name in a comment that accepts one key of a finding.
-    let accepting_name = |finding: &JudgedFinding, key: &String| {
+    let accepting_name = |finding: &Finding, key: &String| {
         let candidates = names_by_key.get(&(finding.span.source, finding.rule, key.clone()))?;
         let covers_line =
             |it: &NameIndex| directives[it.directive].lines.contains(&line_of(finding.span));
@@ -97,7 +97,7 @@ pub(crate) fn accept(
         let Some(first) = accepting.first() else { return true };
 
         accepted.push(Silenced {
-            diagnostic: finding.to_diagnostic(),
+            finding: finding.clone(),
             reason: directives[first.directive].reason,
         });
         used.extend(accepting);

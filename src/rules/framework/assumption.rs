@@ -4,7 +4,7 @@ use swarm_plan_core::stack::env_placeholders::UnresolvedStep;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, FindingOrigin, JudgedFinding};
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::{ChangeRole, FailureScope, Group, Rule};
 
 /// Something that a finding rests on, and that the files do not prove.
@@ -108,7 +108,7 @@ impl Assumption {
     }
 
     /// Lowers a finding to the `limit` of this assumption, and records and explains the assumption if it matters.
-    fn apply(self, limit: Severity, finding: &mut JudgedFinding) {
+    fn apply(self, limit: Severity, finding: &mut Finding) {
         let lowers = finding.severity > limit;
         // A finding that is mild anyway does not need to explain why it is.
         let matters = lowers || (limit == Severity::Warning && !self.doubts_text());
@@ -215,22 +215,23 @@ impl Assumption {
 /// `rule` is `None` for a policy. `configured_level` takes the usual level of the rule and that of the finding. It
 /// returns the level that the settings give it, or `None` if they turn the rule off.
 pub(crate) fn decide(
-    stated: Finding,
+    mut finding: Finding,
     rule: Option<&Rule>,
     configured_level: impl Fn(Severity, Severity) -> Option<Severity>,
-) -> (JudgedFinding, FindingVisibility) {
-    let mut usual_level = rule.map_or(stated.severity, |it| it.severity);
+) -> (Finding, FindingVisibility) {
+    let mut usual_level = rule.map_or(finding.severity, |it| it.severity);
     let impact = rule.unwrap_or(&Rule::DEFAULT).impact;
     // `stops` is what fails if the finding holds: the deploy, the tasks or nothing. The rule can state it for the
     // finding. Otherwise, it follows from the rule's impact, unless the rule has lowered this finding below its usual
     // level. That marks a milder case, which stops nothing.
     let usual_stops =
-        if stated.severity < usual_level { FailureScope::Nothing } else { impact.stops() };
-    let stops = stated.stated_stops.unwrap_or(usual_stops);
+        if finding.severity < usual_level { FailureScope::Nothing } else { impact.stops() };
+    let stops = finding.stated_stops.unwrap_or(usual_stops);
     if rule.is_some_and(|it| it.has_certain_warnings) {
-        usual_level = stated.severity;
+        usual_level = finding.severity;
     }
-    let mut finding = JudgedFinding::new(stated, stops, impact.of_finding(stops));
+    finding.stops = stops;
+    finding.impact = impact.of_finding(stops);
 
     // Each assumption either limits the level or hides the finding.
     let mut is_hidden = false;

@@ -8,10 +8,9 @@ use std::sync::Arc;
 use rustc_hash::FxHashMap;
 
 use crate::deploy_tools::command::SwarmSelection;
-use crate::rules::framework::age::Age;
 use crate::rules::framework::change::ChangeFacts;
-use crate::rules::framework::diagnostic::{ALSO_HERE, Diagnostic};
-use crate::rules::framework::finding::{Finding, FindingOrigin, TrackedFinding};
+use crate::rules::framework::diagnostic::ALSO_HERE;
+use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::found::{self, MOST, Unlisted};
 use crate::rules::framework::shared_cause;
 
@@ -63,55 +62,20 @@ impl Finding {
         self
     }
 
-    /// Returns it as the released type for findings that are only counted.
+    /// Returns what is kept of a finding that is only counted.
     pub(crate) fn as_unlisted(&self) -> Unlisted {
         let Self { rule, span, severity, .. } = *self;
         let count = self.unlisted.unwrap_or(1);
         Unlisted { rule, span, message: found::digest(&self.message), severity, count }
     }
 
-    /// Returns the key by which findings are sorted and deduplicated, as [`found::place`] does for a diagnostic.
+    /// Returns the key by which findings are sorted and deduplicated.
     pub(crate) fn place(&self) -> (Span, &str, &str) {
         (self.span, self.rule, &self.message)
     }
-}
-
-/// A phase in which one finding can stand for several.
-pub(crate) trait Mergeable {
-    /// Returns what its rule has stated.
-    fn stated(&self) -> &Finding;
-
-    /// Like [`Self::stated`], for editing.
-    fn stated_mut(&mut self) -> &mut Finding;
 
     /// Makes it stand for the subjects of `other` too.
-    fn take_subjects(&mut self, other: &mut Self);
-}
-
-impl Mergeable for Finding {
-    fn stated(&self) -> &Finding {
-        self
-    }
-
-    fn stated_mut(&mut self) -> &mut Finding {
-        self
-    }
-
-    fn take_subjects(&mut self, other: &mut Self) {
-        self.subjects.append(&mut other.subjects);
-    }
-}
-
-impl Mergeable for TrackedFinding {
-    fn stated(&self) -> &Finding {
-        self
-    }
-
-    fn stated_mut(&mut self) -> &mut Finding {
-        self
-    }
-
-    fn take_subjects(&mut self, other: &mut Self) {
+    pub(super) fn take_subjects(&mut self, other: &mut Self) {
         self.subjects.append(&mut other.subjects);
         self.identities.append(&mut other.identities);
     }
@@ -119,53 +83,46 @@ impl Mergeable for TrackedFinding {
 
 /// Returns the findings as a report lists them: sorted by location, and with one for each cause. In the rules of
 /// `with_one_cause`, that is one for each subject. The unlisted findings become one summary for each rule and file.
-pub(crate) fn for_report(
-    findings: Vec<TrackedFinding>,
-    with_one_cause: &[&str],
-) -> Vec<TrackedFinding> {
+pub(crate) fn for_report(findings: Vec<Finding>, with_one_cause: &[&str]) -> Vec<Finding> {
     let (unlisted, listed): (Vec<_>, Vec<_>) =
         findings.into_iter().partition(|it| it.unlisted.is_some());
 
     // A merged finding can have taken the origin of its duplicate.
-    let with_own_age = |finding: TrackedFinding| TrackedFinding {
-        age: Age::without_base(finding.origin),
-        ..finding
-    };
-    let distinct = without_duplicates(listed).into_iter().map(with_own_age).collect();
+    let distinct = without_duplicates(listed).into_iter().map(Finding::with_own_age).collect();
     let mut one_per_cause = shared_cause::join(one_per_subject(distinct, with_one_cause));
     if unlisted.is_empty() {
         return one_per_cause;
     }
 
-    let summaries = found::summaries(unlisted.iter().map(|it| it.as_unlisted()).collect());
+    let summaries = found::summaries(unlisted.iter().map(Finding::as_unlisted).collect());
     one_per_cause.extend(summaries.into_iter().filter_map(|it| summary(it, &unlisted)));
     without_duplicates(one_per_cause)
 }
 
-/// Gives the `diagnostic` that counts some `unlisted` findings the facts of the first, and the identities of all.
-fn summary(diagnostic: Diagnostic, unlisted: &[TrackedFinding]) -> Option<TrackedFinding> {
-    let Diagnostic { rule, span, .. } = diagnostic;
+/// Gives the finding with the `count` of some `unlisted` findings the facts of the first, and the identities of all.
+fn summary(count: Finding, unlisted: &[Finding]) -> Option<Finding> {
+    let Finding { rule, span, .. } = count;
     let counted = || unlisted.iter().filter(|it| it.rule == rule && it.span.source == span.source);
 
     let first = counted().find(|it| it.span == span)?;
-    let mut summary = first.clone();
+    let help = count.typed_help().clone();
+    let mut summary = first.restated(count.severity, count.message);
+    summary.help(help);
     summary.identities = counted().flat_map(|it| &it.identities).copied().collect();
-    summary.replace_diagnostic(diagnostic);
+    summary.service = None;
     summary.unlisted = None;
     Some(summary)
 }
 
 /// Sorts findings by location and merges exact duplicates, which occur if several services use one anchor.
-pub(crate) fn without_duplicates<F: Mergeable>(mut findings: Vec<F>) -> Vec<F> {
-    findings.sort_by(|a, b| a.stated().place().cmp(&b.stated().place()));
+pub(crate) fn without_duplicates(mut findings: Vec<Finding>) -> Vec<Finding> {
+    findings.sort_by(|a, b| a.place().cmp(&b.place()));
     findings.dedup_by(|other, first| {
-        if first.stated().place() != other.stated().place() {
+        if first.place() != other.place() {
             return false;
         }
 
         first.take_subjects(other);
-        let first = first.stated_mut();
-        let other = other.stated_mut();
         share_fix(first, other);
         // A rule can report a standing fault again for the deploy that runs into it.
         if other.origin == FindingOrigin::Change {
@@ -194,24 +151,23 @@ fn share_fix(first: &mut Finding, other: &Finding) {
 
 /// Combines the findings of `rules` that have the same subject and no fix. The first one is kept, with the locations
 /// of the others as labels.
-pub(crate) fn one_per_subject<F: Mergeable>(findings: Vec<F>, rules: &[&str]) -> Vec<F> {
+pub(crate) fn one_per_subject(findings: Vec<Finding>, rules: &[&str]) -> Vec<Finding> {
     let mut first = FxHashMap::default();
-    let mut joined: Vec<F> = Vec::with_capacity(findings.len());
+    let mut joined: Vec<Finding> = Vec::with_capacity(findings.len());
     for mut finding in findings {
-        let stated = finding.stated();
-        if !rules.contains(&stated.rule) || stated.fix.is_some() {
+        if !rules.contains(&finding.rule) || finding.fix.is_some() {
             joined.push(finding);
             continue;
         }
 
-        match first.entry((stated.rule, stated.subjects.first().cloned())) {
+        match first.entry((finding.rule, finding.subjects.first().cloned())) {
             Entry::Vacant(entry) => {
                 entry.insert(joined.len());
                 joined.push(finding);
             }
             Entry::Occupied(entry) => {
                 let first = &mut joined[*entry.get()];
-                first.stated_mut().related(stated.span, ALSO_HERE);
+                first.related(finding.span, ALSO_HERE);
                 first.take_subjects(&mut finding);
             }
         }

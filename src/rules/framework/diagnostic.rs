@@ -1,17 +1,14 @@
-//! Findings as they are reported to users: a message, locations and an optional fix.
+//! The parts of a finding that users see: its severity, its locations and its fix.
 
 use std::collections::BTreeSet;
 use std::fmt;
-use std::sync::Arc;
 
-use swarm_plan_core::hidden::StackSecrets;
 use swarm_plan_core::plan::Cause;
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{Span, Spanned, ValueLocation};
 use swarm_plan_core::stack::problem::Problem;
 
 use crate::models::calls::{CallSource, ServiceCall};
-use crate::rules::framework::finding::step_as_note;
 
 /// The severity of a finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -56,35 +53,6 @@ impl fmt::Display for Severity {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.pad(self.word())
     }
-}
-
-/// The part of a finding that users see: its texts, its locations and its fix.
-///
-/// For a volume with `target: data`, `rule` is `mount-target-relative`, `span` covers `data`, `message` says that
-/// no task can start, and `help` and `fix` both suggest `/data`.
-///
-/// The library returns findings in this form. Inside the program, a `Finding` wraps it with the facts that decide
-/// how it is reported, such as its cause and its assumptions.
-#[derive(Clone, Debug)]
-pub struct Diagnostic {
-    /// The ID of the rule.
-    pub rule: &'static str,
-    pub severity: Severity,
-    /// A one-line description of the problem, without a final period.
-    pub message: String,
-    pub span: Span,
-    /// The service that the finding is about.
-    pub service: Option<String>,
-    /// Related locations that explain the finding.
-    pub related: Vec<Label>,
-    /// Advice on how to resolve the finding, with one alternative or one numbered step on each line.
-    pub help: Option<String>,
-    /// Additional information, such as Docker's own error message.
-    pub notes: Vec<String>,
-    pub fix: Option<Fix>,
-    /// The secrets of its stack, so that a report of the library can mask them. The program keeps them apart.
-    #[doc(hidden)]
-    pub secrets: Option<Arc<StackSecrets>>,
 }
 
 /// The label for another location that has the same problem with the same cause.
@@ -170,96 +138,6 @@ impl Fix {
     /// Declares that the fix does not change the specs. The fix is rejected if it does.
     pub fn without_effect(mut self) -> Self {
         self.effect = Effect::None;
-        self
-    }
-}
-
-impl Diagnostic {
-    /// Creates a finding with only a message and a location.
-    pub fn new(
-        rule: &'static str,
-        severity: Severity,
-        span: Span,
-        message: impl Into<String>,
-    ) -> Self {
-        Self {
-            secrets: None,
-            rule,
-            severity,
-            message: message.into(),
-            span,
-            service: None,
-            related: Vec::new(),
-            help: None,
-            notes: Vec::new(),
-            fix: None,
-        }
-    }
-
-    /// Returns a one-line description of the problem, without a final period.
-    pub fn message(&self) -> &Sentence {
-        Sentence::of(&self.message)
-    }
-
-    /// Returns advice on how to resolve the finding.
-    pub fn advice(&self) -> Option<&Sentence> {
-        self.help.as_ref().map(Sentence::of)
-    }
-
-    /// Returns the help for a format that also prints the notes. A step that all alternatives need is both the last line
-    /// of the help and a note, and is left out here.
-    pub(crate) fn help_beside_notes(&self) -> Option<String> {
-        let lines = self.help.as_ref()?.split('\n');
-        let own: Vec<_> = lines.filter(|it| !self.notes.contains(&step_as_note(it))).collect();
-        (!own.is_empty()).then(|| own.join("\n"))
-    }
-
-    /// Returns additional information, such as Docker's own error message.
-    pub fn remarks(&self) -> impl DoubleEndedIterator<Item = &Sentence> + Clone {
-        self.notes.iter().map(Sentence::of)
-    }
-
-    /// Returns mutable references to the message, help, notes and labels.
-    pub(crate) fn texts_mut(&mut self) -> impl Iterator<Item = &mut String> {
-        let own = [&mut self.message].into_iter().chain(&mut self.help).chain(&mut self.notes);
-        own.chain(self.related.iter_mut().map(|it| &mut it.text))
-    }
-
-    /// Adds a related location.
-    pub fn related(&mut self, span: Span, text: impl Into<String>) -> &mut Self {
-        self.related.push(Label::new(span, text));
-        self
-    }
-
-    /// Sets the advice on how to resolve the finding. Put each action on its own line.
-    pub fn help(&mut self, text: impl Into<String>) -> &mut Self {
-        self.help = Some(text.into());
-        self
-    }
-
-    /// Adds a note.
-    pub fn note(&mut self, text: impl Into<String>) -> &mut Self {
-        self.notes.push(text.into());
-        self
-    }
-
-    /// Attaches a fix. Does nothing if `fix` is `None`.
-    pub fn fix(&mut self, fix: impl Into<Option<Fix>>) -> &mut Self {
-        let Some(mut fix) = fix.into() else { return self };
-        fix.services = self.service.iter().cloned().collect();
-        self.fix = Some(fix);
-        self
-    }
-
-    /// Lowers the severity of a finding that is milder than others of its rule.
-    pub fn at_most(&mut self, severity: Severity) -> &mut Self {
-        self.severity = self.severity.min(severity);
-        self
-    }
-
-    /// Raises the severity of a finding that is worse than others of its rule.
-    pub fn at_least(&mut self, severity: Severity) -> &mut Self {
-        self.severity = self.severity.max(severity);
         self
     }
 }

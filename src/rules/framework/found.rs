@@ -5,7 +5,8 @@ use std::hash::Hasher;
 use rustc_hash::FxHasher;
 use swarm_plan_core::source::Span;
 
-use crate::rules::framework::diagnostic::{Diagnostic, Severity};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 
 /// The maximum number of findings that are listed per rule and stack.
 pub const MOST: usize = 1000;
@@ -22,27 +23,6 @@ pub struct Unlisted {
     pub count: usize,
 }
 
-impl Unlisted {
-    /// Creates an entry for `count` findings of a rule whose messages are unknown.
-    pub fn of(rule: &'static str, span: Span, severity: Severity, count: usize) -> Self {
-        Self { rule, span, message: 0, severity, count }
-    }
-
-    /// Returns the rule and the [`digest`] of the message.
-    pub fn says(&self) -> (&'static str, u64) {
-        (self.rule, self.message)
-    }
-}
-
-impl From<&Diagnostic> for Unlisted {
-    fn from(diagnostic: &Diagnostic) -> Self {
-        let rule = diagnostic.rule;
-        let span = diagnostic.span;
-        let severity = diagnostic.severity;
-        Self { rule, span, message: digest(diagnostic.message()), severity, count: 1 }
-    }
-}
-
 /// Returns a hash of the message.
 pub(crate) fn digest(message: &str) -> u64 {
     let mut hasher = FxHasher::default();
@@ -51,26 +31,21 @@ pub(crate) fn digest(message: &str) -> u64 {
 }
 
 /// Returns one summary of the unlisted findings for each rule and file.
-pub(crate) fn summaries(mut unlisted: Vec<Unlisted>) -> Vec<Diagnostic> {
+pub(crate) fn summaries(mut unlisted: Vec<Unlisted>) -> Vec<Finding> {
     unlisted.sort_unstable();
     unlisted.dedup_by_key(|it| (it.rule, it.span, it.message));
     let groups = unlisted.chunk_by(|a, b| (a.rule, a.span.source) == (b.rule, b.span.source));
     groups.filter_map(summary).collect()
 }
 
-fn summary(unlisted: &[Unlisted]) -> Option<Diagnostic> {
+fn summary(unlisted: &[Unlisted]) -> Option<Finding> {
     let first = unlisted.first()?;
     let severity = unlisted.iter().map(|it| it.severity).max()?;
     let message = match unlisted.iter().map(|it| it.count).sum::<usize>() {
         1 => "one more finding of this rule is not listed".to_owned(),
         count => format!("{count} more findings of this rule are not listed, the first is here"),
     };
-    let mut summary = Diagnostic::new(first.rule, severity, first.span, message);
+    let mut summary = Finding::new(first.rule, severity, first.span, message);
     summary.help("fix the listed findings, then check again");
     Some(summary)
-}
-
-/// Returns the key by which findings are sorted and deduplicated.
-pub(crate) fn place(diagnostic: &Diagnostic) -> (Span, &str, &str) {
-    (diagnostic.span, diagnostic.rule, diagnostic.message())
 }

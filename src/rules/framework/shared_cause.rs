@@ -6,9 +6,8 @@
 use indexmap::{IndexMap, IndexSet};
 
 use crate::models::message_format::backticked_short_list;
-use crate::rules::framework::collected::Mergeable;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Fix, Label};
-use crate::rules::framework::finding::{Note, NoteRole, TrackedFinding};
+use crate::rules::framework::finding::{Finding, Note, NoteRole};
 
 /// The most other locations that a joined finding shows.
 const MAX_LABELS: usize = 5;
@@ -25,15 +24,15 @@ pub(crate) struct SharedCause {
 }
 
 /// Replaces the findings that have the same cause, file and severity with the first of them. The order is kept.
-pub(super) fn join(findings: Vec<TrackedFinding>) -> Vec<TrackedFinding> {
-    if findings.iter().all(|it| it.cause.shared.is_none()) {
+pub(super) fn join(findings: Vec<Finding>) -> Vec<Finding> {
+    if findings.iter().all(|it| it.shared_cause.is_none()) {
         return findings;
     }
 
     let mut joined = Vec::new();
-    let mut groups: IndexMap<_, (usize, Vec<TrackedFinding>)> = IndexMap::new();
+    let mut groups: IndexMap<_, (usize, Vec<Finding>)> = IndexMap::new();
     for finding in findings {
-        if let Some(cause) = &finding.cause.shared {
+        if let Some(cause) = &finding.shared_cause {
             let key = (finding.rule, finding.span.source, finding.severity, cause.key.clone());
             if let Some((_, others)) = groups.get_mut(&key) {
                 others.push(finding);
@@ -50,14 +49,14 @@ pub(super) fn join(findings: Vec<TrackedFinding>) -> Vec<TrackedFinding> {
     joined
 }
 
-impl TrackedFinding {
+impl Finding {
     /// If it joins several findings, moves it to the first of them that `is_wanted`, such as the one that a change adds.
     pub(crate) fn lead_with(&mut self, is_wanted: impl Fn(&Self) -> bool) {
         let Some(index @ 1..) = self.parts.iter().position(is_wanted) else { return };
         let mut others = std::mem::take(&mut self.parts);
         let mut first = others.remove(index);
         absorb(&mut first, others);
-        *self = Self { age: self.age, ..first };
+        self.replace_with(first);
     }
 }
 
@@ -65,10 +64,10 @@ impl TrackedFinding {
 ///
 /// For example, several NFS volumes with `soft` get one message that names them all. `first` takes over the others'
 /// services, notes, subjects and fixes, and shows their locations until it has `MAX_LABELS` related ones.
-fn absorb(first: &mut TrackedFinding, others: Vec<TrackedFinding>) {
+fn absorb(first: &mut Finding, others: Vec<Finding>) {
     first.parts = [&*first].into_iter().chain(&others).cloned().collect();
-    let Some(cause) = first.cause.shared.take() else { return };
-    let causes = [&cause].into_iter().chain(others.iter().flat_map(|it| &it.cause.shared));
+    let Some(cause) = first.shared_cause.take() else { return };
+    let causes = [&cause].into_iter().chain(others.iter().flat_map(|it| &it.shared_cause));
     let affected: IndexSet<_> = causes.map(|it| it.affected.as_str()).collect();
     first.message = (cause.message)(&backticked_short_list(affected));
 
@@ -81,7 +80,7 @@ fn absorb(first: &mut TrackedFinding, others: Vec<TrackedFinding>) {
         }
         // Record the services besides that of `first`, since the merged finding is about them too.
         let other_service = other.service.clone().filter(|it| first.service.as_ref() != Some(it));
-        first.cause.joined_services.extend(other_service.map(|it| (other.span, it)));
+        first.joined_services.extend(other_service.map(|it| (other.span, it)));
         for Note { text, role } in other.notes() {
             if !first.notes().any(|it| it.text == text) {
                 // Even compact reports show an essential note. They only explain the first location, so a note about

@@ -9,8 +9,7 @@ use std::ops::Range;
 use swarm_plan_core::source::{Source, SourceId, Span};
 use swarm_plan_core::yaml::Comment;
 
-use crate::rules::framework::diagnostic::Diagnostic;
-use crate::rules::framework::finding::JudgedFinding;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::found::{self, Unlisted};
 
 /// A suppression comment.
@@ -29,7 +28,7 @@ pub struct Directive {
 /// A finding that a directive silences.
 #[derive(Clone, Debug)]
 pub struct Silenced {
-    pub diagnostic: Diagnostic,
+    pub finding: Finding,
     /// The explanation in the directive, which can be empty.
     pub reason: Span,
 }
@@ -212,7 +211,7 @@ impl<'a> Layout<'a> {
 pub(crate) fn silence(
     directives: &mut [Directive],
     line_of: impl Fn(Span) -> usize,
-    findings: &mut Vec<JudgedFinding>,
+    findings: &mut Vec<Finding>,
 ) -> Vec<Silenced> {
     let (taken, kept) =
         split(directives, line_of, std::mem::take(findings), |it| (it.rule, it.span));
@@ -221,9 +220,8 @@ pub(crate) fn silence(
     let (counted, listed): (Vec<_>, Vec<_>) =
         taken.into_iter().partition(|(finding, _)| finding.unlisted.is_some());
     let counted = counted.into_iter().map(|(finding, reason)| (finding.as_unlisted(), reason));
-    let listed = listed.into_iter().map(|(finding, reason)| (finding.to_diagnostic(), reason));
-    let all = listed.chain(summaries(counted.collect()));
-    all.map(|(diagnostic, reason)| Silenced { diagnostic, reason }).collect()
+    let all = listed.into_iter().chain(summaries(counted.collect()));
+    all.map(|(finding, reason)| Silenced { finding, reason }).collect()
 }
 
 /// Splits findings into those that ignore comments silence, each with the span of the comment's reason, and the
@@ -258,9 +256,7 @@ pub(crate) fn split<T>(
 }
 
 /// Returns one summary of the silenced findings for each rule and file, with the explanation for the first.
-pub(crate) fn summaries(
-    counted: Vec<(Unlisted, Span)>,
-) -> impl Iterator<Item = (Diagnostic, Span)> {
+pub(crate) fn summaries(counted: Vec<(Unlisted, Span)>) -> impl Iterator<Item = (Finding, Span)> {
     let mut reasons: FxHashMap<(&str, SourceId), Span> = FxHashMap::default();
     for (finding, reason) in &counted {
         reasons.entry((finding.rule, finding.span.source)).or_insert(*reason);

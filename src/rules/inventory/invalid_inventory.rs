@@ -75,7 +75,7 @@ pub(crate) fn help(problem: &Problem, sources: &Sources) -> Option<Help> {
         Kind::Syntax if inventory::is_docker_listing(&sources.get(problem.span.source).text) => {
             "use the output of plain `docker node ls`, without any other lines".to_owned()
         }
-        Kind::Drift(_) | Kind::LabelNotText { .. } => return None,
+        Kind::Drift(_) => return None,
         Kind::Syntax => "correct the YAML here, or in the line above".to_owned(),
         Kind::DuplicateKey { .. } => "remove one of them".to_owned(),
         Kind::UnknownKey { key, known } if is_about_ports(key) && known.contains(&"firewall") => {

@@ -46,7 +46,7 @@
 
 use swarm_plan_core::cluster::firewall::{Allow, Peer, Policy, Ports, Transport};
 use swarm_plan_core::cluster::{Cluster, Node};
-use swarm_plan_core::value::constraint::{Address, Role};
+use swarm_plan_core::value::constraint::Role;
 
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -152,7 +152,7 @@ fn lacks_source(rule: &Allow) -> bool {
 }
 
 fn is_anyone(peer: &Peer) -> bool {
-    matches!(peer, Peer::Any | Peer::Network(Address::Network(_, 0)))
+    matches!(peer, Peer::Any) || matches!(peer, Peer::Network(source) if source.is_everywhere())
 }
 
 /// Returns the ports that must not be public: those for traffic between nodes, and Docker's

@@ -71,8 +71,8 @@ use crate::models::services::attached_network_keys;
 use crate::models::subject::FindingSubject;
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity, Spot};
-use crate::rules::framework::finding::Finding;
 use crate::rules::framework::finding::Help;
+use crate::rules::framework::finding::{Finding, FindingCause};
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -353,7 +353,9 @@ fn report_shared_name(
             .report(written, message)
             .note("No known service calls this name. A call would reach any of them.")
     };
-    finding.cause.is_uncalled_name = call.is_none();
+    if call.is_none() {
+        finding.cause = FindingCause::UncalledName;
+    }
     finding.service = Some(service.name.value.clone());
 
     let advice = if call.is_none() && is_alias {

@@ -49,7 +49,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::execution::serves_data_on;
 use crate::models::services::{command_line, host_port, published_port_location, recognized_image};
-use crate::rules::advice::SuggestedAction;
+use crate::rules::advice::{SuggestedAction, keep_port_for_daemon};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -98,7 +98,9 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         let node = if host_port(port).is_some() { "its node" } else { "a node" };
         // A server with its own certificate is meant for clients outside the swarm.
         let has_tls = command_line(service).any(|it| it.contains("--tls") || it.contains("ssl=on"));
-        let help = SuggestedAction::ClosePort(port, context).help_with_caveats("remove the port");
+        let help = keep_port_for_daemon(port, context).unwrap_or_else(|| {
+            SuggestedAction::ClosePort(port, context).help_with_caveats("remove the port")
+        });
         let message = format!("anyone who can reach {node} can connect to {}", product.speaks);
         context
             .draft()

@@ -69,7 +69,7 @@ use crate::models::services::services_key_span;
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::change::{LostImageVariable, LostInput};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, Help};
+use crate::rules::framework::finding::{Finding, FindingCause, Help};
 use crate::rules::framework::rule::{
     ChangeRole, Check, FailureScope, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
@@ -201,7 +201,7 @@ fn check_lost_releases(_: &Diff, _: &StackOnCluster, context: &mut RuleContext) 
             .draft()
             .with_subject(FindingSubject::named(name))
             .report_known_part(first.used.span, message);
-        finding.cause.with_lost_image = services.into_iter().map(str::to_owned).collect();
+        finding.cause = FindingCause::LostImage(services.into_iter().map(str::to_owned).collect());
         finding
             .note(format!(
                 "No commit has the image {}, so the last deploy had a value.",

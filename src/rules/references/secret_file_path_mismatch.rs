@@ -209,11 +209,77 @@ fn meant_path(path: &str, is_declared: bool, service: &Service, stack: &Stack) -
         && resolved_image_text(service).is_some_and(|it| recognize_image(it).is_some());
     let is_of_same_kind = |it: &str| it.rsplit(['_', '-']).next() == path.rsplit(['_', '-']).next();
 
-    service.secrets.iter().map(secret_path).find(|own| {
+    let similar = service.secrets.iter().map(secret_path).find(|own| {
         file_name(own) == file_name(path)
             || (!is_declared && is_only_pair && is_of_same_kind(own))
             || (!is_declared && is_same_secret(file_name(own), file_name(path)))
-    })
+    });
+    similar.or_else(|| unread_with_affix(path, service, stack).filter(|_| !is_declared))
+}
+
+/// Returns the path of the service's only secret that nothing reads, and whose name differs from that in `path` by a
+/// prefix or a suffix, as `shop_mail_user` does from `mail_user`.
+fn unread_with_affix(path: &str, service: &Service, stack: &Stack) -> Option<String> {
+    let values = service.environment.iter().flat_map(|it| &it.value);
+    let test = service.healthcheck.iter().flat_map(|it| &it.test);
+    let settings = values.chain(command_line(service)).chain(test).map(|it| it.as_str());
+    let texts = settings.chain(stack.context.config_contents.values().map(String::as_str));
+    let texts: Vec<_> = texts.collect();
+    // Some images take the name of a secret instead of its path.
+    let is_read = |own: &str| {
+        texts.iter().any(|text| *text == file_name(own) || absolute_paths(text).any(|it| it == own))
+    };
+
+    // Two missing files cannot both mean one secret.
+    let named = texts.iter().flat_map(|it| absolute_paths(it)).filter(|it| is_secret_path(it));
+    let other_missing: Vec<_> = named.filter(|it| *it != path && !may_exist(service, it)).collect();
+    let may_mean = |wanted: &str, own: &str| differs_by_affix(file_name(own), file_name(wanted));
+    let is_contested = |own: &str| other_missing.iter().any(|other| may_mean(other, own));
+
+    let own_paths = service.secrets.iter().map(secret_path);
+    let mut candidates =
+        own_paths.filter(|own| may_mean(path, own) && !is_read(own) && !is_contested(own));
+    candidates.next().filter(|_| candidates.next().is_none())
+}
+
+/// Whether one name is the other with more words around it, which don't make it another credential. `mail_user_password`
+/// is not `mail_user`.
+fn differs_by_affix(one: &str, other: &str) -> bool {
+    const PURPOSES: [&str; 19] = [
+        "admin",
+        "backup",
+        "ca",
+        "cert",
+        "crt",
+        "id",
+        "key",
+        "pass",
+        "passwd",
+        "password",
+        "pub",
+        "readonly",
+        "replica",
+        "replication",
+        "ro",
+        "root",
+        "token",
+        "user",
+        "username",
+    ];
+
+    let mut names = [one, other].map(|name| {
+        let words = name.split(['_', '-', '.']).filter(|it| !it.is_empty());
+        words.map(str::to_lowercase).collect::<Vec<_>>()
+    });
+    names.sort_by_key(Vec::len);
+    let [short, long] = names;
+    let changes_purpose =
+        |word: &String| PURPOSES.contains(&word.as_str()) && !short.contains(word);
+    // `smtp_password` is not the only thing that `password` can mean.
+    let is_specific = short.iter().any(|it| !PURPOSES.contains(&it.as_str()));
+    is_specific
+        && long.windows(short.len()).any(|it| it == short)
+        && !long.iter().any(changes_purpose)
 }
 
 /// Reports a path such as `/run/secrets/db_password` in the entrypoint, the command or the health check, if the
@@ -251,6 +317,9 @@ fn check_commands(service: &Named<Service>, stack: &Stack, context: &mut RuleCon
             let is_misspelled = !is_declared && is_same_secret(file_name(target), name);
             text(secret.source.as_ref()) == name || is_misspelled
         });
+        let meant = meant_secret.map(|(_, target)| target.clone());
+        let meant =
+            meant.or_else(|| unread_with_affix(path, service, stack).filter(|_| !is_declared));
 
         let message = format!(
             "{} does not have the secret file {}",
@@ -261,7 +330,7 @@ fn check_commands(service: &Named<Service>, stack: &Stack, context: &mut RuleCon
             .draft()
             .assuming(Assumption::Likely)
             .report(word, message)
-            .help(help(meant_secret.map(|(_, path)| path.as_str()), is_declared));
+            .help(help(meant.as_deref(), is_declared));
     }
 }
 

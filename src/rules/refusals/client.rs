@@ -273,16 +273,30 @@ fn file_size(reporter: &mut ProblemReporter, object: Object, size: u64) {
     };
 
     if size == 0 {
-        reporter.emit_with(empty, |_| empty_file(object));
+        let span = reporter.problem.span;
+        reporter.emit_with(empty, |context| empty_file(object, is_outside_git(span, context)));
     }
     reporter.emit_with(large, |_| files::size(object, size));
 }
 
-fn empty_file(object: Object) -> FindingWording {
+/// Whether no commit can get the file of the secret that is declared at `span`.
+fn is_outside_git(span: Span, context: &RuleContext) -> bool {
+    let Some(stack) = context.stack() else { return false };
+    let secret = stack
+        .secrets
+        .iter()
+        .find(|it| it.name.span() == span || it.value.place.span.contains(span));
+    secret
+        .and_then(|it| it.file.as_ref())
+        .is_some_and(|it| stack.context.outside_git.contains(&it.value))
+}
+
+fn empty_file(object: Object, is_outside_git: bool) -> FindingWording {
     let word = object.word();
     let message = format!("the {word} file is empty, and Swarm rejects an empty {word}");
     let help = match object {
         Object::Config => "add content, at least a line break".into(),
+        _ if is_outside_git => Help::from("write the secret into the file").or("remove the secret"),
         _ => Help::from("write the secret into the file and keep that out of Git")
             .or("remove the secret"),
     };

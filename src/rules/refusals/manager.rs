@@ -163,7 +163,6 @@ pub(super) fn word(reporter: &mut ProblemReporter, reason: &Refused, other: Opti
         Refused::HealthTime(_)
         | Refused::IngressAttachable
         | Refused::Reference(..)
-        | Refused::NotFound { .. }
         | Refused::DriverName
         | Refused::Size { .. } => {}
     }

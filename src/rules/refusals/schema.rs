@@ -61,7 +61,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, violation: &Violation) {
                 format!("add {}", backticked(key)),
             )
         }),
-        ViolationKind::DuplicateItem { first, .. } => {
+        ViolationKind::DuplicateItem { first } => {
             reporter.emit_with(&table::DUPLICATE_LIST_ITEM, |context| {
                 duplicate_item(*first, span, violation, context)
             });

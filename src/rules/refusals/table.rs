@@ -2,7 +2,7 @@
 
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::JudgedFinding;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Group::{Compose, References, Swarm, Variables, Yaml};
 use crate::rules::framework::rule::{Absence, Check, Group, Grouping, Mark, Rule, RuleImpact};
 use crate::rules::refusals::{check, created};
@@ -216,7 +216,7 @@ impl Rule {
     }
 }
 
-impl JudgedFinding {
+impl Finding {
     /// Whether Docker refuses the deploy for it. That doesn't hold for a warning that the settings made an error.
     pub(crate) fn is_refusal(&self) -> bool {
         let can_be_raised = || rules::lookup(self.rule).is_some_and(|it| it.has_certain_warnings);

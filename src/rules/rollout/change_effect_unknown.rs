@@ -72,7 +72,7 @@ use crate::models::services::services_key_span;
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::change::{ChangeDoubt, LostInput, ScriptError, UncheckedFile};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, FindingCause};
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
@@ -381,7 +381,7 @@ pub(crate) fn is_unchecked_input(rule: &str, level: Severity) -> bool {
 /// Returns the finding for a changed file that may affect a deploy, if we can't tell which stack that is for. It
 /// belongs to no stack file, so it has no span.
 ///
-/// `error` is set if the file is a script that a shell can't run. `cause.doubt` records why the effect of the change is
+/// `error` is set if the file is a script that a shell can't run. Its cause records why the effect of the change is
 /// unknown, for the report.
 pub(crate) fn of_file(unchecked: UncheckedFile, error: Option<ScriptError>) -> Finding {
     let file = unchecked.path.clone();
@@ -412,6 +412,6 @@ pub(crate) fn of_file(unchecked: UncheckedFile, error: Option<ScriptError>) -> F
 
     let mut finding = Finding::new(RULE.id, RULE.severity, Span::default(), message);
     finding.help(help);
-    finding.cause.doubt = doubt;
+    finding.cause = FindingCause::Doubt(doubt);
     finding
 }

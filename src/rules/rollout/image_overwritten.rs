@@ -59,7 +59,7 @@
 //! docker/cli, `cli/command/stack`: the label `com.docker.stack.image` has the image of the last deploy.
 
 use swarm_plan_core::image::facts::Access;
-use swarm_plan_core::plan::diff::{Change, Diff, ServiceNote};
+use swarm_plan_core::plan::diff::{Change, Diff, Remark};
 
 use crate::models::manual_change::{IMAGE_PATH, is_same_image, overwritten, without_digest};
 use crate::models::message_format::{backticked, backticked_snippet};
@@ -113,7 +113,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
                 )
                 .into(),
             )
-        } else if change.service_notes.contains(&ServiceNote::WithoutDigest)
+        } else if change.remarks.contains(&Remark::WithoutDigest)
             && !is_missing_release(change, running_image, deployment)
         {
             (

@@ -11,7 +11,7 @@ use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::deploy_tools::{DeployFlags, ResolveImage};
 use crate::models::message_format::{backticked, backticked_sorted_list};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, Help, JudgedFinding, PartialRelease};
+use crate::rules::framework::finding::{Finding, Help, PartialRelease};
 use crate::rules::framework::rule::{FailureScope, RuleContext};
 use crate::rules::rollout::prospect::down_callee;
 
@@ -92,13 +92,13 @@ impl PartialRelease {
 }
 
 /// Puts the partial releases of a stack's `findings` into words. None includes a service that has an error.
-pub(crate) fn offer_all(findings: &mut [JudgedFinding], stack: &Stack) {
+pub(crate) fn offer_all(findings: &mut [Finding], stack: &Stack) {
     if findings.iter().all(|it| it.partial_release.is_none()) {
         return;
     }
 
     // Lowering a rule in the settings doesn't make the deploy work.
-    let is_error = |it: &&JudgedFinding| {
+    let is_error = |it: &&Finding| {
         it.highest_level() == Severity::Error
             || it.is_error_in_diff
             || (it.is_certain && it.stops != FailureScope::Nothing)

@@ -1,6 +1,6 @@
 //! The services that a deploy restarts, for the rules about the order across services.
 
-use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, ServiceNote};
+use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -23,7 +23,7 @@ impl<'a> RestartedService<'a> {
         let changes = diff
             .changes()
             .filter(|it| it.object == Object::Service && it.outcome == Outcome::Restart)
-            .filter(|it| !it.service_notes.contains(&ServiceNote::RemovedFirst));
+            .filter(|it| !it.remarks.contains(&Remark::RemovedFirst));
         changes
             .filter_map(|change| {
                 Some(Self { service: stack.service(change.key.as_ref()?)?, change })

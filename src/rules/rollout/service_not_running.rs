@@ -67,7 +67,7 @@
 //!
 //! The tasks of the running swarm, as `docker service ps` lists them.
 
-use swarm_plan_core::plan::diff::{Change, Diff, Outcome, Remark, RetryKind, ServiceNote};
+use swarm_plan_core::plan::diff::{Change, Diff, Outcome, Remark, RetryKind};
 use swarm_plan_core::plural::format_count;
 
 use crate::deploy_tools::command::SuggestedCommand;
@@ -155,7 +155,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 /// `is_retried` in the result says that the next task might work if its surroundings change.
 fn trouble_of_new_tasks(change: &Change, context: &RuleContext) -> Option<Trouble> {
     let name = backticked(&change.name);
-    if change.service_notes.contains(&ServiceNote::NoNode) {
+    if change.remarks.contains(&Remark::NoNode) {
         return Some(Trouble {
             message: format!("no node matches {name}, so no task runs"),
             help: "correct its constraints".to_owned(),

@@ -42,7 +42,7 @@
 //!
 //! [moby/moby#29293](https://github.com/moby/moby/issues/29293).
 
-use swarm_plan_core::plan::diff::{Diff, ServiceNote};
+use swarm_plan_core::plan::diff::{Diff, Remark};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::is_true;
 
@@ -50,7 +50,7 @@ use crate::models::message_format::{backticked, backticked_short_list};
 use crate::models::services::{attached_network_keys, network};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Help;
+use crate::rules::framework::finding::{FindingCause, Help};
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 
 pub(crate) const RULE: Rule = Rule {
@@ -66,7 +66,7 @@ pub(crate) const RULE: Rule = Rule {
 /// Reports that all services are down, also if the script waits.
 fn check_downtime(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let stopped: Vec<_> =
-        diff.changes().filter(|it| it.service_notes.contains(&ServiceNote::RemovedFirst)).collect();
+        diff.changes().filter(|it| it.remarks.contains(&Remark::RemovedFirst)).collect();
     let Some(span) = stopped.iter().find_map(|it| it.span) else { return };
     let is_old = !context.change_facts().would_removal_be_new;
     // An old downtime is no news, and would take the place of the finding that the deploy might fail.
@@ -85,8 +85,7 @@ fn check_downtime(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleCo
             "deploy without removing the stack first; an edited config or secret then needs a \
              new name",
         )
-        .cause
-        .is_only_downtime = true;
+        .cause = FindingCause::RemovedStack;
 }
 
 fn check(stack: &Stack, context: &mut RuleContext) {

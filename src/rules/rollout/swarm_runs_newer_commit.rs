@@ -111,6 +111,7 @@ pub(crate) const RULE: Rule = Rule {
     can_rise_to: Some(Severity::Warning),
     impact: RuleImpact::Minor,
     check: Check::Change(check),
+    is_always_shown: true,
     ..Rule::DEFAULT
 };
 

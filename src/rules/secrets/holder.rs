@@ -118,7 +118,7 @@ fn line_of_env_file<'a>(exposure: &Exposure, context: &RuleContext<'a>) -> Optio
     let (start, _) = before[line_start..].split_once('=')?;
 
     let value = text[line_start + start.len() + 1..].lines().next()?;
-    let name = start.trim_start_matches(['\u{feff}', '#', ' ', '\t']);
+    let name = start.trim_start_matches(['#', ' ', '\t']);
     let name = name.strip_prefix("export ").unwrap_or(name).trim();
     is_name(name).then_some(Setting { name, value })
 }

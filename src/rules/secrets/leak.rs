@@ -1,6 +1,6 @@
 //! How findings describe a secret in plain text: by name, kind and length, never by its value.
 
-use swarm_plan_core::secret::{Confidence, LeakKind, LeakSeverity};
+use swarm_plan_core::secret::{Confidence, LeakKind, LeakSeverity, was_stand_in};
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 use swarm_plan_core::stack::file_support::file_support;
 use swarm_plan_core::stack::{Stack, VariableUse};
@@ -9,10 +9,13 @@ use crate::models::message_format::backticked;
 use crate::models::message_format::backticked_snippet;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{ExposedPassword, Finding, Help, PasswordKind};
+use crate::rules::framework::finding::{
+    ExposedPassword, Finding, FindingCause, Help, PasswordKind, PasswordStrength,
+};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::secrets::holder::Holder;
-use crate::rules::secrets::names::PasswordNames;
+use crate::rules::secrets::names::{PasswordNames, has_escaped_dollar};
+use crate::rules::secrets::receivers::is_in_file_of_deploy;
 use crate::rules::secrets::rotation::with_rotation;
 use crate::rules::secrets::token_words::token_type;
 
@@ -54,9 +57,14 @@ pub(super) fn report<'f>(
     } else {
         help.into()
     };
-    let help = with_rotation(help, exposure, stack);
-
     let names = PasswordNames::of(exposure, stack, context);
+    let help = with_rotation(
+        with_notes_on_secret(help, exposure, &names, stack, context),
+        exposure,
+        &names,
+        stack,
+    );
+
     let message = message(exposure, names.holder.as_ref());
     let readers = if is_only_for_script(exposure, stack, context) {
         READERS_OF_FILE
@@ -69,9 +77,11 @@ pub(super) fn report<'f>(
         default_of: variables_around(exposure, stack).next().map(|it| it.name.clone()),
         file_variable: file_variable(exposure, &names, stack),
         has_general_help: help.starts_with_kind(READ_BY_APPLICATION),
-        is_substitute: leak.gravity == LeakSeverity::Placeholder
-            || matches!(leak.kind, LeakKind::Hash { .. }),
-        can_leave_git: exposure.section == Section::EnvFile && !is_encrypted,
+        strength: strength(exposure),
+        was_placeholder: was_stand_in(leak.name.as_deref(), context.text(exposure.span)),
+        can_leave_git: exposure.section == Section::EnvFile
+            && !is_encrypted
+            && !is_outside_git(exposure, stack, context),
     };
 
     // A certain credential keeps the rule's level. A likely harmless value, such as a placeholder in a config, is info,
@@ -90,10 +100,48 @@ pub(super) fn report<'f>(
     // that adds it.
     let is_usual = exposure.section == Section::Label && matches!(leak.kind, LeakKind::Hash { .. });
     let finding = draft.mild_unless_added_if(is_usual).report(exposure.span, message);
-    finding.cause.password = Some(Box::new(password));
+    finding.cause = FindingCause::Password(Box::new(password));
     finding.note(readers).help(help);
     Some(finding)
 }
+
+/// Adds what the user must know to create the secret of a `help`.
+fn with_notes_on_secret(
+    help: Help,
+    exposure: &Exposure,
+    names: &PasswordNames,
+    stack: &Stack,
+    context: &RuleContext,
+) -> Help {
+    let dollar = has_escaped_dollar(exposure, stack, context).then_some(
+        "the stack file has `$$` for each `$` of the value, so write a single `$` in the secret",
+    );
+    let sharing = names
+        .shares_secret
+        .then_some("the account and its client need the same secret, so create it only once");
+    dollar.into_iter().chain(sharing).fold(help, Help::then)
+}
+
+/// Whether no commit can get the file that has a secret.
+pub(super) fn is_outside_git(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> bool {
+    stack.context.outside_git.contains(&context.sources().get(exposure.span.source).name)
+}
+
+fn strength(exposure: &Exposure) -> PasswordStrength {
+    let leak = &exposure.leak;
+    let name = leak.name.as_deref().unwrap_or_default().to_ascii_uppercase();
+    let is_called_password = name.is_empty() || name.contains("PASS") || name.contains("PWD");
+    match (leak.gravity, leak.kind) {
+        (LeakSeverity::Placeholder, _) | (_, LeakKind::Hash { .. }) => PasswordStrength::Substitute,
+        (LeakSeverity::Minor, _) => PasswordStrength::Weak,
+        (_, LeakKind::Token { .. } | LeakKind::PrivateKey) => PasswordStrength::Key,
+        _ if is_called_password || leak.length < SHORTEST_KEY => PasswordStrength::Strong,
+        _ => PasswordStrength::Key,
+    }
+}
+
+/// Providers issue no keys with fewer characters.
+const SHORTEST_KEY: usize = 16;
 
 /// Whether a secret is in an env file of the deploy, and no service gets it.
 pub(super) fn is_only_for_script(
@@ -101,7 +149,7 @@ pub(super) fn is_only_for_script(
     stack: &Stack,
     context: &RuleContext,
 ) -> bool {
-    if exposure.section != Section::EnvFile || stack.env_files.contains(&exposure.span.source) {
+    if !is_in_file_of_deploy(exposure, stack) {
         return false;
     }
 
@@ -134,7 +182,12 @@ fn file_variable(exposure: &Exposure, names: &PasswordNames, stack: &Stack) -> O
     if !is_in_variable(exposure) {
         return None;
     }
-    let name = names.replaceable(exposure)?;
+    let own_name = names.replaceable(exposure)?;
+    let name = match names.only_receiver() {
+        Some(receiver) if receiver.has_more => return None,
+        Some(receiver) => &receiver.variable,
+        None => own_name,
+    };
     let reader = file_support(service, name).reader()?;
     // Some images take a path in the variable that also takes the value.
     Some(reader.variable).filter(|it| it != name)

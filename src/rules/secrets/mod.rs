@@ -2,11 +2,15 @@
 //!
 //! Start with `leak`, which reports the secrets that the loader has found, for rules such as
 //! `secret_in_environment`. `holder`, `names` and `token_words` supply the names in their findings, and
-//! `variable_help` and `rotation` the advice. Each of the other modules is one rule.
+//! `variable_help` and `rotation` the advice. `receivers` finds the services that get a password, `login` those that
+//! must have the same one, and `secret_names` a free name for its secret. Each of the other modules is one rule.
 
 mod holder;
 mod leak;
+mod login;
 mod names;
+mod receivers;
+mod secret_names;
 
 pub(super) mod env_and_file_both_set;
 pub(super) mod file_variable_unsupported;

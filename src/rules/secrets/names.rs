@@ -1,19 +1,21 @@
 //! Chooses the variable and the Docker secret that a help offers in place of a password. Different passwords never get
-//! the same one.
+//! the same one, and equal ones share a secret only if one logs in to the account of the other.
 
-use std::collections::BTreeMap;
+use std::borrow::Cow;
+use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
 use swarm_plan_core::secret::LeakKind;
-use swarm_plan_core::source::Span;
-use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::exposure::Exposure;
+use swarm_plan_core::source::{Named, Span};
+use swarm_plan_core::stack::exposure::{Exposure, Section};
+use swarm_plan_core::stack::model::Variable;
+use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::rule::RuleContext;
-use crate::rules::secrets::holder::{Holder, Holders, enclosing};
-
-/// The longest name of a secret that Swarm accepts.
-const LONGEST_SECRET_NAME: usize = 64;
+use crate::rules::secrets::holder::{Holder, Holders};
+use crate::rules::secrets::login::{Credential, CredentialForm, accounts};
+use crate::rules::secrets::receivers::{Receiver, Receivers, written_value};
+use crate::rules::secrets::secret_names::SecretNames;
 
 /// The names in the finding about a password.
 #[derive(Clone, Debug)]
@@ -21,18 +23,33 @@ pub(super) struct PasswordNames {
     pub holder: Option<Holder>,
     /// The service that has it, or the only one that gets it from an env file or an anchor.
     pub service: Option<String>,
+    /// The variables of services that get it.
+    pub receivers: Arc<[Receiver]>,
     /// The variable of the deploy that can replace it.
     pub variable: String,
     /// The Docker secret that can replace it.
     pub secret: String,
+    /// Whether that secret also replaces another password, because one logs in to the account of the other.
+    pub shares_secret: bool,
+}
+
+/// The names for all passwords of a stack.
+struct StackNames {
+    exposed: FxHashMap<Span, PasswordNames>,
+    /// The secrets for the values that the deploy supplies, by service and variable.
+    passed: FxHashMap<(String, String), String>,
 }
 
 impl PasswordNames {
     /// Returns the names for one of the stack's exposed secrets.
     pub(super) fn of(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Self {
-        let all = stack.context.secret_variables.get_or_init(|| name_all(stack, context));
-        let alone = || Self::preferred(exposure, None, exposure.service.as_deref(), stack);
-        all.get(&exposure.span).cloned().unwrap_or_else(alone)
+        let known = StackNames::of(stack, context).exposed.get(&exposure.span);
+        known.cloned().unwrap_or_else(|| {
+            let mut names = Self::without_secret(exposure, None, &[]);
+            names.secret =
+                SecretNames::of(stack).take(names.service.as_deref(), &names.subject(exposure));
+            names
+        })
     }
 
     /// Returns the variable that a secret can replace as a whole. That includes a login such as
@@ -43,83 +60,223 @@ impl PasswordNames {
         (holder.is_only_password || is_named_so).then_some(&holder.name)
     }
 
-    /// Returns the names that a password gets unless another one has them.
-    fn preferred(
-        exposure: &Exposure,
-        holder: Option<Holder>,
-        service: Option<&str>,
-        stack: &Stack,
-    ) -> Self {
-        let name = natural_name(exposure, holder.as_ref());
+    /// Returns the variable of [`Self::service`] that has the password. If the deploy passes it on, as in
+    /// `POSTGRES_PASSWORD: ${DB_PASS}`, its name differs from that in the env file.
+    pub(super) fn only_receiver(&self) -> Option<&Receiver> {
+        if let [only] = &*self.receivers { Some(only) } else { None }
+    }
+
+    /// Returns the names that don't depend on the other passwords.
+    fn without_secret(exposure: &Exposure, holder: Option<Holder>, receivers: &[Receiver]) -> Self {
+        let only_service = if let [only] = receivers { Some(only.service.clone()) } else { None };
         Self {
+            variable: as_variable(&natural_name(exposure, holder.as_ref())),
             holder,
-            service: service.map(str::to_owned),
-            variable: as_variable(&name),
-            secret: secret_name(stack, service, name.strip_suffix("_FILE").unwrap_or(&name)),
+            service: exposure.service.clone().or(only_service),
+            receivers: receivers.into(),
+            secret: String::new(),
+            shares_secret: false,
         }
+    }
+
+    /// Returns what the secret is named after.
+    fn subject(&self, exposure: &Exposure) -> String {
+        let name = natural_name(exposure, self.holder.as_ref());
+        name.strip_suffix("_FILE").unwrap_or(&name).to_owned()
+    }
+
+    /// Returns the password as its service has it, if there is one such service.
+    fn credential<'a>(
+        &'a self,
+        exposure: &'a Exposure,
+        stack: &'a Stack,
+        context: &RuleContext<'a>,
+    ) -> Option<Credential<'a>> {
+        let receiver = self.only_receiver();
+        let is_whole = self.holder.as_ref().is_some_and(|it| it.is_only_password)
+            && receiver.is_none_or(|it| !it.has_more);
+        let form = match exposure.section {
+            Section::Command => CredentialForm::Command,
+            Section::Healthcheck => CredentialForm::HealthCheck,
+            _ if self.receivers.is_empty() => return None,
+            _ if is_whole => CredentialForm::Variable,
+            _ => CredentialForm::InValue,
+        };
+        let name = receiver.map(|it| &it.variable).or(exposure.leak.name.as_ref());
+        let written = context.text(exposure.span);
+        let is_escaped = has_escaped_dollar(exposure, stack, context);
+        Some(Credential {
+            service: stack.service(self.service.as_ref()?)?,
+            name: name.map_or("", String::as_str),
+            value: if is_escaped { written.replace("$$", "$").into() } else { written.into() },
+            span: exposure.span,
+            form,
+        })
     }
 }
 
-/// Returns a name that Swarm accepts for the secret that replaces a `variable`. The name of an external secret is global
-/// in the swarm, so it includes the stack and the service.
-pub(super) fn secret_name(stack: &Stack, service: Option<&str>, variable: &str) -> String {
-    let parts = [Some(stack.context.stack_name.as_str()), service, Some(variable)];
-    let name = parts.into_iter().flatten().collect::<Vec<_>>().join("_").to_ascii_lowercase();
-    let name = name.replace(|it: char| !it.is_ascii_alphanumeric() && !"_-.".contains(it), "_");
-    shortened(&name, LONGEST_SECRET_NAME).to_owned()
+/// Returns the name of the secret that can replace a `variable` whose value comes from the deploy.
+pub(super) fn passed_secret(
+    service: &Named<Service>,
+    variable: &str,
+    stack: &Stack,
+    context: &RuleContext,
+) -> String {
+    let key = (service.name.value.clone(), variable.to_owned());
+    let known = StackNames::of(stack, context).passed.get(&key).cloned();
+    known.unwrap_or_else(|| SecretNames::of(stack).take(Some(&service.name.value), variable))
 }
 
-/// Cuts an ASCII `name` to the `most` characters, so that it starts and ends with a letter or a digit.
-fn shortened(name: &str, most: usize) -> &str {
-    let name = name.trim_start_matches(['_', '-', '.']);
-    name[..name.len().min(most)].trim_end_matches(['_', '-', '.'])
+/// Whether a password is written with `$$` for `$`. Docker takes an env file, a config and a default as they are.
+pub(super) fn has_escaped_dollar(
+    exposure: &Exposure,
+    stack: &Stack,
+    context: &RuleContext,
+) -> bool {
+    let is_interpolated =
+        stack.files.iter().any(|it| it.source == exposure.span.source && it.interpolated.is_some());
+    is_interpolated
+        && !exposure.leak.in_default
+        && exposure.section != Section::Comment
+        && context.text(exposure.span).contains("$$")
 }
 
-fn name_all(stack: &Stack, context: &RuleContext) -> FxHashMap<Span, PasswordNames> {
+impl StackNames {
+    fn of<'a>(stack: &'a Stack, context: &RuleContext) -> &'a Self {
+        stack.context.secret_variables.get_or_init(|| {
+            let mut secrets = SecretNames::of(stack);
+            let exposed = name_exposed(&mut secrets, stack, context);
+            Self { exposed, passed: name_passed(&mut secrets, stack, context) }
+        })
+    }
+}
+
+fn name_exposed(
+    secrets: &mut SecretNames,
+    stack: &Stack,
+    context: &RuleContext,
+) -> FxHashMap<Span, PasswordNames> {
+    if stack.exposures.is_empty() {
+        return FxHashMap::default();
+    }
+
     let holders = Holders::of(stack, context);
-    let receivers = receivers(stack);
-    // The variables that the stack already uses can have any value.
-    let mut variables: FxHashMap<String, Option<&str>> =
-        stack.variables.iter().map(|it| (it.name.clone(), None)).collect();
-    let mut secrets = FxHashMap::default();
-
-    // A password that the deploy uses gets its preferred names before one that another file overrides.
-    let mut exposures: Vec<_> = (1..).zip(&stack.exposures).collect();
-    exposures.sort_by_key(|(_, it)| enclosing(&receivers, it.span).is_none());
-
-    let mut all = FxHashMap::default();
-    for (number, exposure) in exposures {
-        let only_receiver = enclosing(&receivers, exposure.span).filter(|it| it.len() == 1);
-        let service = exposure.service.as_deref().or(only_receiver.map(|it| it[0]));
+    let receivers = Receivers::of(stack, context);
+    let describe = |exposure| {
         let holder = holders.find(exposure, context);
-        let mut names = PasswordNames::preferred(exposure, holder, service, stack);
+        let receivers = receivers.find(exposure, holder.as_ref(), stack);
+        (exposure, PasswordNames::without_secret(exposure, holder, receivers))
+    };
+    let mut passwords: Vec<_> = stack.exposures.iter().map(describe).collect();
+    // A password that the deploy uses gets its preferred names before one that another file overrides.
+    passwords.sort_by_key(|(_, names)| names.receivers.is_empty());
 
+    choose_variables(&mut passwords, stack, context);
+    choose_secrets(&mut passwords, secrets, stack, context);
+    // Of two with one span, the first wins.
+    passwords.into_iter().rev().map(|(exposure, names)| (exposure.span, names)).collect()
+}
+
+/// Renames the variables that would stand for two different values.
+fn choose_variables(
+    passwords: &mut [(&Exposure, PasswordNames)],
+    stack: &Stack,
+    context: &RuleContext,
+) {
+    // The variables that the stack already uses can have any value.
+    let mut values: FxHashMap<String, Option<&str>> =
+        stack.variables.iter().map(|it| (it.name.clone(), None)).collect();
+    for (number, (exposure, names)) in (1..).zip(passwords) {
         let value = Some(context.text(exposure.span));
         let variable = &names.variable;
-        let of_service = service.map(|it| as_variable(&format!("{it}_{variable}")));
+        let of_service = names.service.as_ref().map(|it| as_variable(&format!("{it}_{variable}")));
         let mut candidates = [Some(variable.clone()), of_service].into_iter().flatten();
-        let free = candidates.find(|it| *variables.entry(it.clone()).or_insert(value) == value);
+        let free = candidates.find(|it| *values.entry(it.clone()).or_insert(value) == value);
         names.variable = free.unwrap_or_else(|| format!("{variable}_{number}"));
-
-        if *secrets.entry(names.secret.clone()).or_insert(value) != value {
-            let suffix = format!("_{number}");
-            let start = shortened(&names.secret, LONGEST_SECRET_NAME - suffix.len());
-            names.secret = format!("{start}{suffix}");
-        }
-        all.entry(exposure.span).or_insert(names);
     }
-    all
 }
 
-/// Returns the services that get each variable, by the place at which it is written.
-fn receivers(stack: &Stack) -> BTreeMap<Span, Vec<&str>> {
-    let mut receivers: BTreeMap<Span, Vec<&str>> = BTreeMap::new();
-    for service in &stack.services {
-        for variable in &service.environment {
-            receivers.entry(variable.place.span).or_default().push(&service.name.value);
-        }
+fn choose_secrets(
+    passwords: &mut [(&Exposure, PasswordNames)],
+    secrets: &mut SecretNames,
+    stack: &Stack,
+    context: &RuleContext,
+) {
+    let credentials: Vec<_> = passwords
+        .iter()
+        .map(|(exposure, names)| names.credential(exposure, stack, context))
+        .collect();
+    let accounts = accounts(&credentials, stack, context);
+
+    // Several files can repeat one setting of a service.
+    let mut by_setting = FxHashMap::default();
+    for ((exposure, names), _) in
+        passwords.iter_mut().zip(&accounts).filter(|(_, account)| account.is_none())
+    {
+        let subject = names.subject(exposure);
+        let mut take = || secrets.take(names.service.as_deref(), &subject);
+        let secret = match names.service.clone().zip(names.holder.as_ref()) {
+            Some((service, holder)) => {
+                let setting =
+                    (service, holder.name.clone(), subject.clone(), context.text(exposure.span));
+                by_setting.entry(setting).or_insert_with(take).clone()
+            }
+            None => take(),
+        };
+        names.secret = secret;
     }
-    receivers
+
+    for (client, account) in accounts.into_iter().enumerate() {
+        let Some(account) = account else { continue };
+        let secret = passwords[account].1.secret.clone();
+        passwords[client].1.secret = secret;
+        passwords[client].1.shares_secret = true;
+        passwords[account].1.shares_secret = true;
+    }
+}
+
+fn name_passed(
+    secrets: &mut SecretNames,
+    stack: &Stack,
+    context: &RuleContext,
+) -> FxHashMap<(String, String), String> {
+    let credentials: Vec<_> = stack
+        .services
+        .iter()
+        .flat_map(|service| {
+            service.environment.iter().filter_map(move |it| as_passed(service, it, context))
+        })
+        .map(Some)
+        .collect();
+    let accounts = accounts(&credentials, stack, context);
+
+    let own_secrets = credentials.iter().flatten().zip(&accounts).map(|(credential, account)| {
+        account
+            .is_none()
+            .then(|| secrets.take(Some(&credential.service.name.value), credential.name))
+    });
+    let own_secrets: Vec<_> = own_secrets.collect();
+    let named = credentials.iter().flatten().enumerate().filter_map(|(index, credential)| {
+        let secret = own_secrets[accounts[index].unwrap_or(index)].clone()?;
+        Some(((credential.service.name.value.clone(), credential.name.to_owned()), secret))
+    });
+    named.collect()
+}
+
+/// Returns a `variable` of a stack file, if its value comes from the deploy.
+fn as_passed<'a>(
+    service: &'a Named<Service>,
+    variable: &'a Variable,
+    context: &RuleContext<'a>,
+) -> Option<Credential<'a>> {
+    let (name, span) = (variable.name.as_str(), variable.place.span);
+    let value: Cow<str> = if variable.from_shell || variable.value.is_none() {
+        format!("${{{name}}}").into()
+    } else {
+        written_value(context.text(span), name).into()
+    };
+    let is_passed = variable.env_file.is_none() && value.contains('$');
+    is_passed.then_some(Credential { service, name, value, span, form: CredentialForm::Variable })
 }
 
 /// Returns `S3_KEY` for the value of `S3_KEY`, and `DB_URL_PASSWORD` for the password in `DB_URL`.

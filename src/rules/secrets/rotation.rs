@@ -9,6 +9,7 @@ use swarm_plan_core::stack::model::text;
 use crate::models::mounts::data_mount;
 use crate::models::services::recognized_image;
 use crate::rules::framework::finding::{CostRole, Help};
+use crate::rules::secrets::names::PasswordNames;
 use crate::rules::shared::first_start::{FirstValues, first_value_of};
 
 /// Parts of the names of keys that applications use to encrypt or hash the data that they store.
@@ -49,15 +50,36 @@ pub(super) const ANY_SECRET: &str = "Before you change the value, check whether 
      is encrypted with it.";
 
 /// Adds the advice to replace a leaked secret to the `help` of its finding. Git keeps the old value, wherever it moves.
-pub(super) fn with_rotation(help: Help, exposure: &Exposure, stack: &Stack) -> Help {
+pub(super) fn with_rotation(
+    help: Help,
+    exposure: &Exposure,
+    names: &PasswordNames,
+    stack: &Stack,
+) -> Help {
     let leak = &exposure.leak;
     if leak.gravity == LeakSeverity::Placeholder {
         return help;
     }
 
     let help = help.then(ROTATE);
-    let name = leak.name.as_deref().unwrap_or_default().to_ascii_uppercase().replace('-', "_");
-    let service = exposure.service.as_ref().and_then(|it| stack.service(it));
+    // Of the services that get a password from an env file or an anchor, the database is the one that keeps it.
+    let is_database = |service: &str| {
+        stack
+            .service(service)
+            .and_then(|it| recognized_image(it))
+            .is_some_and(|it| it.product.kind == Kind::Database)
+    };
+    let receivers = names.receivers.iter().filter(|it| exposure.service.is_none() && !it.has_more);
+    let receiver = receivers.min_by_key(|it| !is_database(&it.service));
+    let whole_variable =
+        receiver.filter(|_| names.replaceable(exposure).is_some()).map(|it| &it.variable);
+    let name = whole_variable.or(leak.name.as_ref()).map_or("", String::as_str);
+    let name = name.to_ascii_uppercase().replace('-', "_");
+    let service = exposure
+        .service
+        .as_ref()
+        .or(receiver.map(|it| &it.service))
+        .and_then(|it| stack.service(it));
     let database =
         service.and_then(|it| recognized_image(it)).filter(|it| it.product.kind == Kind::Database);
     let keeps_password = database.is_some_and(|it| !it.program().each_start.contains(&name));

@@ -49,11 +49,12 @@ use swarm_plan_core::value::interpolation::{VariableUse, substitute};
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Help, PassedSecret};
+use crate::rules::framework::finding::{FindingCause, Help, PassedSecret};
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
-use crate::rules::secrets::names::secret_name;
+use crate::rules::secrets::names::passed_secret;
+use crate::rules::secrets::receivers::written_value;
 use crate::rules::secrets::variable_help::{
-    other_reader, read_by_application, removal_step, replace_with_file_variable,
+    other_readers, read_by_application, removal_step, replace_with_file_variable,
 };
 
 pub(crate) const RULE: Rule = Rule {
@@ -86,31 +87,31 @@ fn report(service: &Named<Service>, variable: &Variable, stack: &Stack, context:
     );
     let create = SuggestedCommand::docker(&context.swarm_selection(), "secret create NAME -");
 
-    let written = value_in(context.text(variable.place.span), name);
+    let written = written_value(context.text(variable.place.span), name);
     let uses = substitute(written, &|_| None).uses;
     let is_only_password = uses.is_empty() || with_samples(written, &uses) == SAMPLE;
-    let help = help(service, name, is_only_password, stack);
+    let help = help(service, name, is_only_password, &passed_secret(service, name, stack, context));
     let sources = uses.iter().map(|it| it.written.clone()).collect();
 
     // The finding holds for any value, so it is at the name.
     let finding = context.report_known_part(variable.name.span(), message);
-    finding.cause.passed_secret = Some(Box::new(PassedSecret { name: name.to_owned(), sources }));
+    finding.cause =
+        FindingCause::PassedSecret(Box::new(PassedSecret { name: name.to_owned(), sources }));
     finding
         .note(format!("`{create}` reads a secret from standard input. List it under `secrets`."))
-        .help(other_reader(service, name).into_iter().fold(help, Help::then));
+        .help(other_readers(service, name).into_iter().fold(help, Help::then));
 }
 
 /// Says how to replace the variable `name`, with the image's `_FILE` variable if it has one.
-fn help(service: &Named<Service>, name: &str, is_only_password: bool, stack: &Stack) -> Help {
-    let secret = secret_name(stack, Some(&service.name.value), name);
+fn help(service: &Named<Service>, name: &str, is_only_password: bool, secret: &str) -> Help {
     let Some(reader) = file_support(service, name).reader() else {
-        return read_by_application(&secret, &[], removal_step(name, is_only_password));
+        return read_by_application(secret, &[], removal_step(name, is_only_password));
     };
 
-    let value = reader.reference(&secret);
+    let value = reader.reference(secret);
     let setting = backticked_snippet(&format!("{}: {value}", reader.variable));
     let replace = format!("replace the variable with {setting}");
-    replace_with_file_variable(&reader, name, &secret, replace)
+    replace_with_file_variable(&reader, name, secret, replace)
 }
 
 /// Whether the deploy puts a credential into a variable, as all of its value or as the password of a URL.
@@ -135,7 +136,7 @@ fn is_secret(variable: &Variable, context: &RuleContext) -> bool {
 
 /// Whether a variable in `written`, the source text of the variable `name`, is in the position of a credential.
 fn interpolates_secret(name: &str, written: &str) -> bool {
-    let written = value_in(written, name);
+    let written = written_value(written, name);
     let uses = substitute(written, &|_| None).uses;
     let sample = with_samples(written, &uses);
 
@@ -144,12 +145,6 @@ fn interpolates_secret(name: &str, written: &str) -> bool {
         && !name.contains("USER")
         && uses.iter().any(|it| it.written.ends_with("PASSWORD"));
     is_alias || leaks_sample(name, &sample)
-}
-
-/// Returns the value in `written`, which is the source text of the variable `name` in a list or a mapping.
-fn value_in<'a>(written: &'a str, name: &str) -> &'a str {
-    let written = written.trim_matches(['"', '\'']);
-    written.strip_prefix(name).and_then(|it| it.strip_prefix('=')).unwrap_or(written)
 }
 
 /// Replaces each variable in `written` with a sample value.

@@ -49,7 +49,7 @@ use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
-use crate::rules::secrets::leak::report;
+use crate::rules::secrets::leak::{is_outside_git, report};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-in-config",
@@ -71,6 +71,7 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
         .sentence_with_caveats("keep its file out of Git, unless it is encrypted");
     let replace =
         "replace the config with an external Docker secret that has its absolute path as `target`";
-    let help = Help::in_steps("make the file a secret", [replace, &untrack]);
+    let help = Help::in_steps("make the file a secret", [replace])
+        .and_maybe((!is_outside_git(exposure, stack, context)).then_some(untrack));
     report(exposure, stack, help, context);
 }

@@ -52,6 +52,9 @@
 //!     external: true
 //! ```
 //!
+//! A stack file has `$$` for each `$` of a value, but the secret needs a single `$`. Give a client and the account that it
+//! logs in to the same secret.
+//!
 //! If you have committed the password, change it as well, because it remains in your Git history.
 //!
 //! ## Details
@@ -78,7 +81,7 @@ use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::report;
 use crate::rules::secrets::names::PasswordNames;
-use crate::rules::secrets::variable_help::{other_reader, variable_help};
+use crate::rules::secrets::variable_help::{other_readers, variable_help};
 use crate::rules::shared::fixes::declare;
 
 pub(crate) const RULE: Rule = Rule {
@@ -107,29 +110,54 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
 
 /// Replaces the variable with its `_FILE` variable and an external secret, which the user creates
 /// before the deploy.
+///
+/// A client and its account move in one edit. Afterwards, nothing would show that they have the same password.
 fn as_secret(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Option<Patch> {
+    let PasswordNames { secret, shares_secret, .. } = PasswordNames::of(exposure, stack, context);
+    let file = exposure.span.source;
+    let mut patch = read_from_secret(exposure, &secret, stack, context)?;
+
+    let mut services = vec![&exposure.service];
+    let others = stack.exposures.iter().filter(|it| shares_secret && it.span.source == file);
+    for other in others.filter(|it| it.section == Section::Environment) {
+        let is_allowed = other.leak.name.as_ref().is_some_and(|it| context.allows(it));
+        if is_allowed
+            || services.contains(&&other.service)
+            || PasswordNames::of(other, stack, context).secret != secret
+        {
+            continue;
+        }
+        if let Some(edit) = read_from_secret(other, &secret, stack, context) {
+            patch = patch.and(edit)?;
+            services.push(&other.service);
+        }
+    }
+    patch.and(declare(context, file, "secrets", &secret)?)
+}
+
+/// Makes the service of a password read it from a `secret`, if its image is known to do that without further steps.
+fn read_from_secret(
+    exposure: &Exposure,
+    secret: &str,
+    stack: &Stack,
+    context: &RuleContext,
+) -> Option<Patch> {
     let name = exposure.leak.name.as_ref().filter(|it| !it.ends_with("_FILE"))?;
     let service = stack.service(exposure.service.as_ref()?)?;
-    if other_reader(service, name).is_some() {
+    if !other_readers(service, name).is_empty() {
         return None;
     }
 
     let reader = file_support(service, name)
         .reader()
         .filter(|it| it.is_verified && it.takes_plain_secret())?;
-    let file = reader.variable.clone();
-    let secret = PasswordNames::of(exposure, stack, context).secret;
-    let is_taken = service.environment.iter().any(|it| it.name.value == file)
-        || stack.secrets.iter().any(|it| it.name.value == secret);
-    if is_taken {
+    if service.environment.iter().any(|it| it.name.value == reader.variable) {
         return None;
     }
 
     let variable = literal_variable(service, name, exposure)?;
-    let path = reader.reference(&secret);
-    replace_variable(variable, &file, &path, context)?
-        .and(list_secret(service, &secret, exposure.span.source, context)?)?
-        .and(declare(context, exposure.span.source, "secrets", &secret)?)
+    replace_variable(variable, &reader.variable, &reader.reference(secret), context)?
+        .and(list_secret(service, secret, exposure.span.source, context)?)
 }
 
 /// Returns the variable `name`, if the stack file sets it to the exposed secret and nothing else.

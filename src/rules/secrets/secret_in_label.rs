@@ -46,7 +46,7 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
 use crate::rules::secrets::leak::report;
-use crate::rules::secrets::variable_help::out_of_git;
+use crate::rules::secrets::variable_help::move_to_deploy;
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-in-label",
@@ -70,7 +70,7 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     } else {
         let in_file = Help::from("give that program the path of a Docker secret instead")
             .provided("the program that reads this label can read a file");
-        out_of_git(exposure, stack, context).or(in_file)
+        move_to_deploy(exposure, stack, context).or(in_file)
     };
     report(exposure, stack, help, context);
 }

@@ -1,7 +1,7 @@
 //! The helps that move the value of a variable into a Docker secret, or at least out of Git.
 
 use swarm_plan_core::image::secret_reference;
-use swarm_plan_core::source::Named;
+use swarm_plan_core::source::{Named, Span};
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 use swarm_plan_core::stack::file_support::{FileReader, FileSupport, file_reader, file_support};
 use swarm_plan_core::stack::model::{Text, text};
@@ -12,36 +12,46 @@ use crate::models::services::{command_line, recognized_image};
 use crate::rules::advice::{STILL_INSPECTABLE, untrack_env_files};
 use crate::rules::framework::finding::{CostRole, Help};
 use crate::rules::framework::rule::RuleContext;
-use crate::rules::secrets::leak::{READ_BY_APPLICATION, use_secret};
+use crate::rules::secrets::leak::{READ_BY_APPLICATION, is_outside_git, use_secret};
 use crate::rules::secrets::names::PasswordNames;
+use crate::rules::secrets::receivers::is_in_file_of_deploy;
 use crate::rules::shared::start::{lacks_shell, start_in_script};
 
 /// Returns the help for a secret in a variable, naming the image's `_FILE` variable if it has one.
 pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Help {
-    let service = exposure.service.as_ref().and_then(|it| stack.service(it));
     let names = PasswordNames::of(exposure, stack, context);
     let secret = names.secret.as_str();
     let as_variable = || out_of_git(exposure, stack, context);
     let Some(holder) = &names.holder else {
         let removal = "remove the password from this line".to_owned();
-        return read_by_application(secret, &[], removal).or(as_variable());
+        return read_by_application(secret, &[], removal).or_maybe(as_variable());
     };
-    let name = holder.name.as_str();
-    let is_replaceable = names.replaceable(exposure).is_some();
+
+    // The variable of the service, which has another name if it gets the password from an anchor or from the deploy.
+    let receiver = names.only_receiver();
+    let name = receiver.map_or(&holder.name, |it| &it.variable).as_str();
+    let service = names.service.as_ref().and_then(|it| stack.service(it));
+    let is_replaceable =
+        names.replaceable(exposure).is_some() && receiver.is_none_or(|it| !it.has_more);
     if is_replaceable && name.ends_with("_FILE") {
         return name_the_file(service, name, secret);
     }
 
-    // Other services can get this line, as through an anchor, and a health check or a command can read the variable.
-    let reader = service.and_then(|it| other_reader(it, name));
-    let sharing = is_shared(exposure, stack)
-        .then_some("give the secret to each service that shares this line");
-    let with_steps = |help: Help| help.and_maybe(reader).and_maybe(sharing);
-    let further: Vec<_> = reader.into_iter().chain(sharing).collect();
-    let removal = removal_step(name, holder.is_only_password);
+    let further = further_steps(exposure, &names, stack);
+    let further: Vec<_> = further.iter().map(String::as_str).collect();
+    let removal = removal_step(&holder.name, holder.is_only_password);
+    // An edit of the service leaves the password in the line from which its variable got it.
+    let is_passed_on = is_in_file_of_deploy(exposure, stack) || name != holder.name;
+    let place = if holder.is_only_password { "from" } else { "in" };
+    let leftover = is_passed_on.then(|| format!("{removal} {place} this file"));
+    let with_steps = |help: Help| {
+        let help = further.iter().fold(help, |help, step| help.and_maybe(Some(*step)));
+        help.and_maybe(leftover.clone())
+    };
+    let of_env_file = || as_variable().filter(|_| exposure.section == Section::EnvFile);
 
     if let Some(help) = service.and_then(|it| mount_in_place(it, name, secret)) {
-        return with_steps(help);
+        return with_steps(help).or_maybe(of_env_file());
     }
 
     match service.map(|it| (it, file_support(it, name))) {
@@ -52,8 +62,9 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
                     .format
                     .get_or_insert("the variable's whole value, and not only its password");
             }
-            let separator = separator(exposure, name, context);
-            with_steps(use_file_variable(&reader, name, secret, separator))
+            let place = receiver.filter(|_| is_passed_on).map_or(exposure.span, |it| it.span);
+            let separator = separator(place, name, context);
+            with_steps(use_file_variable(&reader, name, secret, separator)).or_maybe(of_env_file())
         }
         Some((_, FileSupport::Bypassed(file))) if is_replaceable => {
             let step = format!(
@@ -63,9 +74,15 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
                 secret_path(secret),
                 backticked(&file),
             );
-            let removal = format!("remove {} from `environment`", backticked(name));
+            let is_in_env_file = exposure.section == Section::EnvFile && !is_passed_on;
+            let removal = if is_in_env_file {
+                removal
+            } else {
+                format!("remove {} from `environment`", backticked(name))
+            };
             read_then_remove(secret, "read by the command", step, &further, removal)
-                .or(as_variable())
+                .and_maybe(leftover)
+                .or_maybe(as_variable())
         }
         Some((service, FileSupport::Lacks { since, .. })) if is_replaceable => {
             let upgrade = since.map(|it| {
@@ -73,9 +90,57 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
                     .with_cost(CostRole::Consequence, "it can read this value from a file")
             });
             let help = with_steps(without_file_variable(service, name, secret));
-            help.or_maybe(upgrade).or(as_variable())
+            help.or_maybe(upgrade).or_maybe(as_variable())
         }
-        _ => read_by_application(secret, &further, removal).or(as_variable()),
+        _ => read_by_application(secret, &further, removal).or_maybe(as_variable()),
+    }
+}
+
+/// Returns the steps for all else that needs a password: health checks, commands, and the other services that get it.
+fn further_steps(exposure: &Exposure, names: &PasswordNames, stack: &Stack) -> Vec<String> {
+    let mut steps = Vec::new();
+    for receiver in names.receivers.iter().take(MOST_READERS) {
+        let Some(service) = stack.service(&receiver.service) else { continue };
+        let is_own = exposure.service.as_ref() == Some(&receiver.service);
+        steps.extend(
+            reading_parts(service, &receiver.variable)
+                .into_iter()
+                .map(|part| reading_step(part, (!is_own).then_some(&receiver.service))),
+        );
+    }
+
+    let is_of_deploy = is_in_file_of_deploy(exposure, stack);
+    // With a single `$`, the deploy itself writes the value into a health check or a command.
+    let variable = names.holder.as_ref().filter(|_| is_of_deploy).map(|it| &it.name);
+    for used in stack.variables.iter().filter(|it| Some(&it.name) == variable) {
+        let [section, service, key, ..] = &used.path[..] else { continue };
+        let part = match (section.as_str(), key.as_str()) {
+            ("services", "healthcheck") => "health check",
+            ("services", "command" | "entrypoint") => "command",
+            _ => continue,
+        };
+        steps.push(reading_step(part, Some(service)));
+    }
+    steps.sort();
+    steps.dedup();
+
+    if names.receivers.iter().any(|it| it.service != names.receivers[0].service) {
+        let sharing = if is_of_deploy { "uses this variable" } else { "shares this line" };
+        steps.push(format!("give the secret to each service that {sharing}"));
+    }
+    steps
+}
+
+/// The number of services that are searched for readers of a password. An anchor can give it to thousands.
+const MOST_READERS: usize = 100;
+
+/// Returns the step for a `part` of a `service` that reads a password. `None` stands for the service of the finding.
+fn reading_step(part: &str, service: Option<&String>) -> String {
+    match service {
+        Some(service) => {
+            format!("the {part} of {} then has to read the file too", backticked(service))
+        }
+        None => format!("its {part} then has to read the file too"),
     }
 }
 
@@ -132,10 +197,16 @@ fn name_the_file(service: Option<&Named<Service>>, name: &str, secret: &str) -> 
 }
 
 /// Returns what stands between the name and the value: `=` in lists and env files, and `: ` in mappings.
-fn separator(exposure: &Exposure, name: &str, context: &RuleContext) -> &'static str {
-    let source = context.whole_text(exposure.span);
-    let line = source.get(..exposure.span.start()).and_then(|it| it.lines().next_back());
-    if line.is_some_and(|it| it.contains(&format!("{name}="))) { "=" } else { ": " }
+fn separator(value: Span, name: &str, context: &RuleContext) -> &'static str {
+    let source = context.whole_text(value);
+    let before =
+        source.get(..value.start()).and_then(|it| it.lines().next_back()).unwrap_or_default();
+    // The place of an item of a list includes the name, which can also stand alone.
+    let item = context.text(value).trim_matches(['"', '\'']);
+    let assignment = format!("{name}=");
+    let is_item = item.starts_with(&assignment)
+        || (item == name && before.trim_end().ends_with(['-', '[', ',']));
+    if is_item || before.contains(&assignment) { "=" } else { ": " }
 }
 
 fn use_file_variable(reader: &FileReader, name: &str, secret: &str, separator: &str) -> Help {
@@ -246,15 +317,20 @@ pub(in crate::rules) fn access_keys(reader: &FileReader) -> Option<String> {
 }
 
 /// Returns the choice that works with every image. It protects the secret only from the readers of the repository.
-pub(super) fn out_of_git(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Help {
-    if exposure.section == Section::EnvFile {
-        return untrack_env_files("this env file", 1);
+fn out_of_git(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Option<Help> {
+    if exposure.section != Section::EnvFile {
+        return Some(move_to_deploy(exposure, stack, context));
     }
-    move_to_deploy(exposure, stack, context).with_cost(CostRole::Consequence, STILL_INSPECTABLE)
+    (!is_outside_git(exposure, stack, context)).then(|| untrack_env_files("this env file", 1))
 }
 
 /// Returns the help that takes a secret in a stack file from a variable of the deploy.
-fn move_to_deploy(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Help {
+pub(super) fn move_to_deploy(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Help {
+    use_deploy_variable(exposure, stack, context)
+        .with_cost(CostRole::Consequence, STILL_INSPECTABLE)
+}
+
+fn use_deploy_variable(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Help {
     if exposure.leak.in_default {
         return "replace the default with `:?`, and set the variable for the deploy".into();
     }
@@ -284,24 +360,23 @@ fn precedes_variable(exposure: &Exposure, stack: &Stack) -> bool {
     })
 }
 
-/// Whether several services get a variable from the line that exposes the secret.
-fn is_shared(exposure: &Exposure, stack: &Stack) -> bool {
-    let has_line = |service: &&Named<Service>| {
-        service.environment.iter().any(|variable| variable.place.span.contains(exposure.span))
-    };
-    stack.services.iter().filter(has_line).nth(1).is_some()
+/// Returns the further steps for the health check and the command of a service, if they need a variable that is to go.
+pub(super) fn other_readers(service: &Service, name: &str) -> Vec<String> {
+    reading_parts(service, name).into_iter().map(|part| reading_step(part, None)).collect()
 }
 
-/// Returns a further step, if the health check or the command of a service needs a variable that is to go.
-pub(super) fn other_reader(service: &Service, name: &str) -> Option<&'static str> {
+/// Names the parts of a service that read the variable `name` in the container.
+fn reading_parts(service: &Service, name: &str) -> Vec<&'static str> {
     let reads = |word: &Text| {
         word.split('$')
             .skip(1)
             .filter_map(|it| it.trim_start_matches('{').strip_prefix(name))
             .any(|rest| !rest.starts_with(|it: char| it.is_alphanumeric() || it == '_'))
     };
-    if service.healthcheck.iter().flat_map(|it| &it.test).any(reads) {
-        return Some("its health check then has to read the file too");
-    }
-    command_line(service).any(reads).then_some("its command then has to read the file too")
+    let is_in_test = service.healthcheck.iter().flat_map(|it| &it.test).any(reads);
+    let parts = [
+        is_in_test.then_some("health check"),
+        command_line(service).any(reads).then_some("command"),
+    ];
+    parts.into_iter().flatten().collect()
 }

@@ -57,7 +57,7 @@ use crate::models::services::{
     command_line, has_unknown_option, has_unknown_variable, published_port_location,
     recognized_image, resolved_image_text,
 };
-use crate::rules::advice::SuggestedAction;
+use crate::rules::advice::{SuggestedAction, keep_port_for_daemon};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -106,8 +106,10 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for port in
         service.ports.iter().filter(|port| port.target.as_ref().is_some_and(|it| serves(it.value)))
     {
-        let help = SuggestedAction::ClosePort(port, context)
-            .help_with_caveats("remove the port")
+        let help = keep_port_for_daemon(port, context)
+            .unwrap_or_else(|| {
+                SuggestedAction::ClosePort(port, context).help_with_caveats("remove the port")
+            })
             .or(SuggestedAction::RequireLogin.help_with_caveats(advice.clone()));
         let message = format!(
             "anyone who can reach a node can read and delete the data of {}",

@@ -64,7 +64,7 @@ use crate::models::traefik::{
     TraefikLabels, TraefikNode, TraefikSection, arguments, effective_startup_options, labels_of,
     proxy_of, traefik_routing_table,
 };
-use crate::rules::advice::SuggestedAction;
+use crate::rules::advice::{SuggestedAction, keep_port_for_daemon};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{CostRole, Finding, Help};
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -438,8 +438,10 @@ fn check_published_page(service: &Named<Service>, stack: &Stack, context: &mut R
     } else {
         ""
     };
-    let closing = SuggestedAction::ClosePort(port, context)
-        .help_with_caveats(format!("remove the port{route}"));
+    let closing = keep_port_for_daemon(port, context).unwrap_or_else(|| {
+        SuggestedAction::ClosePort(port, context)
+            .help_with_caveats(format!("remove the port{route}"))
+    });
     let help = match login_help(service, image) {
         Some(login) => login.or(closing),
         None => closing.or(Help::from("use a proxy that requires authentication")

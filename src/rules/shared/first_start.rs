@@ -52,7 +52,7 @@ pub(crate) fn warn_about_kept_values(findings: &mut [Finding], stack: &Stack) {
         };
 
         finding.add_step_if_deployed(&warning(VOLUME_KEEPS_VALUE));
-        finding.cause.first_start_variable = Some(Box::new(FirstStartVariable {
+        finding.first_start_variable = Some(Box::new(FirstStartVariable {
             service: changed.service.name.value.clone(),
             name: changed.name.to_owned(),
         }));

@@ -9,6 +9,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::models::calls::ServiceCall;
 use crate::models::services::service_report_location;
 use crate::rules::framework::rule::RuleContext;
+use crate::rules::shared::variables::needs_variable;
 
 /// The command of a health check.
 pub(crate) struct HealthCommand<'a> {
@@ -54,23 +55,16 @@ impl<'a> HealthCommand<'a> {
 
     /// Returns whether a shell expands the variable `name` without a default, and the check does not set it itself.
     pub(crate) fn needs_variable(&self, name: &str) -> bool {
-        let words = self.parsed.words().chain(&self.parsed.assignments);
-        let expanded = words.filter_map(|it| it.text.get(it.expansion?..));
-        let is_reference = |after_dollar: &str| match after_dollar.strip_prefix('{') {
-            Some(inner) => inner
-                .strip_prefix(name)
-                .is_some_and(|rest| rest.trim_start_matches(':').starts_with(['}', '?'])),
-            None => {
-                after_dollar.split(|it: char| !it.is_alphanumeric() && it != '_').next()
-                    == Some(name)
-            }
-        };
+        needs_variable(&self.parsed, &self.line, name)
+    }
 
-        let sets_variables =
-            |it: &ProgramInvocation| matches!(it.program(), "." | "source" | "eval" | "read");
-        let may_set = self.line.contains(&format!("{name}="))
-            || self.parsed.commands.iter().any(sets_variables);
-        !may_set && expanded.flat_map(|it| it.split('$').skip(1)).any(is_reference)
+    /// Returns whether the check only asks if the server answers, which it also does to a wrong login in the variable `name`.
+    pub(crate) fn passes_without(&self, name: &str) -> bool {
+        let is_ping = (self.runs("mysqladmin") || self.runs("mariadb-admin")) && self.runs("ping");
+        // Without quotes, an empty value leaves an option such as `-U` without its argument.
+        let is_bare_word =
+            [format!(" ${name}"), format!(" ${{{name}")].iter().any(|it| self.line.contains(it));
+        (is_ping || self.runs("pg_isready")) && !is_bare_word && !self.runs("grep")
     }
 
     /// Returns whether the command names a program, with or without a directory.

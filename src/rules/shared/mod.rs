@@ -31,3 +31,4 @@ mod store_users;
 pub(crate) mod texts;
 pub(super) mod tmpfs;
 pub(crate) mod traefik;
+pub(crate) mod variables;

@@ -241,7 +241,7 @@ impl MountedFile<'_> {
 
     fn is_yaml_list(&self) -> bool {
         let text =
-            self.tree.read(self.path).ok().and_then(|it| decode(it).ok()).unwrap_or_default();
+            self.tree.read(self.path).ok().and_then(|it| decode(&it).ok()).unwrap_or_default();
         yaml::parse(SourceId::default(), &text).root.as_list().is_some()
     }
 

@@ -59,7 +59,7 @@ use crate::models::services::may_be_global;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::finding::Help;
+use crate::rules::framework::finding::{FindingCause, Help};
 use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::fixes::raise_version_hint;
 use crate::rules::shared::mount_as_config::{can_be_config, replace_with_config};
@@ -144,8 +144,8 @@ fn report(
         .mild_unless_added_if(may_stay && !is_remote)
         .downgrade_if(may_lack_path == HoldsOnNodes::No, Severity::Info)
         .report(source, message);
-    finding.cause.resolved_path = Some(source.value.clone());
-    finding.cause.is_path_off_nodes = is_remote;
+    finding.cause =
+        FindingCause::RelativePath { resolved: source.value.clone(), is_off_nodes: is_remote };
     finding.note(if tool.is_some() {
         "The tool resolves the path in its own copy of the files, and Docker does not copy them to the node."
     } else if is_remote {

@@ -40,12 +40,15 @@
 //! Docker CLI 28.2.2: `docker stack config` next to a `.env` file. Reported in moby/moby#29133.
 
 use std::collections::BTreeSet;
+use std::path::Path;
 
 use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::loader::VariableLoss;
 use swarm_plan_core::stack::{Stack, VariableUse};
+use swarm_plan_core::value::shell::argument;
 
-use crate::models::message_format::backticked;
+use crate::models::files::as_typed;
+use crate::models::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
@@ -75,9 +78,22 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     let lost: Vec<_> = stack.variables.iter().filter(is_lost).collect();
     let Some(first) = lost.first() else { return check_written_file(stack, context) };
 
-    let load = if stack.context.is_deployed_by_powershell { IN_POWERSHELL } else { IN_SHELL };
     let decisive = decisive_use(lost.iter().copied()).unwrap_or(first);
-    context.draft().lacking_variable(decisive).report(location(first), message(&lost)).help(format!("run `{load}` before the deploy; to check with these values, pass `--env-file .env` to swarm-plan"));
+    let help = loading_help(stack, context);
+    context.draft().lacking_variable(decisive).report(location(first), message(&lost)).help(help);
+}
+
+/// Says how to load the `.env` beside the stack file, which need not be in the current directory.
+fn loading_help(stack: &Stack, context: &RuleContext) -> String {
+    let load = if stack.context.is_deployed_by_powershell { IN_POWERSHELL } else { IN_SHELL };
+    let dotenv = Path::new(&stack.working_dir).join(".env");
+    let path = as_typed(&dotenv.to_string_lossy(), stack, context.sources());
+    let place = path.strip_suffix("/.env").map(|it| format!(" in {}", backticked_snippet(it)));
+    format!(
+        "run `{load}`{} before the deploy; to check with these values, pass {} to swarm-plan",
+        place.unwrap_or_default(),
+        backticked_snippet(&format!("--env-file {}", argument(&path))),
+    )
 }
 
 /// Reports the variables of a `.env` that is not in the repository, because the job of the deploy writes it.

@@ -8,7 +8,7 @@ use std::path::Path;
 
 use libfuzzer_sys::fuzz_target;
 use swarm_plan::analysis::{self, Request};
-use swarm_plan::diagnostic::{Diagnostic};
+use swarm_plan::diagnostic::{Finding};
 use swarm_plan_core::hidden::{self, Redactions};
 use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
 use swarm_plan::testing;
@@ -71,13 +71,13 @@ fuzz_target!(|text: &str| {
     }
 });
 
-fn spans(it: &Diagnostic) -> impl Iterator<Item = Span> {
+fn spans(it: &Finding) -> impl Iterator<Item = Span> {
     let related = it.related.iter().map(|it| it.span);
     let edits = it.fix.iter().flat_map(|it| &it.edits).map(|it| it.span);
     std::iter::once(it.span).chain(related).chain(edits)
 }
 
-fn inside(sources: &Sources, span: Span, it: &Diagnostic) {
+fn inside(sources: &Sources, span: Span, it: &Finding) {
     let source = sources.get(span.source);
     assert!(source.text.get(span.range()).is_some(), "{it:?} in {:?}", source.text);
 }
@@ -85,11 +85,12 @@ fn inside(sources: &Sources, span: Span, it: &Diagnostic) {
 fn output(
     format: CheckFormat,
     sources: &Sources,
-    diagnostics: &[Diagnostic],
+    diagnostics: &[Finding],
     hidden: &Redactions,
 ) -> String {
     let mut out = NoColor::new(Vec::new());
-    let stacks = [StackDiagnostics { hidden, ..StackDiagnostics::new(sources, diagnostics) }];
+    let mut stacks = [StackDiagnostics::new(sources, diagnostics)];
+    stacks[0].hidden = hidden;
     format.write(CheckView::of(&stacks), &mut out).expect("a list takes everything");
     let output = String::from_utf8(out.into_inner()).expect("the output is a text");
     let order = |c: char| c.is_control() && c != '\n';

@@ -2,15 +2,16 @@
 
 #![no_main]
 
-use std::fmt::Debug;
+use std::fmt::Display;
 use std::ops::Range;
 
 use libfuzzer_sys::fuzz_target;
 use swarm_plan_core::value::cast::Cast;
 use swarm_plan_core::value::constraint::{self, Constraint};
+use swarm_plan_core::value::release::Release;
 use swarm_plan_core::value::{
-    Part, Refusal, capability, cpus, digest, duration, env_file, extra_host, image, interpolation,
-    key_value, mount, number, path, port, quote, restart, shlex, size, template,
+    Part, ValueParseError, capability, cpus, digest, duration, env_file, extra_host, image,
+    interpolation, mount, number, path, port, quote, restart, shlex, size, template,
 };
 
 const VARIABLES: &[(&str, &str)] =
@@ -18,39 +19,36 @@ const VARIABLES: &[(&str, &str)] =
 
 fuzz_target!(|text: &str| {
     variables(text);
-    refused(text, image::parse(text)).map(|it| image(text, &it));
-    refused(text, mount::parse(text)).map(|it| mount(text, &it));
-    refused(text, port::parse(text)).map(|port| {
+    refused(text, image::read(text)).map(|it| image(text, &it));
+    refused(text, mount::read(text)).map(|it| mount(text, &it));
+    refused(text, port::read(text)).map(|port| {
         inside(text, &port.target_range);
         port.published_range.iter().for_each(|range| inside(text, range));
         port.ignored_address.iter().for_each(|address| part(text, address));
     });
-    refused(text, constraint::parse(text)).map(|it: Constraint| {
+    refused(text, constraint::read(text)).map(|it: Constraint| {
         part(text, &it.key_part);
         part(text, &it.value);
         it.is_hopeless();
     });
-    if let Some(nanoseconds) = refused(text, duration::parse(text)) {
+    if let Some(nanoseconds) = refused(text, duration::read(text)) {
         let shown = duration::format(nanoseconds);
-        assert_eq!(duration::parse(&shown), Ok(nanoseconds), "{shown}");
+        assert_eq!(duration::read(&shown), Ok(nanoseconds), "{shown}");
     }
-    refused(text, size::parse(text));
-    refused(text, cpus::parse(text));
-    refused(text, shlex::split(text));
-    refused(text, digest::check(text));
-    refused(text, restart::parse(text));
+    refused(text, size::read(text));
+    refused(text, cpus::read(text));
+    refused(text, shlex::words(text));
+    refused(text, digest::verify(text));
+    refused(text, restart::read_as(text, Release::default()));
     env_file(text.as_bytes());
-    let pair = key_value::split(text);
-    part(text, &pair.key);
-    pair.value.iter().for_each(|it| part(text, it));
     extra_host::from_item(text);
     for it in template::placeholders(text) {
         inside(text, &it.range);
         it.fields.iter().for_each(|it| part(text, it));
     }
     capability::effective(&[text, "ALL"], &["CAP_SYS_ADMIN", text]);
-    let _ = number::atoi(text);
-    if let Ok(number) = number::parse_float(text) {
+    let _ = number::read_integer(text);
+    if let Ok(number) = number::read_float(text) {
         number::format_float(number);
         number::format_float_plainly(number);
     }
@@ -58,7 +56,7 @@ fuzz_target!(|text: &str| {
         path::resolve_bind(text, home, "/stack");
     }
     assert_eq!(path::clean(&path::clean(text)), path::clean(text));
-    assert!(!quote::quote(text).contains(|c: char| c.is_control()), "{}", quote::quote(text));
+    assert!(!quote::go_quote(text).contains(|c: char| c.is_control()), "{}", quote::go_quote(text));
 });
 
 fn variables(text: &str) {
@@ -79,7 +77,7 @@ fn variables(text: &str) {
     if let Ok(result) = &done.result {
         assert_eq!(done.changed, result != text);
         for cast in [Cast::Integer, Cast::Float, Cast::Boolean] {
-            let _ = cast.apply(result);
+            let _ = cast.read(result);
         }
     }
 }
@@ -89,7 +87,7 @@ fn image(text: &str, it: &image::Image) {
     it.domain_range.iter().for_each(|it| inside(text, it));
     it.tag.iter().chain(&it.digest).for_each(|it| part(text, it));
     let familiar = it.familiar();
-    let again = image::parse(&familiar).map(|it| it.familiar());
+    let again = image::read(&familiar).map(|it| it.familiar());
     assert_eq!(again.as_ref(), Ok(&familiar), "{text:?}");
 }
 
@@ -97,7 +95,9 @@ fn mount(text: &str, it: &mount::Mount) {
     part(text, &it.target);
     let options = it.source.iter().chain(&it.propagation).chain(&it.ignored_options);
     options.for_each(|it| part(text, it));
-    it.resolve_source(Some("/root"), "/stack");
+    if let Some(source) = &it.source {
+        path::resolve_bind(&source.text, Some("/root"), "/stack");
+    }
 }
 
 fn env_file(bytes: &[u8]) {
@@ -109,15 +109,14 @@ fn env_file(bytes: &[u8]) {
         }
         Err(it) => {
             assert!(bytes.get(it.refusal.range.clone()).is_some() && it.line > 0);
-            it.message("web.env");
         }
     }
 }
 
-fn refused<T: Debug>(text: &str, answer: Result<T, Refusal>) -> Option<T> {
+fn refused<T>(text: &str, answer: Result<T, ValueParseError<impl Display>>) -> Option<T> {
     if let Err(it) = &answer {
         inside(text, &it.range);
-        assert!(!it.message.is_empty());
+        assert!(!it.reason.to_string().is_empty());
     }
     answer.ok()
 }

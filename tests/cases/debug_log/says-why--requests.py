@@ -12,3 +12,6 @@ logged = run("check --live --images", SWARM_PLAN_LOG="trace", DOCKER_CUSTOM_HEAD
 logged.says(r"Engine: GET /v[\d.]+/nodes: status 200")
 logged.says(r"registry 127.0.0.1: HEAD /v2/shop/web/manifests/1.4: status 401")
 logged.hides(BASIC, PASSWORD, "turquoise").lacks("bearer|authorization|user-agent|scope=")
+
+# Docker sends a value that is not ASCII as it is.
+run("check --live", SWARM_PLAN_LOG="trace", DOCKER_CUSTOM_HEADERS="X-User=Jürgen").says(r"/nodes: status 200")

@@ -23,6 +23,25 @@ services:
 END
 }
 
+# Commits `shop`, and puts the program on the PATH, as `init --hook` requires.
+shop_with_program() {
+    mkdir "$HOME/bin"
+    ln -s "$SWARM_PLAN" "$HOME/bin/swarm-plan"
+    PATH=$HOME/bin:$PATH
+    shop
+    commit
+}
+
+# Like `run`, for a commit of all changes with the hooks that the repository has.
+real_commit() {
+    last='git commit' code=0
+    git add -A
+    out=$(git commit -q -m change 2>&1) || code=$?
+}
+
+# Prints the lines that `init --hook` has told the user to add.
+offered_lines() { awk '/^$/ { block++; next } block == 1' <<< "$stdout"; }
+
 # try_commit ARGUMENTS: like `run`, for `git commit` with the plain hook.
 try_commit() {
     printf '#!/bin/sh\nexec "%s" check --new --changed\n' "$SWARM_PLAN" | put "$HOME/hooks/pre-commit"

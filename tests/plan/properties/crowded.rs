@@ -46,7 +46,7 @@ fn stack(dice: &mut Dice, services: usize) -> Specs {
         });
         (name, serde_json::from_value(spec).unwrap())
     };
-    Specs { services: (0..services).map(service).collect(), ..Specs::default() }
+    Specs::of_services((0..services).map(service).collect())
 }
 
 /// The plan simulates only some of the pending services, and stops early.
@@ -154,7 +154,7 @@ fn deferred_retries_match_retrying_after_each_service() {
                     let pass =
                         state.pass(demand, live, &[].into(), *left as u64, &mut TieBreaker::ByName);
                     *left -= pass.placed.len();
-                    *words = (*left > 0).then(|| pass.sentence().to_string());
+                    *words = (*left > 0).then(|| pass.message.to_string());
                     moves |= !pass.placed.is_empty();
                 }
             }
@@ -207,7 +207,7 @@ fn completed_tasks_do_not_block_an_update() {
         },
     });
     let services = [("web".to_owned(), serde_json::from_value(web).unwrap())].into();
-    with_plan(&Specs { services, ..Specs::default() }, &cluster, |plan| {
+    with_plan(&Specs::of_services(services), &cluster, |plan| {
         assert!(plan.update_of(0).unwrap().course.done_at.is_some());
     });
 }

@@ -71,7 +71,9 @@ fn plugins(dice: &mut Dice) -> Vec<Plugin> {
 
 pub fn cluster(dice: &mut Dice) -> Cluster {
     let nodes = nodes(dice);
-    Cluster { nodes, services: Some(vec![]), tasks: Some(vec![]), ..Cluster::default() }
+    let mut cluster = Cluster::of_nodes(nodes);
+    (cluster.services, cluster.tasks) = (Some(vec![]), Some(vec![]));
+    cluster
 }
 
 /// Generates the spec of one service.
@@ -182,7 +184,7 @@ fn update(dice: &mut Dice) -> Value {
 pub fn stack(dice: &mut Dice) -> Specs {
     let count = 1 + dice.below(5);
     let services = (0..count).map(|it| (format!("s{it}"), service(dice, &format!("x_s{it}"))));
-    Specs { services: services.collect(), ..Specs::default() }
+    Specs::of_services(services.collect())
 }
 
 /// Returns a copy of the stack with random changes.

@@ -10,7 +10,7 @@ use swarm_plan_core::plan::{
     self, Assumptions, Lost, Outcome, Plan, Policy, Request, WhatIf, is_running,
 };
 use swarm_plan_core::scheduler::{self, Options, Schedule, TaskDisposition, schedule};
-use swarm_plan_core::source::{Named, Span};
+use swarm_plan_core::source::Named;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec, Specs};
 
 use self::generator::{changed, cluster, plain, stack};
@@ -59,14 +59,15 @@ fn running(service_tasks: Vec<(&ServiceSpec, &[scheduler::Task])>, cluster: &Clu
                 count: 1,
                 state: TaskState::Running,
                 desired: TaskState::Running,
-                span: Span::default(),
             });
         }
         let value = Service { spec: spec.clone(), ..Service::default() };
         services.push(Named { name: plain(spec.name.clone()), value });
     }
     let (services, tasks) = (Some(services), Some(tasks));
-    Cluster { nodes: cluster.nodes.clone(), services, tasks, ..Cluster::default() }
+    let mut after = Cluster::of_nodes(cluster.nodes.clone());
+    (after.services, after.tasks) = (services, tasks);
+    after
 }
 
 fn written(plan: &Plan) -> String {

@@ -4,8 +4,8 @@ use swarm_plan_core::shell::command::{Redirect, ShellCommand, SimpleCommand};
 use swarm_plan_core::shell::{parse, quote, without_wrappers};
 
 use crate::change::indirect_inputs::names::paths;
+use crate::repository::discovery::base::path;
 use crate::repository::discovery::interpreting::programs::{ProgramAction, only_reads};
-use crate::repository::discovery::reading::path;
 
 /// One stage of a pipeline. Variables in its words are not expanded.
 #[derive(Clone, Debug, Default)]

@@ -24,8 +24,8 @@ use crate::change::indirect_inputs::names::{paths, words};
 use crate::change::indirect_inputs::outline::command::ParsedCommand;
 use crate::change::indirect_inputs::outline::lifetime::{Lifetime, OpenFunction};
 use crate::change::indirect_inputs::outline::syntax_error::{SyntaxError, SyntaxErrorPosition};
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::{MakeRule, recipes};
 
 /// The maximum size in bytes of a script's statements. A script that exceeds it is only searched for assignments.

@@ -18,8 +18,8 @@ use crate::change::indirect_inputs::outline::syntax_error::{
     SyntaxError, SyntaxErrorPosition, line_index,
 };
 use crate::change::indirect_inputs::outline::{FileUse, OnFailure, ScriptOutline, StatementScope};
+use crate::repository::discovery::base::path;
 use crate::repository::discovery::interpreting::programs::{ProgramAction, only_reads};
-use crate::repository::discovery::reading::path;
 
 /// The maximum nesting of scripts in strings, as in `ssh manager "sh -c '…'"`.
 const MAX_DEPTH: usize = 4;

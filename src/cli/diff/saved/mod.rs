@@ -11,7 +11,7 @@ mod names;
 
 use std::collections::BTreeMap;
 use std::io;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use serde::Deserialize;
 use serde_json::Value;
@@ -30,7 +30,25 @@ use crate::masking::escape::write_json;
 use crate::masking::mask::stream;
 use crate::output::{ComparedChange, ComparedStack, Comparison, JsonShape, ReviewedComparison};
 
-pub(super) use names::use_saved_names;
+/// The file of `--check`.
+pub(super) struct SavedChanges {
+    path: PathBuf,
+    document: Value,
+}
+
+impl SavedChanges {
+    /// Reads the file once, because it can be a pipe. Fails if it is not JSON.
+    pub(super) fn read(path: &Path) -> Result<Self, Error> {
+        let text = deploy::read_text(path)?;
+        let document =
+            read_json(&text).map_err(|it| not_saved_changes(path, &format!(": {it}")))?;
+        Ok(Self { path: path.to_owned(), document })
+    }
+}
+
+fn not_saved_changes(path: &Path, why: &str) -> Error {
+    Error::usage(format!("{} was not written by `diff --output`{why}", path_for_display(path)))
+}
 
 /// The current changes in both forms that `--check` needs.
 #[derive(Default)]
@@ -41,10 +59,11 @@ pub(super) struct CurrentChanges<T> {
     pub unmasked: T,
 }
 
-/// Verifies the changes of the `stacks` against those of `--check`, and then writes them atomically to
+/// Verifies the changes of the `stacks` against the `expected` ones of `--check`, and then writes them atomically to
 /// `--output`. Returns `false`, after saying why, if they differ.
 pub(super) fn check_and_save(
     args: &Arguments,
+    expected: Option<SavedChanges>,
     stacks: CurrentChanges<Vec<ComparedStack>>,
     shape: JsonShape,
 ) -> Result<bool, Error> {
@@ -54,8 +73,8 @@ pub(super) fn check_and_save(
     }
 
     let document = &render(stacks, shape)?;
-    if let Some(path) = &args.check {
-        let differences = differences_from_saved(path, document)?;
+    if let Some(expected) = expected {
+        let differences = differences_from_saved(expected, document)?;
         for difference in &differences {
             terminal::complain(difference);
         }
@@ -113,23 +132,18 @@ pub(super) fn tip_for_report(args: &Arguments) -> Option<String> {
 /// `document` has the current changes as JSON in two forms: masked, as `--output` would save them, and with the real
 /// values, which must not be printed.
 fn differences_from_saved(
-    path: &Path,
+    SavedChanges { path, document: saved }: SavedChanges,
     document: &CurrentChanges<String>,
 ) -> Result<Vec<String>, Error> {
-    let text = deploy::read_text(path)?;
-    let not_a_saved_diff = |why: &str| {
-        let text = format!("{} was not written by `diff --output`{why}", path_for_display(path));
-        Error::usage(text)
-    };
-    let saved: Value = read_json(&text).map_err(|it| not_a_saved_diff(&format!(": {it}")))?;
+    let not_a_saved_diff = || not_saved_changes(&path, "");
     let masked: Value = serde_json::from_str(&document.masked).unwrap_or_default();
     let unmasked: Value = serde_json::from_str(&document.unmasked).unwrap_or_default();
     let hash = Option::<HiddenValuesHash>::deserialize(&saved[hidden_values::FIELD])
-        .map_err(|_| not_a_saved_diff(""))?;
+        .map_err(|_| not_a_saved_diff())?;
     let saved = as_one_of_several(&saved, &masked).unwrap_or(saved);
     // `schema` names the kind and the version of the document, so this rejects other JSON files.
     if saved["schema"] != masked["schema"] {
-        return Err(not_a_saved_diff(""));
+        return Err(not_a_saved_diff());
     }
 
     // Under another stack name, every object would differ, so report only that.
@@ -143,8 +157,7 @@ fn differences_from_saved(
     let documents = Counterparts { saved: &saved, masked: &masked, unmasked: &unmasked };
     let mut comparison = SavedComparison::new(hash.is_some());
     // Serde's message could quote a secret.
-    let mut messages =
-        differences(&documents, &mut comparison).map_err(|_| not_a_saved_diff(""))?;
+    let mut messages = differences(&documents, &mut comparison).map_err(|_| not_a_saved_diff())?;
     if messages.is_empty() && hash.is_some_and(|it| !it.is_of(&comparison.hidden_values)) {
         messages.push(format!("{OTHER_CHANGES}: a hidden value has changed"));
     }

@@ -39,7 +39,7 @@ fn allow(reader: &mut InventoryReader, node: &Node) -> Allow {
     for item in items {
         all.extend(ports(reader, item).into_iter().map(|it| Spanned::new(it, item.place)));
     }
-    Allow { from: from.unwrap_or_default(), ports: all, span: node.span() }
+    Allow { from: from.unwrap_or_default(), ports: all }
 }
 
 /// Reads an item such as `80/tcp` or `7946/tcp+udp`. As in ufw, a port without a protocol is for both.

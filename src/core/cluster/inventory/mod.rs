@@ -42,16 +42,10 @@ use std::net::IpAddr;
 
 /// Reads an inventory. Never fails: returns the usable part, and the problems in the order of the text.
 pub fn read(source: SourceId, text: &str) -> (Cluster, Vec<Problem>) {
-    let (cluster, _, problems) = read_with_facts(source, text);
-    (cluster, problems)
-}
-
-/// Like [`read`], but also returns the facts that a [`Cluster`] has no field for, such as `shared-paths`.
-pub fn read_with_facts(source: SourceId, text: &str) -> (Cluster, InventoryFacts, Vec<Problem>) {
     let mut facts = InventoryFacts::default();
     let (cluster, problems) = read_text(source, text, &mut facts);
     facts.reported.leader = facts.reported.leader.or_else(|| written_leader(&cluster, text));
-    (cluster, facts, problems)
+    (Cluster { facts, ..cluster }, problems)
 }
 
 /// Whether a text is printed by `docker node`, and is neither YAML nor JSON that describes nodes.
@@ -230,7 +224,7 @@ fn settings(reader: &mut InventoryReader, root: InventoryRecord) -> Settings {
 /// Checks that a value is a subnet such as `10.0.0.0/8`, and reports it if not.
 fn is_network(reader: &mut InventoryReader, key: &str, text: &Spanned<String>) -> bool {
     use crate::value::constraint::Address;
-    let is = matches!(Address::read(&text.value), Some(Address::Network(..)));
+    let is = matches!(Address::read(&text.value), Some(Address::Network(_)));
     if !is {
         reader.bad(key, text.value.clone(), text.place.span);
     }

@@ -134,7 +134,6 @@ fn task(node: &Node, ids: &FxHashMap<&str, &str>, nodes: &FxHashMap<&str, usize>
         count: 1,
         state: state(status),
         desired: state(text(node, "DesiredState")),
-        span: node.span(),
     })
 }
 

@@ -69,7 +69,6 @@ fn one(reader: &mut InventoryReader, node: &Node) -> Option<Task> {
         count: reader.number(record, "count", 0..=MAX_COUNT).map_or(1, |it| it.value),
         state: state(reader, record, "state"),
         desired: state(reader, record, "desired_state"),
-        span: node.span(),
     };
     Some(task)
 }

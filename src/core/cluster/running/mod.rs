@@ -31,6 +31,7 @@ use crate::cluster::{TaskError, UpdateState};
 use crate::memo::Memo;
 use crate::private::SwarmPieces;
 use crate::swarm::convert::{NAMESPACE_LABEL, id_of};
+use crate::swarm::facts::SpecFacts;
 use crate::swarm::newer::Api;
 use crate::swarm::spec::{Data, Driver, Map, NetworkSpec, ServiceSpec, Specs, TaskSpec};
 use crate::value::sha256::sha256;
@@ -44,6 +45,7 @@ use crate::value::sha256::sha256;
 /// Unlike `Cluster`, it has no nodes. The main crate's `OldState` wraps it, and adds the files that it came
 /// from.
 #[derive(Clone, Debug, Default)]
+#[non_exhaustive]
 pub struct DeployedState {
     /// The name to show in reports, such as a file name, a revision or a snapshot's source.
     pub name: String,
@@ -59,6 +61,8 @@ pub struct DeployedState {
     pub unseen: Unseen,
     /// The names and the generated text of a real swarm.
     pub pieces: Arc<SwarmPieces>,
+    /// Facts about the services that their specs lack. Only a state that is built from stack files has them.
+    pub facts: SpecFacts,
 }
 
 /// Flags for the lists that are unknown. The corresponding maps of [`DeployedState`] are empty.
@@ -141,7 +145,6 @@ pub struct RunningNetwork {
 #[derive(Clone, Debug, Default)]
 pub struct RunningObject {
     pub id: String,
-    pub version: Option<u64>,
     pub labels: Map,
     pub content: Content,
     pub driver: Option<Driver>,
@@ -231,6 +234,7 @@ impl DeployedState {
             configs: configs.collect(),
             unseen: Unseen::default(),
             pieces: Arc::default(),
+            facts: specs.facts.clone(),
         }
     }
 
@@ -270,6 +274,7 @@ impl DeployedState {
             networks: networks.into_iter().map(|it| (it.spec.name.clone(), it)).collect(),
             unseen,
             pieces: Arc::new(SwarmPieces::of_snapshot(snapshot)),
+            facts: SpecFacts::default(),
         }
     }
 
@@ -459,7 +464,6 @@ fn object(value: &Value, content: fn(&Value) -> Content) -> Option<(String, Runn
     let labels = spec.get("Labels").map(without_nulls).unwrap_or_default();
     let object = RunningObject {
         id: text(value, "ID"),
-        version: version(value),
         labels: serde_json::from_value(labels).unwrap_or_default(),
         content: content(spec),
         driver: named_driver(spec, "Driver"),

@@ -1,11 +1,7 @@
 //! Compares the timestamps of services and tasks, which all come from the leader's clock.
 
-use std::str::FromStr;
-use std::time::Duration;
-
+use jiff::Timestamp;
 use serde_json::Value;
-
-use crate::value::day::Day;
 
 /// Swarm can still write to a service for this many milliseconds after it has created the first tasks.
 const SAME_MOMENT: u64 = 1_000;
@@ -28,30 +24,14 @@ pub(crate) fn between(from: &str, to: &str) -> Option<u64> {
 
 /// Returns the milliseconds since 1970 of a timestamp in the format of RFC 3339, or `None` for any other text.
 pub fn unix_millis(timestamp: &str) -> Option<u64> {
-    let (day, time) = timestamp.split_once('T')?;
-    let (time, zone) = time.split_at(time.find(['Z', '+', '-'])?);
-
-    let days = Day::from_str(day).ok()?.since(Day::at(Duration::ZERO));
-    let local = (days * 24 * 3600 * 1000).checked_add(clock_millis(time)?)?;
-    match zone.split_at(1) {
-        ("+", offset) => local.checked_sub(clock_millis(offset)?),
-        ("-", offset) => local.checked_add(clock_millis(offset)?),
-        _ => Some(local),
-    }
-}
-
-/// Converts `HH:MM` or `HH:MM:SS.fraction` to milliseconds.
-fn clock_millis(clock: &str) -> Option<u64> {
-    let mut seconds = 0.0;
-    for (part, unit) in clock.split(':').zip([3600.0, 60.0, 1.0]) {
-        seconds += part.parse::<f64>().ok()? * unit;
-    }
-    Some((seconds * 1000.0) as u64)
+    let millis = timestamp.parse::<Timestamp>().ok()?.as_millisecond();
+    // Go writes a time that is not set as `0001-01-01T00:00:00Z`.
+    Some(u64::try_from(millis).unwrap_or(0))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::between;
+    use super::{between, unix_millis};
 
     #[test]
     fn durations_can_span_midnight() {
@@ -61,5 +41,11 @@ mod tests {
         assert_eq!(between(&at("23T20:00:00"), &at("23T19:00:00")), None);
         assert_eq!(between("", "x"), None);
         assert_eq!(between("2026-12-24T01:30:00+05:30", "2026-12-23T15:00:01-05:00"), Some(1000));
+    }
+
+    #[test]
+    fn an_unset_time_is_the_earliest() {
+        assert_eq!(unix_millis("0001-01-01T00:00:00Z"), Some(0));
+        assert_eq!(unix_millis("1970-01-01T00:00:01.789204457Z"), Some(1789));
     }
 }

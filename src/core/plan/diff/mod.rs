@@ -43,7 +43,6 @@ use crate::plan::host_ports::HostPortMove;
 use crate::sentence::Sentence;
 use crate::source::Span;
 use crate::stack::Stack;
-use crate::swarm::facts::SpecFacts;
 use crate::swarm::manager::is_from_guessed_name;
 use crate::swarm::spec::Specs;
 use crate::swarm::validate::{Refusal, Refused};
@@ -89,6 +88,7 @@ impl Request<'_> {
 
 /// Everything that a deploy would change.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Diff<'a> {
     pub name: &'a str,
     pub running: &'a DeployedState,
@@ -239,6 +239,7 @@ impl Outcome {
 
 /// The effect of a deploy on one object.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Change {
     pub object: Object,
     /// The object's full name in the swarm.
@@ -252,8 +253,6 @@ pub struct Change {
     /// Whether Docker rejects the change because another service publishes the same port.
     pub is_port_taken: bool,
     pub remarks: Vec<Remark>,
-    #[doc(hidden)]
-    pub service_notes: Vec<ServiceNote>,
     /// The variables with unknown values that decide whether a service changes.
     #[doc(hidden)]
     pub depends_on: BTreeSet<String>,
@@ -323,6 +322,46 @@ pub enum Remark {
     SameContent { name: String },
     /// The services that use the config or secret.
     UsedBy { services: Vec<String> },
+    /// New constraints start and stop tasks of a global service. The other tasks keep running.
+    GlobalTasks { started: u64, stopped: u64 },
+    /// Like `GlobalTasks`, but the nodes or tasks are unknown.
+    GlobalTasksUnknown,
+    /// New constraints take ports in host mode to other nodes.
+    HostPortMoves(HostPortMove),
+    /// A global service matches no node after the deploy.
+    NoNode,
+    /// The last update was rolled back, and its version is unknown.
+    RolledBack,
+    /// The last release has failed, and an untried version replaces the old tasks that are left.
+    StopsLastWorkingTask,
+    /// The deploy starts tasks of a version that has failed.
+    Retry(Retry),
+    /// The deploy discards the previous spec, which has the same image and differs in these keys.
+    RollbackOfKeysLost { keys: Vec<String> },
+    /// The stack is removed before the deploy, so all tasks stop until the service is created again.
+    RemovedFirst,
+    /// The stack file no longer has the digest, so the image is whatever its tag points to.
+    Unpinned,
+    /// The client cannot look up the image, so it sends the tag without the digest that runs.
+    WithoutDigest,
+}
+
+impl Remark {
+    /// Whether it is about the course of a service's update. Reports print those after the others.
+    pub fn is_about_update(&self) -> bool {
+        matches!(
+            self,
+            Self::GlobalTasks { .. }
+                | Self::GlobalTasksUnknown
+                | Self::HostPortMoves(_)
+                | Self::NoNode
+                | Self::RolledBack
+                | Self::StopsLastWorkingTask
+                | Self::Retry(_)
+                | Self::RollbackOfKeysLost { .. }
+                | Self::Unpinned
+        )
+    }
 }
 
 /// The reason for a field's outcome, if it is not obvious.
@@ -379,28 +418,10 @@ pub struct KeptVolume {
 
 /// Compares a stack with the running swarm. The result is deterministic.
 pub fn diff<'a>(request: &Request<'a>) -> Diff<'a> {
-    diff_with(
-        request,
-        ExtraDiffInputs { facts: SpecFacts::NONE, earlier: SpecFacts::NONE, removes_stack: false },
-    )
-}
-
-/// The inputs of a comparison for which [`Request`] has no fields.
-#[derive(Clone, Copy, Debug)]
-pub struct ExtraDiffInputs<'a> {
-    pub facts: &'a SpecFacts,
-    /// The facts about the running services, if they come from earlier stack files.
-    pub earlier: &'a SpecFacts,
-    /// Whether `docker stack rm` runs before the deploy.
-    pub removes_stack: bool,
-}
-
-/// Like [`diff`], for a deploy in these circumstances.
-pub fn diff_with<'a>(request: &Request<'a>, circumstances: ExtraDiffInputs<'a>) -> Diff<'a> {
-    if circumstances.removes_stack {
-        return removal::diff(request, circumstances);
+    if request.specs.facts.removes_stack {
+        return removal::diff(request);
     }
-    steps::DiffContext::new(request, circumstances).diff()
+    steps::DiffContext::new(request).diff()
 }
 
 /// Returns the diff of a stack that needs no deploy, because `running` is what `specs` deploy.
@@ -457,31 +478,4 @@ pub enum Reach {
     /// Changes are applied in random order until Docker rejects one.
     Part,
     Not,
-}
-
-/// A note on the update of a service that the public [`Remark`] has no variant for.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ServiceNote {
-    /// New constraints start and stop tasks of a global service. The other tasks keep running.
-    GlobalTasks { started: u64, stopped: u64 },
-    /// Like `GlobalTasks`, but the nodes or tasks are unknown.
-    GlobalTasksUnknown,
-    /// New constraints take ports in host mode to other nodes.
-    HostPortMoves(HostPortMove),
-    /// A global service matches no node after the deploy.
-    NoNode,
-    /// The last update was rolled back, and its version is unknown.
-    RolledBack,
-    /// The last release has failed, and an untried version replaces the old tasks that are left.
-    StopsLastWorkingTask,
-    /// The deploy starts tasks of a version that has failed.
-    Retry(Retry),
-    /// The deploy discards the previous spec, which has the same image and differs in these keys.
-    RollbackLost { keys: Vec<String> },
-    /// The stack is removed before the deploy, so all tasks stop until the service is created again.
-    RemovedFirst,
-    /// The stack file no longer has the digest, so the image is whatever its tag points to.
-    Unpinned,
-    /// The client cannot look up the image, so it sends the tag without the digest that runs.
-    WithoutDigest,
 }

@@ -125,8 +125,13 @@ pub(super) fn taken_by_variable(
     change: &mut Change,
 ) -> Option<String> {
     let request = &context.request;
-    let earlier =
-        context.earlier.stack.as_deref().filter(|it| !it.unknown_values.names.is_empty())?;
+    let earlier = context
+        .request
+        .running
+        .facts
+        .stack
+        .as_deref()
+        .filter(|it| !it.unknown_values.names.is_empty())?;
     let holds = |stack: &Stack, key: &str, port: &VariablePort| {
         let ports = stack.service(key).map(|it| VariablePort::all(it, stack)).unwrap_or_default();
         ports.iter().any(|it| it.conflicts_with(port))

@@ -3,18 +3,16 @@
 use rustc_hash::FxHashMap;
 
 use crate::plan::diff::steps::DiffContext;
-use crate::plan::diff::{
-    Change, Diff, ExtraDiffInputs, Object, Outcome, Request, ServiceNote, Stage,
-};
+use crate::plan::diff::{Change, Diff, Object, Outcome, Remark, Request, Stage};
 
 /// Compares a stack with what runs before it is removed.
 ///
 /// Docker finds nothing of the stack, so only a deploy to the emptied swarm shows what it refuses.
 /// The comparison with the running stack shows which fields differ afterwards.
-pub(super) fn diff<'a>(request: &Request<'a>, facts: ExtraDiffInputs<'a>) -> Diff<'a> {
-    let mut diff = DiffContext::new(&Request { prune: true, ..*request }, facts).diff();
+pub(super) fn diff<'a>(request: &Request<'a>) -> Diff<'a> {
+    let mut diff = DiffContext::new(&Request { prune: true, ..*request }).diff();
     let emptied = request.running.without_stack(request.name);
-    let fresh = DiffContext::new(&Request { running: &emptied, ..*request }, facts).diff();
+    let fresh = DiffContext::new(&Request { running: &emptied, ..*request }).diff();
 
     for (step, fresh) in diff.steps.iter_mut().zip(fresh.steps) {
         if step.stage != Stage::Prune {
@@ -41,7 +39,7 @@ fn recreated(mut creation: Change, update: Change) -> Change {
     if creation.object == Object::Service {
         creation.outcome = Outcome::Restart;
         creation.tasks = update.tasks;
-        creation.service_notes.push(ServiceNote::RemovedFirst);
+        creation.remarks.push(Remark::RemovedFirst);
     } else if is_same {
         return Change { outcome: Outcome::None, ..creation };
     }

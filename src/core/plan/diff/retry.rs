@@ -4,7 +4,7 @@ use crate::cluster::TaskState;
 use crate::cluster::running::{RunningTask, ServiceVersions, VersionState, shortfall};
 use crate::image;
 use crate::plan::diff::services::ServicePair;
-use crate::plan::diff::{Change, Outcome, Remark, ServiceNote, tasks};
+use crate::plan::diff::{Change, Outcome, Remark, tasks};
 use crate::plan::existing::compare_template;
 use crate::rollout::Effect;
 use crate::swarm::convert::IMAGE_LABEL;
@@ -40,8 +40,8 @@ impl Change {
     /// Returns what has become of the version that the deploy starts, if that has failed before.
     #[doc(hidden)]
     pub fn retry(&self) -> Option<RetryKind> {
-        self.service_notes.iter().find_map(|it| match it {
-            ServiceNote::Retry(retry) => Some(retry.kind),
+        self.remarks.iter().find_map(|it| match it {
+            Remark::Retry(retry) => Some(retry.kind),
             _ => None,
         })
     }
@@ -58,7 +58,7 @@ impl Change {
 ///
 /// `pair` has the running service (`old`) and the spec that the deploy sends (`new`). `is_deployed` asks whether that
 /// spec has a given version. Another tag for the same digest counts as the same version.
-pub(super) fn note(pair: &ServicePair, change: &Change) -> Option<ServiceNote> {
+pub(super) fn note(pair: &ServicePair, change: &Change) -> Option<Remark> {
     // A deploy that replaces no task, or scales to zero, can't repeat a failure.
     if change.outcome != Outcome::Restart || tasks::wanted(pair.new) == Some(0) {
         return None;
@@ -67,7 +67,7 @@ pub(super) fn note(pair: &ServicePair, change: &Change) -> Option<ServiceNote> {
     let versions = pair.old.versions();
     if let Some(task) = versions.failures().into_iter().find(|it| repeats(pair, versions, it)) {
         let kind = retry_kind(pair, change, versions, task);
-        return Some(ServiceNote::Retry(Retry { error: task.error().to_string(), kind }));
+        return Some(Remark::Retry(Retry { error: task.error().to_string(), kind }));
     }
 
     // The remaining notes concern a switch to another version. There is none if no field restarts the tasks, as when
@@ -81,18 +81,14 @@ pub(super) fn note(pair: &ServicePair, change: &Change) -> Option<ServiceNote> {
         // therefore shows that a person has rolled the service back. No failed task supplies an error.
         let by_hand = Retry { error: String::new(), kind: RetryKind::RolledBackByHand };
         let is_by_hand = pair.old.previous.is_some();
-        return Some(if is_by_hand {
-            ServiceNote::Retry(by_hand)
-        } else {
-            ServiceNote::RolledBack
-        });
+        return Some(if is_by_hand { Remark::Retry(by_hand) } else { Remark::RolledBack });
     }
     // Someone has replaced the image with `docker service update`, and this deploy sends it again under a new tag.
     if brings_back_replaced_image(pair) {
         let kind = RetryKind::ReplacedByHand;
-        return Some(ServiceNote::Retry(Retry { error: String::new(), kind }));
+        return Some(Remark::Retry(Retry { error: String::new(), kind }));
     }
-    stops_last_working_task(pair, versions).then_some(ServiceNote::StopsLastWorkingTask)
+    stops_last_working_task(pair, versions).then_some(Remark::StopsLastWorkingTask)
 }
 
 /// Whether the deploy sends the version of a task that has failed.

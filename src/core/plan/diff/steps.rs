@@ -15,7 +15,6 @@ use crate::sentence::Sentence;
 use crate::source::Named;
 use crate::stack::refused::Refused;
 use crate::stack::{self, Problem};
-use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{ServiceSpec, Specs};
 use crate::swarm::unknown;
 use crate::value::image;
@@ -23,9 +22,6 @@ use crate::value::image;
 /// The request, and lookup tables that all steps share.
 pub(super) struct DiffContext<'a> {
     pub(super) request: Request<'a>,
-    pub(super) facts: &'a SpecFacts,
-    /// The facts about the running services.
-    pub(super) earlier: &'a SpecFacts,
     /// Maps the full name of each service to its key in the stack file.
     pub(super) keys: FxHashMap<&'a str, &'a str>,
     /// The names of the stack's running services that are no longer in the file.
@@ -49,10 +45,8 @@ impl<'a> DiffContext<'a> {
     /// Builds the indexes that all steps of a diff share.
     ///
     /// `keys` maps each service's name in the swarm, such as `shop_web`, to its key in the file, `web`. A running
-    /// service of the stack without such an entry has been removed from the file. `facts` and `earlier` have what
-    /// the new and the old specs can't express, such as unknown values.
-    pub(super) fn new(request: &Request<'a>, circumstances: super::ExtraDiffInputs<'a>) -> Self {
-        let super::ExtraDiffInputs { facts, earlier, .. } = circumstances;
+    /// service of the stack without such an entry has been removed from the file.
+    pub(super) fn new(request: &Request<'a>) -> Self {
         let request = *request;
         let services = request.specs.services.iter();
         let keys: FxHashMap<&str, &str> =
@@ -70,8 +64,6 @@ impl<'a> DiffContext<'a> {
         Self {
             request,
             refused_variable_ports: port_refusals.map(|it| (it.service, it.reason)).collect(),
-            facts,
-            earlier,
             keys,
             renamed: rename::renamed(&request, &removed_services),
             removed_services,
@@ -242,7 +234,6 @@ impl Change {
             message: None,
             is_port_taken: false,
             remarks: Vec::new(),
-            service_notes: Vec::new(),
             depends_on: BTreeSet::new(),
             span: None,
             tasks: None,

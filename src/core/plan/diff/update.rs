@@ -4,8 +4,7 @@ use crate::cluster::running::{RunningService, Shortfall, belongs_to_stack, short
 use crate::plan::diff::services::{IMAGE_PATH, ServicePair};
 use crate::plan::diff::steps::DiffContext;
 use crate::plan::diff::{
-    Change, Field, FieldNote, Object, Outcome, Remark, Request, ServiceNote, normal, ports, retry,
-    tasks,
+    Change, Field, FieldNote, Object, Outcome, Remark, Request, normal, ports, retry, tasks,
 };
 use crate::plan::host_ports::HostPortMove;
 use crate::sentence::Sentence;
@@ -54,8 +53,8 @@ fn service_change(
     let pair = running.as_deref().map(|old| ServicePair {
         old,
         new,
-        facts: context.facts.of(new),
-        earlier: context.earlier.of(&old.spec),
+        facts: context.request.specs.facts.of(new),
+        earlier: context.request.running.facts.of(&old.spec),
         written,
         cluster: request.cluster,
         nodes: &context.nodes,
@@ -117,7 +116,7 @@ fn note_no_node(
     let is_reported = change.remarks.iter().any(|it| matches!(it, Remark::NotRunning { .. }));
     let has_no_task = pair.is_none() || change.tasks == Some(0) || stops_all_tasks(change);
     if has_no_task && !is_reported {
-        change.service_notes.push(ServiceNote::NoNode);
+        change.remarks.push(Remark::NoNode);
     }
 }
 
@@ -144,7 +143,7 @@ fn first_error(
     };
 
     // An error about a default, as in `${PORT:-99999}`, is not certain: the deploy may set the variable.
-    if !context.facts.of(new).has_refused_default {
+    if !context.request.specs.facts.of(new).has_refused_default {
         if let Some(error) = context.unconverted.get(key) {
             return Some(error.to_owned());
         }
@@ -196,7 +195,7 @@ fn with_update_effects(pair: &ServicePair, mut change: Change) -> Change {
     // Dropping the digest is only worth a note if the running image has one.
     let had_digest = pair.old.spec.task_template.container_spec.image.contains('@');
     if facts.drops_digest && had_digest {
-        change.service_notes.push(ServiceNote::WithoutDigest);
+        change.remarks.push(Remark::WithoutDigest);
     }
 
     drop_misleading_default_notes(&mut change.fields);
@@ -221,10 +220,10 @@ fn with_update_effects(pair: &ServicePair, mut change: Change) -> Change {
 
     if change.tasks != Some(0) && tasks::wanted(new) != Some(0) {
         let moved = HostPortMove::planned(pair.old, new, pair.cluster);
-        change.service_notes.extend(moved.map(ServiceNote::HostPortMoves));
+        change.remarks.extend(moved.map(Remark::HostPortMoves));
     }
     note_lost_rollback(pair, &mut change);
-    change.service_notes.extend(retry::note(pair, &change));
+    change.remarks.extend(retry::note(pair, &change));
     change
 }
 
@@ -233,7 +232,7 @@ fn add_unpinned_image(pair: &ServicePair, change: &mut Change) {
     let is_listed = change.fields.iter().any(|it| it.path == IMAGE_PATH);
     if !is_listed && let Some(field) = pair.unpinned_image() {
         change.fields.push(field);
-        change.service_notes.push(ServiceNote::Unpinned);
+        change.remarks.push(Remark::Unpinned);
     }
 }
 
@@ -290,16 +289,16 @@ fn apply_global_constraints(pair: &ServicePair, change: &mut Change) {
     }
 
     if has_certain_change {
-        change.service_notes.push(match counts {
-            Some((started, stopped)) => ServiceNote::GlobalTasks { started, stopped },
-            None => ServiceNote::GlobalTasksUnknown,
+        change.remarks.push(match counts {
+            Some((started, stopped)) => Remark::GlobalTasks { started, stopped },
+            None => Remark::GlobalTasksUnknown,
         });
     }
 }
 
 fn stops_all_tasks(change: &Change) -> bool {
     let stopped = change.tasks.unwrap_or_default();
-    change.service_notes.contains(&ServiceNote::GlobalTasks { started: 0, stopped })
+    change.remarks.contains(&Remark::GlobalTasks { started: 0, stopped })
 }
 
 /// Notes that an update that keeps the tasks overwrites the spec that a rollback would restore.
@@ -319,7 +318,7 @@ fn note_lost_rollback(pair: &ServicePair, change: &mut Change) {
     } else if before != now {
         let keys = keys_of_last_update(pair, previous);
         if !keys.is_empty() {
-            change.service_notes.push(ServiceNote::RollbackLost { keys });
+            change.remarks.push(Remark::RollbackOfKeysLost { keys });
         }
     }
 }

@@ -16,7 +16,6 @@ use crate::stack::running_text::{
     DifferingObject, ObjectName, RunningTexts, TextField, WrittenTexts,
 };
 use crate::swarm::convert::IMAGE_LABEL;
-use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{ServiceSpec, Specs};
 use crate::swarm::unknown::ServiceUnknowns;
 
@@ -102,9 +101,10 @@ impl WrittenTexts {
 
     /// Adds the constraints with unknown values, which only the `facts` about the `specs` have.
     #[must_use]
-    pub fn with_unknown_constraints(mut self, specs: &Specs, facts: &SpecFacts) -> Self {
+    pub fn with_unknown_constraints(mut self, specs: &Specs) -> Self {
         for spec in specs.services.values() {
-            let constraints = facts.of(spec).unknown.iter().flat_map(ServiceUnknowns::constraints);
+            let constraints =
+                specs.facts.of(spec).unknown.iter().flat_map(ServiceUnknowns::constraints);
             self.add(ObjectName::Service(spec.name.clone()), fields::of_constraints(constraints));
         }
         self

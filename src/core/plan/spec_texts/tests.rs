@@ -13,7 +13,7 @@ use crate::swarm::spec::{ServiceSpec, Specs};
 fn specs(container: &Value) -> Specs {
     let spec = json!({"Name": "shop_web", "TaskTemplate": {"ContainerSpec": container}});
     let spec: ServiceSpec = serde_json::from_value(spec).expect("a spec");
-    Specs { services: [("web".to_owned(), spec)].into(), ..Specs::default() }
+    Specs::of_services([("web".to_owned(), spec)].into())
 }
 
 fn command(text: &str) -> Value {

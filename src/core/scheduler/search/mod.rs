@@ -42,18 +42,6 @@ const MAX_RANDOM_TRIALS: usize = 128;
 /// The maximum number of trials that simulate rolling updates, for each way of breaking ties.
 const MAX_ROLLOUTS: usize = 8;
 
-/// Checks whether the number of pending tasks depends on the order in which the services are
-/// deployed, which is random in Docker. Also finds orders that fail only with unlucky tie-breaking.
-/// Returns `None` if no tried order is worse than the best one.
-pub fn order_matters(
-    services: &[&ServiceSpec],
-    cluster: &Cluster,
-    options: &Options,
-) -> Option<OrderMatters> {
-    let positions = vec![DeployPosition::default(); services.len()];
-    SearchSpace::new(services, &positions, cluster, options).search().order_matters(&|_| true)
-}
-
 /// When a service is deployed, relative to the other services.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct DeployPosition {

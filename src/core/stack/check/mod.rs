@@ -11,8 +11,8 @@ mod tests;
 mod walk;
 
 use crate::source::{Span, ValueLocation};
-use crate::stack::keys::{KeyDoc, Names, Record, TOP, Type, Usage};
-use crate::yaml::{Key, Node};
+use crate::stack::keys::{Names, Record, TOP, Type};
+use crate::yaml::Node;
 
 pub use json::unprintable;
 pub(crate) use structure::structure_faults;
@@ -80,8 +80,6 @@ pub enum ViolationKind {
     },
     /// A list item that repeats an earlier one.
     DuplicateItem {
-        index: usize,
-        first_index: usize,
         first: Span,
     },
     InvalidDuration,
@@ -104,30 +102,4 @@ pub fn dockers_choice(violations: &[Violation]) -> Option<usize> {
     let weight = |it: &Violation| (it.depth, it.is_type);
     let best = violations.iter().map(weight).max()?;
     violations.iter().position(|it| weight(it) == best)
-}
-
-/// A service key that Docker refuses before it validates the file.
-#[derive(Clone, Copy, Debug)]
-pub struct Forbidden<'a> {
-    pub service: &'a Key,
-    pub key: &'a Key,
-    pub doc: &'static KeyDoc,
-    /// Docker's explanation.
-    pub docker: &'static str,
-}
-
-/// Returns the forbidden keys of all services, in source order.
-pub fn forbidden(root: &Node) -> Vec<Forbidden<'_>> {
-    let services = root.get("services").and_then(Node::as_map);
-    let services = services.into_iter().flat_map(|it| &it.entries);
-    let keys = services.flat_map(|service| {
-        let entries = service.node.as_map().into_iter().flat_map(|it| &it.entries);
-        entries.map(|entry| (&service.key, &entry.key))
-    });
-    keys.filter_map(|(service, key)| {
-        let doc = crate::stack::keys::SERVICE.key(&key.text)?;
-        let Usage::Forbidden(docker) = doc.usage else { return None };
-        Some(Forbidden { service, key, doc, docker })
-    })
-    .collect()
 }

@@ -4,10 +4,13 @@ use serde_json::Value as Json;
 
 use crate::source::{SourceId, Span, ValueLocation};
 use crate::stack::check::{
-    Formats, Segment, Violation, ViolationKind, check, dockers_choice, forbidden, unprintable,
+    Formats, Segment, Violation, ViolationKind, check, dockers_choice, unprintable,
 };
 use crate::stack::fact::StackProblemDetails;
 use crate::stack::keys::{NEWEST, json_schema};
+use crate::stack::problem::Problem;
+use crate::stack::support;
+use crate::value::release::Release;
 use crate::yaml::{Entry, Key, Map, Node, Value};
 
 const FORMATS: Formats = Formats {
@@ -231,12 +234,13 @@ fn every_mistake_is_found() {
     let kinds = found(stack, 6).into_iter().map(|it| match it.kind {
         ViolationKind::UnknownKey { key, needs, .. } => format!("{key} {needs:?}"),
         ViolationKind::WrongType { expected, .. } => format!("{expected:?}"),
-        ViolationKind::DuplicateItem { index, first_index, .. } => format!("{first_index}={index}"),
+        ViolationKind::DuplicateItem { .. } => it.docker,
         other => format!("{other:?}"),
     });
     let mut expected = vec!["nonsense None".to_owned(), "init Some(7)".to_owned()];
     expected.extend(vec!["[Text, Number, Null]".to_owned(); 7]);
-    expected.extend(["0=2", "1=3", "2=4"].map(str::to_owned));
+    let duplicate = |pair| format!("services.web.dns array items[{pair}] must be unique");
+    expected.extend(["0,2", "1,3", "2,4"].map(duplicate));
     assert_eq!(kinds.collect::<Vec<_>>(), expected);
 }
 
@@ -266,10 +270,19 @@ fn reports_values_that_json_cannot_represent() {
 #[test]
 fn forbidden_keys_are_found_whatever_they_hold() {
     let stack = r#"{"services": {"web": {"extends": null, "image": "a"}, "db": {"cpuset": []}}}"#;
-    let tree = tree(stack);
-    let keys =
-        forbidden(&tree).into_iter().map(|it| format!("{}.{}", it.service.text, it.doc.name));
+    let keys = forbidden(&tree(stack)).into_iter().map(|problem| match problem.fact {
+        StackProblemDetails::ForbiddenKey { key, .. } => {
+            format!("{}.{key}", problem.service.unwrap_or_default())
+        }
+        other => format!("{other:?}"),
+    });
     assert_eq!(keys.collect::<Vec<_>>(), ["web.extends", "db.cpuset"]);
+}
+
+fn forbidden(root: &Node) -> Vec<Problem> {
+    let mut problems = Vec::new();
+    support::forbidden(root, 0, Release::default(), &mut problems);
+    problems
 }
 
 /// Gives every key and value a distinct span, numbered in source order.
@@ -308,7 +321,7 @@ fn violations_have_a_span_and_a_path() {
         let [it] = check(&tree, NEWEST, &FORMATS).try_into().expect("one mistake");
         let it: Violation = it;
         let first = match it.kind {
-            ViolationKind::DuplicateItem { first, .. } => Some(first.start()),
+            ViolationKind::DuplicateItem { first } => Some(first.start()),
             _ => None,
         };
         let steps = it.path.iter().map(|it| match it {

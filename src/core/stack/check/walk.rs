@@ -219,7 +219,7 @@ impl<'a> Walk<'a> {
             let Some(first_index) = seen.insert(canonical(item), index) else { continue };
             let first = items[first_index].span();
             let text = format!("array items[{first_index},{index}] must be unique");
-            let kind = ViolationKind::DuplicateItem { index, first_index, first };
+            let kind = ViolationKind::DuplicateItem { first };
             points += self.note(item.place, &text, kind);
         }
         points

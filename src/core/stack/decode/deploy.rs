@@ -96,7 +96,7 @@ impl StackDecoder<'_> {
         let path = of.path("generic_resources");
         let mut found = Vec::new();
         for (at, item) in items.iter().enumerate() {
-            let mut resource = GenericResource { place: item.place, ..GenericResource::default() };
+            let mut resource = GenericResource::default();
             let spec = item.get("discrete_resource_spec");
             let path = format!("{path}[{at}].discrete_resource_spec");
             if let Some(of) = spec.and_then(|spec| FieldsToDecode::of(spec, path)) {

@@ -5,7 +5,9 @@ use std::collections::HashMap;
 use std::io;
 use std::path::Path;
 
-use crate::source::{SourceId, SourceMapping, Span, Spanned, Unreadable, ValueLocation};
+use crate::source::{
+    SourceId, SourceMapping, Span, Spanned, Unreadable, ValueLocation, decode_utf8,
+};
 use crate::stack::decode::fields::scalar_text;
 use crate::stack::decode::{FieldsToDecode, StackDecoder, key_text};
 use crate::stack::env_placeholders::EnvTemplate;
@@ -111,7 +113,7 @@ impl StackDecoder<'_> {
             None => env_file::parse(&bytes),
         };
         // Register the file even if a line is invalid, so that it is still searched for secrets.
-        let source = String::from_utf8(bytes).ok().map(|text| self.env_source(&path, text));
+        let source = decode_utf8(&bytes).map(|text| self.env_source(&path, text));
         let lines = match lines {
             Ok(lines) => lines,
             Err(bad) => {

@@ -75,7 +75,6 @@ impl StackDecoder<'_> {
     fn attachment(&mut self, node: &Node, path: String) -> Option<Attachment> {
         let of = &FieldsToDecode::of(node, path)?;
         Some(Attachment {
-            place: node.place,
             aliases: self.texts(of, "aliases", "Aliases"),
             ipv4_address: self.text(of, "ipv4_address", "ipv4_address"),
             ipv6_address: self.text(of, "ipv6_address", "ipv6_address"),

@@ -17,7 +17,7 @@ impl StackDecoder<'_> {
     /// `backend:`, is valid.
     pub(super) fn network(&mut self, entry: &Entry) -> Network {
         let node = &entry.node;
-        let mut network = Network { place: node.place, ..Network::default() };
+        let mut network = Network::default();
         let path = format!("[{}]", entry.key.text);
         let Some(fields) = &FieldsToDecode::of(node, &path) else {
             let found = match &node.value {
@@ -68,7 +68,7 @@ impl StackDecoder<'_> {
     /// first is the key in the file, and the second is the field in Docker's errors.
     pub(super) fn volume(&mut self, entry: &Entry) -> Volume {
         let node = &entry.node;
-        let mut volume = Volume { place: node.place, ..Volume::default() };
+        let mut volume = Volume::default();
         let Some(fields) = &FieldsToDecode::of(node, format!("[{}]", entry.key.text)) else {
             return volume;
         };

@@ -8,7 +8,7 @@ use rustc_hash::FxHashSet;
 
 use super::{Exposure, Section, has_shape, in_file};
 use crate::secret::{LeakSeverity, is_sample};
-use crate::source::{Files, Sources, decode};
+use crate::source::{Files, Sources, decode, decode_lossy};
 use crate::stack::Stack;
 use crate::stack::environment::Environment;
 
@@ -30,15 +30,7 @@ pub fn in_loaded_file(
     sources: &mut Sources,
     disk: &dyn Files,
 ) -> Vec<Exposure> {
-    let of_services = LazyCell::new(|| variables_of_services(stack));
-    // An `assumed` variable comes from a `.env` file that the deploy is not known to read. The final value must
-    // still contain the secret, because a later file can replace it, and a shell can compute it.
-    let is_passed_on = |variable: &str, secret: &str| {
-        of_services.contains(variable)
-            && !environment.assumed().contains(variable)
-            && environment.get(variable).is_some_and(|it| it.contains(secret))
-    };
-    search(path, stack, &is_passed_on, sources, disk)
+    search(path, stack, Some(environment), sources, disk)
 }
 
 /// Returns the real keys in the `.env` files next to the stack, next to its deploy script, and at the repository's root.
@@ -54,15 +46,15 @@ pub(super) fn in_dotenv_files(
         of_script.chain([Path::new(&stack.working_dir)]).map(|it| it.join(".env")).collect();
 
     let existing = paths.iter().filter(|path| disk.size(path).is_ok_and(|it| it <= LARGEST_DOTENV));
-    existing.flat_map(|path| search(path, stack, &|_, _| false, sources, disk)).collect()
+    existing.flat_map(|path| search(path, stack, None, sources, disk)).collect()
 }
 
-/// Returns the secrets in an env file that Git tracks: the real keys that are in use, and whatever `is_passed_on`
-/// accepts, given its variable and its text.
+/// Returns the secrets in an env file that Git tracks: the real keys that are in use, and any value that a service
+/// gets. `environment` has the variables of the deploy, if that loads the file.
 fn search(
     path: &Path,
     stack: &Stack,
-    is_passed_on: &dyn Fn(&str, &str) -> bool,
+    environment: Option<&Environment>,
     sources: &mut Sources,
     disk: &dyn Files,
 ) -> Vec<Exposure> {
@@ -78,11 +70,12 @@ fn search(
         return Vec::new();
     }
 
-    let Ok(Ok(text)) = disk.read(path).map(decode) else { return Vec::new() };
+    let Ok(Ok(text)) = disk.read(path).map(|it| decode(&it)) else { return Vec::new() };
     let known = stack.exposures.iter().map(|it| it.span);
     let known: BTreeSet<_> = known.filter(|it| sources.get(it.source).name == name).collect();
     let known_source = known.first().map(|it| it.source);
 
+    let of_services = LazyCell::new(|| variables_of_services(stack));
     let of_stack = LazyCell::new(|| variables_of_stack(stack));
     let script = LazyCell::new(|| script_text(stack, disk).unwrap_or_default());
     let mut found = in_file(known_source.unwrap_or_default(), &text, Section::EnvFile);
@@ -93,8 +86,15 @@ fn search(
             (of_stack.contains(variable) || expands(&script, variable))
                 && !only_names_objects(variable, stack)
         };
+        // An `assumed` variable comes from a `.env` file that the deploy is not known to read.
+        let loaded = environment.filter(|it| !it.assumed().contains(variable));
+        // The final value must still contain the secret, because a later file can replace it, and a shell can compute it.
+        let is_passed_on =
+            loaded.and_then(|it| it.get(variable)).is_some_and(|it| it.contains(secret))
+                && of_services.contains(variable);
+        let is_reminder = loaded.is_none() && (is_instruction(secret) || is_crossed_out(secret));
         !known.contains(&exposure.span)
-            && (is_passed_on(variable, secret) || (is_real_key(exposure, secret) && is_used()))
+            && (is_passed_on || (is_real_key(exposure, secret) && !is_reminder && is_used()))
     });
 
     if found.is_empty() || !disk.is_tracked(path) {
@@ -124,6 +124,43 @@ fn is_real_key(exposure: &Exposure, secret: &str) -> bool {
     exposure.leak.gravity == LeakSeverity::Major && (has_shape(&exposure.leak) || !is_made_up)
 }
 
+/// Whether a value says in capitals where the real one belongs, as `SET_IN_PORTAINER` does. A passphrase such as
+/// `BLUE_HORSE_STAPLE` doesn't.
+fn is_instruction(value: &str) -> bool {
+    const VERBS: &str = "ADD ASK CHANGE CHOOSE CONFIGURE COPY CREATE DEFINE EDIT ENTER FILL GENERATE GET INJECT INSERT \
+        LOAD MANAGE OBTAIN OVERRIDDEN OVERRIDE PASTE PROVIDE PUT REPLACE REQUIRE SEE SET STORE SUPPLIED SUPPLY UPDATE USE";
+    let is_verb = |word: &str| {
+        let forms = [Some(word), word.strip_suffix('D'), word.strip_suffix("ED")];
+        VERBS.split(' ').any(|verb| forms.contains(&Some(verb)))
+    };
+
+    let words: Vec<_> = value.split(['_', '-', ' ']).filter(|it| !it.is_empty()).collect();
+    let names_place = matches!(words[..], ["FROM" | "IN" | "VIA", _, ..]);
+    words.len() > 1
+        && words.iter().all(|word| word.bytes().all(|it| it.is_ascii_uppercase()))
+        && (names_place || words.into_iter().any(is_verb))
+}
+
+/// Whether a value is a run of one letter, after at most the prefix of a provider, as in `sk-XXXXXXXX` or `AKIAXXXXXXXX`.
+fn is_crossed_out(value: &str) -> bool {
+    const SEPARATORS: [char; 3] = ['-', '_', '.'];
+    const SHORTEST_RUN: usize = 4;
+    /// The length of the longest word in a prefix, such as `github` in `github_pat_`.
+    const LONGEST_WORD: usize = 6;
+
+    let Some(letter) = value.trim_end_matches(SEPARATORS).chars().next_back() else { return false };
+    let prefix = value.trim_end_matches(|it| it == letter || SEPARATORS.contains(&it));
+    // Mixed case shows a generated part.
+    let is_word = |word: &str| {
+        let has_both_cases = word.contains(char::is_uppercase) && word.contains(char::is_lowercase);
+        word.len() <= LONGEST_WORD && (!has_both_cases || word.chars().all(char::is_alphabetic))
+    };
+    letter.is_ascii_alphabetic()
+        && value[prefix.len()..].matches(letter).count() >= SHORTEST_RUN
+        && prefix.split(SEPARATORS).count() <= 3
+        && prefix.split(SEPARATORS).all(is_word)
+}
+
 /// Whether a stack uses a `variable` only for the names of secrets and configs, as in `name: ${DB_SECRET}`.
 fn only_names_objects(variable: &str, stack: &Stack) -> bool {
     let mut uses = stack.variables.iter().filter(|it| it.name == variable).peekable();
@@ -134,7 +171,7 @@ fn only_names_objects(variable: &str, stack: &Stack) -> bool {
 }
 
 fn script_text(stack: &Stack, disk: &dyn Files) -> Option<String> {
-    decode(disk.read(&stack.script.as_ref()?.path).ok()?).ok()
+    Some(decode_lossy(&disk.read(&stack.script.as_ref()?.path).ok()?))
 }
 
 /// Whether a script has `$NAME`, `${NAME…}` or Make's `$(NAME)` outside its comment lines.
@@ -159,7 +196,7 @@ fn variables_of_stack(stack: &Stack) -> FxHashSet<&str> {
 /// Returns the name that an env file sets in the line of a byte offset.
 fn variable_at(text: &str, offset: usize) -> &str {
     let line = text[..offset].rsplit('\n').next().unwrap_or_default();
-    let name = line.split('=').next().unwrap_or_default().trim_start_matches('\u{feff}').trim();
+    let name = line.split('=').next().unwrap_or_default().trim();
     name.strip_prefix("export ").unwrap_or(name).trim_start()
 }
 

@@ -18,7 +18,7 @@ use indexmap::IndexSet;
 
 use crate::memo::Memo;
 use crate::secret::{self, Context, Leak, LeakKind, Text, find_in_words};
-use crate::source::{Files, SourceId, SourceMapping, Sources, Span, ValueLocation};
+use crate::source::{Files, SourceId, SourceMapping, Sources, Span, ValueLocation, decode_lossy};
 use crate::stack::model::is_true;
 use crate::stack::search::Search;
 use crate::stack::{File, Stack, substitution_markers};
@@ -151,7 +151,8 @@ fn search_configs(
         if !disk.size(path).is_ok_and(|it| it <= LARGEST_CONFIG) {
             continue;
         }
-        let Ok(Ok(text)) = disk.read(path).map(String::from_utf8) else { continue };
+        let text = disk.read(path).ok().map(|it| decode_lossy(&it));
+        let Some(text) = text.filter(|it| !it.contains('\0')) else { continue };
         if text.contains("sed ") {
             sed_scripts.push(text.clone());
         }

@@ -11,8 +11,8 @@ pub(in crate::stack) fn is_harmless(key: &str, content: &[u8], stack: &Stack) ->
     if is_encrypted(content) {
         return true;
     }
-    let Ok(value) = source::decode(content.to_vec()) else { return false };
-    let value = value.trim_start_matches('\u{feff}').trim();
+    let Ok(value) = source::decode(content) else { return false };
+    let value = value.trim();
     if is_instruction(value) || (!value.contains(char::is_whitespace) && is_published_key(value)) {
         return true;
     }

@@ -64,11 +64,6 @@ pub enum Refused {
     },
     /// A reference to a secret or config is incomplete.
     Reference(Object, ReferenceFault),
-    /// Secrets or configs that the swarm does not have.
-    NotFound {
-        object: Object,
-        names: Vec<String>,
-    },
     /// A placeholder such as `{{.Node.Hostname}}` cannot be expanded.
     Template {
         of: Templated,

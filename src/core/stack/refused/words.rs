@@ -85,10 +85,6 @@ impl fmt::Display for Refused {
                 write!(f, "'{target}'")
             }
             Self::Reference(object, fault) => reference(*object, *fault, f),
-            Self::NotFound { object, names } => {
-                let plural = if names.len() == 1 { "" } else { "s" };
-                write!(f, "{}{plural} not found: {}", object.word(), names.join(", "))
-            }
             Self::Template { of, fault } => template(of, fault, f),
             Self::CredentialSources(given) => credential_sources(given, f),
             Self::CredentialConfig { config } => write!(

@@ -40,6 +40,7 @@ pub use task::{
 };
 pub use update::UpdateConfig;
 
+use crate::swarm::facts::SpecFacts;
 use serde::{Deserialize, Deserializer, Serialize};
 use std::collections::BTreeMap;
 
@@ -47,8 +48,9 @@ use std::collections::BTreeMap;
 pub type Map = BTreeMap<String, String>;
 
 /// All specs that one deploy of a stack sends.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
+#[non_exhaustive]
 pub struct Specs {
     /// The services, keyed by their name in the stack file.
     #[serde(deserialize_with = "nullable")]
@@ -65,6 +67,34 @@ pub struct Specs {
     /// Configs to create or update, sorted by name.
     #[serde(deserialize_with = "nullable")]
     pub configs: Vec<ConfigSpec>,
+    /// What else is known about the deploy, such as which values are unknown.
+    #[serde(skip)]
+    pub facts: SpecFacts,
+}
+
+impl Specs {
+    /// Returns the specs of these `services` alone.
+    pub fn of_services(services: BTreeMap<String, ServiceSpec>) -> Self {
+        Self { services, ..Self::default() }
+    }
+
+    /// Returns the same specs with other `facts`.
+    #[doc(hidden)]
+    pub fn with_facts(self, facts: SpecFacts) -> Self {
+        Self { facts, ..self }
+    }
+}
+
+impl PartialEq for Specs {
+    /// Compares only what is sent, because that decides whether a fix is safe.
+    fn eq(&self, other: &Self) -> bool {
+        let Self { services, networks, external_networks, secrets, configs, facts: _ } = self;
+        *services == other.services
+            && *networks == other.networks
+            && *external_networks == other.external_networks
+            && *secrets == other.secrets
+            && *configs == other.configs
+    }
 }
 
 /// Whether Go's `omitempty` would leave the value out.

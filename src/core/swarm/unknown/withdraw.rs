@@ -8,15 +8,14 @@ use crate::source::{Named, Spanned, ValueLocation};
 use crate::stack::model::{FileObject, FileReference, Mount, Port, Service, UpdateConfig, text};
 use crate::stack::placeholder::{self, Placeholders};
 use crate::stack::{Stack, Volume};
-use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{ContainerSpec, ServiceSpec, Specs};
 use crate::swarm::unknown::{CONSTRAINTS, MODE, PORTS, ServiceUnknowns, UnknownSpecPart};
 use crate::value::constraint;
 use crate::value::keyword::MountType;
 use crate::value::namespace::Namespace;
 
-/// Moves the unknown values of a converted stack from its specs to `facts`.
-pub fn withdraw(stack: &Stack, namespace: &str, specs: &mut Specs, facts: &mut SpecFacts) {
+/// Moves the unknown values of a converted stack from its specs to their `facts`.
+pub fn withdraw(stack: &Stack, namespace: &str, specs: &mut Specs) {
     if stack.unknown_values.names.is_empty() {
         return;
     }
@@ -36,7 +35,8 @@ pub fn withdraw(stack: &Stack, namespace: &str, specs: &mut Specs, facts: &mut S
         work.lists(service, spec);
         work.fields(service, spec);
         let parts = std::mem::take(&mut work.parts);
-        facts.entry(spec).unknown = Some(ServiceUnknowns { names: Arc::clone(&names), parts });
+        specs.facts.entry(spec).unknown =
+            Some(ServiceUnknowns { names: Arc::clone(&names), parts });
     }
 }
 

@@ -2,11 +2,13 @@
 
 use std::net::IpAddr;
 
+use ipnet::IpNet;
+
 use crate::stack::Object;
 use crate::swarm::spec::{IpamConfig, NetworkSpec};
 use crate::swarm::validate::name;
 use crate::swarm::validate::refusal::{Field, Refusal, Refused};
-use crate::value::cidr::CidrBlock;
+use crate::value::cidr;
 
 /// The default name of the routing mesh's network.
 const INGRESS: &str = "ingress";
@@ -18,8 +20,7 @@ pub fn is_ingress(name: &str) -> bool {
 
 /// Formats a subnet as Go's `netip` does. Returns `None` if it is not valid CIDR notation.
 pub fn subnet(text: &str) -> Option<String> {
-    let CidrBlock { address, bits } = CidrBlock::parse(text)?;
-    Some(format!("{address}/{bits}"))
+    cidr::parse_strictly(text).map(|it| it.to_string())
 }
 
 /// Returns the refusals of a network that do not depend on the state of the swarm.
@@ -45,12 +46,12 @@ pub fn network(spec: &NetworkSpec) -> Vec<Refusal> {
 struct IpamRange<'a> {
     index: usize,
     config: &'a IpamConfig,
-    block: Option<CidrBlock>,
+    block: Option<IpNet>,
 }
 
 impl<'a> IpamRange<'a> {
     fn new(index: usize, config: &'a IpamConfig) -> Self {
-        Self { index, config, block: CidrBlock::parse(&config.subnet) }
+        Self { index, config, block: cidr::parse_strictly(&config.subnet) }
     }
 
     /// Validates the subnet, which the Engine does before the manager. The host bits of an IPv6
@@ -58,10 +59,10 @@ impl<'a> IpamRange<'a> {
     fn subnet(&self, has_ipv6: bool) -> Option<Refusal> {
         let block = match self.block {
             None => None,
-            Some(it) if it.start() == it.address || (it.address.is_ipv6() && !has_ipv6) => {
+            Some(it) if it.trunc() == it || (it.addr().is_ipv6() && !has_ipv6) => {
                 return None;
             }
-            Some(it) => Some(format!("{}/{}", it.start(), it.bits)),
+            Some(it) => Some(it.trunc().to_string()),
         };
         let field = Field::item("IPAM.Config[].Subnet", self.index);
         let subnet = self.config.subnet.clone();
@@ -71,7 +72,7 @@ impl<'a> IpamRange<'a> {
     /// Checks that the IP range and the gateway are valid and inside the subnet.
     fn contents(&self) -> Vec<Refusal> {
         let IpamConfig { ip_range, gateway, .. } = self.config;
-        let range_start = CidrBlock::parse(ip_range).map(|it| it.address);
+        let range_start = cidr::parse_strictly(ip_range).map(|it| it.addr());
         let range = self.check_address("IPAM.Config[].IPRange", "range", ip_range, range_start);
         let gateway =
             self.check_address("IPAM.Config[].Gateway", "gateway", gateway, gateway.parse().ok());
@@ -93,7 +94,7 @@ impl<'a> IpamRange<'a> {
         }
         // With an invalid subnet there is nothing to compare with, so the `?` accepts the address.
         if let Some(address) = parsed
-            && self.block?.contains(address)
+            && self.block?.contains(&address)
         {
             return None;
         }

@@ -107,28 +107,3 @@ fn credential_spec(container: &ContainerSpec) -> Option<Refusal> {
     let field = Field::of("TaskTemplate.ContainerSpec.Privileges.CredentialSpec.Config");
     Some(Refusal::new(field, Refused::CredentialConfig { config: config.clone() }))
 }
-
-/// Looks up whether the swarm has a secret or config with a given ID and name.
-pub trait Known {
-    fn secret(&self, id: &str, name: &str) -> bool;
-    fn config(&self, id: &str, name: &str) -> bool;
-}
-
-/// Finds references to secrets and configs that the swarm does not have. The client looks them up
-/// first, so a deploy hits this error only if one is removed in between.
-pub fn references(container: &ContainerSpec, known: &impl Known) -> Vec<Refusal> {
-    let secrets = container.secrets.iter().map(|it| (&it.name, known.secret(&it.id, &it.name)));
-    let configs = container.configs.iter().map(|it| (&it.name, known.config(&it.id, &it.name)));
-    missing(&SECRET, secrets).into_iter().chain(missing(&CONFIG, configs)).collect()
-}
-
-fn missing<'a>(
-    kind: &ReferenceKind,
-    references: impl Iterator<Item = (&'a String, bool)>,
-) -> Option<Refusal> {
-    let missing: Vec<_> = references.enumerate().filter(|(_, (_, known))| !known).collect();
-    let (first, _) = missing.first()?;
-    let names = missing.iter().map(|(_, (name, _))| (*name).clone()).collect();
-    let reason = Refused::NotFound { object: kind.object, names };
-    Some(Refusal::new(Field::item(kind.item, *first), reason))
-}

@@ -175,7 +175,7 @@ mod tests {
         ] {
             let services = [published("a", first), published("b", second)].into();
             let expected: Vec<_> = how.map(|it| format!("{in_use} {it}")).into_iter().collect();
-            assert_eq!(messages(&Specs { services, ..Specs::default() }), expected);
+            assert_eq!(messages(&Specs::of_services(services)), expected);
         }
     }
 
@@ -186,6 +186,6 @@ mod tests {
         let services = [("WEB".to_owned(), upper), ("web".to_owned(), lower)].into();
         let expected = "Name: rpc error: code = AlreadyExists desc = \
                         name conflicts with an existing object: service stk_web already exists";
-        assert_eq!(messages(&Specs { services, ..Specs::default() }), [expected]);
+        assert_eq!(messages(&Specs::of_services(services)), [expected]);
     }
 }

@@ -3,7 +3,10 @@
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
+use ipnet::IpNet;
+
 use super::{Constraint, Key, Operator, equal_fold};
+use crate::value::cidr;
 
 /// The properties of a node that constraints can test. They are empty if the node has not reported
 /// them.
@@ -34,57 +37,40 @@ pub enum Role {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Address {
     Single(IpAddr),
-    /// A network and the length of its prefix in bits.
-    Network(IpAddr, u32),
+    Network(IpNet),
 }
 
 impl Address {
     /// Reads an address, or a network such as `10.0.0.0/24`.
     pub fn read(text: &str) -> Option<Self> {
-        if let Ok(address) = text.parse() {
-            return Some(Self::Single(address));
-        }
-        let (address, length) = text.split_once('/')?;
-        let address: IpAddr = address.parse().ok()?;
-        if !length.bytes().all(|it| it.is_ascii_digit()) {
-            return None;
-        }
+        text.parse().ok().map(Self::Single).or_else(|| cidr::parse(text).map(Self::Network))
+    }
 
-        let length = length.parse().ok()?;
-        let bits = if address.is_ipv4() { 32 } else { 128 };
-        (length <= bits).then_some(Self::Network(address, length))
+    /// Returns the network. That of a single address has the longest prefix.
+    pub fn network(self) -> IpNet {
+        match self {
+            Self::Single(address) => address.into(),
+            Self::Network(network) => network,
+        }
+    }
+
+    /// Whether it is `0.0.0.0/0` or `::/0`.
+    pub fn is_everywhere(self) -> bool {
+        self.network().prefix_len() == 0
     }
 
     /// Whether this address or network matches `node`. IPv4 and IPv6 never match each other, except
     /// for IPv4-mapped addresses such as `::ffff:10.0.0.1`.
     pub fn contains(self, node: IpAddr) -> bool {
-        let node = node.to_canonical();
-        let (network, length) = match self {
-            Self::Single(address) => return address.to_canonical() == node,
-            Self::Network(address, length) => (address, length),
-        };
-
-        match (network, network.to_canonical(), node) {
-            (IpAddr::V4(net), _, IpAddr::V4(node)) => {
-                leading(net.to_bits().into(), 32, length)
-                    == leading(node.to_bits().into(), 32, length)
+        match (self.network(), node.to_canonical()) {
+            // With a prefix of less than 96 bits, the first address is not mapped, and the network is IPv6.
+            (IpNet::V6(network), IpAddr::V4(node)) => {
+                network.network().to_ipv4_mapped().is_some()
+                    && network.contains(&node.to_ipv6_mapped())
             }
-            (IpAddr::V6(net), IpAddr::V4(_), IpAddr::V4(node)) if length >= 96 => {
-                let node = node.to_ipv6_mapped().to_bits();
-                leading(net.to_bits(), 128, length) == leading(node, 128, length)
-            }
-            // With a shorter prefix the network is IPv6, and contains no IPv4 address.
-            (IpAddr::V6(net), _, IpAddr::V6(node)) => {
-                leading(net.to_bits(), 128, length) == leading(node.to_bits(), 128, length)
-            }
-            _ => false,
+            (network, node) => network.contains(&node),
         }
     }
-}
-
-/// Returns the first `length` bits of a `width`-bit number.
-fn leading(bits: u128, width: u32, length: u32) -> u128 {
-    bits.checked_shr(width.saturating_sub(length)).unwrap_or_default()
 }
 
 impl Constraint {

@@ -5,6 +5,7 @@ use std::path::Path;
 use swarm_plan_core::image::facts::ImageConfig;
 use swarm_plan_core::image::{self, dockerfile};
 use swarm_plan_core::plan::is_transient;
+use swarm_plan_core::source::decode_lossy;
 use swarm_plan_core::swarm::lifetime::Lifetime;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::yaml::Node;
@@ -30,7 +31,7 @@ impl ComposeConverter<'_, '_> {
             let context = self.resolve(&self.value(build.get("context").or(Some(build))));
             let path = context.join(setting("dockerfile").as_deref().unwrap_or("Dockerfile"));
             self.request.disk.size(&path).ok().filter(|it| *it <= MAX_DOCKERFILE)?;
-            Some(String::from_utf8_lossy(&self.request.disk.read(&path).ok()?).into_owned())
+            Some(decode_lossy(&self.request.disk.read(&path).ok()?))
         })?;
         dockerfile::read(
             &text,

@@ -129,10 +129,10 @@ pub(crate) fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String
                 unread.push(path);
                 continue;
             };
-            if bytes.starts_with("\u{feff}".as_bytes()) {
+            if !source::utf8_mark(&bytes).is_empty() {
                 with_byte_order_mark.push(path.clone());
             }
-            found.insert(path, decode(&bytes));
+            found.insert(path, source::decode_lossy(&bytes));
         }
     }
     (found, unread, with_byte_order_mark)
@@ -144,10 +144,4 @@ pub(crate) fn read_bytes(path: &str, disk: &dyn Files) -> Option<Vec<u8>> {
         return None;
     }
     disk.read(Path::new(path)).ok()
-}
-
-/// Decodes a file. If it is not UTF-8 or UTF-16, each byte outside ASCII becomes `?`.
-fn decode(bytes: &[u8]) -> String {
-    let ascii = |it: &u8| if it.is_ascii() { char::from(*it) } else { '?' };
-    source::decode(bytes.to_vec()).unwrap_or_else(|_| bytes.iter().map(ascii).collect())
 }

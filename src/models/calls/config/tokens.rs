@@ -40,7 +40,7 @@ pub(super) fn directives<'a>(
 ) -> Vec<ConfigDirective<'a>> {
     let mut found = Vec::new();
     let mut words = Vec::new();
-    let mut rest = content.trim_start_matches('\u{feff}');
+    let mut rest = content;
     while let Some(first) = rest.bytes().next() {
         // In a Caddyfile, a brace that text follows belongs to a word, such as the placeholder `{host}`.
         let stands_alone = rest.as_bytes().get(1).is_none_or(u8::is_ascii_whitespace);
@@ -148,7 +148,7 @@ mod tests {
             ["a|#b;|c#d", "e|${F}", ""]
         );
         assert_eq!(
-            words("\u{feff}a {b} {\r\nc `d\ne` \\\r\n f\n}", ConfigSyntax::Caddy),
+            words("a {b} {\r\nc `d\ne` \\\r\n f\n}", ConfigSyntax::Caddy),
             ["a|{b}", "c|d\ne|f", ""]
         );
         assert_eq!(words("a <<END\nb {\nEND 200\n", ConfigSyntax::Caddy), ["a|\nb {\n|200"]);

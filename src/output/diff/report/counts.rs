@@ -1,5 +1,7 @@
 //! Counts the services of a report by their effect, for the verdict.
 
+use std::path::Path;
+
 use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plural::format_count;
 
@@ -44,20 +46,26 @@ fn has_conditional_rows(stack: &ComparedStack) -> bool {
     stack.is_rejected() && stack.service_effects().any(EffectKind::is_prediction)
 }
 
-/// Says what a deploy of some files would do, as in "1 service would restart if you deploy extra.yml". Such files are
-/// often alternatives, so each name of a service counts once, with its worst effect.
+/// Says what a deploy of some files would do, as in "1 service would restart if you deploy extra.yml". The files of one
+/// directory are often alternatives, so each name of a service counts once there, with its worst effect.
 pub(super) fn of_undeployed(files: &[&ComparedStack]) -> Option<String> {
     let edited: Vec<_> = files.iter().filter(|it| !it.rows.is_empty()).collect();
     let names = match edited[..] {
         [] => return None,
         [only] => join_abbreviated(&only.about.files),
-        _ => format!("these {} files", edited.len()),
+        _ => format!(
+            "these {} files",
+            ComparedStack::distinct_files(edited.iter().map(|it| **it)).len()
+        ),
     };
 
     let mut worst = IndexMap::new();
-    for row in edited.iter().flat_map(|it| &it.rows).filter(|it| it.kind == ObjectKind::Service) {
-        let effect = worst.entry(&row.names).or_insert(row.effect.kind);
-        *effect = row.effect.kind.min(*effect);
+    for file in &edited {
+        let directory = file.about.files.first().and_then(|it| Path::new(it).parent());
+        for row in file.rows.iter().filter(|it| it.kind == ObjectKind::Service) {
+            let effect = worst.entry((directory, &row.names)).or_insert(row.effect.kind);
+            *effect = row.effect.kind.min(*effect);
+        }
     }
     let effects: Vec<_> = worst.into_values().collect();
 

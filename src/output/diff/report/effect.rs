@@ -1,7 +1,7 @@
 //! What a deploy does to one object. Each row has one such effect, and the verdict counts them.
 
 use swarm_plan_core::amount::format_duration;
-use swarm_plan_core::plan::diff::{Change, FieldNote, Object, Outcome, Remark, ServiceNote};
+use swarm_plan_core::plan::diff::{Change, FieldNote, Object, Outcome, Remark};
 use swarm_plan_core::plan::{OneShot, Service};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
@@ -16,8 +16,8 @@ use crate::output::forecast::{Downtime, UpdateEffect, UpdateForecast};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::text::join_abbreviated_with_or;
 use crate::rules;
+use crate::rules::RuleTopic;
 use crate::rules::framework::rule::FailureScope;
-use crate::rules::id;
 
 /// The keys of a service that need not replace its tasks.
 const KEYS_WITHOUT_RESTART: [&str; 5] = [
@@ -79,8 +79,8 @@ pub(crate) struct Effect {
     template: String,
     /// Whether the words give a reason, which [`Self::because`] adds.
     has_reason: bool,
-    /// The rule whose warning would only repeat that reason.
-    pub(super) repeated_by: Option<&'static str>,
+    /// The topic of the warning that would only repeat that reason.
+    pub(super) repeated_by: Option<RuleTopic>,
 }
 
 impl EffectKind {
@@ -206,9 +206,9 @@ impl Effect {
         Self { has_reason: true, ..self.followed_by(&format!(" because {reason}")) }
     }
 
-    /// Like [`Self::because`], for a reason that a warning of this `rule` has too.
-    fn because_of(self, rule: &'static str, reason: &str) -> Self {
-        Self { repeated_by: Some(rule), ..self.because(reason) }
+    /// Like [`Self::because`], for a reason that a warning on this `topic` has too.
+    fn because_of(self, topic: RuleTopic, reason: &str) -> Self {
+        Self { repeated_by: Some(topic), ..self.because(reason) }
     }
 
     /// Returns the words that lead from the effect to the names of the services that it affects.
@@ -384,10 +384,7 @@ impl ReviewedComparison<'_> {
             RestartImpact::GoesDown => return outage(),
             RestartImpact::RemovedFirst => {
                 let effect = Effect::new(EffectKind::Downtime, "{will} restart with downtime,")
-                    .because_of(
-                        id::STACK_REMOVED_BEFORE_DEPLOY,
-                        "the deploy removes the stack first",
-                    );
+                    .because_of(RuleTopic::RemovedStack, "the deploy removes the stack first");
                 let risk = if self.is_cut_off(change) { ", and might stop working" } else { "" };
                 return effect.followed_by(risk);
             }
@@ -472,8 +469,9 @@ fn effect_of_downtime(downtime: &Downtime) -> Effect {
             "a port in host mode closes for {} on each node",
             length.map_or("a while".to_owned(), format_duration)
         )),
-        Downtime::PortMoves => some_fail
-            .because_of(id::HOST_PORT_UNPINNED, "a port in host mode moves to another node"),
+        Downtime::PortMoves => {
+            some_fail.because_of(RuleTopic::MovingPort, "a port in host mode moves to another node")
+        }
         Downtime::StaleRoutes { refresh, is_default, .. } => {
             let condition = if is_default { " by default" } else { "" };
             some_fail.because(&format!(
@@ -546,7 +544,7 @@ fn possible_restart(change: &Change) -> Effect {
     }
 
     let may_move = change.fields.iter().any(|it| it.note == Some(FieldNote::MovesUnknown))
-        || change.service_notes.contains(&ServiceNote::GlobalTasksUnknown);
+        || change.remarks.contains(&Remark::GlobalTasksUnknown);
     let condition = if may_move {
         " if a task is on a node that no longer matches"
     } else if change.fields.iter().any(|it| it.name == "env_file") {

@@ -3,12 +3,12 @@
 use std::ops::Range;
 
 use rustc_hash::FxHashSet;
-use similar::{DiffOp, DiffTag};
+use similar::DiffTag;
 use swarm_plan_core::private::MASK;
 
 use crate::output::diff::report::elision;
 use crate::output::diff::report::subject::ExistsIn;
-use crate::rules::framework::edit::lines::steps;
+use crate::rules::framework::edit::lines::bounded_steps;
 
 /// An old and a new value with up to this many characters together share a line.
 const SHORT: usize = 72;
@@ -21,9 +21,6 @@ const WHOLE: usize = 90;
 
 /// The number of unchanged words around a changed part of a longer value.
 const CONTEXT: usize = 2;
-
-/// The most words or lines that are matched one by one, which can take quadratic time.
-const MAX_MATCHED: usize = 4_000;
 
 /// The number of digits that are shown of a digest.
 const DIGEST_DIGITS: usize = 12;
@@ -268,7 +265,7 @@ impl Slot<'_> {
             [old, new].map(|it| format!("[{}]", it.join(", ").replace('\n', " ")));
         // A flag makes sense on a line of its own, but a single word such as `-c` does not.
         let is_whole_flag = |word: &str| word.starts_with("--") && !word.contains(' ');
-        let steps = operations(old, new);
+        let steps = bounded_steps(old, new);
         let changes_only_flags = steps.iter().filter(|it| it.tag() != DiffTag::Equal).all(|step| {
             let (removed, added) = (&old[step.old_range()], &new[step.new_range()]);
             let replaces_word = removed.len() == 1 && added.len() == 1;
@@ -276,7 +273,11 @@ impl Slot<'_> {
         });
 
         if changes_only_flags && !is_short(&before, &after) && old != new {
-            without_moves(self.items(old, new), self)
+            without_moves(self.items(old, new), old, self)
+        } else if old.iter().chain(new).any(|it| it.trim().contains('\n'))
+            && !is_short(&before, &after)
+        {
+            self.replaced(&old.join("\n"), &new.join("\n"))
         } else {
             self.replaced(&before, &after)
         }
@@ -285,7 +286,7 @@ impl Slot<'_> {
     /// Returns a line for each item that a list loses or gains.
     fn items(self, old: &[&str], new: &[&str]) -> Vec<EditLine> {
         let mut lines = Vec::new();
-        for step in operations(old, new).iter().filter(|it| it.tag() != DiffTag::Equal) {
+        for step in bounded_steps(old, new).iter().filter(|it| it.tag() != DiffTag::Equal) {
             match (&old[step.old_range()], &new[step.new_range()]) {
                 ([old], [new]) => lines.extend(self.replaced(old, new)),
                 (removed, added) => {
@@ -300,7 +301,7 @@ impl Slot<'_> {
     /// Returns an old and a new line that have each run of changed words, with some words around it.
     fn words(self, old: &str, new: &str) -> Vec<EditLine> {
         let [old_words, new_words] = [old, new].map(split_words);
-        let hunks = similar::group_diff_ops(operations(&old_words, &new_words), CONTEXT);
+        let hunks = similar::group_diff_ops(bounded_steps(&old_words, &new_words), CONTEXT);
         let ends = || hunks.iter().filter_map(|it| it.first().zip(it.last()));
         let old_ranges = ends().map(|(first, last)| first.old_range().start..last.old_range().end);
         let new_ranges = ends().map(|(first, last)| first.new_range().start..last.new_range().end);
@@ -327,12 +328,13 @@ fn split_words(value: &str) -> Vec<&str> {
     words.flat_map(split_if_long).collect()
 }
 
-/// Leaves out the flags that only change their position.
-fn without_moves(lines: Vec<EditLine>, slot: Slot) -> Vec<EditLine> {
+/// Leaves out the `arguments` that only change their position. A moved line of a script is no argument, and stays.
+fn without_moves(lines: Vec<EditLine>, arguments: &[&str], slot: Slot) -> Vec<EditLine> {
     let values = |mark| -> FxHashSet<_> {
         lines.iter().filter(|it| it.mark == mark).map(|it| it.value.clone()).collect()
     };
-    let moved = &values(Mark::Removed) & &values(Mark::Added);
+    let arguments = arguments.iter().map(|it| slot.line(Mark::Removed, it).value).collect();
+    let moved = &(&values(Mark::Removed) & &values(Mark::Added)) & &arguments;
 
     let mut kept: Vec<_> = lines.into_iter().filter(|it| !moved.contains(&it.value)).collect();
     if !moved.is_empty() {
@@ -367,22 +369,6 @@ fn split_image(image: &str) -> Option<(&str, &str)> {
         }
     }
     colon.map(|at| (&image[..at], &image[at + 1..]))
-}
-
-/// Returns the operations that turn one list into another.
-fn operations(old: &[&str], new: &[&str]) -> Vec<DiffOp> {
-    if old.len() + new.len() <= MAX_MATCHED {
-        return steps(old, new);
-    }
-
-    // All between the common start and the common end counts as replaced.
-    let start = old.iter().zip(new).take_while(|(old, new)| old == new).count();
-    let rests = old[start..].iter().rev().zip(new[start..].iter().rev());
-    let same = start + rests.take_while(|(old, new)| old == new).count();
-
-    let old_len = old.len() - same;
-    let new_len = new.len() - same;
-    vec![DiffOp::Replace { old_index: start, old_len, new_index: start, new_len }]
 }
 
 /// Joins some ranges of words, with `…` in the place of the others.

@@ -7,6 +7,7 @@
 mod alike;
 mod closed_ports;
 mod closing;
+mod config_lines;
 mod counts;
 mod edits;
 mod effect;
@@ -14,7 +15,6 @@ mod elision;
 mod line;
 mod old_rejection;
 mod old_tasks;
-mod own_effects;
 mod problems;
 mod resolved;
 mod rows;
@@ -33,7 +33,7 @@ pub(super) use line::{EditLine, Mark};
 pub(crate) use old_rejection::EffectsIfAccepted;
 pub(crate) use problems::Problem;
 pub(super) use sections::{Section, ShownRow};
-pub(crate) use stack::{ComparedStack, StackState};
+pub(crate) use stack::{ComparedStack, DeployVerdict, StackState};
 pub(crate) use undeployed::DeployLikelihood;
 
 use std::cmp::Reverse;
@@ -47,6 +47,7 @@ use crate::output::diff::{JsonShape, SwarmTrouble, UndeclaredObjects, View};
 use crate::output::finding::{FindingBlock, drop_repeated_notes, group_by_remedy};
 use crate::output::not_checked;
 use crate::rules;
+use crate::rules::RuleTopic;
 use crate::rules::framework::diagnostic::Severity;
 
 /// The options that decide what a report contains.
@@ -82,6 +83,8 @@ pub(crate) struct ComparedChange {
     pub undeclared: UndeclaredObjects,
     /// Whether it describes a whole swarm, so that the command can fail although no stack shows why.
     pub is_of_whole_swarm: bool,
+    /// Whether the deploys succeed, whatever the options of the command are.
+    pub verdict_of_deploys: Verdict,
 }
 
 /// A report, in the order of its parts in a terminal. Its texts are masked, but not escaped.
@@ -126,6 +129,11 @@ impl ComparedChange {
         let cuts = self.gaps.stacks().filter(|(_, it)| it.limit.is_some());
         let unchecked = cuts.map(|(_, it)| Entry::of_unchecked_stack(&it.name));
         own.chain(self.listed_elsewhere.iter().cloned()).chain(troubles).chain(unchecked).collect()
+    }
+
+    /// Returns the last line of its report.
+    pub(crate) fn verdict_text(&self, verdict: &Verdict, options: ReportOptions) -> String {
+        DiffReport::new(self, verdict, options).verdict_text
     }
 
     /// Returns each problem with the label of its stack.
@@ -206,7 +214,7 @@ impl<'a> DiffReport<'a> {
         let notes = stacks.iter().flat_map(|it| &it.notes).chain(&change.notes).cloned();
         // Several stacks can have the same note, which is printed once.
         let mut closing: IndexSet<_> = ending.repair.into_iter().chain(notes).collect();
-        closing.extend(unedited::image_caveat(stacks, ending.says_no_changes));
+        closing.extend(unedited::image_caveat(stacks, ending.says_no_changes, view));
         // The simulation can show that tasks break although there is no finding, as when the rule is turned off. Such a
         // problem gets a sentence instead of a block. It was counted above, so the verdict still has it.
         let (simulated, shown): (Vec<_>, Vec<_>) = shown
@@ -271,7 +279,8 @@ fn shown_problems<'a>(
         let mut explained = IndexSet::new();
         problems.retain(|(stack, problem @ Problem { weight, .. })| {
             if weight.is_of_change() {
-                let is_always_shown = problem.block.rule.is_some_and(rules::is_always_shown);
+                let is_always_shown =
+                    problem.block.rule.is_some_and(|it| rules::definition(it).is_always_shown);
                 weight.is_notable() || policy.rejects(*weight) || is_always_shown
             } else {
                 has_room
@@ -305,8 +314,7 @@ fn counted_findings<'a>(shown: &[(&str, &'a Problem)], policy: Policy) -> Vec<&'
         let Problem { weight, block, .. } = problem;
         let counts = policy.rejects(*weight) || (weight.is_notable() && weight.is_of_change());
         // Alternative files of one stack declare the same config, which was edited only once.
-        let is_about_content =
-            block.rule.is_some_and(|it| rules::id::CHANGED_CONTENTS.contains(&it));
+        let is_about_content = RuleTopic::of(block.rule) == RuleTopic::ChangedContent;
         let key = block
             .conflict
             .clone()

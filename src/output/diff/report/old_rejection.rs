@@ -15,8 +15,8 @@ use crate::output::diff::report::effect::{Effect, EffectKind};
 use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
 use crate::output::diff::report::{ComparedStack, Problem};
 use crate::output::finding::FindingBlock;
+use crate::rules::RuleTopic;
 use crate::rules::framework::finding::Help;
-use crate::rules::id;
 
 /// What a deploy would do to each edited or removed service if Docker accepted it, by the key of the service.
 #[derive(Default)]
@@ -60,11 +60,8 @@ impl ComparedStack {
 
     /// Gives the rows of a stack that [`Self::is_still_rejected`] their `effects`.
     pub(super) fn look_past_rejection(&mut self, effects: &EffectsIfAccepted) {
-        let findings = self.problems.iter().filter_map(|it| it.finding.as_ref());
-        let not_restarted: Vec<_> = findings
-            .filter(|it| it.rule == id::MOUNTED_CONFIG_CHANGED)
-            .filter_map(|it| it.service.as_deref())
-            .collect();
+        let not_restarted: Vec<_> =
+            self.problems.iter().filter_map(Problem::missed_restart).collect();
 
         for row in &mut self.rows {
             let is_edited_service = row.kind == ObjectKind::Service
@@ -90,11 +87,13 @@ impl Problem {
 
     /// Whether another file or a rewriting step could cure it. They cannot if the YAML or the swarm is at fault.
     fn might_be_completed(&self) -> bool {
-        let is_of_yaml = |rule| rule == id::YAML_SYNTAX || id::REPEATED_KEYS.contains(&rule);
         self.is_old_rejection()
             && self.block.conflict.is_none()
             && self.finding.as_ref().is_some_and(|it| {
-                !is_of_yaml(it.rule) && !id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule)
+                !matches!(
+                    RuleTopic::of(it.rule),
+                    RuleTopic::InvalidYaml | RuleTopic::RepeatedKey | RuleTopic::MissingObject
+                )
             })
     }
 }

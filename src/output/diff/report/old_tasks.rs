@@ -1,6 +1,6 @@
 //! Tells whether an update has running tasks to stop. If it has none, or keeps them, no caller notices it.
 
-use swarm_plan_core::plan::diff::{Change, Outcome, Remark, RetryKind, ServiceNote};
+use swarm_plan_core::plan::diff::{Change, Outcome, Remark, RetryKind};
 use swarm_plan_core::plan::unhealthy_release;
 use swarm_plan_core::swarm::lifetime::has_health_check;
 use swarm_plan_core::swarm::spec::Mode;
@@ -8,14 +8,13 @@ use swarm_plan_core::swarm::spec::Mode;
 use crate::output::diff::ReviewedComparison;
 use crate::output::diff::restart::parallelism;
 use crate::output::diff::words::scaling;
-use crate::rules;
+use crate::rules::RuleTopic;
 
 impl ReviewedComparison<'_> {
     /// Whether a server gets new tasks, and the swarm shows that none of its tasks is running.
     pub(super) fn starts_from_nothing(&self, change: &Change) -> bool {
-        let gets_new_nodes =
-            |it: &ServiceNote| matches!(it, ServiceNote::GlobalTasks { started: 1.., .. });
-        (change.outcome == Outcome::Restart || change.service_notes.iter().any(gets_new_nodes))
+        let gets_new_nodes = |it: &Remark| matches!(it, Remark::GlobalTasks { started: 1.., .. });
+        (change.outcome == Outcome::Restart || change.remarks.iter().any(gets_new_nodes))
             && self.is_down_already(change)
             && !change.remarks.contains(&Remark::RunsAgain)
     }
@@ -39,8 +38,8 @@ impl ReviewedComparison<'_> {
     pub(super) fn keeps_old_tasks(&self, change: &Change) -> bool {
         let Some(spec) = self.spec(change) else { return false };
         let mut findings = self.review.status_findings.iter().filter(|it| it.service == change.key);
-        let never_runs =
-            has_health_check(spec) || findings.any(|it| it.rule == rules::id::IMAGE_NOT_FOUND);
+        let never_runs = has_health_check(spec)
+            || findings.any(|it| RuleTopic::of(it.rule) == RuleTopic::MissingImage);
         let resumes_update =
             matches!(change.retry(), Some(RetryKind::StopsServing | RetryKind::MayStopServing));
         let tasks = if let Mode::Replicated(mode) = &spec.mode { mode.replicas } else { None };

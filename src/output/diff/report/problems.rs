@@ -2,20 +2,20 @@
 
 use swarm_plan_core::plan::diff::{Change, Object, Outcome};
 
-use crate::analysis::verdict::{Effect, Entry, ProblemAssessment};
+use crate::analysis::verdict::{Blame, Effect, Entry, ProblemAssessment};
 use crate::masking::mask::Mask;
 use crate::output::diff::document::{DiffJson, JsonChange};
-use crate::output::diff::report::rows::Row;
 use crate::output::diff::{ReviewedComparison, words};
 use crate::output::finding::FindingBlock;
 use crate::output::join_abbreviated;
 use crate::output::plan::causes;
 use crate::output::reported_finding::ReportedFinding;
-use crate::rules::framework::diagnostic::{Severity, docker_note};
+use crate::rules::RuleTopic;
+use crate::rules::SEE_STEPS;
+use crate::rules::framework::diagnostic::docker_note;
 use crate::rules::framework::finding::step_as_note;
 use crate::rules::framework::finding::{FindingOrigin, Help, NoteRole};
 use crate::rules::framework::rule::FailureScope;
-use crate::rules::{SEE_STEPS, id};
 
 /// One problem. Its secrets are masked.
 #[derive(Clone, Debug)]
@@ -64,27 +64,27 @@ impl Problem {
         }
     }
 
-    /// Keeps an old warning out of the report and the verdict if one of the `rows` names its cause.
-    pub(super) fn defer_to(&mut self, rows: &[Row]) {
-        let Some(finding) = &self.finding else { return };
-        let names_cause = |row: &Row| {
-            let is_about_row = finding.cause.is_only_downtime
-                || finding.service.as_ref().is_some_and(|it| row.is_of_service(it));
-            row.effect.repeated_by == Some(finding.rule) && is_about_row
-        };
-        let is_old_warning = self.block.is_existing
-            && self.weight.effect() == Effect::Risk
-            && self.weight.severity() == Severity::Warning;
-        if is_old_warning && rows.iter().any(names_cause) {
-            self.weight = self.weight.with_effect(Effect::None);
-        }
+    /// Whether the change introduces it. A failure without a finding has no age, so it counts unless the base failed too.
+    pub(crate) fn is_own(&self) -> bool {
+        let least = if self.finding.is_some() { Blame::Change } else { Blame::Accepted };
+        self.weight.blame() >= least
+    }
+
+    /// Returns the key of the service of which it says that it will not restart.
+    pub(crate) fn missed_restart(&self) -> Option<&str> {
+        let finding = self
+            .finding
+            .as_ref()
+            .filter(|it| RuleTopic::of(it.rule) == RuleTopic::MissedRestart)?;
+        finding.service.as_deref()
     }
 
     /// Whether it only says that a removed service keeps running.
     pub(super) fn is_orphaned_service(&self) -> bool {
-        self.finding
-            .as_ref()
-            .is_some_and(|it| it.rule == id::ORPHANED_SERVICE && it.cause.removed_service.is_some())
+        self.finding.as_ref().is_some_and(|it| {
+            RuleTopic::of(it.rule) == RuleTopic::OrphanedService
+                && it.cause.removed_service().is_some()
+        })
     }
 
     /// Returns the message without the routes that the problem takes down, which only a new finding names.

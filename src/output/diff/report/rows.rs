@@ -17,7 +17,7 @@ use crate::output::diff::report::edits::{self, EditWriter};
 use crate::output::diff::report::effect::{Effect, EffectKind, replaces_tasks};
 use crate::output::diff::report::line::{EditLine, Mark};
 use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
-use crate::output::diff::report::{unedited, written};
+use crate::output::diff::report::{config_lines, unedited, written};
 use crate::output::diff::{OldSpecs, ReviewedComparison, words};
 use crate::output::text::join_abbreviated;
 use crate::rules::advice::dependents::Dependents;
@@ -268,6 +268,7 @@ impl RowBuilder<'_> {
         };
 
         self.add_content_remarks(change, &mut row.edits);
+        self.add_edit_in_place(change, &mut row.edits);
 
         if let Some(spec) = self.reviewed.spec(change) {
             let image = &spec.task_template.container_spec.image;
@@ -311,7 +312,7 @@ impl RowBuilder<'_> {
 
     /// Says whether each config or secret that replaces another in the `edits` of a service has a new content. Docker
     /// forces a new name on a changed one, so the name alone says little.
-    fn add_content_remarks(&self, change: &Change, edits: &mut [EditLine]) {
+    fn add_content_remarks(&self, change: &Change, edits: &mut Vec<EditLine>) {
         let mask = self.writer.mask;
         let all = self.reviewed.review.replaced_contents.iter();
         for replaced in
@@ -325,8 +326,22 @@ impl RowBuilder<'_> {
             let mut added = edits.iter_mut().filter(|it| it.mark != Mark::Removed);
             if let Some(line) = added.find(|it| it.key == replaced.section && names_it(it)) {
                 line.remarks.push(mask.redact(&replaced.remark));
+                line.remarks.extend(replaced.edit.as_ref().map(config_lines::counts));
             }
+            edits.extend(replaced.edit.iter().flat_map(|it| config_lines::lines(it, mask)));
         }
+    }
+
+    /// Describes the new content of a config that keeps its name by its lines, instead of its size.
+    fn add_edit_in_place(&self, change: &Change, edits: &mut Vec<EditLine>) {
+        let edit = self.reviewed.review.config_edits.get(&change.name);
+        let Some(edit) = edit.filter(|_| change.object == Object::Config) else { return };
+        for line in edits.iter_mut().filter(|it| it.key == "content") {
+            let remarks = std::mem::take(&mut line.remarks);
+            *line = EditLine::new(Mark::Changed, "content", &config_lines::counts(edit));
+            line.remarks = remarks;
+        }
+        edits.extend(config_lines::lines(edit, self.writer.mask));
     }
 
     /// Whether an object gets a row in the report of `diff`. `shown` is the masked form of `change`.
@@ -409,7 +424,7 @@ impl RowBuilder<'_> {
             .review
             .status_findings
             .iter()
-            .flat_map(|it| &it.cause.removed_service)
+            .filter_map(|it| it.cause.removed_service())
             .collect();
         let left = self.reviewed.diff.left.iter().filter(|it| it.object == Object::Service);
         left.filter(move |it| !reported.contains(&&it.name)).map(|service| {

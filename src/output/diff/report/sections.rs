@@ -118,7 +118,7 @@ fn omitted_stacks(stacks: &[&ComparedStack]) -> Option<Section> {
 /// deploys (`is_hypothetical`) appears without a stack name. `shows_all` turns the counting off.
 fn heading(stacks: &[&ComparedStack], all: &[&ComparedStack], shows_all: bool) -> String {
     if stacks[0].is_hypothetical() {
-        let files: Vec<_> = stacks.iter().flat_map(|it| &it.about.files).collect();
+        let files = ComparedStack::distinct_files(stacks.iter().copied());
         let most = if shows_all { usize::MAX } else { MAX_HEADINGS };
         let these = if files.len() == 1 { "this file" } else { "these files" };
         return format!("{} (if you deploy {these})", join_at_most(&files, most, "and"));

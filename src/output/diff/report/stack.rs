@@ -4,15 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::sync::Arc;
 
+use indexmap::IndexSet;
 use serde::Serialize;
 use swarm_plan_core::plan::diff::{Object, Outcome, Reach, Stage};
 use swarm_plan_core::plural::plural;
 
 use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
 use crate::analysis::outcome::DeployStatus;
-use crate::analysis::verdict::Blame;
 use crate::analysis::verdict::ProblemAssessment;
-use crate::analysis::verdict::{Entry, Policy, Verdict};
+use crate::analysis::verdict::{Entry, Verdict};
 use crate::deploy::StackDeploy;
 use crate::deploy::outside_values::ReleaseVariable;
 use crate::masking::mask::{Mask, Reader};
@@ -36,7 +36,9 @@ use crate::output::plan::{UpdateChart, left_out, lost_managers, placement_table}
 use crate::output::table::ColumnTable;
 use crate::output::{PlanFormat, StackDescription};
 use crate::repository::discovery::{EnvironmentSet, Qualifier};
+use crate::rules::RuleTopic;
 use crate::rules::framework::change::ChangeDoubt;
+use crate::rules::framework::finding::{Finding, FindingCause};
 
 /// The gaps that could hide an effect of this very deploy. They only arise with a swarm, a registry or a deploy tool.
 const HIDING: [GapKind; 8] = [
@@ -88,11 +90,20 @@ pub(crate) struct ComparedStack {
     pub possible_releases: Vec<ReleaseVariable>,
     /// The services that have no restart in their rows, although the change edits the source of their images.
     pub rebuilt: Vec<String>,
+    /// The services whose images are built from a file that the change edits, whatever their tags and rows are.
+    pub with_edited_source: Vec<String>,
     /// The services that still run, if the stack was removed from the repository.
     pub left: Vec<String>,
     pub details: Details,
     /// Its JSON document, if that was asked for.
     pub document: Vec<u8>,
+}
+
+/// The verdict on the deploy of one stack, for its JSON document.
+pub(crate) struct DeployVerdict {
+    pub verdict: Verdict,
+    /// Whether it succeeds, and has no finding that reaches `--fail-on`.
+    pub passes: bool,
 }
 
 /// The parts of a report that are shown on request.
@@ -108,16 +119,6 @@ pub(crate) struct Details {
     pub placement: Option<ColumnTable>,
     /// The plan for an HTML page.
     pub plan: Option<PlanData>,
-}
-
-impl Details {
-    /// Returns the texts of the chart and of the listings that can name services.
-    fn texts_mut(&mut self) -> impl Iterator<Item = &mut String> {
-        let in_chart = self.timeline.iter_mut().flat_map(UpdateChart::names_mut);
-        let in_listings =
-            self.listings.iter_mut().flat_map(|it| it.lines.iter_mut().chain([&mut it.text]));
-        in_chart.chain(in_listings)
-    }
 }
 
 /// The effect of the change on a stack.
@@ -145,7 +146,7 @@ impl ComparedStack {
     }
 
     /// Builds all that the report of `diff` shows about a stack that Docker can load, with its secrets masked. It
-    /// `is_new` if the old side does not have it.
+    /// `is_new` if the old side does not have it. `settle` weighs its problems once its rows are known.
     ///
     /// The result owns its texts, because `reviewed` only lives during the analysis of one stack. The data for HTML and
     /// JSON is therefore serialized here, which is the only step that can fail.
@@ -154,6 +155,7 @@ impl ComparedStack {
         is_new: bool,
         reviewed: &ReviewedComparison,
         options: ReportOptions,
+        settle: impl FnOnce(&mut Self) -> DeployVerdict,
     ) -> io::Result<Self> {
         let review = reviewed.review;
         let mask = Mask::of(reviewed.hidden);
@@ -174,9 +176,6 @@ impl ComparedStack {
             details: optional_sections(reviewed, options),
             ..Self::new(about, label, StackState::Unchanged)
         };
-        for problem in &mut stack.problems {
-            problem.defer_to(&stack.rows);
-        }
         if !options.view.shows_all() {
             stack.remove_rows_of_needs(reviewed, &mask);
         }
@@ -185,6 +184,7 @@ impl ComparedStack {
         if stack.is_still_rejected() {
             stack.look_past_rejection(&EffectsIfAccepted::of(reviewed));
         }
+        let verdict = settle(&mut stack);
         stack.restore_placeholders(&review.stand_ins, &mask);
         if options.format == PlanFormat::Html {
             stack.details.plan = PlanData::of(reviewed, &stack)?;
@@ -199,7 +199,7 @@ impl ComparedStack {
             stack.state = StackState::Changed;
         }
         if options.format == PlanFormat::Json {
-            stack.add_summary(&mut document, options);
+            stack.add_summary(&mut document, &verdict);
             stack.document = document.into_bytes()?;
         }
         Ok(stack)
@@ -214,6 +214,7 @@ impl ComparedStack {
         label: String,
         rejected: &RejectedComparison,
         options: ReportOptions,
+        settle: impl FnOnce(&mut Self) -> DeployVerdict,
     ) -> io::Result<Self> {
         let RejectedComparison { written, sources, mask, .. } = rejected;
         let shows_locations = options.view.shows_all();
@@ -236,10 +237,11 @@ impl ComparedStack {
         if stack.is_still_rejected() {
             stack.look_past_rejection(&rejected.effects);
         }
+        let verdict = settle(&mut stack);
         if options.format == PlanFormat::Json {
             let mut document =
                 DiffJson::of_rejected(&stack.about.name, &rejected.old_name, &stack.problems);
-            stack.add_summary(&mut document, options);
+            stack.add_summary(&mut document, &verdict);
             stack.document = document.into_bytes()?;
         }
         Ok(stack)
@@ -278,16 +280,40 @@ impl ComparedStack {
         is_unwanted: impl Fn(ProblemAssessment) -> bool,
     ) {
         self.problems.retain(|problem| {
-            let doubt = problem.finding.as_ref().map(|it| &it.cause.doubt);
+            let doubt = problem.finding.as_ref().map(|it| it.cause.doubt());
             !(matches!(doubt, Some(ChangeDoubt::ShownInRows)) && is_unwanted(problem.weight))
         });
     }
 
-    /// Keeps its failures from failing a command that describes a swarm on which the stack doesn't run.
-    pub(crate) fn excuse_as_undeployed(&mut self) {
-        for problem in self.problems.iter_mut().filter(|it| it.weight.effect().is_failure()) {
-            problem.weight = problem.weight.with_blame(Blame::Undeployed);
-        }
+    /// Whether a row says that the tasks of the service with this key are replaced.
+    pub(crate) fn restarts(&self, service: &str) -> bool {
+        self.rows
+            .iter()
+            .any(|it| it.is_of_service(service) && it.effect.kind <= EffectKind::Restarts)
+    }
+
+    /// Whether a row says that the service with this key is created.
+    pub(crate) fn creates(&self, service: &str) -> bool {
+        self.rows
+            .iter()
+            .any(|it| it.is_of_service(service) && it.effect.kind == EffectKind::Created)
+    }
+
+    /// Whether a row says that the deploy does something.
+    pub(crate) fn has_changed_object(&self) -> bool {
+        self.rows.iter().any(|it| it.effect.kind != EffectKind::Noted)
+    }
+
+    /// Whether a row gives the cause of a `finding` as the reason for its effect.
+    pub(crate) fn names_cause_of(&self, finding: &Finding) -> bool {
+        let mut rows = self
+            .rows
+            .iter()
+            .filter(|it| it.effect.repeated_by == Some(RuleTopic::of(finding.rule)));
+        rows.any(|row| {
+            matches!(finding.cause, FindingCause::RemovedStack)
+                || finding.service.as_ref().is_some_and(|it| row.is_of_service(it))
+        })
     }
 
     /// Records the `services` that restart if their images are rebuilt, unless the rows say more about them.
@@ -299,7 +325,7 @@ impl ComparedStack {
     /// Whether a finding says that the deploy lacks a variable that gave the service with this key its image.
     pub(crate) fn lacks_input_of(&self, service: &str) -> bool {
         let mut findings = self.problems.iter().filter_map(|it| it.finding.as_ref());
-        findings.any(|it| it.cause.with_lost_image.iter().any(|key| key == service))
+        findings.any(|it| matches!(&it.cause, FindingCause::LostImage(keys) if keys.iter().any(|key| key == service)))
     }
 
     /// Adds a sentence to the row of the service with this key.
@@ -307,6 +333,13 @@ impl ComparedStack {
         if let Some(row) = self.rows.iter_mut().find(|it| it.is_of_service(service)) {
             row.notes.push(note);
         }
+    }
+
+    /// Returns the files of some stacks, each once.
+    pub(super) fn distinct_files<'a>(
+        stacks: impl IntoIterator<Item = &'a Self>,
+    ) -> Vec<&'a String> {
+        Vec::from_iter(stacks.into_iter().flat_map(|it| &it.about.files).collect::<IndexSet<_>>())
     }
 
     /// Whether only its command tells it from another stack of the same name.
@@ -347,18 +380,15 @@ impl ComparedStack {
     }
 
     /// Gives a document the verdict on this deploy alone.
-    fn add_summary(&self, document: &mut DiffJson, options: ReportOptions) {
-        let entries: Vec<_> = self.entries().collect();
-        let verdict = Verdict::of(&entries, Policy::DEPLOY);
-        let with_threshold = Policy { fail_on: options.policy.fail_on, ..Policy::DEPLOY };
-
+    fn add_summary(&self, document: &mut DiffJson, judged: &DeployVerdict) {
+        let DeployVerdict { verdict, passes } = judged;
         let worst = self.problems.iter().filter(|it| it.weight.is_notable());
         let worst = worst.rev().max_by_key(|it| it.weight.effect());
         let text = match worst.filter(|_| verdict.status() > DeployStatus::Works) {
             Some(problem) => problem.block.message.clone(),
             None => counts::of_deployed(&[self]).unwrap_or_else(|| counts::without_effect(&[self])),
         };
-        document.set_verdict(&verdict, text, !Verdict::of(&entries, with_threshold).fails());
+        document.set_verdict(verdict, text, *passes);
     }
 
     /// Removes the rows of the new external objects that "The deploy now needs" names.
@@ -383,7 +413,7 @@ impl ComparedStack {
             return;
         }
         let mut texts: Vec<&mut String> = self.notes.iter_mut().collect();
-        let mut service_names: Vec<_> = self.details.texts_mut().collect();
+        let mut service_names = Vec::new();
         for ReleaseVariable { name, service, .. } in &mut self.possible_releases {
             texts.push(name);
             service_names.push(service);
@@ -392,10 +422,8 @@ impl ComparedStack {
         let services_of_rows =
             self.rows.iter_mut().flat_map(|it| it.names.iter_mut().chain(&mut it.affected));
         for name in services_of_problems.chain(services_of_rows).chain(service_names) {
-            *name = mask.message(&stand_ins.in_service_names(name));
+            *name = mask.message(stand_ins.service(name));
         }
-        let placement = &mut self.details.placement;
-        *placement = placement.take().map(|it| it.with_written_names(stand_ins));
 
         for Row { effect, affected, edits, notes, .. } in &mut self.rows {
             texts.push(effect.template_mut());
@@ -548,9 +576,8 @@ fn optional_sections(reviewed: &ReviewedComparison, options: ReportOptions) -> D
         listings,
         has_steps: review.order.shows_steps
             && review.order.listings.iter().any(|it| !it.lines.is_empty()),
-        placement: plan.map(|it| {
-            placement_table(it, &review.facts, &review.connections.entrances, &reviewed.broken())
-        }),
+        placement: plan
+            .map(|it| placement_table(it, &review.connections.entrances, &reviewed.broken())),
         plan: None,
     }
 }
@@ -563,7 +590,10 @@ fn captioned(title: &str, lines: Vec<String>) -> Option<CaptionedLines> {
 fn unchanged_objects(reviewed: &ReviewedComparison) -> Vec<String> {
     let mut names: BTreeMap<Object, Vec<&str>> = BTreeMap::new();
     for change in reviewed.diff.changes().filter(|it| it.outcome == Outcome::None) {
-        names.entry(change.object).or_default().push(&change.name);
+        names
+            .entry(change.object)
+            .or_default()
+            .push(reviewed.diff.specs.facts.shown_name(&change.name));
     }
     let lines = names.iter().map(|(object, names)| {
         format!("{} {}", plural(names.len(), object.word()), names.join(", "))

@@ -2,7 +2,7 @@
 
 use crate::output::diff::report::rows::Row;
 use crate::output::diff::report::stack::ComparedStack;
-use crate::output::diff::report::{ComparedChange, unedited};
+use crate::output::diff::report::{ComparedChange, Problem, unedited};
 
 impl ComparedChange {
     /// Gives each service its worst effect among the commands that deploy its stack. For example, a pipeline that tags
@@ -39,7 +39,12 @@ fn can_join(one: &ComparedStack, other: &ComparedStack) -> bool {
         let mut same_object = other.rows.iter().filter(|it| is_same_object(it, row));
         same_object.all(|it| it.edits == row.edits || it.edits.is_empty() || row.edits.is_empty())
     };
+    // One command can miss a restart that the other makes, and then needs rows of its own.
+    let contradicts = |own: &ComparedStack, other: &ComparedStack| {
+        own.problems.iter().filter_map(Problem::missed_restart).any(|it| other.restarts(it))
+    };
     one.is_same_stack_as(other)
+        && !(contradicts(one, other) || contradicts(other, one))
         && (one.is_rejected(), one.is_hypothetical())
             == (other.is_rejected(), other.is_hypothetical())
         && [one, other].iter().all(|it| it.is_deployed_on_both_sides())

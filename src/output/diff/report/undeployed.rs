@@ -11,7 +11,7 @@ use crate::output::diff::report::rows::Row;
 use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
 use crate::output::diff::report::{ComparedStack, StackState};
 use crate::output::text::join_abbreviated;
-use crate::rules::id;
+use crate::rules::RuleTopic;
 
 /// How likely it is that the files of a compared stack are deployed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -27,7 +27,7 @@ pub(crate) enum DeployLikelihood {
 
 impl ComparedStack {
     /// Whether no known command deploys its file.
-    pub(super) fn is_hypothetical(&self) -> bool {
+    pub(crate) fn is_hypothetical(&self) -> bool {
         self.likelihood != DeployLikelihood::Assumed
     }
 
@@ -59,7 +59,7 @@ impl ComparedStack {
         // row.
         let findings = problems.iter().filter_map(|it| it.finding.as_ref());
         let keys: BTreeSet<_> = findings
-            .flat_map(|it| &it.cause.removed_service)
+            .filter_map(|it| it.cause.removed_service())
             .map(|it| Namespace(&about.name).strip(it))
             .collect();
         rows.extend(keys.into_iter().map(|it| {
@@ -73,9 +73,9 @@ impl ComparedStack {
         // A harmful edit is worth its rows, however unlikely the deploy is.
         let is_harmful =
             rows.iter().any(|it| it.effect.fails || it.replaces_variable_with_secret())
-                || problems
-                    .iter()
-                    .any(|it| it.block.rule == Some(id::DATA_LEFT_BEHIND) && !it.block.is_existing);
+                || problems.iter().any(|it| {
+                    RuleTopic::of(it.block.rule) == RuleTopic::LostData && !it.block.is_existing
+                });
         let likelihood = if is_harmful { DeployLikelihood::Possible } else { likelihood };
         let notes = Vec::from_iter(notes);
         Self { likelihood, rows, notes, ..Self::new(about, label, StackState::Unchanged) }
@@ -105,7 +105,7 @@ pub(super) fn sentences(mentioned: &[&ComparedStack], shown: &[&ComparedStack]) 
         });
 
     let describe = |stacks: Vec<&ComparedStack>| {
-        let files: Vec<_> = stacks.iter().flat_map(|it| &it.about.files).collect();
+        let files = ComparedStack::distinct_files(stacks);
         let verb = if files.len() == 1 { "does" } else { "do" };
         (!files.is_empty())
             .then(|| format!("{}, which {verb} not seem to be deployed", join_abbreviated(&files)))

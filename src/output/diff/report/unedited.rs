@@ -12,7 +12,7 @@ use crate::output::diff::report::effect::{Effect, EffectKind};
 use crate::output::diff::report::rows::Row;
 use crate::output::diff::report::stack::ComparedStack;
 use crate::output::diff::report::subject::ObjectKind;
-use crate::output::diff::{OldSpecs, ReviewedComparison, words};
+use crate::output::diff::{OldSpecs, ReviewedComparison, View, words};
 use crate::output::text::join_at_most;
 
 /// The most services, and the most variables, that a caveat names.
@@ -68,21 +68,48 @@ pub(super) fn possible_releases(
 pub(super) fn image_caveat(
     stacks: &[ComparedStack],
     are_rebuilt_in_verdict: bool,
+    view: View,
 ) -> Option<String> {
     let rebuilt = rebuilt_services(stacks).filter(|_| !are_rebuilt_in_verdict);
     let rebuilt = rebuilt.map(|(names, count)| {
         let images = if count == 1 { "its image is" } else { "their images are" };
         format!("If {images} rebuilt, {names} will restart.")
     });
-    let released = variable_caveat(stacks.iter().flat_map(|it| &it.possible_releases));
+
+    // Without the row of a service, the verdict promises that none will restart.
+    let has_service_row = stacks.iter().any(|it| it.service_effects().next().is_some());
+    let variables = stacks.iter().flat_map(|stack| {
+        let all = stack.possible_releases.iter();
+        all.filter(|it| view.shows_all() || !has_service_row || concerns_change(it, stack))
+    });
+    let released = variable_caveat(variables);
     released.into_iter().chain(rebuilt).reduce(|first, second| format!("{first} {second}"))
+}
+
+/// Whether a variable has to do with the change: it is new in each deploy, the change edits the image or a mounted file
+/// of its service, or a row says that this service keeps running.
+fn concerns_change(variable: &ReleaseVariable, stack: &ComparedStack) -> bool {
+    variable.fresh.is_some()
+        || stack.with_edited_source.contains(&variable.service)
+        || stack.rows.is_empty()
+        || stack.rows.iter().any(|it| it.is_of_service(&variable.service))
 }
 
 /// Names and counts the services that restart if their images are rebuilt.
 pub(super) fn rebuilt_services<'a>(
     stacks: impl IntoIterator<Item = &'a ComparedStack>,
 ) -> Option<(String, usize)> {
-    let services: IndexSet<_> = stacks.into_iter().flat_map(|it| &it.rebuilt).collect();
+    let stacks = Vec::from_iter(stacks);
+    // Another deploy of the same stack can have a row that says that the service restarts.
+    let is_news = |service: &str, stack: &ComparedStack| {
+        let is_same = |it: &&&ComparedStack| {
+            it.about.name == stack.about.name || it.about.files == stack.about.files
+        };
+        stacks.iter().filter(is_same).all(|it| keeps_tasks(&it.rows, service))
+    };
+    let services = stacks.iter().flat_map(|&stack| stack.rebuilt.iter().map(move |it| (it, stack)));
+    let services: IndexSet<_> =
+        services.filter(|(service, stack)| is_news(service, stack)).map(|(it, _)| it).collect();
     let services = Vec::from_iter(services);
     (!services.is_empty()).then(|| (join_at_most(&services, MAX_NAMES, "and"), services.len()))
 }

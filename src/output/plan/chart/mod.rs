@@ -90,14 +90,6 @@ impl UpdateChart {
             ],
         })
     }
-
-    /// Returns the texts that name services.
-    pub(in crate::output) fn names_mut(&mut self) -> impl Iterator<Item = &mut String> {
-        let services = self.timelines.iter_mut().flat_map(|it| &mut it.services);
-        let outcomes =
-            self.staying_up.iter_mut().chain(&mut self.crashes).chain(&mut self.unhealthy);
-        services.map(|it| &mut it.title).chain(outcomes.map(|(names, _)| names))
-    }
 }
 
 /// Divides updates among time axes by their lengths.
@@ -134,7 +126,7 @@ impl ChartService {
                 .filter(|_| entrances.of(spec).has_health_check == Some(true)),
         ];
         Self {
-            title: plan.services[update.service].name.to_owned(),
+            title: plan.shown_name(update.service).to_owned(),
             tasks: tracks[..shown].iter().map(|it| Handover::of(update, it)).collect(),
             notes: notes.into_iter().flatten().collect(),
         }
@@ -175,7 +167,7 @@ pub(super) fn update_title(plan: &Plan, update: &Update) -> String {
         Some(done) if !update.never_ends() => format!("takes about {}", format_duration(done)),
         _ => "cannot finish".to_owned(),
     };
-    format!("{}: {}, {duration}", plan.services[update.service].name, wording::pace(update))
+    format!("{}: {}, {duration}", plan.shown_name(update.service), wording::pace(update))
 }
 
 fn end_of(update: &Update) -> u64 {
@@ -199,7 +191,7 @@ fn by_result(
     for update in updates {
         let service = &plan.services[update.service];
         if let Some(result) = result(service.spec, update) {
-            groups.entry(result).or_default().push(service.name);
+            groups.entry(result).or_default().push(plan.shown_name(update.service));
         }
     }
     groups.into_iter().map(|(result, names)| (comma_list_abbreviated(&names), result)).collect()

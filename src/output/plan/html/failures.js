@@ -1,5 +1,8 @@
 // What the failure of nodes does to the services that are shown, and to those that they need.
 
+/** Names a failure as a scenario, such as `without w1` or `if w1 is drained`. */
+const scenarioName = (failure) => `${failure.kind === "asked" ? "if" : "without"} ${failure.lost}`;
+
 /** Whether a task of a failed node runs again with its data, or is no longer needed. */
 const recovers = (move) => ["moved", "gone"].includes(move.outcome) && move.left_behind.length === 0;
 
@@ -22,11 +25,11 @@ function resultOf({ stack, isLarge, ownAndNeeded, short }, failure) {
 }
 
 /**
- * Describes the chosen failure, with a row for each service that it hits. `restore` ends the scenario.
+ * Describes the chosen failure, with a row for each service that it hits. `restore` ends the scenario, or is `null` if nothing can.
  * Only problems get a sign, because the page's verdict can be a ✗ even if these tasks recover.
  */
 function failureCard(view, failure, restore) {
-  const { ownAndNeeded, named, faultSign, FAULT } = view;
+  const { ownAndNeeded, named, shown, faultSign, FAULT, answer: { scope } } = view;
   const [MOST_SERVICES, MOST_TASKS] = [200, 20];
   const outcomes = {
     moved: (it) => `${it.from} → ${it.to}`,
@@ -36,7 +39,7 @@ function failureCard(view, failure, restore) {
     gone: () => "will stop with the node",
     "not-moved": (it) => `will not be replaced until ${it.from} returns, because jobs do not move`,
   };
-  const task = (it) => make("p", null, breakable(it.slot === null ? it.service : `${it.service}.${it.slot}`), " ", recovers(it) ? null : [faultSign(), " "], outcomes[it.outcome](it),
+  const task = (it) => make("p", null, breakable(it.slot === null ? shown(it.service) : `${shown(it.service)}.${it.slot}`), " ", recovers(it) ? null : [faultSign(), " "], outcomes[it.outcome](it),
     it.left_behind.length ? breakable(`; its data stays on ${it.from}: ${it.left_behind.join(", ")}`) : null);
   const hits = new Map(failure.services.map((it) => [it.service, it]));
   const counts = (it) => (it ? [String(it.before), make("span", { class: it.at_once < it.before && "doubtful" }, String(it.at_once)),
@@ -49,10 +52,12 @@ function failureCard(view, failure, restore) {
   const verdict = survived ? "" : "bad";
   return make("div", { class: `card told ${verdict}`, "data-lost": failure.lost },
     make("header", null,
-      make("h3", { class: verdict }, survived ? null : `${FAULT} `, `${failure.kind === "asked" ? "If" : "Without"} ${failure.lost}`, view.stack && prose(`, for ${view.stack} and what it needs`)),
-      make("button", { class: "small", type: "button", onclick: restore }, "bring it back (Esc)")),
+      make("h3", { class: verdict }, survived ? null : `${FAULT} `, `${failure.kind === "asked" ? "If" : "Without"} ${failure.lost}`, view.stack && prose(`, for ${view.stack} and what it needs`),
+        scope && prose(`, for the tasks of ${scope}`)),
+      restore && make("button", { class: "small", type: "button", onclick: restore }, "bring it back (Esc)")),
     make("p", null, withCode(text)),
     view.stack === null ? make("div", { class: "effect" }, view.answer.effects[failure.lost].facts.map((text) => factLine({ text }))) : null,
+    scope && make("p", { class: "soft" }, withCode("This leaves out what they need from other stacks, such as a proxy. `swarm-plan plan` covers that.")),
     list && view.isLarge ? make("details", null, make("summary", null, plural(services.length, "service")), list) : list,
     make("p", { class: "legend" }, "Swarm notices the failure after about 15s. It does not move tasks back when the node returns."));
 }
@@ -68,9 +73,10 @@ function failuresSection(view, show) {
   if (!view.judgesFailures || !relevant.length) return null;
   const results = relevant.map((failure) => ({ failure, ...resultOf(view, failure) }));
   const rows = [...grouped(results, (it) => `${it.survived}\n${it.text}`).values()].sort(([one], [other]) => one.survived - other.survived);
-  const link = ({ failure }, at) => [at ? ", " : null, make("button", { class: "link", type: "button", onclick: () => show(failure) }, breakable(failure.lost))];
+  const link = ({ failure }, at) => [at ? ", " : null, view.failures.includes(failure)
+    ? make("button", { class: "link", type: "button", onclick: () => show(failure) }, breakable(failure.lost)) : breakable(failure.lost)];
   const row = (them) => [make("th", { scope: "row", class: "many" }, them.slice(0, 4).map(link), them.length > 4 ? ` and ${them.length - 4} more` : null),
     [them[0].survived ? null : [faultSign(), " "], withCode(them[0].text)]];
-  return section({ id: "losses", title: "Failures", hint: "what recovers if nodes fail" },
+  return section({ id: "losses", title: "Failures", hint: `what ${view.answer.scope ? `tasks of ${view.answer.scope} recover` : "recovers"} if nodes fail` },
     card(table(["if this fails", "result"], rows.slice(0, MOST).map(row)), andMore(Math.max(0, rows.length - MOST) + plan.failures_left_out)));
 }

@@ -79,7 +79,7 @@ function buildMap(view, choose, onNewWidth) {
   }));
   const details = make("div", { class: "details", "aria-live": "polite" });
   const menu = make("select", { onchange: () => choose(failures[menu.value] || null) },
-    make("option", { value: "" }, "this deploy"), failures.map((it, at) => make("option", { value: at }, it.kind === "asked" ? `if ${it.lost}` : `without ${it.lost}`)));
+    make("option", { value: "" }, "this deploy"), failures.map((it, at) => make("option", { value: at }, scenarioName(it))));
   const networkButtons = networks.slice(0, NETWORK_BUTTONS).map((name) => make("button", {
     class: "small network", type: "button", style: networkStyle(name), "data-network": name, onclick: () => { [chosen, network] = [null, network === name ? null : name]; paint(); },
   }, breakable(networkName(name))));
@@ -124,7 +124,7 @@ function buildMap(view, choose, onNewWidth) {
   }
   function consequence(service) {
     const { callers, routes } = affected(service);
-    const names = callers.map((box) => boxes[box].name).sort();
+    const names = callers.map((box) => view.shown(boxes[box].name)).sort();
     const addresses = [...new Set(routes.flatMap((box) => boxes[box].lines))];
     const listed = (them) => (them.length > 1 && them.length <= 3 ? `${them.slice(0, -1).join(", ")} and ${them.at(-1)}` : few(them, 3));
     const parts = [names.length && `${listed(names)}, which ${names.length === 1 ? "calls" : "call"} it`,
@@ -135,7 +135,7 @@ function buildMap(view, choose, onNewWidth) {
   /** Returns what the chosen failure, or else the deploy, does to a service. */
   function markOf(it) {
     const hit = failure && it.kind !== "missing" && failure.services.find((other) => other.service === it.name);
-    if (!hit) return failure && it.mark && it.mark.kind !== "down" ? null : it.mark;
+    if (!hit) return failure && it.mark && !it.mark.kind.startsWith("down") ? null : it.mark;
     const hasData = !failure.moves.some((move) => move.service === it.name && move.outcome === "moved" && move.left_behind.length);
     if (hit.after === 0) return { kind: "down", text: `${FAULT} stays down${failure.quorum ? "" : ": no quorum"}` };
     if (hit.at_once === 0) return { kind: "down", text: `${FAULT} down for ${time(hit.back_after_ms)}${hasData ? "" : ", then without data"}` };
@@ -163,7 +163,9 @@ function buildMap(view, choose, onNewWidth) {
       if (line.matches(chosen === null ? ".cut, .broken" : ".chosen")) line.parentNode.append(line);
     }
     networkButtons.forEach((it, at) => it.setAttribute("aria-pressed", String(networks[at] === network)));
+    const hadFocus = details.contains(document.activeElement);
     details.replaceChildren(...(chosen === null ? [] : describe(chosen)));
+    if (hadFocus) details.querySelector("button")?.focus({ preventScroll: true });
   }
   /** Lists the calls from and to a box, each with the place where it is written. */
   function describe(box) {
@@ -176,7 +178,7 @@ function buildMap(view, choose, onNewWidth) {
     const from = calls.filter((call) => isService && call.caller === it.name && call.resolution !== "itself");
     const to = calls.filter((call) => (isService ? call.caller !== it.name && call.services.includes(it.name) : it.kind === "missing" && call.host === it.name && call.resolution === "missing"));
     const proxy = it.kind === "route" && proxies.get(it.name);
-    return [make("header", null, make("b", null, breakable(it.kind === "missing" ? it.name : short(it.name))), make("button", { class: "small", type: "button", onclick: () => { chosen = null; paint(); } }, "close")),
+    return [make("header", null, make("b", null, breakable(it.kind === "missing" ? it.name : short(it.name))), make("button", { class: "small", type: "button", onclick: () => { chosen = null; paint(); elements[box].focus({ preventScroll: true }); } }, "close")),
       make("ul", null, it.lines.map((line) => make("li", null, `${it.kind} `, make("code", null, line), proxy ? make("span", { class: "soft" }, ` through ${short(proxy)}`) : null)),
         from.map(entry(() => "calls ")), to.map(entry((call) => `${short(call.caller)} calls it as `))),
       make("p", null, it.kind === "service" ? prose(consequence(box)) : "")];
@@ -200,7 +202,7 @@ function buildMap(view, choose, onNewWidth) {
   const whole = section({ id: "map", title: "Map", hint: view.isOverview && "the routes, ports and calls of all stacks", isOpen: !view.isOverview },
     make("div", { class: "bar" }, make("span", { class: "soft" }, "Arrows show who calls whom. Select a service for details."),
       isLarge ? make("input", { type: "search", placeholder: "find a service or route", "aria-label": "find a service, route or network", oninput: (event) => find(event.target.value.trim()) }) : null,
-      view.whyNoScenario ? noScenario : make("label", null, "Scenario ", menu)),
+      plan.what_if ? make("b", null, `Scenario: ${scenarioName(plan.what_if)}`) : view.whyNoScenario ? noScenario : make("label", null, "Scenario ", menu)),
     networks.length ? make("div", { class: "bar" }, "Networks", networkButtons, networks.length > NETWORK_BUTTONS ? `and ${networks.length - NETWORK_BUTTONS} more` : null) : null, canvas, brokenCalls());
   whole.addEventListener("toggle", arrange);
   return {

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
+use swarm_plan_core::plan::Service;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::output::connections::ShownCall;
@@ -106,6 +107,11 @@ impl ServiceMap {
         }
         for call in &connections.calls {
             builder.call(call);
+        }
+        for item in builder.boxes.iter_mut().filter(|it| it.kind == Kind::Other) {
+            let plan = swarm.planned.plan;
+            let service = plan.place_of(&item.name).map(|it| &plan.services[it]);
+            item.mark = service.and_then(|it| without_tasks(&swarm.planned, it));
         }
 
         let arrows = builder.arrows.into_iter();
@@ -210,7 +216,7 @@ fn mark(planned: &SwarmPlan, row: &ServiceRow) -> Option<Mark> {
     }
     // The task count of a row only has a status if some tasks will not run.
     if row.tasks.status.is_some() {
-        let runs = service.running() > 0 && !service.is_rejected(planned.facts);
+        let runs = service.running() > 0 && !service.is_rejected(planned.plan.facts);
         return if runs {
             failure_mark("fails", "tasks are pending")
         } else {
@@ -221,6 +227,10 @@ fn mark(planned: &SwarmPlan, row: &ServiceRow) -> Option<Mark> {
     if planned.broken.contains_key(service.name) {
         let problem = row.update.mark.as_ref().map_or(&row.update.text, |(_, text)| text);
         return mark("fails certain", problem);
+    }
+
+    if let Some(mark) = without_tasks(planned, service) {
+        return Some(mark);
     }
 
     // A plan also simulates later updates, so `is_deploy` selects that of this deploy. Only a service that already
@@ -240,6 +250,17 @@ fn mark(planned: &SwarmPlan, row: &ServiceRow) -> Option<Mark> {
         (None, None) if plan.cluster.services.is_some() => mark("new", "+ new"),
         (None, _) => None,
     }
+}
+
+/// Returns the badge of a service that answers no request because it has no task, such as a proxy with `replicas: 0`.
+fn without_tasks(planned: &SwarmPlan, service: &Service) -> Option<Mark> {
+    let plan = planned.plan;
+    // Assumed nodes say nothing about the real ones, so only the file can show that there is no task.
+    let is_certain = planned.assumed_nodes.is_none()
+        || (service.wanted() == 0 && !service.spec.mode.is_per_node());
+    let is_server = || service.one_shot(&plan.services).is_none();
+    (service.running() == 0 && is_certain && is_server())
+        .then(|| Mark { kind: "down idle", text: "! has no tasks".to_owned() })
 }
 
 /// Returns the published ports, such as `443` and `53/udp`.

@@ -8,18 +8,19 @@ mod map;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
+use quick_xml::escape::escape;
 use serde_json::{Value, json};
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plural::format_count;
-use swarm_plan_core::swarm::facts::SpecFacts;
 use termcolor::{NoColor, WriteColor};
 
 use crate::analysis::requests::InboundRoutes;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::output::finding::FindingBlock;
 use crate::output::finding::group_by_remedy;
+use crate::output::plan::SinglePoints;
 use crate::output::plan::html::map::ServiceMap;
-use crate::output::plan::report::{PlanSummary, SwarmSummary, swarm_result, table_after};
+use crate::output::plan::report::{PlanSummary, SwarmSummary, cells_after, swarm_result};
 use crate::output::plan::{ShownSections, SwarmPlan, human, json, wording};
 use crate::output::reported_finding::{DisprovedPart, verdict_word};
 use crate::output::status_symbols::StatusSymbol;
@@ -52,15 +53,18 @@ impl SwarmPage {
     /// Returns the `plan` and the `answer` that the sections need on the page of a diff.
     pub(in crate::output) fn data_of_diff(
         plan: &Plan,
-        facts: &SpecFacts,
         swarm: &SwarmSelection,
         entrances: &InboundRoutes,
         broken: &BTreeMap<String, DisprovedPart>,
+        single_points: Option<&SinglePoints>,
     ) -> io::Result<Value> {
         let planned =
-            SwarmPlan { facts, broken, entrances, ..SwarmPlan::of_simulation(plan, swarm) };
+            SwarmPlan { single_points, broken, entrances, ..SwarmPlan::of_simulation(plan, swarm) };
         let document: Value = serde_json::from_str(&document(&planned)?)?;
-        Ok(json!({ "plan": document, "answer": answer(&SwarmSummary::new(&planned), None) }))
+        let mut answer = answer(&SwarmSummary::new(&planned), None);
+        // A diff simulates one stack, without the proxies and the callees that it needs from others.
+        answer["scope"] = plan.stack.into();
+        Ok(json!({ "plan": document, "answer": answer }))
     }
 }
 
@@ -109,14 +113,14 @@ pub(super) fn write(
     // Escape `<`, so that a name cannot close the enclosing script element.
     let embedded = |json: &str| json.replace('<', "\\u003c");
     fill_template(out, |name, out| match name {
-        "title" => write!(out, "{}", escaped(&title)),
+        "title" => write!(out, "{}", escape(&title)),
         "style" => write!(out, "{STYLE}{MAP_STYLE}"),
         "script" => write!(out, "{}{SCRIPT}", SwarmPage::SECTIONS_SCRIPT),
         "summary" => write!(out, "{}", embedded(&summary.to_string())),
         "data" => write!(out, "{}", embedded(&data)),
         "answer" => write!(out, "{}", embedded(&answers_json(report))),
         "not-checked" => write!(out, "{gaps}"),
-        "text" => write!(out, "{}", escaped(&String::from_utf8_lossy(text.get_ref()))),
+        "text" => write!(out, "{}", escape(String::from_utf8_lossy(text.get_ref()))),
         _ => Ok(()),
     })
 }
@@ -158,15 +162,8 @@ fn answers_json(report: &PlanSummary) -> String {
 /// Returns the findings, the tables and the map for the page's script, worded as in the terminal.
 fn answer(swarm: &SwarmSummary, map: Option<&ServiceMap>) -> Value {
     let SwarmSummary { planned, services, .. } = swarm;
-    // With `--down` or `--drain`, the table compares the tasks before and after. The script shows one stack at a time,
-    // so it needs the full names of the services.
-    let (heads, rows) = match planned.plan.what_if.as_ref().map(|it| table_after(services, it)) {
-        Some(table) => (json!(table.heads), table.rows),
-        None => (
-            json!(services.heads()),
-            services.rows().map(|it| services.cells(it.service.name, it)).collect(),
-        ),
-    };
+    // The script finds a row by the full name of its service, and prints that as `written_names` has it.
+    let rows: Vec<_> = services.rows().map(|it| services.cells(it.service.name, it)).collect();
 
     let plan = planned.plan;
     // The tasks of a one-shot service, such as a migration, are not meant to keep running, so its update is not drawn.
@@ -179,34 +176,57 @@ fn answer(swarm: &SwarmSummary, map: Option<&ServiceMap>) -> Value {
         "assumed_nodes": wording::assumed_nodes(planned),
         "result": { "verdict": verdict_word(planned.status.into()), "text": swarm_result(planned) },
         "findings": findings(planned),
-        "effects": failure_effects(planned),
+        "effects": failure_effects(swarm),
+        "has_missing_tasks": has_missing_tasks(planned),
         "needs": needs(planned),
         "map": map,
-        "heads": heads,
+        "heads": services.heads(),
+        "written_names": written_names(plan),
         "rows": rows_json(&rows),
         "notes": swarm.service_notes,
         "method": services.method_sentence(),
         "nodes": swarm.nodes.as_ref().map(|it| json!({ "heads": it.heads, "rows": rows_json(&it.rows), "notes": swarm.node_notes })),
-        "single_points": swarm.single_points.as_ref().map(|it| json!({ "count": it.count(), "names": it.names(planned) })),
+        "single_points": swarm.planned.single_points.map(|it| json!({ "count": it.count(), "names": it.names(planned) })),
         "advice": swarm.advice(),
         "after_deploy": wording::after_deploy(planned.plan),
         "about_nodes": planned.assumed_nodes.map(|it| format!("Not checked: {}.", wording::unknown_nodes(it))),
     })
 }
 
+/// Returns the full name and the key of each service that has a placeholder, as its stack file has them.
+fn written_names(plan: &Plan) -> Value {
+    let names = plan.services.iter().filter_map(|service| {
+        let name = plan.facts.shown_name(service.name);
+        (name != service.name)
+            .then(|| (service.name, json!({ "name": name, "key": plan.shown_short_name(service) })))
+    });
+    names.collect()
+}
+
+/// Whether some tasks do not run even without a failure, so that they cannot recover from one.
+fn has_missing_tasks(planned: &SwarmPlan) -> bool {
+    let plan = planned.plan;
+    let mut servers = plan.services.iter().filter(|it| it.key.is_some() && !it.spec.mode.is_job());
+    servers.any(|it| {
+        (wording::running(it, plan.facts) as u64) + it.beyond < it.wanted()
+            || planned.broken.get(it.name) == Some(&DisprovedPart::Tasks)
+    })
+}
+
 fn rows_json(rows: &[Vec<TableCell>]) -> Value {
-    let cell = |cell: &TableCell| {
-        let mark = cell
-            .mark
-            .as_ref()
-            .map(|(status, text)| json!({ "text": text, "verdict": verdict_word(*status) }));
-        let facts = cell
-            .facts
-            .iter()
-            .map(|(status, text)| json!({ "text": text, "verdict": status.map(verdict_word) }));
-        json!({ "facts": facts.collect::<Value>(), "text": cell.text_with_detail(), "verdict": cell.status.map(verdict_word), "mark": mark })
-    };
-    rows.iter().map(|row| row.iter().map(cell).collect::<Value>()).collect()
+    rows.iter().map(|row| row.iter().map(cell_json).collect::<Value>()).collect()
+}
+
+fn cell_json(cell: &TableCell) -> Value {
+    let mark = cell
+        .mark
+        .as_ref()
+        .map(|(status, text)| json!({ "text": text, "verdict": verdict_word(*status) }));
+    let facts = cell
+        .facts
+        .iter()
+        .map(|(status, text)| json!({ "text": text, "verdict": status.map(verdict_word) }));
+    json!({ "facts": facts.collect::<Value>(), "text": cell.text_with_detail(), "verdict": cell.status.map(verdict_word), "mark": mark })
 }
 
 /// Returns the findings of a swarm in the same blocks as in the terminal, each with the names of the `stacks` that have it.
@@ -218,7 +238,7 @@ fn findings(planned: &SwarmPlan) -> Value {
             .deploys_with(finding)
             .map(|it| planned.findings_by_stack[it].0.to_owned())
             .collect(),
-        ..finding.block()
+        ..planned.block(finding)
     });
     group_by_remedy(blocks, false).iter().map(finding_json).collect()
 }
@@ -239,23 +259,28 @@ fn finding_json(finding: &FindingBlock) -> Value {
     })
 }
 
-pub(in crate::output) fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
-}
-
 /// Returns the cost of each failure by its name, and the services that it might hit although the plan has them elsewhere.
-fn failure_effects(planned: &SwarmPlan) -> Value {
+///
+/// Its `rows` have the task count and the nodes of each service that it hits.
+fn failure_effects(swarm: &SwarmSummary) -> Value {
+    let planned = &swarm.planned;
     let plan = planned.plan;
+    let rows_by_index: BTreeMap<_, _> = swarm.services.rows().map(|it| (it.index, it)).collect();
     let costs = wording::FailureCosts::new(planned);
     let effects = plan.failures.iter().chain(&plan.what_if).map(|failure| {
         let text = wording::FailureText::new(planned, failure);
         let at_risk = text.effect.possible.iter().filter(|(_, it)| it.is_at_risk());
         let possible: Value =
             at_risk.map(|(it, _)| json!({ "service": plan.services[*it].name })).collect();
+        let hit_rows = failure.hits.iter().filter_map(|it| rows_by_index.get(&it.service));
+        let rows = hit_rows.map(|row| {
+            let cells = cells_after(planned, row, failure);
+            (row.service.name, cells.iter().map(cell_json).collect::<Value>())
+        });
         let facts = costs.cell(&text, &BTreeSet::new()).unwrapped_lines();
         (
             wording::lost_short(plan, &failure.lost),
-            json!({ "facts": facts, "damage": (!failure.is_survived()).then(|| text.lasting_damage()), "possible": possible }),
+            json!({ "facts": facts, "damage": (!failure.is_survived()).then(|| text.lasting_damage()), "possible": possible, "rows": rows.collect::<Value>() }),
         )
     });
     effects.collect()

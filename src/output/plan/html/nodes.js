@@ -14,7 +14,8 @@ function buildNodes(view, choose) {
   // Without an inventory, nobody knows where a task runs.
   const placed = answer.hides_nodes ? [] : plan.placement.filter((it) => it.message === null);
   const here = grouped(placed, (it) => it.node);
-  let lost = null;
+  /** The scenario, and the one before it. */
+  let [lost, previous] = [null, null];
   let wanted = "";
   const toggle = (failure) => choose(lost === failure ? null : failure);
 
@@ -43,18 +44,28 @@ function buildNodes(view, choose) {
     const off = node.state !== "ready" || node.availability === "drain";
     const state = [node.state !== "ready" ? node.state : null, { drain: "drained", pause: "paused" }[node.availability] || null, gone ? "lost" : null];
     const more = (field) => got.reduce((sum, it) => sum + service(it.service).reservations[field], 0);
-    return make("button", {
-      class: `node ${node.role}${off ? " off" : ""}${got.length ? " got" : ""}`, type: "button", "data-node": node.name, "aria-pressed": String(gone),
+    const asButton = plan.what_if ? null : {
+      type: "button", "aria-pressed": String(gone),
       title: failure ? (gone ? "Bring the node back" : `Show the cluster without ${node.name}`) : "The failure of this node is not simulated",
       onclick: () => { if (gone) choose(null); else if (failure) choose(failure); },
+    };
+    return make(asButton ? "button" : "div", {
+      class: `node ${node.role}${off ? " off" : ""}${got.length ? " got" : ""}${gone ? " lost" : ""}`, "data-node": node.name, ...asButton,
     }, make("header", null, make("b", null, breakable(node.name)), make("span", { class: "soft" }, node.role),
       state.filter(Boolean).map((it) => make("span", { class: "badge bad" }, it))),
     meter("CPUs", node.nano_cpus, more("nano_cpus"), cpus), meter("memory", node.memory_bytes, more("memory_bytes"), memory),
     Object.entries(node.generic).map(([kind, it]) => meter(kind, it, 0, String)),
     make("span", { class: "chips" }, chips(here.get(node.name) || [], gone ? "lost" : "here"), chips(got, "came", "+ ")));
   }
+  /** Gives the focus of a button that was `removed` to its new copy, or else to a node of the scenario that it has ended. */
+  function passFocus(removed) {
+    const { node, zone } = removed.dataset;
+    const nodeName = node ?? previous?.nodes[0];
+    const successor = [...stage.querySelectorAll("button")].find((it) => (zone === undefined ? nodeName && it.dataset.node === nodeName : it.dataset.zone === zone));
+    (successor ?? element.firstChild).focus({ preventScroll: true });
+  }
   function draw() {
-    const focused = document.activeElement && document.activeElement.getAttribute("data-node");
+    const focused = document.activeElement;
     const came = grouped(lost ? lost.moves : [], (it) => it.to);
     let shown = plan.nodes.filter((it) => wanted === "" || it.name.includes(wanted) || (it.zone || "").includes(wanted));
     if (shown.length > MOST && lost) shown = shown.filter((it) => lost.nodes.includes(it.name) || came.has(it.name));
@@ -75,19 +86,15 @@ function buildNodes(view, choose) {
     const all = own(waiting.concat(stranded));
     nowhere.replaceChildren(...(all.length ? [make("div", { class: "card nowhere", id: "nowhere" }, make("b", { class: "bad" }, "Without a node"),
       make("div", { class: "chips" }, chips(all, "waits")))] : []));
-    result.replaceChildren(...(lost ? [failureCard(view, lost, () => choose(null))] : []));
-    if (focused) {
-      const again = [...stage.querySelectorAll("[data-node]")].find((it) => it.getAttribute("data-node") === focused);
-      if (again) again.focus({ preventScroll: true });
-    }
+    result.replaceChildren(...(lost ? [failureCard(view, lost, plan.what_if ? null : () => choose(null))] : []));
+    if (focused && !focused.isConnected) passFocus(focused);
     for (const it of tools.querySelectorAll("[data-failure]")) it.setAttribute("aria-pressed", String(Boolean(lost && it.getAttribute("data-failure") === lost.lost)));
   }
   // Pairs of managers get buttons only if there are at most three. The failure table lists all.
   const pairs = failures.filter((it) => it.kind === "managers");
-  const others = failures.filter((it) => it.kind === "asked" || it.kind === "host").concat(pairs.length <= 3 ? pairs : []);
-  tools.append(make("span", { class: "soft" }, "Choose a node to see the cluster without it."),
-    ...others.map((it) => make("button", { class: "small", type: "button", "aria-pressed": "false", "data-failure": it.lost, onclick: () => toggle(it) },
-      it.kind === "asked" ? `if ${it.lost}` : `without ${it.lost}`)));
+  const others = failures.filter((it) => it.kind === "host").concat(pairs.length <= 3 ? pairs : []);
+  tools.append(failures.length ? make("span", { class: "soft" }, "Choose a node to see the cluster without it.") : "",
+    ...others.map((it) => make("button", { class: "small", type: "button", "aria-pressed": "false", "data-failure": it.lost, onclick: () => toggle(it) }, scenarioName(it))));
   if (plan.nodes.length > 24) {
     tools.append(make("input", { type: "search", placeholder: "find a node or zone", "aria-label": "find a node or zone", oninput: (event) => { wanted = event.target.value; draw(); } }));
   }
@@ -98,11 +105,12 @@ function buildNodes(view, choose) {
     if (next) { event.preventDefault(); next.focus(); }
   });
   const notes = [view.whyNoScenario, !view.judgesFailures && answer.about_nodes].filter(Boolean);
+  const element = section({ id: "nodes", title: plan.assumed_nodes ? "Assumed nodes" : "Nodes", isOpen: true },
+    notes.length ? make("p", { class: "note" }, withCode(notes.join(" "))) : null, tools.children.length ? tools : null, stage, nowhere, result);
   return {
-    element: section({ id: "nodes", title: plan.assumed_nodes ? "Assumed nodes" : "Nodes", isOpen: true },
-      notes.length ? make("p", { class: "note" }, withCode(notes.join(" "))) : null, failures.length ? tools : null, stage, nowhere, result),
+    element,
     show(failure) {
-      lost = failure;
+      [previous, lost] = [lost, failure];
       draw();
     },
   };

@@ -1,4 +1,4 @@
-// Assembles the page. Its state is in the URL fragment, as in #swarm=2&stack=shop&without=w1 or #update=shop_api&at=16000.
+// Assembles the page. Its state is in the URL fragment, as in #swarm=2&stack=shop&without=w1 or #update=shop_api&at=16000 or #section=nodes.
 
 /**
  * Builds the sections of a view. `choose` makes a failure the scenario, and `select` shows another stack. Returns the `elements`,
@@ -19,29 +19,27 @@ function buildSections(view, choose, select) {
     else map.element.after(...[services, nodes?.element, load].filter(Boolean));
     areTablesFirst = isMapTall;
   }
+  const pending = pendingSection(view);
+  const last = [updates.element, placementSection(view), addressesSection(view), capacitySection(view), quorumSection(view)];
   return {
-    elements: [...first, load, pendingSection(view), failuresSection(view, (it) => { choose(it); reveal(nodes.element); }),
-      updates.element, placementSection(view), addressesSection(view), capacitySection(view), quorumSection(view)].filter(Boolean),
+    elements: [...first, load, pending, failuresSection(view, (it) => { choose(it); reveal(nodes.element); }), ...last].filter(Boolean),
     show(lost) {
       figures?.replaceChildren(...tiles(view, lost).children);
-      // The table of `--down` and `--drain` has such a column already.
-      services?.lastChild.replaceWith(servicesSection(view, lost === view.plan.what_if ? null : lost).lastChild);
+      showScenario(view, lost, { services, nodes, unaffected: [load, pending, ...last] });
       map?.show(lost);
-      nodes?.show(lost);
     },
     showUpdate: updates.show,
   };
 }
 
 /** Fills `main` with the plan of one swarm, and the element with its `gaps`. `state` has the parameters of the URL fragment, and `signal` ends the listeners outside `main`.
- * `page` has the `origin` of the plan, and the name of the element for the swarm's `heading`. */
+ * `page` has the `origin` of the plan, and its `verdict` if this swarm's heading is that of the whole page. */
 function showPlan(main, plan, answer, gaps, state, signal, page) {
   const whole = viewOf(plan, answer, null);
   let stack = plan.stacks?.includes(state.stack) ? state.stack : null;
-  let lost = (state.without === undefined ? plan.what_if : whole.failures.find((it) => it.lost === state.without)) || null;
+  let lost = plan.what_if ?? whole.failures.find((it) => it.lost === state.without) ?? null;
   let sections = null;
-  // An empty `without` turns off the scenario of `--down` and `--drain`.
-  const currentState = () => ({ swarm: state.swarm, stack, without: lost?.lost ?? (plan.what_if && "") });
+  const currentState = () => ({ swarm: state.swarm, stack, without: plan.what_if ? null : lost?.lost });
   const menu = plan.stacks && buildStackMenu(whole, select);
   const footer = make("footer", null, [`swarm-plan ${plan.version}`, page.origin, plan.summary.left_out].filter(Boolean).join(" · "));
   function draw() {
@@ -50,11 +48,14 @@ function showPlan(main, plan, answer, gaps, state, signal, page) {
     gaps.before(...sections.elements);
     sections.show(lost);
     menu?.show(stack);
+    main.querySelector("#contents")?.remove();
+    const isLong = main.offsetHeight > 2 * innerHeight;
+    if (isLong) main.querySelector(".section")?.before(contents([...main.querySelectorAll(":scope > .section")], currentState()));
   }
   function choose(failure) {
     lost = failure;
     remember(currentState(), "replaceState");
-    main.querySelector("#result").replaceWith(headline(whole, lost, page.heading));
+    main.querySelector("#result").replaceWith(headline(whole, lost, page.verdict));
     sections.show(lost);
   }
   function select(name) {
@@ -65,16 +66,34 @@ function showPlan(main, plan, answer, gaps, state, signal, page) {
     document.getElementById("stack").focus();
   }
   main.classList.toggle("uncertain", answer.fault !== "bad");
-  main.append(headline(whole, lost, page.heading), menu?.element ?? "", gaps, footer);
-  document.addEventListener("keydown", (event) => { if (event.key === "Escape" && lost) choose(null); }, { signal });
+  main.append(headline(whole, lost, page.verdict), menu?.element ?? "", gaps, footer);
+  document.addEventListener("keydown", (event) => { if (event.key === "Escape" && lost && !plan.what_if) choose(null); }, { signal });
   matchMedia("print").addEventListener("change", () => sections.show(lost), { signal });
   draw();
   sections.showUpdate(state.update, Number(state.at) || 0);
+  const linked = sections.elements.find((it) => it.matches(".section") && it.id === state.section);
+  if (linked) reveal(linked);
 }
 
-/** Puts the parameters that have a value into the URL fragment, with this `method` of the history. */
+/** Links to these sections. A link that is copied or opened in another tab keeps the `state` of the page. */
+function contents(sections, state) {
+  const link = (target) => make("a", {
+    class: "link", href: `#${fragmentOf({ ...state, section: target.id })}`,
+    onclick(event) {
+      event.preventDefault();
+      reveal(target);
+      target.firstChild.focus({ preventScroll: true });
+    },
+  }, target.querySelector("h2").textContent);
+  return make("nav", { id: "contents", class: "bar", "aria-label": "Sections" }, sections.map(link));
+}
+
+/** Returns the parameters that have a value, as in a URL. */
+const fragmentOf = (state) => new URLSearchParams(Object.entries(state).filter(([, value]) => value !== null && value !== undefined)).toString();
+
+/** Puts the `state` into the URL fragment, with this `method` of the history. */
 function remember(state, method) {
-  const fragment = new URLSearchParams(Object.entries(state).filter(([, value]) => value !== null && value !== undefined)).toString();
+  const fragment = fragmentOf(state);
   try { history[method](null, "", fragment ? `#${fragment}` : location.pathname + location.search); } catch { /* Embedded pages have no history. */ }
 }
 
@@ -97,7 +116,7 @@ window.addEventListener("beforeprint", () => {
   // The result of the only swarm is the verdict of the page, unless it leaves out a stack.
   const top = swarms.length === 1 && !summary.rejections.length ? []
     : [verdictCard(summary.verdict, make("h1", null, withCode(summary.text))), ...summary.rejections.map(findingCard)];
-  const page = { origin: summary.origin, heading: top.length ? "h2" : "h1" };
+  const page = { origin: summary.origin, verdict: top.length ? null : summary };
   if (!planned.length) {
     main.append(...top, make("footer", null, summary.origin));
     return;

@@ -16,28 +16,36 @@ function findingCard(it) {
     it.location && make("p", { class: "soft" }, breakable(`${it.location} ${it.rule}`)), it.remarks.map(remark));
 }
 
-/** The result of a swarm, or that of the failure which the reader has chosen. `heading` is the name of its element. */
-function headline(view, lost, heading) {
+/** Returns the `verdict` and the `text` for a failure that the reader has chosen. */
+function scenarioResult(view, lost) {
   const { plan, answer } = view;
-  let summary = answer.result;
-  if (lost && lost !== plan.what_if) {
-    const { survived } = resultOf(view, lost);
-    const possible = answer.effects[lost.lost].possible.map((it) => it.service);
-    const own = !survived ? answer.fault : possible.length ? "doubtful" : "good";
-    // The managers of assumed nodes say nothing about the real quorum.
-    const damage = (lost.quorum || !plan.assumed_nodes) && answer.effects[lost.lost].damage;
-    const recovery = !survived ? "not all tasks will recover" : possible.length ? `${few(possible, 3)} might not recover` : "all tasks will recover";
-    const text = damage || `${recovery} without ${lost.lost}`;
-    // A problem of the deploy itself remains in every scenario.
-    const remains = !plan.what_if && summary.verdict !== "good";
-    summary = {
-      verdict: ["bad", "doubtful", "good"].find((it) => it === own || (remains && it === summary.verdict)),
-      text: `${text}${remains ? `. With all nodes, ${summary.text}` : ""}`,
-    };
-  }
+  const { survived } = resultOf(view, lost);
+  const possible = answer.effects[lost.lost].possible.map((it) => view.shown(it.service));
+  const own = !survived ? answer.fault : possible.length ? "doubtful" : "good";
+  // The managers of assumed nodes say nothing about the real quorum.
+  const damage = (lost.quorum || !plan.assumed_nodes) && answer.effects[lost.lost].damage;
+  const tasks = answer.has_missing_tasks ? "the tasks that were running" : "all tasks";
+  const recovery = !survived ? "not all tasks will recover" : possible.length ? `${few(possible, 3)} might not recover` : `${tasks} will recover`;
+  const text = damage || `${recovery} without ${lost.lost}`;
+  // A problem of the deploy itself remains in every scenario.
+  const remains = answer.result.verdict !== "good";
+  return {
+    verdict: ["bad", "doubtful", "good"].find((it) => it === own || it === answer.result.verdict),
+    text: `${text}${remains ? `. With all nodes, ${answer.result.text}` : ""}`,
+  };
+}
+
+/**
+ * The result of a swarm, or that of the failure which the reader has chosen. If it is the heading of the page, `pageVerdict` is the
+ * last line of the terminal. Otherwise that is `null`.
+ */
+function headline(view, lost, pageVerdict) {
+  const { plan, answer } = view;
+  const titled = ({ verdict, text }) => ({ verdict, text: `${plan.labels?.length === 1 ? plan.labels[0] : plan.stack}: ${text}` });
+  const { verdict, text } = lost && !plan.what_if ? titled(scenarioResult(view, lost)) : pageVerdict ?? titled(answer.result);
   // Only the heading of the page says that all is well. A ✓ below it could contradict a ✗ there.
-  const header = verdictCard(heading !== "h1" && summary.verdict === "good" ? null : summary.verdict,
-    make(heading, null, `${plan.labels?.length === 1 ? plan.labels[0] : plan.stack}: `, make("span", { class: "said" }, withCode(summary.text))),
+  const header = verdictCard(!pageVerdict && verdict === "good" ? null : verdict,
+    make(pageVerdict ? "h1" : "h2", null, withCode(text)),
     answer.assumed_nodes ? make("p", { class: "soft" }, answer.assumed_nodes) : null,
     answer.after_deploy ? make("p", null, answer.after_deploy) : null);
   header.id = "result";
@@ -104,19 +112,42 @@ function factLine({ text, verdict }) {
 const reportCell = ({ text, verdict, facts, mark }) => make("span", null, make("span", { class: verdict && `certain ${verdict}` }, withCode(text)),
   facts.map(factLine), mark && make("div", { class: `certain ${mark.verdict}` }, withCode(mark.text)));
 
-/** The table of the terminal. Its notes are about the whole swarm, so a single stack gets only the usual update method. */
+/**
+ * The table of the terminal, or the tasks and their nodes after the failure `lost`. The notes are about the whole swarm, so a single
+ * stack gets only the usual update method.
+ */
 function servicesSection({ answer, stack, isLarge, includes, named }, lost) {
   const rows = answer.rows.filter(([name]) => includes(name.text));
   if (!rows.length) return null;
-  const notes = (stack === null ? answer.notes : [answer.method].filter(Boolean)).map((it) => make("p", null, withCode(it)));
-  const hits = new Map(lost?.services.map((it) => [it.service, it]));
-  const after = (name) => {
-    const hit = hits.get(name);
-    return lost && (hit ? make("b", { class: hit.after < hit.before && "bad" }, `${hit.after} of ${hit.before} running`) : "unchanged");
-  };
-  const [first, ...heads] = answer.heads.map((it) => it.toLowerCase());
-  return section({ id: "services", title: "Services", hint: isLarge && `all ${rows.length} in one table`, isOpen: !isLarge },
-    card(table([first, `without ${lost?.lost}`, ...heads], rows.map(([name, ...cells]) => [named(name.text), after(name.text), ...cells.map(reportCell)])), notes));
+  const heads = answer.heads.map((it) => it.toLowerCase());
+  function ofDeploy() {
+    const notes = (stack === null ? answer.notes : [answer.method].filter(Boolean)).map((it) => make("p", null, withCode(it)));
+    return [table(heads, rows.map(([name, ...cells]) => [named(name.text), ...cells.map(reportCell)])), notes];
+  }
+  // No update is simulated on the remaining nodes, so those columns are left out.
+  function ofFailure() {
+    const hits = new Map(Object.entries(answer.effects[lost.lost].rows));
+    const row = ([name, tasks, nodes]) => {
+      const [tasksAfter, nodesAfter] = hits.get(name.text) ?? [tasks, nodes];
+      // Without an inventory, the last column has what a service needs from a node.
+      return [named(name.text), ...[tasks, tasksAfter, answer.hides_nodes ? nodes : nodesAfter].map(reportCell)];
+    };
+    return table([heads[0], "tasks before", scenarioName(lost), answer.hides_nodes ? heads[2] : "nodes after"], rows.map(row));
+  }
+  return section({ id: "services", title: "Services", hint: isLarge && `all ${rows.length} in one table`, isOpen: !isLarge }, card(lost ? ofFailure() : ofDeploy()));
+}
+
+/**
+ * Shows the failure `lost`, or none for `null`, in the section of the `services` and in the `nodes`. The `unaffected` sections do not
+ * follow a scenario, and say so. Any of them can be `null`.
+ */
+function showScenario(view, lost, { services, nodes, unaffected }) {
+  services?.lastChild.replaceWith(servicesSection(view, lost).lastChild);
+  nodes?.show(lost);
+  for (const { firstChild: summary } of unaffected.filter(Boolean)) {
+    summary.querySelector(".scope")?.remove();
+    if (lost) summary.append(make("span", { class: "scope soft" }, "\u00a0(with all nodes)"));
+  }
 }
 
 /** The terminal's table of nodes, which is about the whole swarm. */
@@ -148,15 +179,22 @@ function tiles({ plan, answer, stack, judgesFailures }, lost) {
     judgesFailures && quorum.managers.length && quorum.kept ? tile(plural(quorum.managers.length - gone, "manager"),
       `the quorum tolerates ${quorum.spare ? plural(quorum.spare, "failure") : "no failure"}`, quorum.spare === 0 && "doubtful") : null,
     !plan.assumed_nodes && quorum.managers.length && !quorum.kept ? tile("No quorum", `${quorum.reachable} of ${plural(quorum.managers.length, "manager")} reachable`, "bad") : null,
-    plan.update.length && !answer.findings.some((it) => it.severity === "error") ? tile(`${finishing} of ${plan.update.length}`, "updates can finish", finishing < plan.update.length && "bad") : null);
+    // Updates are only simulated with all nodes, and none starts without a quorum.
+    plan.update.length && !lost && quorum.kept && !answer.findings.some((it) => it.severity === "error") ? tile(`${finishing} of ${plan.update.length}`, "updates can finish", finishing < plan.update.length && "bad") : null);
 }
 
-/** The result of every filter on every node, for the tasks that stay pending. */
+/** The result of every filter on every node, for the tasks that stay pending. Services with the same results share a card. */
 function pendingSection({ plan, isLarge, own, named, FAULT }) {
+  const MOST_NAMES = 20;
   const FILTERS = ["ready", "resources", "plugins", "constraints", "platform", "host-ports", "max-replicas", "volumes"];
   const pending = own(plan.pending);
   if (!pending.length) return null;
-  return section({ id: "pending", title: "Why tasks are pending", hint: plural(pending.length, "service"), isOpen: !isLarge }, pending.map((it) => {
+  const causes = [...grouped(pending, (it) => JSON.stringify(it.reasons)).values()];
+  return section({ id: "pending", title: "Why tasks are pending", hint: plural(pending.length, "service"), isOpen: !isLarge }, causes.map((them) => {
+    const [it] = them;
+    const names = them.slice(0, MOST_NAMES).map(({ service }, at) => [at ? ", " : null, named(service)]);
+    const tasks = them.reduce((sum, { tasks }) => sum + tasks, 0);
+    const messages = new Set(them.flatMap(({ messages }) => messages).map(({ text }) => text));
     const shown = FILTERS.filter((filter) => it.reasons.some((reason) => reason.refusals.some((refusal) => refusal.filter === filter)));
     const passed = FILTERS.filter((filter) => !shown.includes(filter));
     const row = (reason) => [few(reason.nodes), ...shown.map((filter) => {
@@ -164,10 +202,10 @@ function pendingSection({ plan, isLarge, own, named, FAULT }) {
       if (!refusal) return make("td", { class: "good" }, "passes");
       return make("td", { class: refusal === reason.refusals[0] ? "first" : null }, make("b", { class: "bad" }, FAULT), " ", withCode(refusal.lacks.join("; ")));
     })];
-    return make("div", { class: "card", "data-pending": it.service },
-      make("h3", null, named(it.service), " ", make("span", { class: "bad" }, `${plural(it.tasks, "task")} pending`)),
+    return make("div", { class: "card", "data-pending": them.map(({ service }) => service).join(" ") },
+      make("h3", null, names, them.length > MOST_NAMES ? ` and ${them.length - MOST_NAMES} more` : null, " ", make("span", { class: "bad" }, `${plural(tasks, "task")} pending`)),
       make("p", { class: "soft" }, "Docker reports:"),
-      it.messages.map((message) => make("p", { class: "swarm mono" }, message.text)),
+      [...messages].map((text) => make("p", { class: "swarm mono" }, text)),
       table(["nodes", ...shown], it.reasons.map(row)),
       make("p", { class: "legend" }, "Swarm applies the filters from left to right. It counts each node only for the first filter that rejects it, which is marked. ",
         passed.length ? `All nodes pass: ${passed.join(", ")}.` : ""));

@@ -48,8 +48,8 @@ function ticks(end) {
 }
 /** Returns a number as in "1st" or "22nd". */
 const ordinal = (number) => number + ({ one: "st", two: "nd", few: "rd" }[new Intl.PluralRules("en", { type: "ordinal" }).select(number)] ?? "th");
-/** Returns the `parts` of a timeline, and `jump`, which moves it to a time. */
-function course(update) {
+/** Returns the `parts` of the timeline of the service with this printed `name`, and `jump`, which moves it to a time. */
+function course(update, name) {
   const last = update.steps.reduce((most, it) => Math.max(most, it.at_ms), 0);
   const end = Math.max(1, update.duration_ms === null ? Math.round(last * 1.15) + 5000 : Math.max(update.duration_ms, last));
   const percent = (at) => `${Math.max(0, Math.min(100, (at / end) * 100))}%`;
@@ -61,8 +61,7 @@ function course(update) {
     const it = make("div", { class: `area ${kind}` }, ...children, cursor);
     const move = (event) => {
       const box = it.getBoundingClientRect();
-      slider.value = ((event.clientX - box.left) / box.width) * end;
-      show();
+      jump(((event.clientX - box.left) / box.width) * end);
     };
     it.addEventListener("pointerdown", (event) => { it.setPointerCapture(event.pointerId); move(event); });
     it.addEventListener("pointermove", (event) => { if (event.buttons) move(event); });
@@ -73,7 +72,9 @@ function course(update) {
   let path = `M0 ${height(update.running)}`;
   for (const step of update.steps) path += `H${(step.at_ms / end) * 1000}V${height(step.running)}`;
   path += "H1000";
-  const slider = make("input", { type: "range", min: 0, max: end, value: 0, step: Math.max(1, Math.min(1000, Math.round(end / 200))), "aria-label": `time in the update of ${update.service}`, oninput: () => show() });
+  const slider = make("input", { type: "range", min: 0, max: end, value: 0, step: Math.max(1, Math.min(1000, Math.round(end / 200))), "aria-label": `time in the update of ${name}`,
+    // The last step of the slider can fall short of the end.
+    oninput: () => jump(Number(slider.value) + Number(slider.step) > end ? end : Number(slider.value)) });
   const grid = make("div", { class: "course" }, make("span", null, `running (${update.running})`),
     area("curve", make("svg", { viewBox: "0 0 1000 100", preserveAspectRatio: "none", "aria-hidden": "true" },
       make("path", { class: "fill", d: `${path}V100H0Z` }), make("path", { class: "edge", d: path }),
@@ -87,8 +88,14 @@ function course(update) {
   }
   grid.append(make("span"), slider, make("span"),
     make("div", { class: "axis", "aria-hidden": "true" }, ticks(end).concat([end]).map((at) => make("span", { style: `left:${percent(at)}` }, at === end && update.duration_ms === null ? "…" : time(at)))));
-  function show() {
-    const at = Number(slider.value);
+  /** The time that is shown. The slider cannot keep it, because it rounds to its step. */
+  let at = 0;
+  let timer = null;
+  function jump(to) {
+    at = Math.max(0, Math.min(end, to));
+    slider.value = at;
+    if (at === end) pause();
+    play.textContent = timer !== null ? "pause" : at === end ? "replay" : "play";
     const past = update.steps.filter((it) => it.at_ms <= at);
     const now = past[past.length - 1];
     const running = now ? now.running : update.running;
@@ -98,24 +105,23 @@ function course(update) {
     slider.setAttribute("aria-valuetext", status.textContent);
   }
   const times = [...new Set([0, ...update.steps.map((it) => it.at_ms), end])].sort((one, other) => one - other);
-  const jump = (to) => { if (to !== undefined) { slider.step = 1; slider.value = to; show(); } };
-  let timer = null;
-  const play = make("button", { class: "small", type: "button", onclick: () => {
-    if (timer === null && Number(slider.value) >= end) slider.value = 0;
-    if (timer === null) timer = setInterval(() => {
-      slider.value = Number(slider.value) + end / 160;
-      show();
-      if (Number(slider.value) >= end) play.click();
-    }, 50);
-    else { clearInterval(timer); timer = null; }
-    play.textContent = timer === null ? "play" : "pause";
-  } }, "play");
-  show();
+  function pause() {
+    clearInterval(timer);
+    timer = null;
+  }
+  function togglePlay() {
+    const [FRAMES, FRAME_MS] = [160, 50];
+    if (timer === null) timer = setInterval(() => jump(at + end / FRAMES), FRAME_MS);
+    else pause();
+    jump(at === end ? 0 : at);
+  }
+  const play = make("button", { class: "small", type: "button", onclick: togglePlay });
+  jump(0);
   const key = (style, text) => make("span", null, make("i", { style }), text);
   const stripes = (colour) => `background:repeating-linear-gradient(90deg,var(${colour}) 0 3px,transparent 3px 6px)`;
   return { jump, parts: [make("div", { class: "controls" }, play,
-    make("button", { class: "small", type: "button", onclick: () => jump([...times].reverse().find((it) => it < Number(slider.value))) }, "◂ event"),
-    make("button", { class: "small", type: "button", onclick: () => jump(times.find((it) => it > Number(slider.value))) }, "event ▸"), status), grid,
+    make("button", { class: "small", type: "button", onclick: () => jump(times.findLast((it) => it < at) ?? 0) }, "◂ event"),
+    make("button", { class: "small", type: "button", onclick: () => jump(times.find((it) => it > at) ?? end) }, "event ▸"), status), grid,
   all.length < update.running ? make("p", { class: "soft" }, `${plural(update.running - all.length, "task")} of ${update.running} will not be updated`) : null,
   all.length > 40 ? make("p", { class: "soft" }, `and ${plural(all.length - 40, "task")} more`) : null,
   make("p", { class: "legend" }, key("background:var(--old)", "old version"), key(stripes("--old"), "old stopping"), key(stripes("--new"), "new starting"),
@@ -123,7 +129,7 @@ function course(update) {
 }
 
 /** Draws the updates of one deploy on a common time axis. Returns `null` for fewer than two. */
-function together(all) {
+function together(all, shown) {
   const isDeploy = all.some((it) => it.deploy);
   const updates = all.filter((it) => it.deploy === isDeploy);
   if (updates.length < 2) return null;
@@ -138,17 +144,17 @@ function together(all) {
   };
   // Requests can fail while tasks run, at a time that depends on the proxy.
   const outages = updates.filter((it) => it.requests?.text)
-    .map((it) => make("li", null, make("b", null, breakable(it.service)), ": ", make("span", { class: "bad" }, it.requests.text)));
+    .map((it) => make("li", null, make("b", null, breakable(shown(it.service))), ": ", make("span", { class: "bad" }, it.requests.text)));
   const key = (color, text) => make("span", null, make("i", { style: `background:var(--${color})` }), text);
   return make("div", { class: "card", id: "together" }, make("h3", null, "Swarm updates services in parallel"),
     outages.length ? make("ul", { class: "outages" }, outages) : null,
-    make("div", { class: "course" }, updates.map((it) => [make("span", null, breakable(it.service)), lane(it)]), make("span"),
+    make("div", { class: "course" }, updates.map((it) => [make("span", null, breakable(shown(it.service))), lane(it)]), make("span"),
       make("div", { class: "axis", "aria-hidden": "true" }, [...ticks(end), end].map((at) => make("span", { style: `left:${percent(at)}` }, time(at))))),
     make("p", { class: "legend" }, key("old", "updating"), key("bad", "down"), key("new", "updated")));
 }
 
 /** Builds the section of the updates. Returns its `element`, which can be `null`, and `show`, which opens a service's timeline at a time in milliseconds. */
-function buildUpdates({ plan, answer, stack, own, named, FAULT }) {
+function buildUpdates({ plan, answer, stack, own, named, shown, FAULT }) {
   const MOST = 300;
   // A migration or a cron job is never down, so it gets no timeline.
   const updates = own(plan.update).filter((it) => !answer.one_shots.includes(it.service));
@@ -167,7 +173,7 @@ function buildUpdates({ plan, answer, stack, own, named, FAULT }) {
     let timeline = null;
     const fill = () => {
       if (!timeline) {
-        timeline = course(it);
+        timeline = course(it, shown(it.service));
         details.append(...timeline.parts.filter(Boolean), it.crash.text ? make("p", { class: "legend" }, make("span", null, withCode(it.crash.text))) : "");
       }
       return timeline;
@@ -179,7 +185,7 @@ function buildUpdates({ plan, answer, stack, own, named, FAULT }) {
   const { pull_ms, start_ms, stop_ms } = plan.assumptions;
   const hint = stuck ? make("b", { class: "bad" }, `${stuck} cannot finish`) : "when each task is replaced";
   return {
-    element: updates.length ? section({ id: "updates", title: "Updates", hint }, together(updates.slice(0, MOST)),
+    element: updates.length ? section({ id: "updates", title: "Updates", hint }, together(updates.slice(0, MOST), shown),
       [...cards.values()].map((it) => it.details), andMore(updates.length - MOST),
       stack === null && answer.advice.length ? card(answer.advice.map((action) => make("p", null, make("b", null, "Help: "), withCode(action)))) : null,
       make("p", { class: "legend" }, `Times assume ${time(pull_ms)} to pull an image, ${time(start_ms)} to start and ${time(stop_ms)} to stop a container. Use --assume to adjust them. The order of the tasks is random.`)) : null,

@@ -19,8 +19,11 @@ function viewOf(plan, answer, stack) {
   const isOneAssumedNode = Boolean(plan.assumed_nodes) && plan.nodes.length === 1;
   const FAULT = SIGNS[answer.fault];
   const dot = (name) => make("span", { class: "dot", style: `--h:${service(name).hue}`, "aria-hidden": "true" });
+  const writtenNames = new Map(Object.entries(answer.written_names));
+  /** Returns the full name of a service as its stack file has it, with the placeholders of a template. */
+  const shown = (name) => writtenNames.get(name)?.name ?? name;
   return {
-    plan, answer, stack, services, service, isLarge, dot,
+    plan, answer, stack, services, service, isLarge, dot, shown,
     /** Whether the service with this name is shown. */
     includes,
     /** Keeps the items whose `service` is shown. */
@@ -31,17 +34,17 @@ function viewOf(plan, answer, stack) {
     isOverview: isLarge && onlyStack === null,
     /** The stack that is shown, or `null` if there are several. */
     onlyStack,
-    /** The failures that can be chosen as a scenario. */
-    failures: [...(isOneAssumedNode ? [] : plan.failures), ...(plan.what_if ? [plan.what_if] : [])],
-    whyNoScenario: isOneAssumedNode && !plan.what_if
-      ? "There is no failure scenario: with a single node, tasks have nowhere to move." : null,
+    /** The failures that can be chosen as a scenario. With `--down` or `--drain`, there is no verdict on any other state, so none can. */
+    failures: isOneAssumedNode || plan.what_if ? [] : plan.failures,
+    whyNoScenario: plan.what_if ? "This page has one scenario. To choose others, create it without `--down` and `--drain`."
+      : isOneAssumedNode ? "There is no failure scenario: with a single node, tasks have nowhere to move." : null,
     /** Nothing follows from the failure of an assumed node, and it is plain what that of the only node does. */
     judgesFailures: !plan.assumed_nodes && plan.nodes.length > 1,
     /** The sign of what goes wrong in the simulation. It is only a risk if it rests on a guess. */
     FAULT,
     faultSign: () => make("b", { class: "bad" }, FAULT),
     /** Returns the name of a service, without that of its stack if no other stack is shown. */
-    short: (name) => (onlyStack !== null && includes(name) && service(name).key) || name,
-    named: (name) => [dot(name), "\u00a0", breakable(name)],
+    short: (name) => (onlyStack !== null && includes(name) && (writtenNames.get(name) ?? service(name)).key) || shown(name),
+    named: (name) => [dot(name), "\u00a0", breakable(shown(name))],
   };
 }

@@ -81,7 +81,7 @@ fn write_rebalance_advice(
     }
 
     page.line(0, "Swarm does not move tasks back when a node returns. To spread them again:")?;
-    let names: Vec<&str> = services.iter().map(|it| plan.services[*it].name).collect();
+    let names: Vec<&str> = services.iter().map(|it| plan.shown_name(*it)).collect();
     let (spelled_out, others) = names.split_at(names.len().min(MAX_COMMANDS));
     for name in spelled_out {
         page.command(2, &SuggestedCommand::restart_service(swarm, name).to_string())?;
@@ -100,7 +100,7 @@ fn write_rebalance_advice(
         SpreadFallback::new(plan, swarm, *update).write(page)?;
     }
     let others: Vec<&str> =
-        updates.iter().skip(MAX_COMMANDS).map(|it| plan.services[it.service].name).collect();
+        updates.iter().skip(MAX_COMMANDS).map(|it| plan.shown_name(it.service)).collect();
     if !others.is_empty() {
         page.line(0, &format!("It may also not spread {}.", join_abbreviated(&others)))?;
     }
@@ -156,7 +156,7 @@ fn write_reasons(plan: &Plan, failures: &[&Failure], page: &mut TerminalPage) ->
             {
                 explained.insert(task.service);
                 let (name, event) =
-                    (plan.services[task.service].name, wording::lost(plan, &failure.lost));
+                    (plan.shown_name(task.service), wording::lost(plan, &failure.lost));
                 page.line(0, &format!("{name} will not recover if {event}: {reason}."))?;
             }
         }
@@ -174,7 +174,7 @@ fn narrow_table(plan: &Plan, rows: &[(String, &FailureRow)], services: &[usize])
         affected.sort_by_key(|(_, it)| it.status.is_none());
         let items: Vec<_> = affected
             .iter()
-            .map(|(it, cell)| format!("{} {}", plan.services[**it].name, cell.text))
+            .map(|(it, cell)| format!("{} {}", plan.shown_name(**it), cell.text))
             .collect();
         let tasks = if items.is_empty() { "none".to_owned() } else { items.join("; ") };
         table.rows.push(vec![
@@ -271,12 +271,9 @@ fn wide_table(
     services: &[usize],
 ) -> ColumnTable {
     let plan = planned.plan;
-    let names =
-        services.iter().map(|it| planned.stand_ins.in_service_names(plan.services[*it].name));
-    let names: Vec<_> = names.collect();
     let has_managers = !plan.quorum.managers.is_empty();
     let mut heads = vec!["IF THIS FAILS"];
-    heads.extend(names.iter().map(String::as_str));
+    heads.extend(services.iter().map(|it| plan.shown_name(*it)));
     heads.extend(has_managers.then_some("MANAGERS"));
     let mut table = ColumnTable::new(&heads, &[]);
 

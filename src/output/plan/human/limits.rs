@@ -2,7 +2,7 @@
 
 use std::io;
 
-use swarm_plan_core::plan::{Plan, Service, reserves};
+use swarm_plan_core::plan::{Plan, reserves};
 
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::wording;
@@ -66,10 +66,10 @@ pub(in crate::output::plan) fn capacities(plan: &Plan) -> ColumnTable {
         let more = capacity.more.map_or_else(|| "no limit".to_owned(), |it| it.to_string());
         let limits: Vec<String> = capacity.limits.iter().map(wording::limit).collect();
         let limits = if limits.is_empty() { "-".to_owned() } else { limits.join(", ") };
-        let Service { name, spec, .. } = plan.services[capacity.service];
+        let name = plan.shown_name(capacity.service);
         // Swarm would place any number of such tasks, however much they use.
         let limits = TableCell::from(limits);
-        let limits = if reserves(spec) {
+        let limits = if reserves(plan.services[capacity.service].spec) {
             limits
         } else {
             limits.with_detail("no CPU or memory is reserved")

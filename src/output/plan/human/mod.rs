@@ -34,7 +34,6 @@ pub(super) fn write_swarm(
     sections: ShownSections,
     page: &mut TerminalPage,
 ) -> io::Result<()> {
-    let page = &mut page.with_written_names(swarm.planned.stand_ins);
     write_tables(swarm, sections.shows_all_sections(), page)?;
     optional_sections(&swarm.planned, sections, page)?;
     // The remarks continue the paragraph below the table of nodes, unless a section stands between them.
@@ -100,8 +99,8 @@ fn optional_sections(
             },
             PlanSection::Failures => failure::write(planned, page)?,
             PlanSection::Nodes => match &plan.what_if {
-                Some(failure) => node::write_after(plan, planned.facts, failure, page)?,
-                None => node::write(plan, planned.facts, page)?,
+                Some(failure) => node::write_after(plan, failure, page)?,
+                None => node::write(plan, page)?,
             },
             PlanSection::Addresses => limits::write_addresses(plan, planned.fault(), page)?,
             PlanSection::Capacity => match planned.on_remaining_nodes() {

@@ -7,7 +7,6 @@ use std::io;
 use swarm_plan_core::amount::{format_cpus, memory_next_to};
 use swarm_plan_core::plan::{Failure, Load, Plan, Share};
 use swarm_plan_core::plural::format_count;
-use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::value::constraint::Role;
 
 use crate::output::plan::page::TerminalPage;
@@ -19,12 +18,12 @@ use crate::output::text::join_abbreviated;
 /// The maximum number of rows.
 const SHOWN: usize = 60;
 
-pub(super) fn write(plan: &Plan, facts: &SpecFacts, page: &mut TerminalPage) -> io::Result<()> {
+pub(super) fn write(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
     if plan.cluster.nodes.is_empty() {
         return Ok(());
     }
 
-    write_table(plan, facts, page)?;
+    write_table(plan, page)?;
     write_limits(plan, page)?;
     write_busy_managers(plan, page)?;
     write_reasons(plan, page)?;
@@ -34,19 +33,18 @@ pub(super) fn write(plan: &Plan, facts: &SpecFacts, page: &mut TerminalPage) -> 
 /// Writes the tasks that each node has after the `failure` of `--down` or `--drain`.
 pub(super) fn write_after(
     plan: &Plan,
-    facts: &SpecFacts,
     failure: &Failure,
     page: &mut TerminalPage,
 ) -> io::Result<()> {
     let after = plan.after(failure);
     page.blank()?;
     page.title(&format!("The nodes after {}:", wording::lost(plan, &failure.lost)))?;
-    write_table(&after, facts, page)?;
+    write_table(&after, page)?;
     write_limits(&after, page)
 }
 
-fn write_table(plan: &Plan, facts: &SpecFacts, page: &mut TerminalPage) -> io::Result<()> {
-    let (table, more) = nodes(plan, facts);
+fn write_table(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
+    let (table, more) = nodes(plan);
     page.blank()?;
     page.table(&table)?;
     if more > 0 {
@@ -56,11 +54,15 @@ fn write_table(plan: &Plan, facts: &SpecFacts, page: &mut TerminalPage) -> io::R
 }
 
 /// Returns the table that names the tasks on each node, and the number of nodes that it leaves out.
-pub(in crate::output::plan) fn nodes(plan: &Plan, facts: &SpecFacts) -> (ColumnTable, usize) {
+pub(in crate::output::plan) fn nodes(plan: &Plan) -> (ColumnTable, usize) {
     let mut tasks: BTreeMap<u32, BTreeMap<&str, usize>> = BTreeMap::new();
     for service in &plan.services {
-        for node in wording::nodes_of(service, facts).filter(|it| (*it as usize) < SHOWN) {
-            *tasks.entry(node).or_default().entry(service.name).or_default() += 1;
+        for node in wording::nodes_of(service, plan.facts).filter(|it| (*it as usize) < SHOWN) {
+            *tasks
+                .entry(node)
+                .or_default()
+                .entry(plan.facts.shown_name(service.name))
+                .or_default() += 1;
         }
     }
 
@@ -153,7 +155,7 @@ fn write_reasons(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
     let mut rows = Vec::new();
     for service in &plan.services {
         let Some(why) = wording::why(plan, service) else { continue };
-        rows.push((service.name.to_owned(), why));
+        rows.push((plan.facts.shown_name(service.name).to_owned(), why));
     }
     if rows.is_empty() {
         return Ok(());
@@ -170,7 +172,7 @@ fn write_reasons(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
 fn write_messages(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
     for pending in &plan.pending {
         page.blank()?;
-        let who = plan.services[pending.service].name;
+        let who = plan.shown_name(pending.service);
         for (message, _) in pending.messages() {
             page.hanging_line(0, &format!("Docker reports for {who}: {message}"))?;
         }

@@ -13,10 +13,12 @@ use crate::output::plan::{SwarmPlan, UpdateChart, wording};
 /// The chart has the updates that this deploy causes. If it causes none, it has a future update of every service.
 pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<()> {
     let plan = planned.plan;
-    let name = |update: &Update| plan.services[update.service].name;
+    let name = |update: &Update| plan.shown_name(update.service);
     // The simulation assumes that new tasks work, so its timeline is wrong for a broken service.
-    let (broken, working): (Vec<_>, Vec<_>) =
-        plan.updates.iter().partition(|it| planned.broken.contains_key(name(it)));
+    let (broken, working): (Vec<_>, Vec<_>) = plan
+        .updates
+        .iter()
+        .partition(|it| planned.broken.contains_key(plan.services[it.service].name));
     let is_deploy = wording::replaces(plan);
     let (drawn, later): (Vec<_>, Vec<_>) =
         working.into_iter().partition(|it| it.is_deploy == is_deploy);
@@ -35,10 +37,8 @@ pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<
         page,
     )?;
     write_list("In a later update:", later.iter().map(|it| update_title(plan, it)), page)?;
-    let jobs = plan
-        .jobs
-        .iter()
-        .map(|it| format!("{}: {}", plan.services[it.service].name, wording::job(it)));
+    let jobs =
+        plan.jobs.iter().map(|it| format!("{}: {}", plan.shown_name(it.service), wording::job(it)));
     write_list("Jobs:", jobs, page)?;
     if let Some(total) = wording::total_duration(planned).filter(|_| broken.is_empty()) {
         page.blank()?;

@@ -30,7 +30,6 @@ use crate::output::reported_finding::verdict_word;
 #[cfg(test)]
 use crate::output::schema;
 use swarm_plan_core::plan::{self, Plan};
-use swarm_plan_core::swarm::facts::SpecFacts;
 
 use crate::masking::escape::write_json;
 use crate::output::status_symbols::StatusSymbol;
@@ -214,15 +213,14 @@ pub(super) fn write(planned: &SwarmPlan, out: &mut dyn WriteColor) -> io::Result
 /// A plan inside another document. Its fields are computed only when it is serialized.
 pub(in crate::output) struct PlanJson<'a> {
     pub(in crate::output) plan: &'a Plan<'a>,
-    pub(in crate::output) facts: &'a SpecFacts,
     pub(in crate::output) swarm: &'a SwarmSelection,
     pub(in crate::output) entrances: &'a InboundRoutes,
 }
 
 impl Serialize for PlanJson<'_> {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let Self { plan, facts, swarm, entrances } = *self;
-        let simulation = SwarmPlan { facts, ..SwarmPlan::of_simulation(plan, swarm) };
+        let Self { plan, swarm, entrances } = *self;
+        let simulation = SwarmPlan::of_simulation(plan, swarm);
         let verdict = wording::verdict(&simulation);
         plan_fields(&SwarmPlan { entrances, ..simulation }, &verdict).serialize(serializer)
     }
@@ -293,7 +291,7 @@ fn plan_fields<'a>(
         summary: summary(plan, verdict),
         placement: placement::tasks(plan),
         leaving: placement::leaving(plan),
-        services: placement::services(plan, planned.facts),
+        services: placement::services(plan),
         pending: plan.pending.iter().map(|it| PendingJson::new(planned, it)).collect(),
         order: order(planned),
         nodes: node::nodes(plan),

@@ -10,7 +10,6 @@ use crate::output::schema;
 use swarm_plan_core::plan::{self, Plan, is_pending, is_running};
 use swarm_plan_core::scheduler::TaskDisposition;
 use swarm_plan_core::sentence::Sentence;
-use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 #[derive(Serialize)]
@@ -202,7 +201,7 @@ pub(super) fn leaving<'p>(plan: &'p Plan) -> Vec<LeavingTaskJson<'p>> {
 }
 
 /// Converts the services of a plan to their JSON form.
-pub(super) fn services<'p>(plan: &'p Plan, facts: &SpecFacts) -> Vec<ServiceJson<'p>> {
+pub(super) fn services<'p>(plan: &'p Plan) -> Vec<ServiceJson<'p>> {
     let service = |planned: &'p swarm_plan_core::plan::Service| ServiceJson {
         name: planned.name,
         key: planned.key,
@@ -224,7 +223,7 @@ pub(super) fn services<'p>(plan: &'p Plan, facts: &SpecFacts) -> Vec<ServiceJson
             error: it.error.as_deref(),
         }),
         why: planned.why.as_ref().map(|why| self::why(plan, planned, why)),
-        rejected: planned.rejection_message(facts),
+        rejected: planned.rejection_message(plan.facts),
     };
     plan.services.iter().map(service).collect()
 }

@@ -29,7 +29,7 @@ impl SpreadFallback {
         update: UnevenUpdate,
     ) -> Self {
         let service = &plan.services[update.service];
-        let name = service.name;
+        let name = plan.shown_name(update.service);
         let warning =
             format!("`--force` may not spread {name}, because Swarm still counts the old tasks.");
         let scaling =

@@ -40,7 +40,7 @@ fn write_step(
     page: &mut TerminalPage,
 ) -> io::Result<()> {
     for effect in &step.services {
-        let text = format!("{}: {}", effect.service, effect.text);
+        let text = format!("{}: {}", effect.shown_name, effect.text);
         match effect.status().min(verdict) {
             DeployStatus::Works => page.hanging_line(2, &text)?,
             status => page.status_line(2, status.into(), &text)?,

@@ -54,7 +54,7 @@ fn write_step(
             out,
             "- {}{}: {}",
             mark(status),
-            code(effect.service),
+            code(effect.shown_name),
             message_to_markdown(&effect.text)
         )?;
     }

@@ -120,6 +120,9 @@ pub(crate) struct SwarmMaintenance<'a> {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Moved<'a> {
     service: &'a str,
+    /// That name as the stack file has it.
+    #[serde(skip)]
+    shown_name: &'a str,
     before: BTreeMap<&'a str, usize>,
     after: BTreeMap<&'a str, usize>,
 }
@@ -205,8 +208,9 @@ impl<'a> SwarmMaintenance<'a> {
         };
 
         let mut table = ColumnTable::new(&["SERVICE", "BEFORE", "AT THE END"], &[]);
-        let row =
-            |it: &Moved| vec![it.service.into(), nodes(&it.before).into(), nodes(&it.after).into()];
+        let row = |it: &Moved| {
+            vec![it.shown_name.into(), nodes(&it.before).into(), nodes(&it.after).into()]
+        };
         table.rows.extend(self.moved.iter().map(row));
         table
     }
@@ -220,7 +224,12 @@ fn moved_services<'a>(plan: &'a Plan, maintenance: &Maintenance) -> Vec<Moved<'a
     let mut moved = Vec::new();
     for (service, (before, after)) in plan.services.iter().zip(placements) {
         if before != after {
-            moved.push(Moved { service: service.name, before: named(before), after: named(after) });
+            moved.push(Moved {
+                service: service.name,
+                shown_name: plan.facts.shown_name(service.name),
+                before: named(before),
+                after: named(after),
+            });
         }
     }
     moved
@@ -240,7 +249,7 @@ fn spread_commands(
     let services: BTreeSet<usize> = harmless.collect();
 
     let restart =
-        |it: &usize| SuggestedCommand::restart_service(swarm, plan.services[*it].name).into();
+        |it: &usize| SuggestedCommand::restart_service(swarm, plan.shown_name(*it)).into();
     let uneven = maintenance.uneven_updates.iter().filter(|it| services.contains(&it.service));
     (
         services.iter().map(restart).collect(),
@@ -324,7 +333,7 @@ fn data_on_unknown_nodes(planned: &SwarmPlan, maintenance: &Maintenance) -> Opti
     let moves = maintenance.steps.iter().flat_map(|it| &it.drain.moves);
     let at_risk =
         moves.filter(|it| it.leaves_data() && planned.failures.has_assumed_nodes(it.service));
-    let names: BTreeSet<_> = at_risk.map(|it| planned.plan.services[it.service].name).collect();
+    let names: BTreeSet<_> = at_risk.map(|it| planned.plan.shown_name(it.service)).collect();
     let tasks = SuggestedCommand::docker(planned.selection, "service ps").argument(names.first()?);
     let (whose, others) =
         if names.len() == 1 { ("its", "") } else { ("their", " Do the same for the others.") };
@@ -379,7 +388,7 @@ fn manager_notes(plan: &Plan, swarm: &SwarmSelection, managers: ManagerFacts) ->
 fn uncertainties(planned: &SwarmPlan, maintenance: &Maintenance) -> Vec<String> {
     let plan = planned.plan;
     let mut notes = Vec::new();
-    let limited: Vec<&str> = maintenance.limited.iter().map(|it| plan.services[*it].name).collect();
+    let limited: Vec<&str> = maintenance.limited.iter().map(|it| plan.shown_name(*it)).collect();
     if !limited.is_empty() {
         notes.push(format!(
             "Each move uses one of the `max_attempts` of {}. Earlier restarts count too, and the plan \

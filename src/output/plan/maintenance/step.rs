@@ -58,6 +58,9 @@ pub(super) enum MaintenanceAction {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct Effect<'a> {
     pub(super) service: &'a str,
+    /// That name as the stack file has it.
+    #[serde(skip)]
+    pub(super) shown_name: &'a str,
     /// The number of running tasks before the step.
     before: usize,
     /// The number right after the drain.
@@ -270,7 +273,7 @@ fn actions(
     let mut actions = Vec::new();
     // The command returns once the update has ended.
     for service in &step.spread_first {
-        let name = plan.services[*service].name;
+        let name = plan.shown_name(*service);
         actions.push(MaintenanceAction::Wait(format!(
             "All tasks of {name} are on this node by now, so spread them first."
         )));
@@ -290,7 +293,7 @@ fn actions(
         let tasks = SuggestedCommand::docker(swarm, "node ps").argument(known_as(plan, step.node));
         // Name the services that get replacements on other nodes, with the number of tasks to wait for.
         let moving = awaited().filter(|it| while_drained(it) > it.at_once);
-        let moved = task_counts_clause(swarm, moving.map(|it| (it.service, it.drained)));
+        let moved = task_counts_clause(swarm, moving.map(|it| (it.shown_name, it.drained)));
         let moved = moved.map(|it| format!(", and {it}")).unwrap_or_default();
         actions.push(MaintenanceAction::Wait(format!(
             "Wait until `{tasks}` shows no running task{moved}."
@@ -307,8 +310,8 @@ fn actions(
 
     // Wait for the tasks that could not run without it.
     let returning = awaited().filter(|it| it.restored > while_drained(it));
-    let returning = returning.map(|it| (it.service, it.restored));
-    let awaiting = step.awaited_by.iter().map(|(at, tasks)| (plan.services[*at].name, *tasks));
+    let returning = returning.map(|it| (it.shown_name, it.restored));
+    let awaiting = step.awaited_by.iter().map(|(at, tasks)| (plan.shown_name(*at), *tasks));
     if let Some(restored) = task_counts_clause(swarm, returning.chain(awaiting)) {
         actions.push(MaintenanceAction::Wait(format!("Wait until {restored}.")));
     }
@@ -329,6 +332,7 @@ impl<'a> Effect<'a> {
         let losses = advice::SuggestedAction::Drain(drain).losses();
         let mut effect = Self {
             service: service.name,
+            shown_name: plan.shown_name(hit.service),
             before: hit.before,
             at_once: hit.at_once,
             drained: hit.after,
@@ -349,7 +353,7 @@ impl<'a> Effect<'a> {
         }
 
         let node = moves.first().map_or("", |it| plan.node(it.from));
-        let restart = SuggestedCommand::restart_service(swarm, service.name);
+        let restart = SuggestedCommand::restart_service(swarm, effect.shown_name);
         // The text says how many tasks run for how long, and then has a sentence for each cost.
         let mut sentences = vec![effect.describe_task_counts(plan, node, moves)];
         for loss in losses {

@@ -15,7 +15,7 @@ mod services;
 mod verdict;
 
 pub(super) use rows::ServiceRow;
-pub(super) use services::{ServiceTable, table_after};
+pub(super) use services::{ServiceTable, cells_after, table_after};
 pub(super) use verdict::swarm_result;
 
 use std::io;
@@ -28,7 +28,7 @@ use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::outcome::DeployStatus;
 use crate::output::finding::FindingBlock;
 use crate::output::plan::page::TerminalPage;
-use crate::output::plan::report::risks::{NodeRisks, SinglePoints};
+use crate::output::plan::report::risks::NodeRisks;
 use crate::output::plan::{
     PlanFormat, ShownSections, SwarmPlan, html, human, json, markdown, wording,
 };
@@ -75,8 +75,6 @@ pub(super) struct SwarmSummary<'a> {
     pub nodes: Option<ColumnTable>,
     /// The facts that several rows of that table share.
     pub node_notes: Vec<String>,
-    /// `None` for one node, for assumed nodes, and without a quorum.
-    pub single_points: Option<SinglePoints>,
     /// The sentences about the swarm as a whole, and about the limits of the simulation.
     pub remarks: Vec<String>,
 }
@@ -165,16 +163,12 @@ impl<'a> SwarmSummary<'a> {
             && planned.plan.loads.iter().any(|it| it.tasks > 0);
         let risks = NodeRisks::new(planned);
         let (nodes, node_notes) = has_nodes.then(|| nodes::table(planned, &risks)).unzip();
-        let as_written = |sentences: Vec<String>| {
-            sentences.iter().map(|it| planned.stand_ins.in_service_names(it)).collect()
-        };
         Self {
             planned: *planned,
-            service_notes: as_written(sentences::about_services(planned, &services)),
-            nodes: nodes.map(|it| it.with_written_names(planned.stand_ins)),
-            node_notes: as_written(node_notes.unwrap_or_default()),
-            single_points: risks.single_points(),
-            remarks: as_written(sentences::about_swarm(planned)),
+            service_notes: sentences::about_services(planned, &services),
+            nodes,
+            node_notes: node_notes.unwrap_or_default(),
+            remarks: sentences::about_swarm(planned),
             services,
         }
     }
@@ -198,7 +192,7 @@ fn relate_to_earlier_swarms(swarms: &mut Swarms<SwarmSummary>) {
 /// Names the single points of failure in the tables of nodes. Swarms get a sentence each, unless all have the same.
 fn single_points_of_failure(swarms: &Swarms<SwarmSummary>) -> Vec<String> {
     let sentence = |swarm: &SwarmSummary, scope: &str| {
-        let points = swarm.single_points.as_ref().filter(|_| swarm.nodes.is_some())?;
+        let points = swarm.planned.single_points.filter(|_| swarm.nodes.is_some())?;
         let nodes = points.names(&swarm.planned)?;
         Some(format!("Single {} of failure{scope}: {nodes}.", plural(points.count(), "point")))
     };
@@ -217,12 +211,9 @@ fn findings(planned: &SwarmPlan) -> Vec<FindingBlock> {
     let nodes = &planned.plan.cluster.nodes;
     let has_added_node = || nodes.iter().any(|it| it.name.place.span.end() == 0);
     let blocks = findings.into_iter().map(|finding| {
-        let mut block = finding.block();
+        let mut block = planned.block(finding);
         block.stacks =
             planned.deploys_with(finding).map(|it| planned.labels[it].to_owned()).collect();
-        for service in &mut block.services {
-            *service = planned.stand_ins.in_service_names(service);
-        }
         // A node of `--add` is in no file, so its values have no span.
         if finding.span.end() == 0 && has_added_node() {
             block.locations.clear();

@@ -18,7 +18,7 @@ pub(super) fn named_problem<'a>(
     let names: IndexSet<_> = all.iter().filter_map(|it| name_in_table(planned, it)).collect();
     let names = Vec::from_iter(names);
     // With several stacks, the table has `shop_web`, which says more than the `web` in the message.
-    let repeats_name = first.names_service && names == first.service.as_deref().as_slice();
+    let repeats_name = first.names_service && names == planned.service_of(first).as_slice();
     let services = (!names.is_empty() && !repeats_name).then(|| join_abbreviated(&names));
 
     let message = &first.message;
@@ -26,7 +26,7 @@ pub(super) fn named_problem<'a>(
         (true, _) => format!(": {message}"),
         // A message is only true of its own finding.
         (false, 1) => format!("; for example, {message}"),
-        (false, _) => format!("; for example, {}", first.message_with_service()),
+        (false, _) => format!("; for example, {}", planned.message_with_service(first)),
     };
     format!("{}{cause}{}", outcome(services.as_deref()), assumption_of(first))
 }
@@ -36,7 +36,11 @@ fn name_in_table<'a>(planned: &SwarmPlan<'a>, finding: &'a ReportedFinding) -> O
     let key = finding.service.as_deref()?;
     let mut stacks = planned.deploys_with(finding).map(|it| planned.findings_by_stack[it].0);
     let index = stacks.find_map(|stack| planned.plan.place_of(&format!("{stack}_{key}")));
-    Some(index.map_or(key, |it| planned.name_of(&planned.plan.services[it])))
+    Some(
+        index.map_or(planned.stand_ins.service(key), |it| {
+            planned.name_of(&planned.plan.services[it])
+        }),
+    )
 }
 
 /// Returns a clause such as `, assuming that there is no spare node`, or nothing if a finding rests on no guess that the user can correct.

@@ -1,4 +1,4 @@
-//! What the failures of single nodes add up to: the facts that they share, and the single points of failure.
+//! What the failures of single nodes add up to: the facts that they share.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,29 +20,6 @@ pub(super) struct NodeRisks<'a> {
     pub failures: BTreeMap<u32, FailureText<'a>>,
     /// The ports that close with any node, such as those of a global exporter.
     shared_ports: BTreeSet<u32>,
-}
-
-/// The nodes whose failure loses the quorum, or leaves down a service that has clients.
-#[derive(Default)]
-pub(in crate::output::plan) struct SinglePoints {
-    certain: Vec<u32>,
-    /// The nodes that count only for a service that might run on another one.
-    assumed: Vec<u32>,
-}
-
-impl SinglePoints {
-    pub(in crate::output::plan) fn count(&self) -> usize {
-        self.certain.len() + self.assumed.len()
-    }
-
-    /// Returns a list such as `m1, db-1..3`, or `None` if there are no such nodes.
-    pub(in crate::output::plan) fn names(&self, planned: &SwarmPlan) -> Option<String> {
-        let lists = [(&self.certain, ""), (&self.assumed, "possibly ")];
-        let lists = lists.into_iter().filter(|(nodes, _)| !nodes.is_empty());
-        lists
-            .map(|(nodes, doubt)| format!("{doubt}{}", wording::node_names(planned.plan, nodes)))
-            .reduce(|certain, assumed| format!("{certain}, and {assumed}"))
-    }
 }
 
 impl<'a> NodeRisks<'a> {
@@ -118,7 +95,7 @@ impl<'a> NodeRisks<'a> {
         // Swarm has no choice for a service that is pinned to an unknown node, or whose tasks are rejected.
         let has_choice = |index: usize| {
             let service = &planned.plan.services[index];
-            !service.is_rejected(planned.facts)
+            !service.is_rejected(planned.plan.facts)
                 && planned.constraints_in_place_of_nodes(service).is_none()
         };
         let guesses: Vec<_> = self.guesses().filter(|(it, _)| has_choice(*it)).collect();
@@ -140,48 +117,5 @@ impl<'a> NodeRisks<'a> {
             services.extend(movable.map(|(service, _)| *service).chain(lost.leaving_data()));
         }
         services
-    }
-
-    /// Returns `None` if the question has no useful answer: for one node, for assumed nodes, and without a quorum.
-    pub(super) fn single_points(&self) -> Option<SinglePoints> {
-        let SwarmPlan { plan, failures, assumed_nodes, .. } = self.planned;
-        if plan.cluster.nodes.len() < 2 || assumed_nodes.is_some() || !plan.quorum.is_kept() {
-            return None;
-        }
-
-        let mut points = SinglePoints::default();
-        for (node, lost) in &self.failures {
-            let down = lost.staying_down();
-            let is_missed = |service: &usize| {
-                (lost.effect.stopped_proxies.contains(service) || self.costs.has_clients(*service))
-                    && !self.is_covered_by_peers(*service, &down)
-            };
-            let missed: Vec<_> = down.iter().copied().filter(is_missed).collect();
-            let is_surely_here =
-                |service: &usize| failures.guessed(*service).is_none_or(|it| !it.stays_down);
-
-            if !lost.failure.has_quorum || missed.iter().any(is_surely_here) {
-                points.certain.push(*node);
-            } else if !missed.is_empty() {
-                points.assumed.push(*node);
-            }
-        }
-        Some(points)
-    }
-
-    /// Whether a service is a member of a replicated store, such as `etcd1`, of which at most half is `down`.
-    fn is_covered_by_peers(&self, service: usize, down: &[usize]) -> bool {
-        let services = &self.planned.plan.services;
-        let dependencies = &self.planned.connections.dependencies;
-        let name = services[service].name;
-        if !dependencies.is_member(name) {
-            return false;
-        }
-
-        let peers =
-            (0..services.len()).filter(|it| dependencies.are_peers(name, services[*it].name));
-        let (lost, running): (Vec<_>, Vec<_>) =
-            peers.partition(|it| down.contains(it) || services[*it].running() == 0);
-        running.len() > lost.len()
     }
 }

@@ -18,6 +18,7 @@ use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::TableCell;
 use crate::output::text::join_abbreviated;
 use crate::rules;
+use crate::rules::RuleTopic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{FailureScope, Group};
 
@@ -122,9 +123,9 @@ impl<'a> RowBuilder<'_, 'a> {
         let has_simulated_problem = nodes.problem().or(update.problem()).is_some();
         let adds_information = |it: &&&ReportedFinding| {
             let is_placement_or_rejection =
-                is_of_placement(it) || self.service.is_rejected(self.planned.facts);
+                is_of_placement(it) || self.service.is_rejected(self.planned.plan.facts);
             let is_simulated = (is_placement_or_rejection && it.stops != FailureScope::Nothing)
-                || it.rule == rules::id::SERVICE_NOT_RUNNING;
+                || RuleTopic::of(it.rule) == RuleTopic::ServiceDown;
             !(has_simulated_problem && is_simulated)
         };
         // Take the first finding that fails the deploy, or else the first of all.
@@ -174,7 +175,8 @@ impl<'a> RowBuilder<'_, 'a> {
     fn placement(&self) -> (TableCell, TableCell) {
         let Self { planned, service, .. } = *self;
         let plan = planned.plan;
-        let count = format!("{}/{}", wording::running(service, planned.facts), service.wanted());
+        let count =
+            format!("{}/{}", wording::running(service, planned.plan.facts), service.wanted());
 
         // The simulation ignores a constraint with an unknown value, such as `node.hostname == ${HOST}`. If that makes
         // its choice of nodes meaningless, show the constraints instead.
@@ -183,12 +185,12 @@ impl<'a> RowBuilder<'_, 'a> {
                 let constraints: Vec<_> = unknown.constraints().map(with_spaces).collect();
                 planned.stand_ins.in_value(&constraints.join(", "))
             }
-            None => wording::placement(plan, wording::nodes_of(service, planned.facts)),
+            None => wording::placement(plan, wording::nodes_of(service, planned.plan.facts)),
         });
 
         if self.missing_tasks().is_some() {
             // The cause is in the last column, which has room for it.
-            let problem = if service.is_rejected(self.planned.facts) {
+            let problem = if service.is_rejected(self.planned.plan.facts) {
                 "rejected".to_owned()
             } else {
                 format!("{} pending", service.missing())
@@ -231,8 +233,8 @@ impl<'a> RowBuilder<'_, 'a> {
     /// Says why tasks will not run, if some will not.
     fn missing_tasks(&self) -> Option<String> {
         let plan = self.planned.plan;
-        if self.service.is_rejected(self.planned.facts) {
-            let cause = if self.service.lacks_image(self.planned.facts) {
+        if self.service.is_rejected(self.planned.plan.facts) {
+            let cause = if self.service.lacks_image(self.planned.plan.facts) {
                 "its image does not exist"
             } else {
                 "the nodes reject its tasks"
@@ -265,7 +267,7 @@ impl<'a> RowBuilder<'_, 'a> {
         } else {
             needs.join(", ")
         });
-        if service.is_rejected(self.planned.facts) {
+        if service.is_rejected(self.planned.plan.facts) {
             cell = cell.with_mark(StatusSymbol::Risk, "the nodes reject its tasks");
         } else if self.missing_tasks().is_some() {
             cell = cell.with_mark(StatusSymbol::Risk, "pending unless enough nodes are suitable");
@@ -337,7 +339,7 @@ impl<'a> RowBuilder<'_, 'a> {
         }
         // The simulation assumes that unknown values are the running ones.
         let assumed =
-            Some(self.planned.facts.of(self.service.spec)).filter(|it| it.written.is_some());
+            Some(self.planned.plan.facts.of(self.service.spec)).filter(|it| it.written.is_some());
         match &self.service.change {
             None => Some("new"),
             Some(change) if change.replaced > 0 => None,
@@ -364,12 +366,12 @@ impl<'a> RowBuilder<'_, 'a> {
         if !planned.hides_nodes()
             && let Some(cause) = self.missing_tasks()
         {
-            if wording::running(service, planned.facts) == 0 {
+            if wording::running(service, planned.plan.facts) == 0 {
                 return Some(
                     TableCell::with_status(&format!("cannot start: {cause}"), fault).into(),
                 );
             }
-            let tasks = if service.is_rejected(self.planned.facts) {
+            let tasks = if service.is_rejected(self.planned.plan.facts) {
                 "new tasks".to_owned()
             } else {
                 format_count(service.missing(), "task")

@@ -13,6 +13,7 @@ use crate::output::doubts::sentence;
 use crate::output::plan::report::{ServiceRow, ServiceTable, SwarmSummary};
 use crate::output::plan::{SwarmPlan, wording};
 use crate::output::text::join_abbreviated;
+use crate::rules::RuleTopic;
 
 /// The most stacks of which a report says that they come before others.
 const MAX_EARLIER_STACKS: usize = 3;
@@ -117,7 +118,7 @@ pub(super) fn about_swarm(planned: &SwarmPlan) -> Vec<String> {
         } else if planned
             .status_findings
             .iter()
-            .all(|it| it.rule != crate::rules::id::MANAGERS_IN_ONE_ZONE)
+            .all(|it| RuleTopic::of(it.rule) != RuleTopic::ManagersTogether)
         {
             // Name each zone or host that has so many managers that its failure breaks the quorum.
             let weak_spots =
@@ -136,7 +137,7 @@ pub(super) fn about_swarm(planned: &SwarmPlan) -> Vec<String> {
     if !planned.hides_nodes() {
         // A service without a key is in none of the planned stacks, but its tasks take up room on the nodes.
         let foreign = plan.services.iter().filter(|it| it.key.is_none());
-        let foreign_tasks: usize = foreign.map(|it| wording::running(it, planned.facts)).sum();
+        let foreign_tasks: usize = foreign.map(|it| wording::running(it, planned.plan.facts)).sum();
         // The count is that of the plan without a failure, so the answer to `--down` or `--drain` omits it.
         if foreign_tasks > 0 && plan.what_if.is_none() {
             sentences.push(format!(
@@ -157,7 +158,7 @@ fn possible_election(
 ) -> Option<String> {
     let loses_manager = failure.managers < planned.plan.quorum.reachable.len();
     let has_times = failure.hits.iter().any(|it| it.back_after.is_some());
-    (loses_manager && has_times && planned.facts.inventory.reported.leader.is_none())
+    (loses_manager && has_times && planned.plan.cluster.facts.reported.leader.is_none())
         .then(|| "If the leader fails, the recovery takes about 30s longer.".to_owned())
 }
 
@@ -217,7 +218,8 @@ impl SwarmSummary<'_> {
         }
 
         let interrupted = || self.services.rows().filter(|it| it.downtime.is_some());
-        let edits = planned.entrances.advice(interrupted().map(|it| it.service.spec));
+        let edits =
+            planned.entrances.advice(interrupted().map(|it| it.service.spec), planned.plan.facts);
         if !edits.is_empty() {
             return edits.iter().map(|it| sentence(it)).collect();
         }

@@ -108,6 +108,7 @@ impl<'a> ServiceTable<'a> {
         &self,
         shows_all_sections: bool,
     ) -> (ColumnTable, Option<String>) {
+        let plan = self.planned.plan;
         let has_several_stacks = self.stacks.len() + self.planned.rejected.len() > 1;
         let is_long =
             !shows_all_sections && self.stacks.len() > 1 && self.rows().count() > MANY_SERVICES;
@@ -118,10 +119,9 @@ impl<'a> ServiceTable<'a> {
             table.start_group("");
             // A stack with one service needs no heading. Its row has the full name, or `grafana` for `grafana_grafana`.
             if let ([only], true) = (&rows[..], has_several_stacks) {
-                table.rows.push(self.cells(
-                    if only.service.short_name() == *stack { stack } else { only.service.name },
-                    only,
-                ));
+                let repeats_stack = only.service.short_name() == *stack;
+                let name = if repeats_stack { stack } else { plan.shown_name(only.index) };
+                table.rows.push(self.cells(name, only));
             } else if is_long && !rows.iter().any(ServiceRow::has_problem) {
                 table.rows.push(self.stack_row(stack, rows));
                 first_shrunk.get_or_insert(stack);
@@ -129,7 +129,9 @@ impl<'a> ServiceTable<'a> {
                 if has_several_stacks {
                     table.start_group(stack);
                 }
-                table.rows.extend(rows.iter().map(|it| self.cells(it.service.short_name(), it)));
+                table.rows.extend(
+                    rows.iter().map(|it| self.cells(plan.shown_short_name(it.service), it)),
+                );
             }
         }
 
@@ -145,7 +147,7 @@ impl<'a> ServiceTable<'a> {
             ]));
         }
         (
-            table.with_written_names(self.planned.stand_ins),
+            table,
             first_shrunk.map(|it| {
                 format!("To see each service of a stack, name it, as in `swarm-plan plan {it}`.")
             }),
@@ -155,7 +157,8 @@ impl<'a> ServiceTable<'a> {
     /// Returns one row that sums up all services of a stack, for a table that would otherwise be too long. It has the
     /// total of their tasks, their nodes, and which of them an update interrupts.
     fn stack_row(&self, stack: &str, rows: &[ServiceRow]) -> Vec<TableCell> {
-        let SwarmPlan { plan, facts, .. } = self.planned;
+        let plan = self.planned.plan;
+        let facts = plan.facts;
         let services = || rows.iter().map(|it| it.service);
         // If the real nodes are unknown, the column for them has what the services need from a node.
         let (tasks, nodes) = if self.planned.hides_nodes() {
@@ -176,7 +179,7 @@ impl<'a> ServiceTable<'a> {
         let interrupted: Vec<_> = rows
             .iter()
             .filter(|it| it.downtime.is_some())
-            .map(|it| it.service.short_name())
+            .map(|it| plan.shown_short_name(it.service))
             .collect();
         let update = if interrupted.is_empty() {
             "interrupts no service".to_owned()
@@ -218,18 +221,30 @@ pub(in crate::output::plan) fn table_after(
 ) -> ColumnTable {
     let planned = &services.planned;
     let mut table = ColumnTable::new(&["SERVICE", "BEFORE", "AFTER", "NODES AFTER"], &[]);
-    for ServiceRow { index, service, tasks, .. } in services.rows() {
-        let hit = failure.hit_of(*index);
-        let after =
-            hit.map_or_else(|| tasks.clone(), |it| task_count_after(service, failure, it, planned));
-
-        let moves = if service.is_rejected(planned.facts) { &[] } else { failure.moves_of(*index) };
-        let kept = wording::nodes_of(service, planned.facts)
-            .filter(|node| !moves.iter().any(|it| it.from == *node));
-        let nodes = wording::placement(planned.plan, kept.chain(wording::targets(moves)));
-        table.rows.push(vec![service.name.into(), tasks.clone(), after, nodes.into()]);
+    for row in services.rows() {
+        let name = planned.plan.shown_name(row.index);
+        let [after, nodes] = cells_after(planned, row, failure);
+        table.rows.push(vec![name.into(), row.tasks.clone(), after, nodes]);
     }
     table
+}
+
+/// Returns the task count and the nodes of a service, once Swarm has replaced what it can after a `failure`.
+pub(in crate::output::plan) fn cells_after(
+    planned: &SwarmPlan,
+    row: &ServiceRow,
+    failure: &Failure,
+) -> [TableCell; 2] {
+    let ServiceRow { index, service, tasks, .. } = row;
+    let plan = planned.plan;
+    let hit = failure.hit_of(*index);
+    let after =
+        hit.map_or_else(|| tasks.clone(), |it| task_count_after(service, failure, it, planned));
+
+    let moves = if service.is_rejected(plan.facts) { &[] } else { failure.moves_of(*index) };
+    let kept = wording::nodes_of(service, plan.facts)
+        .filter(|node| !moves.iter().any(|it| it.from == *node));
+    [after, wording::placement(plan, kept.chain(wording::targets(moves))).into()]
 }
 
 /// Returns the running and the desired tasks after the recovery from a failure. Missing tasks and lost data are marked.
@@ -243,7 +258,7 @@ fn task_count_after(
     // A global service needs no task on a node that is gone.
     let gone = failure.moves_of(hit.service).iter().filter(|it| it.outcome == Outcome::Gone);
     let wanted = service.wanted().saturating_sub(gone.count() as u64).max(1);
-    let left = hit.after.min(running(service, planned.facts)) as u64;
+    let left = hit.after.min(running(service, planned.plan.facts)) as u64;
 
     if left < wanted {
         TableCell::with_status(&format!("{left}/{wanted} {}", fault.sign()), fault)

@@ -15,6 +15,7 @@ use crate::output::plan::{PlanSection, ShownSections, SwarmPlan};
 use crate::output::swarm_report::{SwarmResult, Swarms};
 use crate::output::text::{join_abbreviated, join_with_and};
 use crate::rules;
+use crate::rules::RuleTopic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{FailureScope, Group};
 
@@ -48,9 +49,6 @@ pub(super) fn result(
     // Even a working plan can have a risk worth naming, such as updates that interrupt a service.
     if all_work && !asks_about_failure {
         result.text += &accepted_risk(swarms, sections);
-    }
-    for planned in all {
-        result.text = planned.stand_ins.in_service_names(&result.text);
     }
     Some(result)
 }
@@ -168,7 +166,7 @@ fn result_despite_findings<'a>(
     findings: &[&'a ReportedFinding],
 ) -> Option<String> {
     let (about_missing_objects, other_findings): (Vec<&ReportedFinding>, Vec<_>) =
-        findings.iter().partition(|it| rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule));
+        findings.iter().partition(|it| RuleTopic::of(it.rule) == RuleTopic::MissingObject);
     if other_findings.iter().any(|it| it.fails_deploy) || tasks(planned.plan) == 0 {
         return None;
     }
@@ -178,7 +176,8 @@ fn result_despite_findings<'a>(
     let result = success(&[planned]);
     let risks: Vec<_> = other_findings.iter().copied().filter(|it| might_stop_tasks(it)).collect();
     // With `--down` or `--drain`, the simulation says which data that failure endangers. The findings are about any node.
-    let data_risk = data_at_risk(&other_findings).filter(|_| planned.plan.what_if.is_none());
+    let data_risk =
+        data_at_risk(planned, &other_findings).filter(|_| planned.plan.what_if.is_none());
     Some(if !risks.is_empty() {
         // With `--down` or `--drain`, keep the answer to that question. Otherwise, name what might not start.
         let start = match planned.plan.what_if {
@@ -189,7 +188,7 @@ fn result_despite_findings<'a>(
         data_risk.map(|it| it + "; ").unwrap_or_default() + &start
     } else if let Some(error) = other_findings.iter().find(|it| it.severity == Severity::Error) {
         // This error keeps no task from running, as with a closed port, so the promise stands and the error follows.
-        format!("{result}, but {}", error.message_with_service())
+        format!("{result}, but {}", planned.message_with_service(error))
     } else if about_missing_objects.is_empty() {
         match data_risk {
             Some(risk) => format!("{result}, but {risk}"),
@@ -210,7 +209,7 @@ fn uncertain_start<'a>(planned: &SwarmPlan<'a>, risks: &[&'a ReportedFinding]) -
     if let Some(finding) = risks.iter().find(lacks_required_variable) {
         return format!(
             "Docker will reject the deploy without a required variable: {}",
-            finding.message_with_service()
+            planned.message_with_service(finding)
         );
     }
 
@@ -230,12 +229,12 @@ fn uncertain_start<'a>(planned: &SwarmPlan<'a>, risks: &[&'a ReportedFinding]) -
 }
 
 /// Returns a clause such as `the data of db is at risk`, if a finding says so.
-fn data_at_risk(findings: &[&ReportedFinding]) -> Option<String> {
+fn data_at_risk<'a>(planned: &SwarmPlan<'a>, findings: &[&'a ReportedFinding]) -> Option<String> {
     let about_data = findings.iter().filter(|it| it.severity >= Severity::Warning).filter(|it| {
         rules::definition(it.rule).group == Group::Storage
-            || it.rule == rules::id::LOCAL_VOLUME_ON_SEVERAL_NODES
+            || RuleTopic::of(it.rule) == RuleTopic::SplitData
     });
-    let services: IndexSet<_> = about_data.filter_map(|it| it.service.as_deref()).collect();
+    let services: IndexSet<_> = about_data.filter_map(|it| planned.service_of(it)).collect();
     let services = Vec::from_iter(services);
     (!services.is_empty())
         .then(|| format!("the data of {} is at risk", join_abbreviated(&services)))

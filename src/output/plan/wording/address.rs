@@ -34,5 +34,5 @@ pub(in crate::output::plan) fn dead_address(
 pub(super) fn dead_address_clause(plan: &Plan) -> Option<String> {
     let service = plan.first_moved_port()?.service;
     let (ports, nodes) = moved_ports(plan, plan.what_if.as_ref()?.moves_of(service))?;
-    Some(format!("{ports} of {} will move away from {nodes}", plan.services[service].name))
+    Some(format!("{ports} of {} will move away from {nodes}", plan.shown_name(service)))
 }

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::amount::format_duration;
+use swarm_plan_core::plan::Service;
 use swarm_plan_core::plan::failure_effect::Outage;
-use swarm_plan_core::plan::{OneShot, Service};
 
 use crate::output::plan::SwarmPlan;
 use crate::output::plan::wording::{FailureText, port_ranges};
@@ -45,7 +45,7 @@ impl<'a> FailureCosts<'a> {
         let names = services.iter().map(|service| {
             let short = service.short_name();
             let is_clear = uses[short] == 1 && !GENERIC_NAMES.contains(&short);
-            if is_clear { short } else { planned.name_of(service) }
+            if is_clear { planned.plan.shown_short_name(service) } else { planned.name_of(service) }
         });
         Self { planned: *planned, dependents, route_count, names: names.collect() }
     }
@@ -69,7 +69,7 @@ impl<'a> FailureCosts<'a> {
         let interrupted = beside_proxies(lost.with_outage(Outage::UntilReplaced));
         let down_for = downtime(lost, &interrupted);
         let lists = [
-            ("stays down", beside_proxies(lost.staying_down()), None),
+            ("stays down", beside_proxies(lost.effect.staying_down()), None),
             ("moves without data", lost.with_outage(Outage::WithoutData), Some(StatusSymbol::Risk)),
             ("may move without data", lost.with_outage(Outage::WithoutHostPath), None),
             (down_for.as_str(), interrupted, None),
@@ -114,22 +114,6 @@ impl<'a> FailureCosts<'a> {
         format!("{} services in {stacks}", services.len())
     }
 
-    /// Whether a route, a published port or another service leads to this one.
-    pub(in crate::output::plan) fn has_clients(&self, index: usize) -> bool {
-        let service = &self.planned.plan.services[index];
-        self.dependents.routes.contains_key(service.name)
-            || !self.planned.failures.proxies_of(index).is_empty()
-            || service.spec.endpoint_spec.iter().any(|it| !it.ports.is_empty())
-            || self.planned.failures.callers_of(index).any(|it| self.keeps_running(it))
-    }
-
-    /// Whether a service has tasks after the deploy, unlike a migration or one with `replicas: 0`.
-    fn keeps_running(&self, index: usize) -> bool {
-        let services = &self.planned.plan.services;
-        services[index].running() > 0
-            && !matches!(services[index].one_shot(services), Some(OneShot::Job | OneShot::Once))
-    }
-
     /// Returns the services that call a disrupted one, and are not disrupted themselves. The members of a cluster call
     /// each other, but not as clients.
     fn other_callers(&self, lost: &FailureText) -> Vec<usize> {
@@ -142,7 +126,11 @@ impl<'a> FailureCosts<'a> {
                 |it: usize| connections.dependencies.are_peers(name, plan.services[it].name);
             callers.extend(failures.callers_of(service).filter(|it| !is_peer(*it)));
         }
-        callers.difference(&disrupted).copied().filter(|it| self.keeps_running(*it)).collect()
+        callers
+            .difference(&disrupted)
+            .copied()
+            .filter(|it| self.planned.keeps_running(*it))
+            .collect()
     }
 
     /// Names the proxies that stop, or else the routes that lead to a disrupted service.
@@ -152,7 +140,7 @@ impl<'a> FailureCosts<'a> {
             return Vec::from_iter(self.affected_routes(lost));
         }
 
-        let staying_down = lost.staying_down();
+        let staying_down = lost.effect.staying_down();
         let (lasting, brief): (Vec<usize>, Vec<usize>) =
             proxies.iter().copied().partition(|it| staying_down.contains(it));
         let groups = [("stay down".to_owned(), lasting), (downtime(lost, &brief), brief)];
@@ -177,6 +165,10 @@ impl<'a> FailureCosts<'a> {
     /// Describes a failure that only costs what the notes below the table say of any node.
     fn without_facts(&self, lost: &FailureText) -> String {
         let result = match (lost.effect.closed_ports.is_empty(), lost.effect.stops_unrelated) {
+            // A bare simulation, as in a diff, does not know what its services need from other stacks.
+            (true, _) if self.planned.labels.is_empty() => {
+                format!("every service of {} keeps a task", self.planned.title())
+            }
             (true, true) if self.planned.labels.len() > 1 => {
                 "no outage for these stacks".to_owned()
             }

@@ -41,11 +41,6 @@ impl<'a> FailureText<'a> {
         self.services_where(|it| it == outage)
     }
 
-    /// Returns the services that have no task once Swarm has replaced what it can.
-    pub(in crate::output::plan) fn staying_down(&self) -> Vec<usize> {
-        self.services_where(|it| matches!(it, Outage::NotRestarted | Outage::UntilNodeReturns))
-    }
-
     /// Returns the services that move away from a volume or from the directory of a bind mount.
     pub(in crate::output::plan) fn leaving_data(&self) -> Vec<usize> {
         self.services_where(|it| matches!(it, Outage::WithoutData | Outage::WithoutHostPath))
@@ -80,7 +75,7 @@ impl<'a> FailureText<'a> {
             .filter(|it| plan.services[*it].spec.mode.is_job())
             .collect();
         let outages = [
-            (self.staying_down(), "will stay down"),
+            (self.effect.staying_down(), "will stay down"),
             (self.with_outage(Outage::WithoutData), "will start with an empty volume"),
             (self.with_outage(Outage::WithoutHostPath), "might start without data"),
             (self.with_outage(Outage::FewerTasks), "will run with fewer tasks"),
@@ -101,8 +96,7 @@ impl<'a> FailureText<'a> {
 
     /// Names as many of these services as a verdict has room for.
     fn subject(&self, services: &[usize]) -> String {
-        let names: Vec<_> =
-            services.iter().map(|it| self.planned.plan.services[*it].name).collect();
+        let names: Vec<_> = services.iter().map(|it| self.planned.plan.shown_name(*it)).collect();
         let usual = join_abbreviated(&names);
         if usual.len() <= LONGEST_NAMES { usual } else { join_at_most(&names, 1, "and") }
     }
@@ -126,7 +120,7 @@ impl<'a> FailureText<'a> {
                 wording::new_nodes(plan, moves),
             ];
             services.push(ServiceEffect {
-                name: plan.services[hit.service].name,
+                name: plan.shown_name(hit.service),
                 text: wording::hit(plan, failure, hit),
                 sentences: sentences.into_iter().flatten().collect(),
             });
@@ -145,7 +139,7 @@ impl<'a> FailureText<'a> {
             };
             let text = format!("might run on {nodes}, and would then {result}");
             services.push(ServiceEffect {
-                name: plan.services[*service].name,
+                name: plan.shown_name(*service),
                 text,
                 sentences: Vec::new(),
             });

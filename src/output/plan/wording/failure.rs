@@ -88,7 +88,9 @@ pub(in crate::output::plan) fn affected(
     if hit.at_once > 0 {
         return None;
     }
-    dependents.of(plan.services[hit.service].name).sentence()
+    let mut affected = dependents.of(plan.services[hit.service].name);
+    affected.callers = affected.callers.iter().map(|it| plan.facts.shown_name(it)).collect();
+    affected.sentence()
 }
 
 /// Says that `--down` and `--drain` start from the deployed files, if those differ from what runs.
@@ -101,7 +103,7 @@ pub(in crate::output::plan) fn after_deploy(plan: &Plan) -> Option<String> {
 /// Names the services that `--down` or `--drain` can leave pending, if that depends on Swarm's
 /// random order.
 pub(in crate::output::plan) fn chance(plan: &Plan) -> Option<String> {
-    let names: Vec<&str> = plan.left_to_chance().iter().map(|it| plan.services[*it].name).collect();
+    let names: Vec<&str> = plan.left_to_chance().iter().map(|it| plan.shown_name(*it)).collect();
     let result = match names.as_slice() {
         [] => return None,
         [name] => format!("it varies how many tasks of {name} are left pending"),
@@ -139,7 +141,7 @@ impl BreachText {
             lasts.map(|it| format!(", for about {}", format_duration(it))).unwrap_or_default()
         };
         let rule = |service: usize, wanted: u64| {
-            format!("min-available {} = {wanted}", plan.services[service].name)
+            format!("min-available {} = {wanted}", plan.shown_name(service))
         };
         let run = |least: u64| match least {
             0 => "no task runs".to_owned(),

@@ -75,7 +75,7 @@ fn tasks(plan: &Plan, reason: &Reason, held: &Held) -> Vec<String> {
         let here =
             tasks.filter(|task| task.node.is_some_and(|node| reason.nodes.contains(&node))).count();
         if here > 0 {
-            counts.insert(service.name, (here, each));
+            counts.insert(plan.facts.shown_name(service.name), (here, each));
         }
     }
 

@@ -164,8 +164,7 @@ fn fates(plan: &Plan, failure: &Failure) -> Vec<String> {
 
     let name = |(service, tasks): (&usize, &usize)| {
         // With several stacks, the name of the stack is not the title, and has to stay.
-        let name = plan.services[*service].name;
-        let name = Namespace(plan.stack).strip(name);
+        let name = Namespace(plan.stack).strip(plan.shown_name(*service));
         if *tasks == 1 { name.to_owned() } else { format!("{name} ×{tasks}") }
     };
     let line = |((_, word), services): (&(u8, &str), &BTreeMap<usize, usize>)| {

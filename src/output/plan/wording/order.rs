@@ -8,7 +8,7 @@ use crate::output::text::join_abbreviated;
 /// Describes how many simulated orders leave tasks pending, and of which services.
 pub(in crate::output::plan) fn order(plan: &Plan, order: &OrderMatters) -> String {
     let names: Vec<&str> =
-        order.waiting.iter().map(|(service, ..)| plan.services[*service].name).collect();
+        order.waiting.iter().map(|(service, ..)| plan.shown_name(*service)).collect();
     let more = if order.better_pending > 0 { "more tasks" } else { "tasks" };
     if order.is_luck {
         return format!(

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::Service;
+use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::output::plan::SwarmPlan;
@@ -38,6 +39,7 @@ pub(crate) fn order_sentence(
     steps: &[Vec<&str>],
     dependencies: &Dependencies,
     stack: &str,
+    facts: &SpecFacts,
     known_to_change: bool,
 ) -> Option<String> {
     let steps = dependencies.without_independent(steps);
@@ -47,7 +49,8 @@ pub(crate) fn order_sentence(
     let describe = |names: &Vec<&str>| {
         let keys: Vec<&str> = names
             .iter()
-            .map(|&name| if is_one_stack { namespace.strip(name) } else { name })
+            .map(|name| facts.shown_name(name))
+            .map(|name| if is_one_stack { namespace.strip(name) } else { name })
             .collect();
         join_at_most(&keys, MAX_NAMES, "and")
     };

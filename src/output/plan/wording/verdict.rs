@@ -87,7 +87,8 @@ fn all_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
     // With `--down` or `--drain`, a port in host mode can move to another node, and so to another address.
     clauses.extend(dead_address_clause(planned.plan).map(|it| (Cause::NotRunning, it)));
     // These are global services whose constraints match no node.
-    let nowhere: Vec<&str> = planned.plan.without_node().map(|it| it.name).collect();
+    let nowhere: Vec<&str> =
+        planned.plan.without_node().map(|it| planned.plan.facts.shown_name(it.name)).collect();
     if !nowhere.is_empty() {
         let verb = if planned.hides_nodes() { "might match" } else { "matches" };
         clauses.push((Cause::NotRunning, format!("no node {verb} {}", join_abbreviated(&nowhere))));
@@ -262,12 +263,8 @@ fn recovery_by_chance(plan: &Plan, failure: &Failure) -> String {
 fn recovery(planned: &SwarmPlan, failure: &Failure) -> String {
     let plan = planned.plan;
     let event = lost(plan, &failure.lost);
-    let at_risk: Vec<_> = planned
-        .failures
-        .possible_losses(plan)
-        .into_iter()
-        .map(|it| plan.services[it].name)
-        .collect();
+    let at_risk: Vec<_> =
+        planned.failures.possible_losses(plan).into_iter().map(|it| plan.shown_name(it)).collect();
     let effect = planned.failures.effect(plan, failure);
     let scope = if effect.stops_unrelated {
         format!(" of {}", join_abbreviated(planned.labels))
@@ -300,7 +297,8 @@ pub(in crate::output::plan) fn changed(plan: &Plan) -> Option<String> {
     let is_changed = |service: &&Service| {
         service.key.is_some() && service.change.as_ref().is_none_or(|it| !it.fields.is_empty())
     };
-    let names: Vec<&str> = plan.services.iter().filter(is_changed).map(|it| it.name).collect();
+    let names: Vec<&str> =
+        plan.services.iter().filter(is_changed).map(|it| plan.facts.shown_name(it.name)).collect();
     (plan.cluster.running.is_some() && !names.is_empty()).then(|| join_abbreviated(&names))
 }
 
@@ -326,7 +324,7 @@ pub(in crate::output) fn left_out(plan: &Plan) -> Option<String> {
 
 /// One clause for each kind of problem.
 fn causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
-    let problems = planned.plan.problems_with(planned.facts);
+    let problems = planned.plan.problems();
     let mut causes = Vec::new();
     for them in problems.chunk_by(|one, other| one.cause == other.cause) {
         let Some(first) = them.first() else { continue };
@@ -337,7 +335,7 @@ fn causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
 
 /// Returns a clause such as `2 of 9 tasks cannot run (shop_db): w1 is drained`. Several causes are left to the table.
 fn pending_clause(plan: &Plan, problems: &[Problem]) -> String {
-    let names: Vec<_> = problems.iter().map(|it| plan.services[it.at].name).collect();
+    let names: Vec<_> = problems.iter().map(|it| plan.shown_name(it.at)).collect();
     let mut services = join_abbreviated(&names);
     if services.len() > LONGEST_CLAUSE && names.len() > 1 {
         services = format!("{} and {} more", names[0], names.len() - 1);
@@ -363,9 +361,9 @@ fn clause(planned: &SwarmPlan, cause: Cause, problems: &[Problem]) -> String {
     // The cause decides whether `at` is the index of an update, a service or a network.
     let service = |problem: &Problem| match cause {
         Cause::UpdateStuck | Cause::NextUpdateStuck => {
-            plan.services[plan.updates[problem.at].service].name
+            plan.shown_name(plan.updates[problem.at].service)
         }
-        _ => plan.services[problem.at].name,
+        _ => plan.shown_name(problem.at),
     };
     let services = || join_abbreviated(&problems.iter().map(service).collect::<Vec<_>>());
     let networks = || {
@@ -412,7 +410,7 @@ fn clause(planned: &SwarmPlan, cause: Cause, problems: &[Problem]) -> String {
             format!("an update needs more addresses in {network} {}", networks())
         }
         Cause::NotRunning => match problems {
-            [one] => not_running(&plan.services[one.at]),
+            [one] => not_running(plan, one.at),
             _ => format!("not all tasks of {} run now", services()),
         },
         Cause::OthersPending => format!("tasks of {} are pending", services()),
@@ -425,11 +423,16 @@ pub(in crate::output::plan) fn can_use_spare_node(service: &Service) -> bool {
 }
 
 /// Describes a service that is down, such as `0 of 3 tasks of shop_web run now`, with its error.
-fn not_running(service: &Service) -> String {
+fn not_running(plan: &Plan, index: usize) -> String {
+    let service = &plan.services[index];
     let Some(Down { running, tasks, error }) = &service.down else { return String::new() };
     let verb = if *tasks == 1 { "runs" } else { "run" };
     let why = error.as_ref().map(|it| format!(" ({it})")).unwrap_or_default();
-    format!("{running} of {} of {} {verb} now{why}", format_count(*tasks, "task"), service.name)
+    format!(
+        "{running} of {} of {} {verb} now{why}",
+        format_count(*tasks, "task"),
+        plan.shown_name(index)
+    )
 }
 
 /// Explains that the deploy continues an unfinished update. `tasks` is the number it replaces, or
@@ -447,7 +450,7 @@ pub(in crate::output) fn resumes(service: Option<&str>, tasks: Option<usize>) ->
 pub(in crate::output::plan) fn resumed(plan: &Plan) -> Vec<String> {
     let resumed = plan.services.iter().filter_map(|service| {
         let tasks = service.resumes()?;
-        Some(resumes(Some(service.name), Some(tasks)))
+        Some(resumes(Some(plan.facts.shown_name(service.name)), Some(tasks)))
     });
     resumed.collect()
 }
@@ -461,7 +464,8 @@ pub(in crate::output::plan) fn partly_known(plan: &Plan) -> Option<String> {
         service.change.as_ref().is_some_and(seems_unchanged) && !service.spec.mode.is_job()
     };
 
-    let services: Vec<&str> = plan.services.iter().filter(is_open).map(|it| it.name).collect();
+    let services: Vec<&str> =
+        plan.services.iter().filter(is_open).map(|it| plan.facts.shown_name(it.name)).collect();
     (!services.is_empty()).then(|| {
         format!(
             "The inventory does not contain all settings of {}, so tasks might also restart. `--live` \

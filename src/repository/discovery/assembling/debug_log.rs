@@ -6,23 +6,13 @@
 use log::{Level, debug, log_enabled};
 
 use crate::analysis::not_checked::Gap;
-use crate::repository::discovery::reading::script_format::detect_script_format;
-use crate::repository::discovery::{
-    DeployEvidence, DeployFacts, ExcludedStackFile, Origin, Project, Reason, StackDefinition, Tree,
+use crate::repository::discovery::base::deploy_facts::{DeployEvidence, DeployFacts};
+use crate::repository::discovery::base::file_log::shown;
+use crate::repository::discovery::base::stack_definition::{
+    ExcludedStackFile, Origin, Reason, StackDefinition,
 };
-
-/// Logs a file that discovery reads because of its name.
-pub(crate) fn reads(file: &str) {
-    debug!("discovery reads {}", file.escape_debug());
-}
-
-/// Logs a file that is read only when it is needed, such as an env file.
-pub(crate) fn reads_on_demand(tree: &Tree, file: &str) {
-    // A file of a known kind was logged when it was classified.
-    if log_enabled!(Level::Debug) && detect_script_format(file).is_none() && tree.has(file) {
-        reads(file);
-    }
-}
+use crate::repository::discovery::base::tree::Tree;
+use crate::repository::discovery::project::Project;
 
 /// Logs why each stack was chosen, and why each other file was left out. `facts` belong to the stacks.
 pub(crate) fn decisions(tree: &Tree, project: &Project, facts: &[DeployFacts]) {
@@ -57,21 +47,6 @@ fn unfollowed_commands(tree: &Tree, project: &Project) {
             command.line
         );
     }
-}
-
-/// Logs why a call in the script `script` is not followed. `callee` is the called file, if the repository has it.
-pub(crate) fn skips_call(tree: &Tree, script: &str, callee: Option<&str>, reason: &str) {
-    if log_enabled!(Level::Debug) {
-        let callee = callee.map_or_else(|| "a script".to_owned(), |file| shown(tree, file));
-        debug!(
-            "discovery does not follow the call of {callee} in {}, because {reason}",
-            shown(tree, script)
-        );
-    }
-}
-
-fn shown(tree: &Tree, file: &str) -> String {
-    if tree.has(file) { file.escape_debug().to_string() } else { "an unlisted file".to_owned() }
 }
 
 /// Says why some files count as a stack, such as "deploy.sh:3 deploys it".

@@ -4,9 +4,9 @@ use std::path::Path;
 
 use rustc_hash::FxHashMap;
 
-use crate::repository::discovery::StackDefinition;
-use crate::repository::discovery::choosing::name_words::{GENERIC, split_lowercase_words};
-use crate::repository::discovery::reading::path;
+use crate::repository::discovery::base::name_words::{GENERIC, split_lowercase_words};
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::stack_definition::StackDefinition;
 use crate::repository::disk::stack_name;
 
 /// Returns the default name of a stack whose first file is in `directory`.

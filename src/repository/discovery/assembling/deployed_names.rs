@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::repository::discovery::{DeployEvidence, DeployFacts, StackDefinition};
+use crate::repository::discovery::base::deploy_facts::{DeployEvidence, DeployFacts};
+use crate::repository::discovery::base::stack_definition::StackDefinition;
 
 /// The stack names of a whole repository. The default claims nothing.
 #[derive(Debug, Default)]

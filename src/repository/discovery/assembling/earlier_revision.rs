@@ -3,7 +3,8 @@
 use std::path::Path;
 
 use crate::repository::discovery::assembling::default_name::default_stack_name;
-use crate::repository::discovery::{Project, StackDefinition};
+use crate::repository::discovery::base::stack_definition::StackDefinition;
+use crate::repository::discovery::project::Project;
 
 /// Returns the name of a stack, which is inferred from its path by default. The stack's paths are
 /// relative to `root`.

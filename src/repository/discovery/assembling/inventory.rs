@@ -6,10 +6,9 @@ use std::path::{Path, PathBuf};
 
 use rustc_hash::FxHashMap;
 use swarm_plan_core::cluster::{Cluster, Kind, Problem, inventory, snapshot};
-use swarm_plan_core::source::{Files, SourceId, Unreadable};
+use swarm_plan_core::source::{Files, SourceId, Unreadable, decode, decode_lossy};
 
-use crate::repository::discovery::assembling::settings::{SettingsFile, is_repository};
-use crate::repository::disk::decode::decode;
+use crate::repository::discovery::reading::settings::{SettingsFile, is_repository};
 use crate::repository::disk::{absolute, is_handed_over, is_yaml};
 use crate::rules::near;
 
@@ -43,8 +42,7 @@ pub(crate) fn mark_as_assumed(inventory: &str) -> String {
 /// Whether the `cluster` that was read from `text` has only made-up nodes: those of a generated file that nobody has
 /// edited, as its checksum shows, or those of the example.
 pub(crate) fn has_assumed_nodes(text: &str, cluster: &Cluster) -> bool {
-    let saved_checksum =
-        text.lines().find_map(|it| it.trim_start_matches('\u{feff}').strip_prefix(ASSUMED));
+    let saved_checksum = text.lines().find_map(|it| it.strip_prefix(ASSUMED));
     let nodes = cluster.nodes.iter().map(|it| (it.name.value.as_str(), it.address.value.as_str()));
     saved_checksum.is_some_and(|it| it.trim() == checksum(text)) || nodes.eq(EXAMPLE)
 }
@@ -53,8 +51,7 @@ pub(crate) fn has_assumed_nodes(text: &str, cluster: &Cluster) -> bool {
 pub(crate) fn without_assumed_mark(text: &str) -> String {
     let starts =
         [ASSUMED, "# This is the smallest swarm", "# swarm-plan treats every node in this file"];
-    let is_mark =
-        |line: &str| starts.iter().any(|it| line.trim_start_matches('\u{feff}').starts_with(it));
+    let is_mark = |line: &str| starts.iter().any(|it| line.starts_with(it));
     text.split_inclusive('\n')
         .filter(|it| !is_mark(it))
         .skip_while(|it| is_mark(text) && it.trim() == "#")
@@ -63,8 +60,7 @@ pub(crate) fn without_assumed_mark(text: &str) -> String {
 
 /// Returns the 32-bit FNV-1a hash of a file without its comment lines, white space and quotes, in brackets.
 fn checksum(text: &str) -> String {
-    let lines =
-        text.lines().filter(|it| !it.trim_start_matches(['\u{feff}', ' ']).starts_with('#'));
+    let lines = text.lines().filter(|it| !it.trim_start_matches(' ').starts_with('#'));
     let bytes = lines.flat_map(str::bytes).filter(|it| !b" \t\r\"'".contains(it));
     let hash =
         bytes.fold(0x811c_9dc5_u32, |all, it| (all ^ u32::from(it)).wrapping_mul(0x0100_0193));
@@ -157,7 +153,7 @@ impl Inventories {
 /// other tools use that file name, so any other content is ignored without a message.
 fn inspect_output_in(folder: &Path, files: &dyn Files) -> Option<PathBuf> {
     let path = folder.join(INSPECT_OUTPUT);
-    let text = decode(files.size(&path).and_then(|_| files.read(&path)).ok()?).ok()?;
+    let text = decode(&files.size(&path).and_then(|_| files.read(&path)).ok()?).ok()?;
     let docker_fields = ["\"Spec\"", "\"Role\"", "\"Availability\""];
     docker_fields.iter().all(|it| text.contains(it)).then_some(path)
 }
@@ -170,7 +166,7 @@ fn has_node_table(path: &Path, files: &dyn Files) -> bool {
     }
 
     let bytes = files.size(path).and_then(|_| files.read(path));
-    bytes.is_ok_and(|it| decode(it).is_ok_and(|text| inventory::is_node_table(&text)))
+    bytes.is_ok_and(|it| decode(&it).is_ok_and(|text| inventory::is_node_table(&text)))
 }
 
 /// Like [`classify`], for a file that the user passes where stack files are expected. Returns `None` if it may be one.
@@ -180,13 +176,13 @@ fn among_stacks(path: &Path, files: &dyn Files) -> Nearest {
         |key: &str| bytes.split(|it| *it == b'\n').any(|it| it.starts_with(key.as_bytes()));
     // An exported inventory lists services too.
     if memchr::memmem::find(&bytes, b"services").is_some()
-        && !inventory::is_node_table(&String::from_utf8_lossy(&bytes))
+        && !inventory::is_node_table(&decode_lossy(&bytes))
         && !(has_key("nodes:") && (has_key("tasks:") || is_named_inventory(path)))
     {
         return None;
     }
 
-    let (cluster, _) = inventory::read(SourceId::default(), &decode(bytes).ok()?);
+    let (cluster, _) = inventory::read(SourceId::default(), &decode(&bytes).ok()?);
     classify(path.to_owned(), files)
         .filter(|it| is_named_inventory(path) || (it.is_ok() && !cluster.nodes.is_empty()))
 }
@@ -205,8 +201,7 @@ fn classify(path: PathBuf, files: &dyn Files) -> Nearest {
         }
     };
     // A wrong encoding does not make it the file of another program. Reading the inventory reports that mistake.
-    let readable_part = |_| String::from_utf8_lossy(&bytes).replace('\0', "");
-    let mut text = decode(bytes.clone()).unwrap_or_else(readable_part);
+    let mut text = decode_lossy(&bytes).replace('\0', "");
 
     if inventory::is_node_table(&text) {
         return Some(Ok(path));

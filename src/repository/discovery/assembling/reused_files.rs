@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use rustc_hash::FxHashMap;
 
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::{DeployFacts, StackDefinition};
+use crate::repository::discovery::base::deploy_facts::DeployFacts;
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::stack_definition::StackDefinition;
 
 /// The env files, configs and secrets that each stack file names, as they are written.
 pub(crate) type NamedFiles = FxHashMap<String, Vec<String>>;

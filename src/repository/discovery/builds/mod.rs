@@ -15,13 +15,12 @@ use swarm_plan_core::plan::subnet_size;
 use swarm_plan_core::source::normalize_path;
 
 use crate::deploy_tools::Tool;
-use crate::repository::discovery::DeployRoute;
+use crate::repository::discovery::base::deploy_facts::DeployFacts;
+use crate::repository::discovery::base::route::DeployRoute;
+use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::builds::recreated_objects::{ObjectAction, ObjectCommand};
 use crate::repository::discovery::builds::undistributed::UndistributedImages;
-use crate::repository::discovery::completing::deploy_facts::DeployFacts;
-use crate::repository::discovery::interpreting::placeholder;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
 
 /// The most builds, pushes and updates that are kept of each.
 const MOST: usize = 2_000;
@@ -61,19 +60,6 @@ pub(super) struct BuildCommand {
     /// Each is `NAME=value` or `NAME`.
     pub(super) arguments: Vec<String>,
     pub(super) pushes: bool,
-}
-
-/// Whether a text has a command that builds or pushes an image, or creates a secret, a config, a network or a volume.
-pub(super) fn mentions_build(text: &str) -> bool {
-    const DOCKER: &str = "docker ";
-    let starts = memchr::memmem::find_iter(text.as_bytes(), DOCKER);
-    let mut commands = starts.map(|at| &text[at + DOCKER.len()..]);
-    commands.any(|command| {
-        let command = command.trim_start_matches("image ");
-        ["build", "config create", "network create", "push", "secret create", "volume create"]
-            .iter()
-            .any(|word| command.starts_with(word))
-    })
 }
 
 impl BuildCommand {

@@ -6,10 +6,8 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::image::build::{RecreatedObject, ScriptedNetwork, ScriptedVolume};
 use swarm_plan_core::stack::Object;
 
-use crate::repository::discovery::interpreting::route::{
-    ConditionBranch, DeployRoute, DeployTarget,
-};
-use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
+use crate::repository::discovery::base::route::{ConditionBranch, DeployRoute, DeployTarget};
+use crate::repository::discovery::base::script_format::{ScriptFormat, detect_script_format};
 
 /// One step of replacing a secret or a config, or of preparing a network or a volume.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::image::build::{ScriptedNetwork, may_equal};
 
+use crate::repository::discovery::base::route::DeployRoute;
 use crate::repository::discovery::builds::recreated_objects::{ObjectAction, ObjectCommand};
-use crate::repository::discovery::interpreting::route::DeployRoute;
 
 /// Returns the networks that the `commands` create before any of the `routes` of a stack.
 pub(super) fn before(routes: &[DeployRoute], commands: &[ObjectCommand]) -> Vec<ScriptedNetwork> {

@@ -2,8 +2,8 @@
 
 use swarm_plan_core::image::build::{ScriptedVolume, may_equal};
 
+use crate::repository::discovery::base::route::DeployRoute;
 use crate::repository::discovery::builds::recreated_objects::{ObjectAction, ObjectCommand};
-use crate::repository::discovery::interpreting::route::DeployRoute;
 
 /// Returns the NFS and SMB volumes that the `commands` create on the way to one of the `routes` of a stack, and nowhere
 /// else. A command for another daemon, or in a script of its own, may be the one for the other nodes.

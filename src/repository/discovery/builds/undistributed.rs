@@ -1,8 +1,8 @@
 //! Finds the images that a deploy builds, and that no later command can bring to another node.
 
+use crate::repository::discovery::base::route::{DeployRoute, DeployTarget};
 use crate::repository::discovery::builds::add;
 use crate::repository::discovery::interpreting::programs::ProgramAction;
-use crate::repository::discovery::interpreting::route::{DeployRoute, DeployTarget};
 
 /// The builds without a push, after which their run has done nothing that may distribute an image.
 #[derive(Debug, Default)]

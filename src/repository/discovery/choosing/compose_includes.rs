@@ -5,12 +5,14 @@ use std::collections::BTreeSet;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Node};
 
-use crate::repository::discovery::assembling::stack_declarations::StackDeclarations;
+use crate::repository::discovery::base::deploy_facts::DeployEvidence;
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::stack_definition::ExcludedStackFile;
+use crate::repository::discovery::base::yaml_nodes::entries;
 use crate::repository::discovery::choosing::heuristics::is_called_stack;
-use crate::repository::discovery::completing::deploy_facts::DiscoveredStack;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
-use crate::repository::discovery::{DeployEvidence, ExcludedStackFile, script};
+use crate::repository::discovery::choosing::stack_declarations::StackDeclarations;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 
 /// Records the parts of each stack that Compose renders, so that naming or opening a part checks that stack.
 pub(crate) fn record(world: &DiscoveryFiles, stacks: &mut [DiscoveredStack]) {
@@ -85,7 +87,7 @@ fn referenced_files(world: &DiscoveryFiles, file: &str) -> Vec<String> {
     }
 
     let root = yaml::parse(SourceId::default(), &text).root;
-    let services = script::entries(root.get("services"));
+    let services = entries(root.get("services"));
     let extended = services.iter().filter_map(|it| it.node.get("extends")?.get("file"));
     let entries = root.get("include").into_iter().flat_map(one_or_many);
     let included = entries.flat_map(|it| one_or_many(it.get("path").unwrap_or(it)));

@@ -3,10 +3,9 @@
 use std::collections::BTreeSet;
 
 use crate::deploy_tools::compose::DEFAULT_FILES;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::reading::script_format::ScriptFormat;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
-use crate::repository::discovery::script::ScriptFile;
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::script_format::{ScriptFile, ScriptFormat};
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
 use crate::repository::discovery::shell::options;
 
 /// Returns the stack files that a document, or their own leading comment, tells the reader to start with
@@ -32,7 +31,7 @@ pub(crate) fn started_with_compose(
 
     #[expect(clippy::iter_over_hash_type, reason = "the result is sorted")]
     for (file, text) in &world.stack_texts {
-        let lines = text.trim_start_matches('\u{feff}').split_inclusive('\n');
+        let lines = text.split_inclusive('\n');
         // The header is the comments, blank lines and `---` at the start of the file.
         let header: String =
             lines.take_while(|it| it.starts_with(['#', '-', '\r', '\n'])).collect();

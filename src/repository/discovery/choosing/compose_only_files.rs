@@ -2,18 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::source::Sources;
-use swarm_plan_core::stack::environment::{DeployTimeVariables, Environment};
-use swarm_plan_core::stack::{self, Input};
-
+use crate::repository::discovery::base::deploy_facts::DeployEvidence;
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::purpose::is_named_for_swarm;
+use crate::repository::discovery::base::stack_definition::{ExcludedStackFile, Reason};
 use crate::repository::discovery::choosing::heuristics::RepositoryContext;
-use crate::repository::discovery::choosing::role::{is_named_for_swarm, is_stack_by_name};
-use crate::repository::discovery::choosing::service_comparison::has_most_services_of;
-use crate::repository::discovery::completing::deploy_facts::DiscoveredStack;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
-use crate::repository::discovery::{DeployEvidence, ExcludedStackFile, Reason};
-use crate::rules;
+use crate::repository::discovery::choosing::role::is_stack_by_name;
+use crate::repository::discovery::reading::compose_features::needs_compose;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::service_comparison::has_most_services_of;
+use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 
 /// Removes the guessed stacks that only Compose could run, if other files are clearly the stacks. Returns their files.
 ///
@@ -83,23 +81,4 @@ fn is_among_stacks(world: &DiscoveryFiles, file: &str, stacks: &[&String]) -> bo
         let is_near = path::folder(path::folder(other)) == path::folder(folder);
         path::name(other) == path::name(file) || (is_near && !is_twin(other))
     })
-}
-
-/// Whether Docker refuses a file, and only for what Compose accepts.
-pub(crate) fn needs_compose(world: &DiscoveryFiles, file: &str) -> bool {
-    let text = world.stack_text(file);
-    if !rules::may_need_compose(&text) {
-        return false;
-    }
-
-    let mut sources = Sources::default();
-    let input = Input {
-        files: &[sources.add(file, &*text)],
-        working_dir: &world.tree.path(path::folder(file)),
-        environment: &Environment::default()
-            .with(DeployTimeVariables { others: true, ..DeployTimeVariables::default() }),
-        interpolate: true,
-        disk: world.tree.texts,
-    };
-    rules::needs_compose(&stack::load(&mut sources, &input))
 }

@@ -7,14 +7,14 @@ use swarm_plan_core::stack::unknown::{Doubt, PartialStack, UnknownDeployInputs};
 
 use crate::deploy_tools::command::SwarmSelection;
 use crate::deploy_tools::{DeployMethod, Tool};
-use crate::repository::discovery::assembling::stack_declarations::StackDeclarations;
-use crate::repository::discovery::choosing::name_words::{environment, spelled_out};
-use crate::repository::discovery::completing::deploy_facts::DiscoveredStack;
-use crate::repository::discovery::completing::forgotten_variables::assignments;
-use crate::repository::discovery::label::telling_words;
-use crate::repository::discovery::{
-    DeployEvidence, DeployRoute, ExcludedStackFile, Origin, Reason, Tree,
-};
+use crate::repository::discovery::base::deploy_facts::DeployEvidence;
+use crate::repository::discovery::base::name_words::{environment, spelled_out, telling_words};
+use crate::repository::discovery::base::route::DeployRoute;
+use crate::repository::discovery::base::stack_definition::{ExcludedStackFile, Origin, Reason};
+use crate::repository::discovery::base::tree::Tree;
+use crate::repository::discovery::choosing::stack_declarations::StackDeclarations;
+use crate::repository::discovery::reading::env_assignments::assignments;
+use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 
 /// Replaces the `stacks` to which `discover = false` applies with the `declared` ones. Their other files are left out.
 pub(crate) fn replace_discovered(

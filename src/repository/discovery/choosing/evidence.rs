@@ -1,4 +1,4 @@
-//! How sure it is that a stack exists, and how the stacks are chosen from all candidates.
+//! Chooses the stacks from all candidates, by how sure it is that each exists.
 //!
 //! `DeployEvidence` has three strengths. A command in `deploy.sh` makes a stack `Deployed`, and the same command in
 //! a README makes it `Described`. Reports say "deployed by" and "described in" for these. A `stack.yml` that no
@@ -7,23 +7,10 @@
 
 use rustc_hash::FxHashSet;
 
-use crate::repository::discovery::completing::deploy_facts::DiscoveredStack;
-use crate::repository::discovery::completing::stack_definition::StackDefinition;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
-
-/// The evidence for a stack, from the weakest to the strongest.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-#[serde(rename_all = "lowercase")]
-pub(crate) enum DeployEvidence {
-    /// The file has the name of a stack file, or a key that only Swarm reads.
-    #[default]
-    Resembles,
-    /// A document or a comment has a command with its files and its name.
-    Described,
-    /// The settings list it, or a deploy tool, script, workflow, Makefile or playbook deploys it.
-    Deployed,
-}
+use crate::repository::discovery::base::deploy_facts::DeployEvidence;
+use crate::repository::discovery::base::stack_definition::StackDefinition;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 
 /// The files and names of the stacks that stronger evidence has established.
 #[derive(Debug, Default)]

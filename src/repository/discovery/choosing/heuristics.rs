@@ -1,31 +1,32 @@
 //! Heuristics for files that no deploy command names: which are stacks anyway, and why the others
 //! are skipped.
 
-use rustc_hash::FxHashSet;
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
+
+use rustc_hash::FxHashSet;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::loader::ComposeUse;
 use swarm_plan_core::yaml::{self, Node};
 
 use crate::deploy_tools::compose::DEFAULT_FILES;
-use crate::repository::discovery::choosing::name_words::stem_words;
-use crate::repository::discovery::choosing::purpose::{
+use crate::repository::discovery::base::deploy_facts::DeployEvidence;
+use crate::repository::discovery::base::name_words::stem_words;
+use crate::repository::discovery::base::path::{self, without_template_ending};
+use crate::repository::discovery::base::purpose::{
     PathPurposes, PathWordMeaning, is_vendored, means,
 };
-use crate::repository::discovery::choosing::role::{FileRole, needs_swarm};
-use crate::repository::discovery::choosing::service_comparison::{
-    has_most_services_of, is_override,
-};
-use crate::repository::discovery::choosing::siblings::prefix_neighbor;
-use crate::repository::discovery::completing::stack_definition::{
+use crate::repository::discovery::base::stack_definition::{
     ExcludedStackFile, Origin, Reason, StackDefinition,
 };
-use crate::repository::discovery::interpreting::replaced_marks::without_template_ending;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::reading::stack_file::{StackFile, has_merge_tags, is_true};
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
-use crate::repository::discovery::{DeployEvidence, script};
+use crate::repository::discovery::base::yaml_nodes::{entries, is_true};
+use crate::repository::discovery::choosing::role::{FileRole, needs_swarm};
+use crate::repository::discovery::choosing::siblings::prefix_neighbor;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::service_comparison::{
+    has_most_services_of, is_override,
+};
+use crate::repository::discovery::reading::stack_file::{StackFile, has_merge_tags};
 use crate::repository::disk::discover::{Kind, kind_of};
 
 /// The facts about the repository that the heuristics use.
@@ -126,12 +127,12 @@ fn has_enough_signs(
 fn unused_external_objects(world: &DiscoveryFiles, file: &str) -> usize {
     let root = yaml::parse(SourceId::default(), &world.stack_text(file)).root;
     let unused = |kind: &str| {
-        let services = script::entries(root.get("services")).iter();
+        let services = entries(root.get("services")).iter();
         let references = services.filter_map(|it| it.node.get(kind)?.as_list()).flatten();
         let used: Vec<&str> =
             references.filter_map(|it| it.get("source").unwrap_or(it).as_text()).collect();
 
-        let objects = script::entries(root.get(kind)).iter();
+        let objects = entries(root.get(kind)).iter();
         let external = objects.filter(|it| is_true(it.node.get("external")));
         external.filter(|it| !used.contains(&it.key.text.as_str())).count()
     };
@@ -179,13 +180,6 @@ pub(crate) fn compose_use(stack: &StackDefinition, context: &RepositoryContext) 
     } else {
         ComposeUse::No
     }
-}
-
-/// Returns whether a file builds unnamed images and its path suggests local use.
-pub(crate) fn is_only_local(world: &DiscoveryFiles, file: &str) -> bool {
-    let mut words = file.split(|it: char| !it.is_alphanumeric());
-    world.stack_files.get(file).is_some_and(|it| it.builds)
-        && words.any(|it| means(it, PathWordMeaning::Local))
 }
 
 /// Returns whether a file's name suggests that it is a Swarm stack.

@@ -3,19 +3,19 @@
 use std::collections::BTreeSet;
 
 use crate::deploy_tools::compose::DEFAULT_FILES;
+use crate::repository::discovery::base::deploy_facts::DeployEvidence;
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::purpose::{self, is_named_for_swarm};
+use crate::repository::discovery::base::script_format::{ScriptFile, ScriptFormat};
+use crate::repository::discovery::base::stack_definition::{ExcludedStackFile, Reason};
 use crate::repository::discovery::choosing::compose_only_files::guessed_file;
-use crate::repository::discovery::choosing::purpose;
-use crate::repository::discovery::choosing::role::is_named_for_swarm;
-use crate::repository::discovery::choosing::service_comparison::{
+use crate::repository::discovery::interpreting::script_facts::DeployCommand;
+use crate::repository::discovery::reading::file_matching::{DiscoveryFiles, is_match};
+use crate::repository::discovery::reading::service_comparison::{
     builds_image, has_all_services_of,
 };
-use crate::repository::discovery::completing::deploy_facts::DiscoveredStack;
-use crate::repository::discovery::interpreting::script_facts::DeployCommand;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::reading::script_format::ScriptFormat;
-use crate::repository::discovery::resolving::file_matching::{DiscoveryFiles, is_match};
-use crate::repository::discovery::script::{self, ScriptFile};
-use crate::repository::discovery::{DeployEvidence, ExcludedStackFile, Reason};
+use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
+use crate::repository::discovery::script;
 
 /// Skips the local twins among the guessed `stacks`. Returns their paths, and those of the twins that were skipped before.
 ///

@@ -2,8 +2,8 @@
 //! stacks.
 //!
 //! Start with `evidence`, which ranks the candidates. `heuristics` judges the files that no command names, by their
-//! `role` and the `purpose` of their paths. `compose_only_files`, `local_twins` and `compose_includes` take back
-//! wrong guesses, and `entry_matching` applies the `[[stacks]]` entries of the settings.
+//! `role`. `compose_only_files`, `local_twins` and `compose_includes` take back wrong guesses. `stack_declarations`
+//! has the `[[stacks]]` entries of the settings, and `entry_matching` applies them.
 
 pub(crate) mod compose_includes;
 pub(crate) mod compose_instructions;
@@ -12,9 +12,8 @@ pub(crate) mod entry_matching;
 pub(crate) mod evidence;
 pub(crate) mod heuristics;
 pub(crate) mod local_twins;
-pub(crate) mod name_words;
+pub(crate) mod misread_commands;
 pub(crate) mod override_bases;
-pub(crate) mod purpose;
 pub(crate) mod role;
-pub(crate) mod service_comparison;
 pub(crate) mod siblings;
+pub(crate) mod stack_declarations;

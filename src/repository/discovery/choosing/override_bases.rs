@@ -5,9 +5,9 @@ use std::path::Path;
 
 use swarm_plan_core::source::{Files, decode};
 
-use crate::repository::discovery::choosing::service_comparison::{has_image, services_where};
+use crate::repository::discovery::base::path;
 use crate::repository::discovery::choosing::siblings::prefix_neighbor;
-use crate::repository::discovery::reading::path;
+use crate::repository::discovery::reading::service_comparison::{has_image, services_where};
 
 /// Stands for a base that the user has to fill in.
 pub(crate) const UNKNOWN_BASE: &str = "BASE_FILE";
@@ -28,7 +28,7 @@ pub(crate) enum Completeness {
 ///
 /// A file also counts as an override if one of its services has no image.
 pub(crate) fn with_base(file: &str, known: Completeness, disk: &dyn Files) -> Vec<String> {
-    let text = |path: &str| decode(disk.read_hint(Path::new(path)).ok()?).ok();
+    let text = |path: &str| decode(&disk.read_hint(Path::new(path)).ok()?).ok();
     let lacking = services_where(&text(file).unwrap_or_default(), |it| !has_image(it));
     let is_override = known == Completeness::Override || !lacking.is_empty();
     if !is_override && known == Completeness::Unknown {

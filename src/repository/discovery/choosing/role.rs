@@ -5,21 +5,24 @@ use std::collections::BTreeSet;
 use swarm_plan_core::stack::nodes::NodeSigns;
 
 use crate::deploy_tools::Tool;
+use crate::repository::discovery::base::deploy_facts::{DeployEvidence, DeployFacts};
+use crate::repository::discovery::base::name_words::{
+    EnvironmentSet, GENERIC, split_lowercase_words, stem_words,
+};
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::purpose::{
+    PathWordMeaning, is_named_for_swarm, is_retired, is_test, means,
+};
+use crate::repository::discovery::base::route::DeployRoute;
+use crate::repository::discovery::base::script_format::{
+    ScriptFile, ScriptFormat, detect_script_format,
+};
+use crate::repository::discovery::base::stack_definition::StackDefinition;
 use crate::repository::discovery::choosing::heuristics::{
     RepositoryContext, is_called_stack, is_sample,
 };
-use crate::repository::discovery::choosing::name_words::{
-    EnvironmentSet, GENERIC, split_lowercase_words, stem_words,
-};
-use crate::repository::discovery::choosing::purpose::{
-    PathWordMeaning, is_retired, is_test, means,
-};
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
 use crate::repository::discovery::reading::stack_file::StackFile;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
-use crate::repository::discovery::script::ScriptFile;
-use crate::repository::discovery::{DeployEvidence, DeployFacts, DeployRoute, StackDefinition};
 
 /// What a file with services is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -104,11 +107,6 @@ fn is_clearly_local(file: &str) -> bool {
 /// Whether the path of a file names production or staging.
 pub(crate) fn is_for_production(file: &str) -> bool {
     EnvironmentSet::named_in([file]).has_servers()
-}
-
-/// Whether the name of a file says that it is for a swarm.
-pub(crate) fn is_named_for_swarm(file: &str) -> bool {
-    stem_words(file).iter().any(|it| it == "stack" || it == "swarm")
 }
 
 /// Whether a file is called like `stack.yml` and has a `deploy` key, so that a key of Compose in it is a mistake.

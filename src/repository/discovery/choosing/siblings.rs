@@ -2,13 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::repository::discovery::choosing::name_words::{
-    GENERIC, environment, split_lowercase_words,
-};
-use crate::repository::discovery::choosing::service_comparison::has_most_services_of;
-use crate::repository::discovery::reading::path;
+use crate::repository::discovery::base::name_words::{GENERIC, environment, split_lowercase_words};
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::service_comparison::has_most_services_of;
 use crate::repository::discovery::reading::stack_file::StackFile;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
 
 /// Returns the files with few or no signs of Swarm whose siblings mostly have such signs.
 ///

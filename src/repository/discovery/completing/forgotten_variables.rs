@@ -3,41 +3,18 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::limit::Limit;
-use swarm_plan_core::stack::environment::DeployTimeVariables;
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 
-use crate::deploy_tools::shell_file;
-use crate::repository::discovery::completing::deploy_facts::DiscoveredStack;
+use crate::repository::discovery::base::deploy_facts::{DeployEvidence, DeployFacts};
+use crate::repository::discovery::base::stack_definition::StackDefinition;
+use crate::repository::discovery::base::tree::Tree;
 use crate::repository::discovery::completing::stack_inputs::is_always_set;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
-use crate::repository::discovery::{DeployEvidence, DeployFacts, StackDefinition, Tree};
+use crate::repository::discovery::reading::env_assignments::{Assignments, assignments};
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 
 /// The most commands of one deploy that are compared with each other.
 const MAX_COMPARED: usize = 32;
-
-/// The file and the one-based line in which each variable is assigned.
-type Assignments = BTreeMap<String, (String, usize)>;
-
-/// The variables that one way to a deploy command gives it.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct CommandVariables {
-    pub(crate) path: String,
-    /// The one-based line of the command.
-    pub(crate) line: usize,
-    pub(crate) env_files: Vec<String>,
-    pub(crate) given: DeployTimeVariables,
-    /// Whether a command that was not understood may give it more.
-    pub(crate) is_opaque: bool,
-}
-
-impl CommandVariables {
-    /// Whether the command might get a variable. `env_file` is the file that assigns it, if one does.
-    fn may_have(&self, name: &str, env_file: Option<&String>) -> bool {
-        self.is_opaque
-            || self.given.holds(name)
-            || env_file.is_some_and(|it| self.env_files.contains(it))
-    }
-}
 
 /// Records what each command for a stack loses by not loading the env file that another one loads.
 pub(crate) fn record_commands(world: &DiscoveryFiles, stacks: &mut [DiscoveredStack]) {
@@ -171,18 +148,4 @@ fn record_forgotten(
             });
         }
     }
-}
-
-/// Returns the variables that some env files assign.
-pub(crate) fn assignments<'a>(
-    tree: &Tree,
-    files: impl IntoIterator<Item = &'a String>,
-) -> Assignments {
-    let mut found = BTreeMap::new();
-    for file in files {
-        let text = tree.text(file).unwrap_or_default();
-        let assignments = shell_file::as_meant(&text).assignments;
-        found.extend(assignments.into_iter().map(|it| (it.name, (file.clone(), it.line))));
-    }
-    found
 }

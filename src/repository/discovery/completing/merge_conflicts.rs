@@ -4,9 +4,11 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::source::conflict::first_line;
 
-use crate::repository::discovery::completing::deploy_facts::DiscoveredStack;
-use crate::repository::discovery::script::ScriptFile;
-use crate::repository::discovery::{DeployEvidence, Tree, deployed_by};
+use crate::repository::discovery::base::deploy_facts::DeployEvidence;
+use crate::repository::discovery::base::script_format::ScriptFile;
+use crate::repository::discovery::base::stack_definition::deployed_by;
+use crate::repository::discovery::base::tree::Tree;
+use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 
 /// Gives each stack the conflicts in the scripts that deploy it, and in the files that those load.
 pub(crate) fn record(tree: &Tree, scripts: &[&ScriptFile], stacks: &mut [DiscoveredStack]) {

@@ -5,10 +5,12 @@ use std::collections::BTreeMap;
 use swarm_plan_core::shell::deploy::CommandRefusal;
 
 use crate::deploy_tools::refused_commands::RefusedCommand;
-use crate::repository::discovery::completing::deploy_facts::DiscoveredStack;
+use crate::repository::discovery::base::deploy_facts::DeployEvidence;
+use crate::repository::discovery::base::route::DeployRoute;
+use crate::repository::discovery::base::script_format::{ScriptFormat, detect_script_format};
+use crate::repository::discovery::base::tree::Tree;
 use crate::repository::discovery::interpreting::script_facts::{DeployCommand, ScriptFacts};
-use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
-use crate::repository::discovery::{DeployEvidence, DeployRoute, Tree};
+use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 
 /// Records for each stack the deploy commands whose arguments Docker refuses, such as one with an unknown option.
 /// Also records whether another command can still deploy the stack.

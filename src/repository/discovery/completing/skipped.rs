@@ -1,4 +1,4 @@
-//! The files that were not read, and whether a deploy might use them. `check`, `diff` and `init` share this list.
+//! Decides whether a deploy might use a file that belongs to no stack.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,71 +6,21 @@ use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Node};
 
 use crate::analysis::not_checked::GapWeight;
-use crate::repository::discovery::assembling::stack_declarations::StackDeclarations;
+use crate::repository::discovery::base::deploy_facts::DeployEvidence;
+use crate::repository::discovery::base::purpose::{
+    PathWordMeaning, is_named_for_swarm, is_retired, means,
+};
+use crate::repository::discovery::base::stack_definition::{ExcludedStackFile, Reason};
+use crate::repository::discovery::base::{name_words, path};
 use crate::repository::discovery::choosing::heuristics::RepositoryContext;
-use crate::repository::discovery::choosing::name_words;
-use crate::repository::discovery::choosing::purpose::{PathWordMeaning, is_retired, means};
-use crate::repository::discovery::choosing::role::{
-    is_for_production, is_named_for_swarm, needs_swarm,
-};
-use crate::repository::discovery::choosing::service_comparison::has_most_services_of;
-use crate::repository::discovery::completing::deploy_facts::DiscoveredStack;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::choosing::role::{is_for_production, needs_swarm};
+use crate::repository::discovery::choosing::stack_declarations::StackDeclarations;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::service_comparison::has_most_services_of;
+use crate::repository::discovery::reading::stack_file::{has_containers, resembles_stack};
+use crate::repository::discovery::resolving::deploy_gap::DeployGap;
+use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 use crate::repository::discovery::shell::ScriptPath;
-use crate::repository::discovery::{
-    DeployEvidence, DeployGap, ExcludedStackFile, Project, Reason, resembles_stack,
-};
-
-/// A file that resembles a stack file, but belongs to no stack.
-#[derive(Clone, Debug)]
-pub(crate) struct SkippedFile {
-    pub path: String,
-    pub reason: Reason,
-    /// How likely a deploy is to use it.
-    pub weight: GapWeight,
-    /// Whether it looks like a stack, whatever its path suggests. This is false for an excluded file or a local twin.
-    pub has_swarm_keys: bool,
-    /// Whether it might be a stack that the list of `discover = false` lacks.
-    pub is_unlisted: bool,
-    /// Whether it builds and runs the services of the stack beside it, for development.
-    pub is_local_twin: bool,
-}
-
-impl SkippedFile {
-    /// Whether a deploy might use it, so that the effect of changing it is unknown.
-    pub(crate) fn may_be_deployed(&self) -> bool {
-        self.weight != GapWeight::Minor
-    }
-}
-
-impl Project {
-    /// Returns the skipped files, with paths relative to the root.
-    pub(crate) fn skipped(&self) -> impl Iterator<Item = SkippedFile> {
-        // The only stack of a repository can have a misleading path, such as `tests/servers/reports.yml`.
-        let has_no_stack = self.stacks.is_empty() && self.is_whole();
-
-        self.left_out.iter().map(move |ExcludedStackFile { path, reason }| {
-            let is_local_twin = self.local_twins.contains(path);
-            let is_ruled_out = *reason == Reason::Excluded || is_local_twin;
-            let has_swarm_keys = !is_ruled_out && self.with_swarm_keys.contains(path);
-            let weight = match self.possibly_deployed.get(path) {
-                Some(weight) if !is_ruled_out => *weight,
-                _ if has_swarm_keys && has_no_stack => GapWeight::Usual,
-                _ => GapWeight::Minor,
-            };
-            let is_unlisted = weight != GapWeight::Minor && self.declarations.are_complete_at(path);
-            SkippedFile {
-                path: path.clone(),
-                reason: reason.clone(),
-                weight,
-                has_swarm_keys,
-                is_unlisted,
-                is_local_twin,
-            }
-        })
-    }
-}
 
 /// The results of discovery that decide whether a skipped file is known not to be deployed.
 pub(crate) struct DiscoveryResults<'a, 't> {
@@ -296,27 +246,4 @@ fn is_named_local(file: &str) -> bool {
 fn is_read_by_compose(file: &str) -> bool {
     let name = path::name(file).trim_start_matches("docker-");
     matches!(name.rsplit_once('.'), Some(("compose" | "compose.override", _)))
-}
-
-/// Whether a file that is not valid YAML describes containers. Other programs have `services` too.
-fn has_containers(file: &str, text: &str) -> bool {
-    let is_image = |line: &str| line.starts_with("   ") && line.trim_start().starts_with("image:");
-    let has_services = text.lines().any(|it| it.starts_with("services:"));
-
-    resembles_stack(file, text) || (has_services && text.lines().any(is_image))
-}
-
-/// Whether the name of a file that is neither YAML nor a script suggests the template of a stack, as `stack.yml.in` does.
-pub(crate) fn may_be_template(file: &str) -> bool {
-    const WORDS: [&str; 3] = ["compose", "stack", "swarm"];
-
-    let name = path::name(file);
-    let Some((stem, ending)) = name.rsplit_once('.') else { return false };
-    let is_template = ending == "in" || crate::repository::discovery::is_template(name);
-    path::is_yaml(stem) || (is_template && WORDS.iter().any(|it| file.contains(it)))
-}
-
-/// Whether a file that is neither YAML nor a script is the template of a stack.
-pub(crate) fn is_stack_template(file: &str, text: &str) -> bool {
-    text.lines().any(|it| it.starts_with("services:")) && has_containers(file, text)
 }

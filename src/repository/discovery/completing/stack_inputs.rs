@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use swarm_plan_core::stack::loader::VariableLoss;
 
 use crate::deploy_tools::DeployMethod;
-use crate::repository::discovery::choosing::name_words::split_lowercase_words;
-use crate::repository::discovery::completing::stack_definition::{Origin, StackDefinition};
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::reading::tree::Tree;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::base::name_words::split_lowercase_words;
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::stack_definition::{Origin, StackDefinition};
+use crate::repository::discovery::base::tree::Tree;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
 use crate::repository::discovery::resolving::written_files;
 
 /// Suffixes that mark an example of an env file.

@@ -1,60 +1,22 @@
 //! Decides for which stacks it is not known what Docker really gets.
 
-use rustc_hash::FxHashMap;
 use swarm_plan_core::stack::unknown::Doubt;
 
 use crate::analysis::not_checked::{GapWeight, UnreadFilePart};
-use crate::repository::discovery::completing::deploy_facts::DiscoveredStack;
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::deploy_facts::DeployEvidence;
+use crate::repository::discovery::base::route::DeployRoute;
+use crate::repository::discovery::base::stack_definition::Origin;
+use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::interpreting::script_facts::{DeployCommand, StackFileArgument};
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::is_match;
+use crate::repository::discovery::resolving::deploy_gap::DeployGap;
+use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 use crate::repository::discovery::resolving::resolve::is_arbitrary;
-use crate::repository::discovery::{DeployEvidence, DeployGap, DeployRoute, Origin};
+use crate::repository::discovery::resolving::unfollowed_commands::{UnfollowedCommands, may_name};
 
 /// The endings of programs of which only the deploy command is read. The strings of a `package.json` or a
 /// `Jenkinsfile` are whole steps instead.
 const PROGRAMS: [&str; 12] =
     ["cjs", "cs", "exs", "go", "js", "mjs", "php", "pl", "py", "rake", "rb", "ts"];
-
-/// The deploy commands that led to no stack, and the entries of the settings that limit which stacks they can deploy.
-pub(crate) struct UnfollowedCommands<'a> {
-    commands: &'a [&'a DeployCommand],
-    entries_by_files: FxHashMap<&'a [String], Vec<&'a DiscoveredStack>>,
-}
-
-impl<'a> UnfollowedCommands<'a> {
-    pub(crate) fn new(commands: &'a [&'a DeployCommand], entries: &'a [DiscoveredStack]) -> Self {
-        let mut entries_by_files: FxHashMap<&[String], Vec<_>> = FxHashMap::default();
-        for entry in entries {
-            entries_by_files.entry(&entry.stack.files).or_default().push(entry);
-        }
-        Self { commands, entries_by_files }
-    }
-
-    /// Returns the commands that might deploy the stack of these `files`.
-    ///
-    /// If the owner has listed it as `shop`, a command that deploys `forum` does not. With `deployed-with`, the owner
-    /// has said how it is deployed, so none does.
-    pub(crate) fn that_might_deploy(
-        &self,
-        files: &[String],
-    ) -> impl Iterator<Item = &'a DeployCommand> + use<'_, 'a> {
-        let entries = self.entries_by_files.get(files);
-        self.commands.iter().copied().filter(move |command| {
-            let fits = |entry: &&DiscoveredStack| !entry.states_tool() && may_name(command, entry);
-            entries.is_none_or(|it| it.iter().any(fits))
-        })
-    }
-}
-
-/// Whether the stack name in a command can be that of an entry. `$STACK` can be any name, but `forum-$STAGE` cannot.
-fn may_name(command: &DeployCommand, entry: &DiscoveredStack) -> bool {
-    let Some((written, listed)) = command.name.as_ref().zip(entry.stack.name.as_ref()) else {
-        return true;
-    };
-    is_match(written, listed)
-}
 
 /// Records for each stack why Docker might get something other than the files that are checked. For example, if
 /// `deploy.sh` deploys an `out.yml` of unknown origin, that may be an edited version of a guessed `stack.yml`. If

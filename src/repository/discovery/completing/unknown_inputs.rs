@@ -1,33 +1,30 @@
 //! Collects the evidence for what is unknown about each discovered stack.
 
 use std::cell::OnceCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::candidates::{Candidates, RepositoryStackFiles};
 use swarm_plan_core::stack::unknown::{Elsewhere, PartialStack, UnknownDeployInputs};
 
 use crate::models::message_format::is_misspelling;
-use crate::repository::discovery::completing::deploy_facts::DiscoveredStack;
-use crate::repository::discovery::completing::stack_definition::{
+use crate::repository::discovery::base::deploy_facts::DeployEvidence;
+use crate::repository::discovery::base::path::{self, is_template};
+use crate::repository::discovery::base::script_format::{ScriptFile, ScriptFormat};
+use crate::repository::discovery::base::stack_definition::{
     ExcludedStackFile, Origin, Reason, StackDefinition,
 };
 use crate::repository::discovery::completing::stack_inputs::{has_sample, missing_files};
 use crate::repository::discovery::interpreting::programs::{ProgramAction, is_own_program};
 use crate::repository::discovery::interpreting::replaced_marks;
 use crate::repository::discovery::interpreting::script_facts::ScriptFacts;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::reading::script_format::ScriptFormat;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::marks::{marks, template_marks};
+use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 use crate::repository::discovery::resolving::locate::{copied_paths, is_download};
-use crate::repository::discovery::resolving::resolve::is_template;
-use crate::repository::discovery::resolving::written_files;
-use crate::repository::discovery::resolving::written_files::Rewrites;
-use crate::repository::discovery::script::ScriptFile;
-use crate::repository::discovery::{DeployEvidence, Project, Tree};
+use crate::repository::discovery::resolving::written_files::{self, Rewrites};
 
 /// The maximum number of commands whose marks are searched in one stack file.
 const MAX_COMMANDS: usize = 64;
@@ -248,7 +245,7 @@ fn replaced_marks(
             programs_naming_file.flat_map(|it| replaced_marks::replaced_in_code(&it.text, &text)),
         );
         if is_rendered {
-            found_marks.extend(replaced_marks::template_marks(&text));
+            found_marks.extend(template_marks(&text));
         }
     }
     found_marks.into_iter().collect()
@@ -349,7 +346,7 @@ fn files_in_other_directory(world: &DiscoveryFiles, stack: &StackDefinition) -> 
 fn without_root_sign(path: &str) -> Option<&str> {
     let (first, rest) = path.split_once('/')?;
     let is_sign = first.starts_with(['@', '%', '<'])
-        || replaced_marks::marks(first).next().is_some()
+        || marks(first).next().is_some()
         || !first.contains(|it: char| it.is_alphanumeric() || it == '.');
     is_sign.then_some(rest)
 }
@@ -480,7 +477,7 @@ fn shared_files(stacks: &[DiscoveredStack], left_out: &[ExcludedStackFile]) -> F
 }
 
 /// Returns the absolute paths of the submodules that are not fetched.
-fn submodules(world: &DiscoveryFiles) -> Vec<PathBuf> {
+pub(crate) fn submodules(world: &DiscoveryFiles) -> Vec<PathBuf> {
     let text = world.tree.text(".gitmodules").unwrap_or_default();
     let entries = text.lines().filter_map(|it| it.split_once('='));
     let paths = entries.filter(|(key, _)| key.trim() == "path");
@@ -502,24 +499,5 @@ fn record_namesakes(stacks: &mut [DiscoveredStack]) {
     for DiscoveredStack { stack, facts, .. } in stacks {
         let mut all = stack.name.iter().filter_map(|it| files.get(it)).flatten();
         facts.unknown.namesake = all.find(|it| !stack.files.contains(it)).cloned();
-    }
-}
-
-impl Project {
-    /// Whether a file that is absent from this clone may exist where the stack is deployed. `path` is absolute.
-    pub(crate) fn may_get_at_deploy(&self, path: &Path, files: &(dyn Files + Sync)) -> bool {
-        let tree = Tree::new(self.root.clone(), self.overview.files.clone(), files);
-        let world = DiscoveryFiles::new(&tree, BTreeMap::new(), BTreeMap::new());
-        let elsewhere = Elsewhere {
-            repository: Some(self.root.clone()),
-            created: submodules(&world),
-            given: self.given_files(),
-            ..Elsewhere::default()
-        };
-
-        let file = self.relative(path);
-        elsewhere.may_have(path, files)
-            || has_sample(&world, &file)
-            || tree.is_named_by_deploy_code(&file)
     }
 }

@@ -13,13 +13,14 @@ use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::env_placeholders::EnvTemplate;
 use swarm_plan_core::yaml::{self, Node};
 
-use crate::repository::discovery::choosing::purpose;
-use crate::repository::discovery::completing::deploy_facts::DiscoveredStack;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::base::script_format::ScriptFile;
+use crate::repository::discovery::base::stack_definition::deployed_by;
+use crate::repository::discovery::base::tree::Tree;
+use crate::repository::discovery::base::yaml_nodes::entries;
+use crate::repository::discovery::base::{path, purpose};
+use crate::repository::discovery::reading::file_matching::{DiscoveryFiles, path_matcher};
+use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 use crate::repository::discovery::script::fill_steps::FillStep;
-use crate::repository::discovery::script::{self, ScriptFile};
-use crate::repository::discovery::{Tree, deployed_by, path_matcher};
 
 /// Records the placeholders in the env files of each stack.
 pub(super) fn record(
@@ -106,7 +107,7 @@ pub(crate) fn env_files_in(text: &str) -> BTreeSet<String> {
     }
 
     let root = yaml::parse(SourceId::default(), text).root;
-    let services = script::entries(root.get("services")).iter();
+    let services = entries(root.get("services")).iter();
     let lists = services.filter_map(|it| it.node.get("env_file"));
     let items = lists.flat_map(|it| it.as_list().unwrap_or(std::slice::from_ref(it)));
     let paths = items.map(|it| it.get("path").unwrap_or(it)).filter_map(Node::as_text);

@@ -1,9 +1,8 @@
 //! Decides whether a step processes an env file.
 
-use crate::repository::discovery::Tree;
-use crate::repository::discovery::interpreting::placeholder;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::{has_glob, is_match};
+use crate::repository::discovery::base::tree::Tree;
+use crate::repository::discovery::base::{path, placeholder};
+use crate::repository::discovery::reading::file_matching::{has_glob, is_match};
 use crate::repository::discovery::script::fill_steps::FillStep;
 
 /// How well the path in a step fits a file.

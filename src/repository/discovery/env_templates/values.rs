@@ -6,10 +6,12 @@ use regex::Regex;
 use swarm_plan_core::stack::env_placeholders::{EnvTemplate, TemplateValue};
 
 use crate::deploy_tools::shell_file::env_assignment;
+use crate::repository::discovery::base::placeholder;
 use crate::repository::discovery::env_templates::targets::Target;
-use crate::repository::discovery::interpreting::{placeholder, replaced_marks};
+use crate::repository::discovery::interpreting::replaced_marks;
+use crate::repository::discovery::reading::marks::{marks, used};
 use crate::repository::discovery::script::fill_steps::{FillStep, Filler};
-use crate::repository::discovery::shell::{SedSubstitution, substitutions, used};
+use crate::repository::discovery::shell::{SedSubstitution, substitutions};
 
 /// The most lines of an env file that are searched.
 const MAX_LINES: usize = 2_000;
@@ -23,7 +25,7 @@ static VARIABLE: LazyLock<Option<Regex>> =
 
 /// Returns the placeholders that `steps` replace in the `text` of an env file.
 pub(super) fn template(text: &str, steps: &[(&FillStep, Target)]) -> EnvTemplate {
-    let lines: Vec<_> = text.trim_start_matches('\u{feff}').lines().take(MAX_LINES).collect();
+    let lines: Vec<_> = text.lines().take(MAX_LINES).collect();
     let with_target = |target| steps.iter().filter(move |it| it.1 == target).map(|it| it.0);
 
     let mut template = EnvTemplate::default();
@@ -101,7 +103,7 @@ fn jinja_expressions(value: &str, target: Target) -> Vec<&str> {
         mark.starts_with("{{")
             && (target == Target::Resolved || !replaced_marks::is_meant_as_written(mark, value))
     };
-    let found: Vec<_> = replaced_marks::marks(value).filter(is_jinja).collect();
+    let found: Vec<_> = marks(value).filter(is_jinja).collect();
     let explains_all = found.len() == value.matches("{{").count();
     if target == Target::Resolved || explains_all { found } else { Vec::new() }
 }
@@ -130,8 +132,8 @@ fn matches_in_value<'t>(command: &SedSubstitution, line: &'t str, value: &str) -
 fn is_placeholder(text: &str, script: &[String], target: Target) -> bool {
     let mut naming = script.iter().filter(|it| it.contains(text));
     if replaced_marks::looks_like_mark(text) {
-        let is_delimited = replaced_marks::marks(text).next() == Some(text);
-        let is_name = text.contains('_') && replaced_marks::marks(text).next().is_none();
+        let is_delimited = marks(text).next() == Some(text);
+        let is_name = text.contains('_') && marks(text).next().is_none();
         return is_delimited || naming.next().is_some() || (is_name && target == Target::Resolved);
     }
 

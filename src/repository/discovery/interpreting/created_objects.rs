@@ -2,10 +2,10 @@
 
 use swarm_plan_core::stack::Object;
 
-use crate::repository::discovery::DeployEvidence;
-use crate::repository::discovery::interpreting::route::DeployTarget;
+use crate::repository::discovery::base::deploy_facts::DeployEvidence;
+use crate::repository::discovery::base::route::DeployTarget;
+use crate::repository::discovery::base::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::interpreting::script_facts::{DeployCommand, RunMoment};
-use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
 
 /// The result of a command such as `docker secret create`.
 #[derive(Debug, PartialEq, Eq, Hash)]

@@ -2,16 +2,14 @@
 //!
 //! Start with `result_cache`, which passes each script to the readers in `discovery/script/` unless it has a result
 //! that still holds. Those readers and the interpreter in `discovery/shell/` record what they find in `script_facts`.
-//! The other files have the types and knowledge that they share, such as `placeholder` for an unknown part of a
-//! string, and `programs` for what a command does to its files.
+//! The other files have the types and knowledge that they share, such as `programs` for what a command does to its
+//! files.
 
-pub(crate) mod command_names;
 pub(crate) mod created_objects;
-pub(crate) mod placeholder;
 pub(crate) mod programs;
-pub(crate) mod regex_cache;
 pub(crate) mod replaced_marks;
 pub(crate) mod result_cache;
-pub(crate) mod route;
 pub(crate) mod script_facts;
+pub(crate) mod script_reads;
+pub(crate) mod unread_step;
 pub(crate) mod written_dotenv;

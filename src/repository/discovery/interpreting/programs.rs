@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 use rustc_hash::FxHashMap;
 
-use crate::repository::discovery::reading::path;
+use crate::repository::discovery::base::path;
 
 /// What a program does in a deploy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

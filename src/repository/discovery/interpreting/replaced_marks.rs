@@ -1,37 +1,14 @@
-//! Marks in a stack file that a script replaces before the deploy, such as `{{domain}}` or `__TAG__`.
+//! Tells which marks of a stack file a script replaces before the deploy, such as `{{domain}}` or `__TAG__`.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
-use std::sync::LazyLock;
 
 use memchr::memmem;
-use regex::Regex;
 use swarm_plan_core::memo::Memo;
 
-use crate::models::message_format::edit_distance_within;
 use crate::repository::discovery::interpreting::programs::ProgramAction;
-use crate::repository::discovery::resolving::locate::TEMPLATES;
-use crate::repository::discovery::shell::{SedSubstitution, substitutions, used};
-
-/// The usual spellings of a mark.
-static MARK: LazyLock<Option<Regex>> = LazyLock::new(|| {
-    let name = "[A-Za-z][A-Za-z0-9_.-]*";
-    let upper = "[A-Z][A-Z0-9_]+";
-    Regex::new(&format!(
-        r#"\{{\{{ *(?:'[^'\n]*'|"[^"\n]*") *\}}\}}|\{{\{{(?:\$\{{[A-Za-z0-9_]+\}}|[^{{}}\n])+\}}\}}|\[\[ *{name} *\]\]|#\{{{name}\}}|__{name}__|%%{name}%%|@@{name}@@|<{name}>|%{upper}%|@{upper}@"#
-    ))
-    .ok()
-});
-
-/// The starts of template expressions that Swarm and the log drivers expand themselves, including
-/// Go template functions.
-const SWARM_PLACEHOLDERS: [&str; 13] = [
-    ".Service", ".Node", ".Task", ".Name", ".ID", ".FullID", ".Image", ".Daemon", ".State",
-    "index ", "join ", "printf ", "json ",
-];
-
-/// The maximum number of marks that one command yields in one file.
-const MAX_MARKS: usize = 200;
+use crate::repository::discovery::reading::marks::{MAX_MARKS, marks, resembles_swarm, used};
+use crate::repository::discovery::shell::{SedSubstitution, substitutions};
 
 /// The total size in bytes of the commands and stack files above which their marks are forgotten.
 const MAX_REMEMBERED: usize = 4 << 20;
@@ -115,59 +92,6 @@ pub(crate) fn replaced_in_code<'c>(code: &'c str, text: &'c str) -> impl Iterato
         arguments[1..].split_once(quote).map(|(literal, _)| literal)
     });
     literals.filter(move |it| looks_like_mark(it) && text.contains(it)).map(str::to_owned)
-}
-
-/// Returns the marks in `text`, except for Swarm's own placeholders.
-pub(crate) fn marks(text: &str) -> impl Iterator<Item = &str> {
-    let all = MARK.iter().flat_map(move |it| it.find_iter(text)).map(|it| it.as_str());
-    all.filter(|mark| {
-        let inner = mark.strip_prefix("{{").map(|it| it.trim_start_matches(['-', ' ']));
-        !inner.is_some_and(is_swarm_template)
-    })
-}
-
-/// Whether the text after `{{` is for Swarm to evaluate, as in `{{.Task.Slot}}`.
-fn is_swarm_template(expression: &str) -> bool {
-    let has_swarm_field = || {
-        SWARM_PLACEHOLDERS.iter().any(|it| expression.starts_with(it))
-            || [" .Service.", " .Node.", " .Task."].iter().any(|it| expression.contains(it))
-    };
-    let is_string_literal = || expression.starts_with('"') && !expression.contains(['|', '{']);
-    let resembles_swarm_field = || expression.starts_with('.') && resembles_swarm(expression);
-
-    has_swarm_field() || is_string_literal() || resembles_swarm_field()
-}
-
-/// Whether the text after `{{` is one of Swarm's placeholders, or a misspelling such as `.Nod.ID` or `Task.Slot`.
-fn resembles_swarm(expression: &str) -> bool {
-    let lower = expression.trim_matches(['.', ' ', '}']).to_ascii_lowercase();
-    let is_near =
-        |word: &str, all: &[&str]| all.iter().any(|it| edit_distance_within(word, it, 1).is_some());
-    let mut words = lower.split('.');
-    let is_jinja = !expression.starts_with('.')
-        && expression.ends_with(" }}")
-        && expression.starts_with(char::is_lowercase)
-        && !lower.ends_with("slot");
-
-    !is_jinja
-        && words.next().is_some_and(|it| is_near(it, &["service", "node", "task"]))
-        && words.next().is_some_and(|it| {
-            is_near(it, &["id", "name", "slot", "hostname", "labels", "platform"])
-        })
-}
-
-/// Returns a path without an ending such as `.j2`.
-pub(crate) fn without_template_ending(path: &str) -> &str {
-    match path.rsplit_once('.') {
-        Some((stem, ending)) if TEMPLATES.contains(&ending) => stem,
-        _ => path,
-    }
-}
-
-/// Returns the expressions in double braces of a file that is known to be a template.
-pub(crate) fn template_marks(text: &str) -> Vec<String> {
-    let found: BTreeSet<&str> = marks(text).filter(|it| it.starts_with("{{")).collect();
-    found.into_iter().take(MAX_MARKS).map(str::to_owned).collect()
 }
 
 /// Whether a string of `line` is a section in the name of a setting, as in `APP__DATABASE__HOST`.

@@ -9,15 +9,16 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
 
-use crate::repository::discovery::Tree;
-use crate::repository::discovery::completing::overview::ScriptReads;
+use crate::repository::discovery::base::path::relative_to;
+use crate::repository::discovery::base::script_format::ScriptFile;
+use crate::repository::discovery::base::tree::Tree;
 use crate::repository::discovery::interpreting::script_facts::ScriptFacts;
-use crate::repository::discovery::project::relative_to;
+use crate::repository::discovery::interpreting::script_reads::ScriptReads;
+use crate::repository::discovery::reading::file_matching::{DiscoveryFiles, FileLookup};
 use crate::repository::discovery::reading::stack_file::StackFile;
-use crate::repository::discovery::resolving::file_matching::{DiscoveryFiles, FileLookup};
+use crate::repository::discovery::script;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::make::ParsedMakefiles;
-use crate::repository::discovery::script::{self, ScriptFile};
 use crate::repository::discovery::shell::ParsedScripts;
 use crate::repository::disk::{AccessRecord, FileAccess, RecordingFiles};
 

@@ -13,15 +13,14 @@ use swarm_plan_core::stack::Object;
 
 use crate::analysis::not_checked::UnreadFilePart;
 use crate::deploy_tools::{DeployMethod, DockerLogin, StackRemoval};
-use crate::repository::discovery::DeployEvidence;
+use crate::repository::discovery::base::deploy_facts::DeployEvidence;
+use crate::repository::discovery::base::route::ConditionBranch;
+use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::builds::BuildFacts;
-use crate::repository::discovery::completing::overview::ScriptReads;
 use crate::repository::discovery::interpreting::created_objects::CreatedObject;
-use crate::repository::discovery::interpreting::placeholder;
-use crate::repository::discovery::interpreting::route::ConditionBranch;
+use crate::repository::discovery::interpreting::script_reads::ScriptReads;
+use crate::repository::discovery::interpreting::unread_step::UnreadStep;
 use crate::repository::discovery::interpreting::written_dotenv::{DOTENV, UnreadDotenvs};
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::unread_steps::UnreadStep;
 use crate::repository::discovery::script::budget::{SEARCH, ScriptBudget};
 use crate::repository::discovery::script::make::ParsedMakefiles;
 use crate::repository::discovery::shell::{
@@ -42,7 +41,7 @@ pub(crate) struct ScriptFacts {
     pub(crate) source_names: FxHashSet<String>,
     /// The files that each script reads. It is set once all scripts have been followed.
     pub(crate) reads: Arc<ScriptReads>,
-    /// The run that is being read. See [`crate::repository::discovery::DeployRoute::run`].
+    /// The run that is being read. See [`crate::repository::discovery::base::route::DeployRoute::run`].
     pub(crate) run: String,
     /// The number of deploys before the current run.
     first_of_run: usize,
@@ -540,7 +539,8 @@ impl ScriptFacts {
         let path = word.rsplit('=').next().unwrap_or(word).trim_end_matches('/');
         self.builds.rewrite(path);
 
-        let is_path = word.contains(".y") || word.contains('/') || !placeholder::is_known(word);
+        let is_path =
+            path::mentions_yaml(word) || word.contains('/') || !placeholder::is_known(word);
         // A script that leads to no deploy has no step before one.
         let counts = !self.is_example && !self.is_auxiliary;
         if is_path && counts && !path.contains(' ') && self.budget.spend(256 + path.len()) {

@@ -7,11 +7,11 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 
-use crate::repository::discovery::Tree;
-use crate::repository::discovery::completing::forgotten_variables::assignments;
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::tree::Tree;
 use crate::repository::discovery::interpreting::programs::ProgramAction;
 use crate::repository::discovery::interpreting::script_facts::{DeployCommand, RunMoment};
-use crate::repository::discovery::reading::path;
+use crate::repository::discovery::reading::env_assignments::assignments;
 use crate::repository::discovery::shell::{ProgramOutput, ScriptPath, is_shell_identifier};
 
 pub(crate) const DOTENV: &str = ".env";

@@ -6,29 +6,19 @@
 mod qualifier;
 mod swarm_choice;
 
-pub(crate) use qualifier::Qualifier;
-
 use std::collections::BTreeMap;
 use std::path::Path;
 
 use rustc_hash::FxHashMap;
 
-use crate::repository::discovery::choosing::name_words::{
-    GENERIC, spelled_out, split_lowercase_words,
+use crate::repository::discovery::assembling::earlier_revision::name_of;
+use crate::repository::discovery::base::deploy_facts::{DeployEvidence, DeployFacts, DeployId};
+use crate::repository::discovery::base::name_words::{
+    spelled_out, split_lowercase_words, telling_words,
 };
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::{
-    DeployEvidence, DeployFacts, DeployRoute, Origin, StackDefinition, name_of,
-};
-
-/// Identifies a deploy in its repository, whichever part of that was searched.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct DeployId {
-    /// The stack files, relative to the root.
-    pub(super) files: Vec<String>,
-    /// The number of earlier deploys of the same files.
-    pub(super) number: usize,
-}
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::route::DeployRoute;
+use crate::repository::discovery::base::stack_definition::{Origin, StackDefinition};
 
 /// A property in which deploys can differ. It returns the words or names that describe a deploy.
 type Property = fn(&StackDefinition, &DeployFacts) -> Vec<String>;
@@ -49,16 +39,6 @@ const PROPERTIES: [Property; 8] = [
         Origin::Look => Vec::new(),
     },
 ];
-
-/// The extensions of files, and the words that nearly every such file has in its name.
-const FILLERS: [&str; 8] = ["yml", "yaml", "env", "sh", "nodes", "github", "workflows", "makefile"];
-
-/// Returns the words of some paths that can tell deploys apart, each once.
-pub(super) fn telling_words<'a>(paths: impl IntoIterator<Item = &'a String>) -> Vec<String> {
-    let all = paths.into_iter().flat_map(|it| split_lowercase_words(it));
-    let telling = all.filter(|it| !GENERIC.iter().chain(&FILLERS).any(|word| word == it));
-    telling.collect::<indexmap::IndexSet<_>>().into_iter().collect()
-}
 
 /// Returns the words of the script, target or job that deploys a stack. The place of a command in a document says
 /// nothing about the deploy.

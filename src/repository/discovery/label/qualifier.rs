@@ -4,18 +4,12 @@ use std::collections::BTreeSet;
 
 use rustc_hash::FxHashMap;
 
-use crate::repository::discovery::choosing::name_words::{environment, spelled_out};
-use crate::repository::discovery::label::{run_words, telling_words};
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::{DeployFacts, DeployRoute, Origin, StackDefinition};
-
-/// What a label adds to the name of a stack, as in `shop (production)`.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Qualifier {
-    pub text: String,
-    /// Whether it is the name of the script or the location of the deploy command, because nothing else tells the stacks apart.
-    pub names_command: bool,
-}
+use crate::repository::discovery::base::deploy_facts::{DeployFacts, Qualifier};
+use crate::repository::discovery::base::name_words::{environment, spelled_out, telling_words};
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::route::DeployRoute;
+use crate::repository::discovery::base::stack_definition::{Origin, StackDefinition};
+use crate::repository::discovery::label::run_words;
 
 /// Gives a different qualifier to each of the deploys with the indexes `namesakes`.
 pub(super) fn add_to(namesakes: &[usize], stacks: &[StackDefinition], facts: &mut [DeployFacts]) {

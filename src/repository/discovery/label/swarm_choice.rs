@@ -10,7 +10,9 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::deploy_tools::Tool;
 use crate::deploy_tools::command::SwarmSelection;
-use crate::repository::discovery::{DeployFacts, EnvironmentSet, StackDefinition};
+use crate::repository::discovery::base::deploy_facts::DeployFacts;
+use crate::repository::discovery::base::name_words::EnvironmentSet;
+use crate::repository::discovery::base::stack_definition::StackDefinition;
 
 /// Keeps the commands that reports suggest from going to the wrong swarm.
 ///

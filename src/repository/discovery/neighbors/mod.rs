@@ -26,11 +26,10 @@ use swarm_plan_core::stack::neighborhood::{
 };
 use swarm_plan_core::stack::neighbors::{NeighborStack, SameSwarmEvidence};
 
-use crate::repository::discovery::completing::stack_definition::Origin;
-use crate::repository::discovery::interpreting::route::{DeployRoute, DeploySite, DeployTarget};
+use crate::repository::discovery::base::deploy_facts::DeployEvidence;
+use crate::repository::discovery::base::name_words::EnvironmentSet;
+use crate::repository::discovery::base::route::{DeployRoute, DeploySite, DeployTarget};
 use crate::repository::discovery::neighbors::variants::{Numbering, StackTraits, common_folder};
-use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
-use crate::repository::discovery::{DeployEvidence, EnvironmentSet};
 
 /// The facts that determine which swarm a stack runs in.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -45,20 +44,6 @@ pub(crate) struct Home {
     pub by: Option<PathBuf>,
     /// Whether the user named this stack together with others.
     pub is_named: bool,
-}
-
-/// Returns the path of the script or configuration that deploys a stack. Documents do not count,
-/// because their commands are only examples.
-pub(crate) fn deployed_by(origin: &Origin) -> Option<&str> {
-    match origin {
-        Origin::Deployed { path, .. }
-            if detect_script_format(path) == Some(ScriptFormat::Document) =>
-        {
-            None
-        }
-        Origin::Deployed { path, .. } | Origin::Settings { path, .. } => Some(path),
-        Origin::Look => None,
-    }
 }
 
 /// A stack that may have neighbors.
@@ -243,10 +228,8 @@ fn standings(members: &[NeighborCandidate]) -> Vec<DeployStanding> {
         .into_iter()
         .find(is_usual)
         .unwrap_or_default();
-    let standing = |member: &NeighborCandidate| DeployStanding {
-        is_left_out: member.evidence < usual,
-        is_undeployed: member.evidence == DeployEvidence::Resembles && !member.is_named_with_others,
-    };
+    let standing =
+        |member: &NeighborCandidate| DeployStanding { is_left_out: member.evidence < usual };
     members.iter().map(standing).collect()
 }
 

@@ -11,7 +11,7 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, SameSwarmEvidence};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::repository::discovery::choosing::name_words::{
+use crate::repository::discovery::base::name_words::{
     EnvironmentSet, environment, split_lowercase_words,
 };
 use crate::repository::discovery::neighbors::Home;

@@ -10,17 +10,19 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::parallel::in_parallel;
 
 use crate::deploy_tools::{DOKPLOY_NETWORK, Tool};
-use crate::repository::discovery::assembling::debug_log;
-use crate::repository::discovery::builds::mentions_build;
-use crate::repository::discovery::choosing::purpose::PathPurposes;
-use crate::repository::discovery::completing::skipped::{is_stack_template, may_be_template};
-use crate::repository::discovery::completing::stack_definition::{ExcludedStackFile, Reason};
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
-use crate::repository::discovery::reading::stack_file::{StackFile, resembles_stack};
-use crate::repository::discovery::reading::tree::Tree;
-use crate::repository::discovery::script::budget::MAX_SCRIPT;
-use crate::repository::discovery::script::{self, ScriptFile, read_script};
+use crate::repository::discovery::base::purpose::PathPurposes;
+use crate::repository::discovery::base::script_format::{
+    ScriptFile, ScriptFormat, detect_script_format,
+};
+use crate::repository::discovery::base::stack_definition::{ExcludedStackFile, Reason};
+use crate::repository::discovery::base::tree::Tree;
+use crate::repository::discovery::base::{file_log, path};
+use crate::repository::discovery::reading::script_text::{
+    MAX_SCRIPT, mentions_build, mentions_deploy, read_script,
+};
+use crate::repository::discovery::reading::stack_file::{
+    StackFile, is_stack_template, may_be_template, resembles_stack,
+};
 use crate::repository::disk::discover;
 
 /// The number of files that make a thread worth starting.
@@ -41,18 +43,26 @@ pub(crate) struct ClassifiedFiles {
     pub(crate) tools: BTreeMap<String, Tool>,
 }
 
+/// Tells from a file's path, format and text whether a deploy tool or an action takes deploys from it. Only the readers
+/// of the next step know that.
+pub(crate) type ListsDeploys = fn(&str, ScriptFormat, &str) -> bool;
+
 /// Reads the relevant files of `tree`, and sorts them into stack files, scripts, and files that are skipped.
 ///
 /// `needs_scripts` is false if the settings list all stacks. Files in other formats than YAML are then not read as
 /// scripts, and no script is kept. A *possible caller* is a script that has no relevant command itself, but may run one
 /// that has.
-pub(crate) fn read(tree: &Tree, needs_scripts: bool) -> ClassifiedFiles {
+pub(crate) fn read(
+    tree: &Tree,
+    needs_scripts: bool,
+    lists_deploys: ListsDeploys,
+) -> ClassifiedFiles {
     let mut files = ClassifiedFiles::default();
     let mut wanted: Vec<(&String, ScriptFormat)> = Vec::new();
     for path in &tree.files {
         match detect_script_format(path) {
             Some(kind) if needs_scripts || kind == ScriptFormat::Yaml => {
-                debug_log::reads(path);
+                file_log::reads(path);
                 wanted.push((path, kind));
             }
             Some(_) => {}
@@ -61,7 +71,7 @@ pub(crate) fn read(tree: &Tree, needs_scripts: bool) -> ClassifiedFiles {
         }
     }
 
-    for (path, class) in classify_all(tree, &wanted) {
+    for (path, class) in classify_all(tree, &wanted, lists_deploys) {
         match class {
             FileClass::StackFile(summary, text) => {
                 if let Some(text) = text {
@@ -81,22 +91,26 @@ pub(crate) fn read(tree: &Tree, needs_scripts: bool) -> ClassifiedFiles {
     files
 }
 
-impl Tree<'_> {
-    /// Whether a file is YAML that neither has services nor mentions a deploy. A script can still read it.
-    pub(crate) fn is_unrelated_yaml(&self, path: &str) -> bool {
-        detect_script_format(path) == Some(ScriptFormat::Yaml)
-            && matches!(
-                classify(self, path, ScriptFormat::Yaml),
-                None | Some(FileClass::PossibleCaller(_))
-            )
-    }
+/// Whether a file is YAML that neither has services nor mentions a deploy.
+pub(crate) fn is_unrelated_yaml(tree: &Tree, path: &str, lists_deploys: ListsDeploys) -> bool {
+    detect_script_format(path) == Some(ScriptFormat::Yaml)
+        && matches!(
+            classify(tree, path, ScriptFormat::Yaml, lists_deploys),
+            None | Some(FileClass::PossibleCaller(_))
+        )
 }
 
 /// Returns the path and the class of each relevant file, in the given order.
-fn classify_all(tree: &Tree, files: &[(&String, ScriptFormat)]) -> Vec<(String, FileClass)> {
+fn classify_all(
+    tree: &Tree,
+    files: &[(&String, ScriptFormat)],
+    lists_deploys: ListsDeploys,
+) -> Vec<(String, FileClass)> {
     let classify_part = |part: &[(&String, ScriptFormat)]| -> Vec<_> {
         part.iter()
-            .filter_map(|&(path, kind)| classify(tree, path, kind).map(|it| (path.clone(), it)))
+            .filter_map(|&(path, kind)| {
+                classify(tree, path, kind, lists_deploys).map(|it| (path.clone(), it))
+            })
             .collect()
     };
 
@@ -121,7 +135,12 @@ enum FileClass {
 
 /// Reads a file, and decides whether it is a stack file, a script, or a possible caller of another script. `kind` is
 /// the format that its name suggests. Returns `None` if it is unreadable, or has nothing to do with a deploy.
-fn classify(tree: &Tree, path: &str, kind: ScriptFormat) -> Option<FileClass> {
+fn classify(
+    tree: &Tree,
+    path: &str,
+    kind: ScriptFormat,
+    lists_deploys: ListsDeploys,
+) -> Option<FileClass> {
     let kind_by_name = discover::kind_of(path::name(path).as_ref());
     let is_called_stack = kind_by_name == Some(discover::Kind::Stack);
 
@@ -136,10 +155,17 @@ fn classify(tree: &Tree, path: &str, kind: ScriptFormat) -> Option<FileClass> {
     }
 
     // YAML can be a stack file, or else a script such as a workflow or a playbook.
-    let yaml_text = if kind == ScriptFormat::Yaml { tree.text(path) } else { None };
-    let text = yaml_text.or_else(|| read_script(tree, path))?;
+    let text =
+        if kind == ScriptFormat::Yaml { tree.lossy_text(path) } else { read_script(tree, path) }?;
+    // A stack file in UTF-16 without a byte order mark is still a stack file. Checking it reports the encoding.
     if kind == ScriptFormat::Yaml
-        && let Some(class) = as_stack_file(tree, path, &text, kind_by_name.is_some())
+        && let Some(class) = as_stack_file(
+            tree,
+            path,
+            &text.replace('\0', ""),
+            kind_by_name.is_some(),
+            lists_deploys,
+        )
     {
         return Some(class);
     }
@@ -147,7 +173,7 @@ fn classify(tree: &Tree, path: &str, kind: ScriptFormat) -> Option<FileClass> {
     let script = ScriptFile { path: path.to_owned(), kind, text };
     // A script is relevant if it mentions a deploy, a build, Compose or `swarm join`. Without that, a file such as a
     // workflow or a Makefile can still call one that does.
-    let is_relevant = has_relevant_command(&script);
+    let is_relevant = has_relevant_command(&script, lists_deploys);
     if !is_relevant && may_be_caller(&script, is_called_stack) {
         Some(FileClass::PossibleCaller(script))
     } else if is_called_stack && StackFile::is_meant(&script.text) {
@@ -169,7 +195,13 @@ fn large_stack_file(tree: &Tree, path: &str, named: discover::Kind) -> Option<St
 }
 
 /// Classifies a YAML file that has services, even if a mistake hides them.
-fn as_stack_file(tree: &Tree, path: &str, text: &str, has_usual_name: bool) -> Option<FileClass> {
+fn as_stack_file(
+    tree: &Tree,
+    path: &str,
+    text: &str,
+    has_usual_name: bool,
+    lists_deploys: ListsDeploys,
+) -> Option<FileClass> {
     if !tree.is_asked(path)
         && let Some(skimmed) = StackFile::glance(text)
     {
@@ -182,7 +214,7 @@ fn as_stack_file(tree: &Tree, path: &str, text: &str, has_usual_name: bool) -> O
     let looks_like_stack =
         resembles_stack(path, text) || (has_usual_name && text.contains("deploy:"));
     let is_broken = looks_like_stack
-        && !script::lists(path, ScriptFormat::Yaml, text)
+        && !lists_deploys(path, ScriptFormat::Yaml, text)
         && StackFile::hides_services(text);
     is_broken.then(|| FileClass::StackFile(StackFile::broken(), None))
 }
@@ -190,11 +222,14 @@ fn as_stack_file(tree: &Tree, path: &str, text: &str, has_usual_name: bool) -> O
 /// Whether a script mentions a deploy, a build, a node that joins, or Compose.
 ///
 /// A file that Compose starts is not a stack, but one that it renders might be.
-fn has_relevant_command(ScriptFile { path, kind, text }: &ScriptFile) -> bool {
+fn has_relevant_command(
+    ScriptFile { path, kind, text }: &ScriptFile,
+    lists_deploys: ListsDeploys,
+) -> bool {
     let has = |word: &str| memmem::find(text.as_bytes(), word.as_bytes()).is_some();
     let can_build = matches!(kind, ScriptFormat::Shell | ScriptFormat::Make | ScriptFormat::Yaml);
 
-    let deploys = || script::mentions_deploy(text) || script::lists(path, *kind, text);
+    let deploys = || mentions_deploy(text) || lists_deploys(path, *kind, text);
     let builds = || can_build && mentions_build(text);
     let joins_node = || *kind != ScriptFormat::Document && has("swarm join");
     let runs_compose =

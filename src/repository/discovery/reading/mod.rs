@@ -1,12 +1,19 @@
 //! Step 1 of discovery: reads the files of a repository, and classifies them as stack files or scripts.
 //!
-//! Start with `classify`. It takes the files from a `tree`, asks `script_format` which of them are scripts, and has
-//! `stack_file` summarize the YAML files, with `line_scanner` as a fast path. All steps use `path` for the paths of a
-//! tree.
+//! Start with `classify`. It has `script_text` read the scripts, for which `batch` and `powershell` translate their
+//! languages, and has `stack_file` summarize the YAML files, with `line_scanner` as a fast path. The later steps search
+//! the result through `file_matching`. The other files answer single questions about the content of a file.
 
+pub(crate) mod batch;
 pub(crate) mod classify;
+pub(crate) mod compose_features;
+pub(crate) mod env_assignments;
+pub(crate) mod file_matching;
+pub(crate) mod file_mentions;
 pub(crate) mod line_scanner;
-pub(crate) mod path;
-pub(crate) mod script_format;
+pub(crate) mod marks;
+pub(crate) mod powershell;
+pub(crate) mod script_text;
+pub(crate) mod service_comparison;
+pub(crate) mod settings;
 pub(crate) mod stack_file;
-pub(crate) mod tree;

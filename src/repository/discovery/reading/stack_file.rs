@@ -12,12 +12,13 @@ use swarm_plan_core::yaml::{self, Entry, Map, Node, Value};
 
 use crate::deploy_tools::jinja;
 use crate::models::message_format::closest_spelling;
-use crate::repository::discovery::choosing::role::is_named_for_swarm;
-use crate::repository::discovery::interpreting::replaced_marks::{marks, template_marks};
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::purpose::is_named_for_swarm;
+use crate::repository::discovery::base::stack_definition::is_stack_name;
+use crate::repository::discovery::base::yaml_nodes::{self, is_true};
 use crate::repository::discovery::reading::line_scanner::scan;
-use crate::repository::discovery::resolving::resolve::is_stack_name;
-use crate::repository::discovery::script;
-use crate::repository::discovery::shell::used;
+use crate::repository::discovery::reading::marks::{marks, template_marks, used};
+use crate::repository::discovery::reading::script_text::mentions_deploy;
 
 /// A summary of a file with services, or of one that only adds networks, volumes, secrets or
 /// configs.
@@ -132,7 +133,7 @@ impl StackFile {
 
         // `signs` counts the hints of Swarm. A mention of a deploy command, usually in a comment, is strong evidence,
         // and counts as two.
-        if script::mentions_deploy(text) {
+        if mentions_deploy(text) {
             let lines = text.lines().zip(1..);
             stack_file.comments =
                 lines.filter_map(|(text, line)| CommentedDeploy::read(text, line)).collect();
@@ -306,7 +307,7 @@ fn is_meant_as_services(Entry { key, node }: &Entry) -> bool {
 /// Whether a node has an image, and only keys of a service.
 fn is_service(node: &Node) -> bool {
     node.get("image").and_then(Node::as_text).is_some()
-        && script::entries(Some(node)).iter().all(|it| SERVICE.key(&it.key.text).is_some())
+        && yaml_nodes::entries(Some(node)).iter().all(|it| SERVICE.key(&it.key.text).is_some())
 }
 
 /// Whether a stack file can have this key next to `services`.
@@ -330,7 +331,7 @@ pub(crate) fn resembles_stack(path: &str, text: &str) -> bool {
 
 /// Returns whether `text` has `key` at the start of a line or directly after a `{`, or is a JSON object with that key.
 fn has_key(text: &str, key: &str) -> bool {
-    let body = text.trim_start_matches('\u{feff}').trim_start();
+    let body = text.trim_start();
     if body.starts_with('{')
         && let Ok(object) = serde_json::from_str::<BTreeMap<String, serde_json::Value>>(body)
     {
@@ -339,7 +340,7 @@ fn has_key(text: &str, key: &str) -> bool {
     memmem::find_iter(text.as_bytes(), key).any(|at| {
         let before = text[..at].trim_end_matches(['"', '\'']);
         let after = text[at + key.len()..].trim_start_matches(['"', '\'']).trim_start_matches(' ');
-        (before.is_empty() || before.ends_with(['\n', '{', '\u{feff}'])) && after.starts_with(':')
+        (before.is_empty() || before.ends_with(['\n', '{'])) && after.starts_with(':')
     })
 }
 
@@ -406,11 +407,6 @@ fn entries<'n>(root: &'n Map, kind: &str) -> impl Iterator<Item = &'n Map> {
     all.iter().filter_map(|it| it.node.as_map())
 }
 
-/// Whether the value of `external` is true, or is a mapping with a name.
-pub(crate) fn is_true(node: Option<&Node>) -> bool {
-    node.is_some_and(|it| it.as_bool() == Some(true) || it.as_map().is_some())
-}
-
 /// Collects the paths of an `env_file` value, in short or long syntax.
 fn texts(node: &Node, found: &mut Vec<String>) {
     match &node.value {
@@ -423,4 +419,27 @@ fn texts(node: &Node, found: &mut Vec<String>) {
         }
         _ => {}
     }
+}
+
+/// Whether a file that is not valid YAML describes containers. Other programs have `services` too.
+pub(crate) fn has_containers(file: &str, text: &str) -> bool {
+    let is_image = |line: &str| line.starts_with("   ") && line.trim_start().starts_with("image:");
+    let has_services = text.lines().any(|it| it.starts_with("services:"));
+
+    resembles_stack(file, text) || (has_services && text.lines().any(is_image))
+}
+
+/// Whether the name of a file that is neither YAML nor a script suggests the template of a stack, as `stack.yml.in` does.
+pub(crate) fn may_be_template(file: &str) -> bool {
+    const WORDS: [&str; 3] = ["compose", "stack", "swarm"];
+
+    let name = path::name(file);
+    let Some((stem, ending)) = name.rsplit_once('.') else { return false };
+    let is_template = ending == "in" || path::is_template(name);
+    path::is_yaml(stem) || (is_template && WORDS.iter().any(|it| file.contains(it)))
+}
+
+/// Whether a file that is neither YAML nor a script is the template of a stack.
+pub(crate) fn is_stack_template(file: &str, text: &str) -> bool {
+    text.lines().any(|it| it.starts_with("services:")) && has_containers(file, text)
 }

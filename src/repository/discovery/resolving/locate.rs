@@ -2,18 +2,15 @@
 
 use std::cell::LazyCell;
 
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::path::{self, TEMPLATES};
+use crate::repository::discovery::base::placeholder;
+use crate::repository::discovery::base::purpose::{PathWordMeaning, means};
+use crate::repository::discovery::base::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::interpreting::script_facts::DeployCommand;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
-use crate::repository::discovery::resolving::file_matching::{
+use crate::repository::discovery::reading::file_matching::{
     DiscoveryFiles, PathMatch, SearchAmong, has_glob,
 };
 use crate::repository::discovery::shell::ScriptPath;
-
-/// The extensions of templates from which a deploy generates a file.
-pub(crate) const TEMPLATES: [&str; 10] =
-    ["j2", "jinja", "jinja2", "tmpl", "tpl", "template", "erb", "gotmpl", "mustache", "hbs"];
 
 /// Directories with scripts and documents about files that are elsewhere in the repository.
 const TOOLING: [&str; 14] = [
@@ -201,4 +198,11 @@ pub(crate) fn copied_paths(line: &str) -> impl Iterator<Item = &str> {
         .flatten()
         .map(|it| it.trim_end_matches(['/', '*', '.']).trim_start_matches(['.', '/']))
         .filter(|it| !it.is_empty())
+}
+
+/// Returns whether a file builds unnamed images and its path suggests local use.
+pub(crate) fn is_only_local(world: &DiscoveryFiles, file: &str) -> bool {
+    let mut words = file.split(|it: char| !it.is_alphanumeric());
+    world.stack_files.get(file).is_some_and(|it| it.builds)
+        && words.any(|it| means(it, PathWordMeaning::Local))
 }

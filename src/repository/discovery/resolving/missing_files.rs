@@ -2,15 +2,15 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use crate::repository::discovery::completing::deploy_facts::DiscoveredStack;
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::deploy_facts::DeployEvidence;
+use crate::repository::discovery::base::route::DeployRoute;
+use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::interpreting::script_facts::{
     DeployCommand, ScriptFacts, StackFileArgument,
 };
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::{DiscoveryFiles, has_glob};
+use crate::repository::discovery::reading::file_matching::{DiscoveryFiles, has_glob};
+use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 use crate::repository::discovery::shell::ScriptPath;
-use crate::repository::discovery::{DeployEvidence, DeployRoute};
 
 /// A file that a command would deploy if it existed. Paths are relative to the root.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

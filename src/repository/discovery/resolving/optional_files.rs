@@ -7,12 +7,11 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 
-use crate::repository::discovery::assembling::file_mentions::words;
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::interpreting::script_facts::{DeployCommand, ScriptFacts};
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
-use crate::repository::discovery::script::read_script;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::file_mentions::words;
+use crate::repository::discovery::reading::script_text::read_script;
 
 /// Matches a test for a file, up to its operand.
 static TEST: LazyLock<Option<Regex>> = LazyLock::new(|| {

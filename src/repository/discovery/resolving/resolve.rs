@@ -1,34 +1,37 @@
 //! Resolves the paths in a deploy command to files in the repository.
 
-use rustc_hash::{FxHashMap, FxHashSet};
 use std::rc::Rc;
 use std::sync::Arc;
+
+use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::limit::{Cuts, Limit};
 use swarm_plan_core::stack::environment::DeployTimeVariables;
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 use swarm_plan_core::stack::unknown::{Doubt, PartialStack};
 
-use crate::deploy_tools::Tool;
 use crate::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
-use crate::deploy_tools::{env_file, shell_file};
-use crate::repository::discovery::choosing::evidence::DeployEvidence;
-use crate::repository::discovery::choosing::heuristics;
-use crate::repository::discovery::choosing::purpose::is_retired;
-use crate::repository::discovery::completing::deploy_facts::{DeployFacts, DiscoveredStack};
-use crate::repository::discovery::completing::forgotten_variables::CommandVariables;
-use crate::repository::discovery::completing::stack_definition::{Origin, StackDefinition};
-use crate::repository::discovery::interpreting::placeholder::{self, StringPart};
-use crate::repository::discovery::interpreting::route::DeployRoute;
+use crate::deploy_tools::{Tool, env_file, shell_file};
+use crate::repository::discovery::base::deploy_facts::{DeployEvidence, DeployFacts};
+use crate::repository::discovery::base::path::{self, is_template, is_yaml};
+use crate::repository::discovery::base::placeholder::{self, StringPart};
+use crate::repository::discovery::base::purpose::is_retired;
+use crate::repository::discovery::base::route::DeployRoute;
+use crate::repository::discovery::base::script_format::{ScriptFormat, detect_script_format};
+use crate::repository::discovery::base::stack_definition::{
+    Origin, StackDefinition, is_stack_name,
+};
 use crate::repository::discovery::interpreting::script_facts::{
     DeployCommand, GeneratedFile, ScriptFacts, StackFileArgument,
 };
-use crate::repository::discovery::reading::path::{self, is_yaml};
-use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
-use crate::repository::discovery::reading::stack_file::StackFile;
-use crate::repository::discovery::resolving::file_matching::{
+use crate::repository::discovery::reading::file_matching::{
     DiscoveryFiles, PathMatch, SearchAmong, has_glob, is_specific,
 };
-use crate::repository::discovery::resolving::locate::{self, TEMPLATES};
+use crate::repository::discovery::reading::service_comparison::is_override;
+use crate::repository::discovery::reading::stack_file::StackFile;
+use crate::repository::discovery::resolving::discovered_stack::{
+    CommandVariables, DiscoveredStack,
+};
+use crate::repository::discovery::resolving::locate::{self, is_only_local};
 use crate::repository::discovery::resolving::optional_files;
 use crate::repository::discovery::resolving::unread_steps::UnreadSteps;
 use crate::repository::discovery::shell::{
@@ -270,7 +273,7 @@ impl Resolver<'_, '_> {
         // Prefer the matches that are likely to be deployed, if there are any. That excludes a file that is only for
         // development, and a retired one that a variable in the path has selected.
         let is_deployable = |file: &PathMatch| {
-            !heuristics::is_only_local(self.world, &file.path)
+            !is_only_local(self.world, &file.path)
                 && (file.values.is_empty() || !is_retired(&file.path))
         };
         if found.iter().any(is_deployable) {
@@ -408,9 +411,7 @@ impl Resolver<'_, '_> {
     fn lacks_images(&self, files: &[String]) -> bool {
         files.iter().all(|file| {
             self.world.stack_files.get(file).is_some_and(|summary| summary.lacks_images)
-        }) && files.iter().any(|it| {
-            crate::repository::discovery::choosing::service_comparison::is_override(self.world, it)
-        })
+        }) && files.iter().any(|it| is_override(self.world, it))
     }
 
     /// Finds stack files that discovery did not read, such as those with an unusual extension.
@@ -947,24 +948,12 @@ fn shows_variables(deploy: &DeployCommand) -> bool {
         )
 }
 
-/// Returns whether Docker accepts `name` as a stack name.
-pub(crate) fn is_stack_name(name: &str) -> bool {
-    name.starts_with(|it: char| it.is_ascii_alphanumeric())
-        && name.bytes().all(|it| it.is_ascii_alphanumeric() || matches!(it, b'_' | b'-' | b'.'))
-}
-
 /// Returns whether a path can name any file, as `$1` does.
 pub(crate) fn is_arbitrary(wanted: &str) -> bool {
     let is_unknown = |it: &StringPart| !matches!(it, StringPart::Known(_));
     placeholder::settled(wanted).is_none()
         && !is_specific(wanted)
         && placeholder::parts(path::name(wanted)).iter().all(is_unknown)
-}
-
-/// Returns whether the name of a file says that it is a template.
-pub(crate) fn is_template(path: &str) -> bool {
-    path.rsplit_once('.').is_some_and(|(_, ending)| TEMPLATES.contains(&ending))
-        || [".tmpl.", ".tpl.", ".j2.", ".jinja.", ".jinja2."].iter().any(|it| path.contains(it))
 }
 
 fn is_disabled(path: &str) -> bool {

@@ -7,13 +7,12 @@ use std::path::Path;
 use indexmap::IndexMap;
 use rustc_hash::{FxBuildHasher, FxHashMap, FxHashSet};
 
-use crate::repository::discovery::completing::deploy_facts::DiscoveredStack;
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::interpreting::script_facts::{GeneratedFile, ScriptFacts};
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::{
+use crate::repository::discovery::reading::file_matching::{
     DiscoveryFiles, has_glob, is_match, is_specific,
 };
+use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 use crate::repository::discovery::shell::{FileEdit, ScriptPath};
 
 /// Returns whether a path is absolute, or in a directory that is not known.
@@ -272,7 +271,7 @@ pub(crate) fn rewriters<'f>(
     for made in filtered.of(file) {
         let is_moved_back = || sources_of_file.contains(&made.file);
         // Without a deploy command, any YAML that is made from the file can be the one that is deployed.
-        let may_be_deployed = found.facts.routes.is_empty() && made.file.path.contains(".y");
+        let may_be_deployed = found.facts.routes.is_empty() && path::mentions_yaml(&made.file.path);
         // The result of Ansible's `template` has a path on the server, which is often computed.
         let is_template = made.from.processing.filters == [["template"]];
 

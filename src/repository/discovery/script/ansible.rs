@@ -1,22 +1,23 @@
 //! The tasks of Ansible that use the module `docker_stack`, and those that write its files.
 
+use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::Object;
-use swarm_plan_core::yaml::{Map, Node, Value};
+use swarm_plan_core::yaml::{self, Entry, Map, Node, Value};
 
 use crate::deploy_tools::{
     DeployFlags, DeployMethod, InlineMapping, InlineMappings, ResolveImage, Tool,
 };
-use crate::repository::discovery::interpreting::placeholder;
-use crate::repository::discovery::interpreting::replaced_marks::without_template_ending;
+use crate::repository::discovery::base::path::{self, without_template_ending};
+use crate::repository::discovery::base::placeholder;
+use crate::repository::discovery::base::yaml_nodes::entries;
 use crate::repository::discovery::interpreting::script_facts::{
     ScriptFacts, ScriptSource, StackFileArgument,
 };
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::script_text::read_script;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::scope::replace_template_expressions;
-use crate::repository::discovery::script::{calls, read_script};
-use crate::repository::discovery::script::{flag, scalar};
+use crate::repository::discovery::script::{calls, flag, scalar};
 use crate::repository::discovery::shell::{FileEdit, ProgramOutput, ScriptPath, ShellState};
 
 /// The stack that one task deploys.
@@ -280,30 +281,50 @@ pub(super) fn group_of_role(
     let ansible_root = path::folder(path::folder(role));
     let files = world
         .files_below(ansible_root)
-        .filter(|it| matches!(path::folder(it), "" | "playbooks") && it.contains(".y"));
+        .filter(|it| matches!(path::folder(it), "" | "playbooks") && path::mentions_yaml(it));
     let texts = files.filter_map(|it| read_script(world.tree, &path::join(ansible_root, it)));
 
+    let name = path::name(role);
     let mut groups = Vec::new();
-    for text in texts.take_while(|it| budget.spend(it.len())) {
-        for play in text.split("\n- ") {
-            // A tag often has the name of a role that the play does not run.
-            let play = play
-                .lines()
-                .filter_map(|line| line.split("tags:").next())
-                .collect::<Vec<_>>()
-                .join("\n");
-            let runs_role =
-                play.split_once("role").is_some_and(|(_, roles)| calls(roles, path::name(role)));
-            if runs_role && let Some((_, rest)) = play.split_once("hosts:") {
-                groups.extend(
-                    rest.lines().next().map(|hosts| group(&replace_template_expressions(hosts))),
-                );
-            }
-        }
+    for text in texts.take_while(|it| budget.spend(it.len())).filter(|it| calls(it, name)) {
+        let playbook = yaml::parse(SourceId::default(), &text).root;
+        let plays = playbook.as_list().unwrap_or_default().iter().filter(|it| runs_role(it, name));
+        let hosts = plays.filter_map(|play| play.get("hosts"));
+        groups.extend(hosts.map(|it| group(&replace_template_expressions(it.as_text()?))));
     }
 
     groups.dedup();
     if groups.len() == 1 { groups.pop()? } else { None }
+}
+
+/// Whether a play lists a role in `roles`, or has a task that includes it.
+fn runs_role(play: &Node, name: &str) -> bool {
+    // A role is `web`, `../roles/web` or `shop.swarm.web`, alone or in a mapping.
+    let is_role = |node: &Node| {
+        let written = node.get("role").or_else(|| node.get("name")).unwrap_or(node);
+        written.as_text().is_some_and(|it| calls(it, name))
+    };
+    let has_role = |list: &Node| list.as_list().is_some_and(|it| it.iter().any(is_role));
+
+    let mut pending = vec![play];
+    while let Some(task) = pending.pop() {
+        for Entry { key, node } in entries(Some(task)) {
+            // `include_role: {name: "{{ item }}"}` gets its roles from a loop.
+            let loops_over_role =
+                || ["loop", "with_items"].iter().filter_map(|it| task.get(it)).any(has_role);
+            match key.text.trim_start_matches("ansible.builtin.") {
+                "roles" if has_role(node) => return true,
+                "include_role" | "import_role" if is_role(node) || loops_over_role() => {
+                    return true;
+                }
+                "pre_tasks" | "tasks" | "post_tasks" | "block" | "rescue" | "always" => {
+                    pending.extend(node.as_list().unwrap_or_default());
+                }
+                _ => {}
+            }
+        }
+    }
+    false
 }
 
 /// Whether `key` has the text of the module `command`, in which a line break only separates words. `parent` is the key
@@ -317,5 +338,31 @@ pub(super) fn runs_without_shell(parent: &str, key: &str) -> bool {
                 || parent.ends_with("tasks")
         }
         _ => is_full_name(key),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use swarm_plan_core::source::SourceId;
+    use swarm_plan_core::yaml;
+
+    use super::runs_role;
+
+    #[test]
+    fn a_play_runs_only_the_roles_that_it_lists_or_includes() {
+        for (play, runs_web) in [
+            ("roles: [db, web]", true),
+            ("roles: [{role: ../roles/web, tags: shop}]", true),
+            ("tasks: [{block: [{ansible.builtin.import_role: {name: web}}]}]", true),
+            ("tasks: [{include_role: name=web}]", true),
+            ("tasks: [{include_role: {name: '{{ item }}'}, loop: [db, web]}]", true),
+            ("roles: [web-proxy]", false),
+            ("roles: [db]\ntags:\n  - web", false),
+            ("roles:\n  - db\n  # - web", false),
+            ("roles: [{role: db, vars: {client: web}}]", false),
+        ] {
+            let root = yaml::parse(SourceId::default(), play).root;
+            assert_eq!(runs_role(&root, "web"), runs_web, "{play}");
+        }
     }
 }

@@ -21,9 +21,6 @@ const MINIMUM: usize = 128 << 10;
 pub(in crate::repository::discovery) const FOR_ALL_PATHS: usize = 512 << 10;
 pub(in crate::repository::discovery) const FOR_ONE_PATH: usize = PER_SCRIPT / 8;
 
-/// The maximum size of a script in bytes.
-pub(in crate::repository::discovery) const MAX_SCRIPT: usize = 1 << 20;
-
 /// The maximum size of a value, such as that of a variable, in bytes.
 pub(in crate::repository::discovery) const MAX_VALUE: usize = 256 << 10;
 

@@ -2,10 +2,10 @@
 
 use swarm_plan_core::yaml::Node;
 
+use crate::repository::discovery::base::placeholder;
 use crate::repository::discovery::builds::BuildCommand;
-use crate::repository::discovery::interpreting::placeholder;
 use crate::repository::discovery::interpreting::script_facts::ScriptFacts;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
 use crate::repository::discovery::script::scalar;
 use crate::repository::discovery::script::scope::replace_template_expressions;
 use crate::repository::discovery::shell::ShellState;

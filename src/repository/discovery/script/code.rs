@@ -1,10 +1,12 @@
 //! Finds deploy commands in the strings and lists of programs in other languages.
 
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::script_format::ScriptFile;
+use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::interpreting::script_facts::{ScriptFacts, ScriptSource};
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::script_text::mentions_deploy;
 use crate::repository::discovery::script::budget::ScriptBudget;
-use crate::repository::discovery::script::{ScriptFile, mentions_deploy, start};
+use crate::repository::discovery::script::start;
 use crate::repository::discovery::shell::{ShellInterpreter, ShellState, is_shell_identifier};
 
 /// The maximum length of a line in bytes. Longer lines are machine-generated.
@@ -94,7 +96,8 @@ fn command(lines: &[&str]) -> Option<(String, usize)> {
 
     let renders = line.contains("compose") && line.contains(" config");
     // The provisioners of Terraform have one command in each string, and an earlier one can download the stack file.
-    let downloads = ["curl ", "wget "].iter().any(|it| line.contains(it)) && line.contains(".y");
+    let downloads =
+        ["curl ", "wget "].iter().any(|it| line.contains(it)) && path::mentions_yaml(line);
     if renders || downloads || (mentions_deploy(line) && line.contains("stack ")) {
         return Some(gathered(lines));
     }

@@ -8,14 +8,16 @@ use swarm_plan_core::yaml::{self, Node};
 use crate::deploy_tools::compose::DEFAULT_FILES;
 use crate::deploy_tools::loaded_env_files::EnvFileSyntax;
 use crate::deploy_tools::{DeployMethod, Tool};
-use crate::repository::discovery::choosing::compose_only_files::needs_compose;
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::script_format::ScriptFile;
 use crate::repository::discovery::interpreting::script_facts::{
     ScriptFacts, ScriptSource, StackFileArgument,
 };
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::compose_features::needs_compose;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::script_text::read_script;
 use crate::repository::discovery::script::budget::{COMMAND, ScriptBudget};
-use crate::repository::discovery::script::{ScriptFile, ToolReader, flag, read_script, scalar};
+use crate::repository::discovery::script::{ToolReader, flag, scalar};
 use crate::repository::discovery::shell::{ScriptPath, ShellState};
 
 /// `.doco-cd.TARGET.yml` is the configuration for another machine.

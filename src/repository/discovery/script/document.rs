@@ -1,10 +1,11 @@
 //! Finds deploy commands in the code blocks of documentation.
 
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::placeholder;
+use crate::repository::discovery::base::script_format::ScriptFile;
 use crate::repository::discovery::interpreting::script_facts::{ScriptFacts, ScriptSource};
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
-use crate::repository::discovery::script::text::Dialect;
-use crate::repository::discovery::script::{ScriptFile, may_write, mentions_deploy, start, starts};
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::script_text::{Dialect, mentions_deploy};
+use crate::repository::discovery::script::{may_write, start, starts};
 use crate::repository::discovery::shell::{ShellInterpreter, ShellState};
 
 /// Records the deploy commands in the code blocks of a document, such as a README.

@@ -12,11 +12,12 @@ use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::env_placeholders::UnresolvedStep;
 use swarm_plan_core::yaml::{self, Node, Value};
 
-use crate::repository::discovery::interpreting::placeholder;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::reading::script_format::ScriptFormat;
+use crate::repository::discovery::base::script_format::{ScriptFile, ScriptFormat};
+use crate::repository::discovery::base::yaml_nodes::entries;
+use crate::repository::discovery::base::{path, placeholder};
+use crate::repository::discovery::reading::script_text::mentions_deploy;
+use crate::repository::discovery::script::calls;
 use crate::repository::discovery::script::scope::replace_template_expressions;
-use crate::repository::discovery::script::{ScriptFile, calls, entries, mentions_deploy};
 use crate::repository::discovery::shell::EditorArguments;
 
 /// The most values that are followed for a variable or a loop.

@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 use swarm_plan_core::limit::Limit;
 
 use crate::deploy_tools::loaded_env_files::EnvFileSyntax;
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::script_format::ScriptFile;
+use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::interpreting::script_facts::{ScriptFacts, ScriptSource};
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::make::MakeRule;
-use crate::repository::discovery::script::{ScriptFile, start};
+use crate::repository::discovery::script::start;
 use crate::repository::discovery::shell::{ShellInterpreter, ShellState};
 
 /// The maximum depth of variables that refer to each other.

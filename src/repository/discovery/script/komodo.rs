@@ -6,13 +6,14 @@ use toml::Spanned;
 
 use crate::deploy_tools::loaded_env_files::EnvFileSyntax;
 use crate::deploy_tools::{DeployFlags, DeployMethod, StackRemoval, Tool};
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::script_format::ScriptFile;
 use crate::repository::discovery::interpreting::script_facts::{
     ScriptFacts, ScriptSource, StackFileArgument,
 };
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::script::ToolReader;
 use crate::repository::discovery::script::budget::ScriptBudget;
-use crate::repository::discovery::script::{ScriptFile, ToolReader};
 use crate::repository::discovery::shell::{ScriptPath, ShellState, deploy_flags};
 
 pub(super) const READER: ToolReader = ToolReader {

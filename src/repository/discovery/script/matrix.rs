@@ -5,9 +5,10 @@ use std::collections::BTreeMap;
 use swarm_plan_core::limit::{Cuts, Limit};
 use swarm_plan_core::yaml::Node;
 
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::placeholder;
+use crate::repository::discovery::base::yaml_nodes::entries;
+use crate::repository::discovery::script::scalar;
 use crate::repository::discovery::script::scope::replace_template_expressions;
-use crate::repository::discovery::script::{entries, scalar};
 
 /// The values of one turn, by names such as `matrix.target.host`.
 pub(super) type Values = BTreeMap<String, String>;

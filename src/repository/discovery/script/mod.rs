@@ -1,12 +1,10 @@
 //! Finds the deploys in scripts, workflows, documents and the files of deploy tools.
 //!
 //! Start with `find_deploys`, which chooses a reader for a file. Readers such as `yaml`, `make`, `just` and
-//! `document` extract shell commands for the `ShellInterpreter`, and `batch` and `powershell` translate their
-//! languages for it. Readers for deploy tools, such as `komodo` and `swarm_cd`, record deploys directly. The
-//! results go into `ScriptFacts`, and `budget` limits the work.
+//! `document` extract shell commands for the `ShellInterpreter`. Readers for deploy tools, such as `komodo` and
+//! `swarm_cd`, record deploys directly. The results go into `ScriptFacts`, and `budget` limits the work.
 
 mod ansible;
-mod batch;
 pub(super) mod budget;
 mod build_action;
 mod code;
@@ -20,40 +18,26 @@ mod komodo;
 pub(super) mod make;
 mod matrix;
 mod portainer;
-mod powershell;
 mod reusable;
 mod scope;
 mod swarm_cd;
 mod terraform;
-mod text;
 mod written;
 mod yaml;
 
-use std::sync::LazyLock;
-
 use memchr::memmem;
-
-pub(super) use text::read_script;
-
 use swarm_plan_core::limit::Limit;
-use swarm_plan_core::yaml::{Entry, Node, Value};
+use swarm_plan_core::yaml::{Node, Value};
 
 use crate::analysis::not_checked::UnreadFilePart;
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::script_format::{ScriptFile, ScriptFormat};
 use crate::repository::discovery::interpreting::script_facts::{
     DeployCommand, ScriptFacts, ScriptSource,
 };
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::script_text::{MAX_SCRIPT, mentions_deploy};
 use crate::repository::discovery::shell::{ShellInterpreter, ShellState, run_with_all_options};
-
-/// A file that can contain deploys.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct ScriptFile {
-    pub(super) path: String,
-    pub(super) kind: ScriptFormat,
-    pub(super) text: String,
-}
 
 /// Reads the file in which a tool lists its stacks.
 struct ToolReader {
@@ -64,21 +48,6 @@ struct ToolReader {
 
 const TOOL_READERS: [ToolReader; 4] =
     [doco_cd::READER, komodo::READER, portainer::READER, swarm_cd::READER];
-
-/// Returns whether `text` contains `stack deploy`, possibly written as a list of words.
-pub(crate) fn mentions_deploy(text: &str) -> bool {
-    // Each line of a long script is searched, so the searchers are built once.
-    static WORDS: LazyLock<[memmem::Finder; 2]> =
-        LazyLock::new(|| ["stack", "docker deploy"].map(memmem::Finder::new));
-
-    let bytes = text.as_bytes();
-    let after = |at: usize| {
-        let rest = &bytes[at.min(bytes.len())..];
-        let gap = rest.iter().take(24).take_while(|it| !it.is_ascii_alphanumeric()).count();
-        gap > 0 && (rest[gap..].starts_with(b"deploy") || rest[gap..].starts_with(b"up"))
-    };
-    WORDS[0].find_iter(bytes).any(|at| after(at + 5)) || WORDS[1].find(bytes).is_some()
-}
 
 /// Returns whether `text` contains a command that creates or updates services.
 pub(crate) fn mentions_rollout(text: &str) -> bool {
@@ -94,11 +63,6 @@ pub(super) fn mentions_removal(text: &str) -> bool {
 /// Returns the targets of a Makefile or a justfile, with their commands.
 pub(crate) fn recipes(kind: ScriptFormat, text: &str) -> Vec<make::MakeRule> {
     if kind == ScriptFormat::Just { just::rules(text) } else { make::rules(text) }
-}
-
-/// Returns the word with which a shell script or a Makefile is called.
-pub(super) fn command_name(path: &str) -> &str {
-    if detect_script_format(path) == Some(ScriptFormat::Make) { "make" } else { path::name(path) }
 }
 
 /// Returns whether `text` has `command` as a whole word.
@@ -158,7 +122,7 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
     // The commands in documentation are weaker evidence than those of a script.
     facts.is_example = script.kind == ScriptFormat::Document;
 
-    if script.text.len() > budget::MAX_SCRIPT {
+    if script.text.len() > MAX_SCRIPT {
         facts.budget.exceed();
     } else if let Some(reader) = tool_reader(&script.path, script.kind, &script.text) {
         (reader.find_deploys)(world, script, facts);
@@ -265,11 +229,6 @@ fn scalar(node: &Node) -> Option<String> {
         Value::Bool(flag) => Some(flag.to_string()),
         _ => None,
     }
-}
-
-/// Returns the entries of a mapping, or none for any other value.
-pub(super) fn entries(node: Option<&Node>) -> &[Entry] {
-    node.and_then(Node::as_map).map_or(&[], |it| &it.entries)
 }
 
 /// Parses a boolean as Ansible and actions spell it.

@@ -4,12 +4,13 @@ use swarm_plan_core::source::{self, SourceId};
 use swarm_plan_core::yaml::{self, Node};
 
 use crate::deploy_tools::{DeployMethod, Tool};
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::script_format::ScriptFile;
 use crate::repository::discovery::interpreting::script_facts::{
     ScriptFacts, ScriptSource, StackFileArgument,
 };
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
-use crate::repository::discovery::script::{ScriptFile, ToolReader, scalar};
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::script::{ToolReader, scalar};
 use crate::repository::discovery::shell::ShellState;
 
 pub(super) const READER: ToolReader = ToolReader {

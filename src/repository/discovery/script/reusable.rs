@@ -4,14 +4,15 @@ use swarm_plan_core::limit::Limit;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Node};
 
-use crate::repository::discovery::interpreting::placeholder;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::base::yaml_nodes::entries;
+use crate::repository::discovery::base::{path, placeholder};
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::script_text::read_script;
 use crate::repository::discovery::script::budget::ScriptBudget;
+use crate::repository::discovery::script::scalar;
 use crate::repository::discovery::script::scope::{
     CommandScope, exact, replace_template_expressions, turns,
 };
-use crate::repository::discovery::script::{entries, read_script, scalar};
 use crate::repository::discovery::shell::ShellState;
 
 /// GitHub's limit for the levels of workflows that call each other.

@@ -6,21 +6,16 @@ use swarm_plan_core::limit::Limit;
 use swarm_plan_core::yaml::{Entry, Map, Node, Value};
 
 use crate::deploy_tools::loaded_env_files::EnvFileSyntax;
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::yaml_nodes::entries;
+use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::interpreting::programs::only_reads;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
-use crate::repository::discovery::resolving::file_matching::SearchAmong;
-use crate::repository::discovery::script::ansible;
+use crate::repository::discovery::reading::file_matching::{DiscoveryFiles, SearchAmong};
+use crate::repository::discovery::reading::script_text::Dialect;
 use crate::repository::discovery::script::budget::{SEARCH, ScriptBudget};
 use crate::repository::discovery::script::matrix::{self, MatrixRow};
-use crate::repository::discovery::script::text::Dialect;
 use crate::repository::discovery::script::written::OverwrittenVariables;
-use crate::repository::discovery::script::{entries, scalar};
-use crate::repository::discovery::shell::CiRunner;
-use crate::repository::discovery::shell::ProgramOutput;
-use crate::repository::discovery::shell::ShellState;
-use crate::repository::discovery::shell::ssh_address;
+use crate::repository::discovery::script::{ansible, scalar};
+use crate::repository::discovery::shell::{CiRunner, ProgramOutput, ShellState, ssh_address};
 
 /// The context of a command.
 #[derive(Clone, Default)]

@@ -4,12 +4,14 @@ use swarm_plan_core::source::{self, SourceId};
 use swarm_plan_core::yaml::{self, Entry, Node};
 
 use crate::deploy_tools::{DeployMethod, Tool, template};
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::script_format::ScriptFile;
 use crate::repository::discovery::interpreting::script_facts::{
     ScriptFacts, ScriptSource, StackFileArgument,
 };
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::{DiscoveryFiles, SearchAmong};
-use crate::repository::discovery::script::{ScriptFile, ToolReader, read_script, start};
+use crate::repository::discovery::reading::file_matching::{DiscoveryFiles, SearchAmong};
+use crate::repository::discovery::reading::script_text::read_script;
+use crate::repository::discovery::script::{ToolReader, start};
 
 pub(super) const READER: ToolReader = ToolReader { recognizes, find_deploys };
 

@@ -3,14 +3,15 @@
 use std::collections::BTreeMap;
 
 use crate::deploy_tools::{DeployMethod, Tool};
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::script_format::ScriptFile;
+use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::interpreting::script_facts::{
     ScriptFacts, ScriptSource, StackFileArgument,
 };
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::script_text::read_script;
 use crate::repository::discovery::script::budget::ScriptBudget;
-use crate::repository::discovery::script::{ScriptFile, code, flag, portainer, read_script, start};
+use crate::repository::discovery::script::{code, flag, portainer, start};
 use crate::repository::discovery::shell::ProgramOutput;
 
 /// The start of a stack in Portainer's provider.

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::yaml::Node;
 
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::script_text::read_script;
 use crate::repository::discovery::script::budget::ScriptBudget;
-use crate::repository::discovery::script::read_script;
 use crate::repository::discovery::script::reusable::own_path;
 use crate::repository::discovery::shell::{ShellState, is_shell_identifier};
 

@@ -7,16 +7,17 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::yaml::{self, Map, Node, Value};
 
 use crate::deploy_tools::{DeployFlags, DeployMethod, DockerLogin, ResolveImage, Tool};
-use crate::repository::discovery::DeployEvidence;
-use crate::repository::discovery::builds::mentions_build;
-use crate::repository::discovery::choosing::name_words::split_lowercase_words;
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::deploy_facts::DeployEvidence;
+use crate::repository::discovery::base::name_words::split_lowercase_words;
+use crate::repository::discovery::base::script_format::ScriptFile;
+use crate::repository::discovery::base::yaml_nodes;
+use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::interpreting::programs::{mentions_renderer, only_reads};
 use crate::repository::discovery::interpreting::script_facts::{
     ScriptFacts, ScriptSource, StackFileArgument,
 };
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::script_text::{mentions_build, mentions_deploy};
 use crate::repository::discovery::script::deploy_actions::DeployAction;
 use crate::repository::discovery::script::gitlab::{self, GitLabPipeline};
 use crate::repository::discovery::script::reusable::with_inputs;
@@ -25,8 +26,7 @@ use crate::repository::discovery::script::scope::{
 };
 use crate::repository::discovery::script::written::OverwrittenVariables;
 use crate::repository::discovery::script::{
-    ScriptFile, ansible, build_action, flag, may_write, mentions_deploy, mentions_removal,
-    portainer, scalar, start, starts,
+    ansible, build_action, flag, may_write, mentions_removal, portainer, scalar, start, starts,
 };
 use crate::repository::discovery::shell::{
     FileEdit, ProgramOutput, RunState, ShellInterpreter, ShellState,
@@ -457,7 +457,7 @@ impl<'r, 't> Reader<'r, 't> {
         let mut copies = self.facts.made.iter().map(|it| path::name(&it.file.path));
         let folder = path::join("", text.split_whitespace().next_back().unwrap_or_default());
         let mut names = self.world.stack_paths().filter(|it| it.starts_with(&folder));
-        (text.contains(".y") && copies.any(|it| it.contains(".y") && text.contains(it)))
+        (path::mentions_yaml(text) && copies.any(|it| path::mentions_yaml(it) && text.contains(it)))
             || names.any(|it| path::folder(it) == folder)
     }
 
@@ -530,7 +530,7 @@ impl<'r, 't> Reader<'r, 't> {
             .iter()
             .filter(|it| !KEYS.contains(&it.key.text.as_str()))
             .filter_map(|it| it.node.as_text());
-        for input in inputs.filter(|it| it.contains(".y") && !mentions_deploy(it)) {
+        for input in inputs.filter(|it| path::mentions_yaml(it) && !mentions_deploy(it)) {
             for word in replace_template_expressions(input).split([',', '\n', ' ', '"', '\'']) {
                 self.facts.unread_step(&scope.state, program, word);
             }
@@ -547,7 +547,8 @@ impl<'r, 't> Reader<'r, 't> {
             }
 
             let fills_in = |word: &&str| {
-                word.contains(".y") && (action.contains("replace") || action.contains("jinja"))
+                path::mentions_yaml(word)
+                    && (action.contains("replace") || action.contains("jinja"))
             };
             for file in value.split([',', '\n', ' ', '"', '[', ']']).filter(fills_in) {
                 let run = self.facts.run.clone();
@@ -615,7 +616,7 @@ impl<'r, 't> Reader<'r, 't> {
 
         // An input with the generic name `file` counts only if it may be a YAML file. `KEYS` are the usual inputs for a
         // stack's files, such as `compose_file`, and `NAMES` those for its name.
-        let is_file = |it: &String| it.contains(".y") || !placeholder::is_known(it);
+        let is_file = |it: &String| path::mentions_yaml(it) || !placeholder::is_known(it);
         let Some(files) = input(inputs, &["file"]).filter(is_file).or_else(|| input(inputs, &KEYS))
         else {
             return false;
@@ -807,7 +808,8 @@ fn action_scope(inputs: &Node, outer: &CommandScope) -> CommandScope {
             input(inputs, &["endpoint", "endpoint-id", "endpoint_id"]).unwrap_or_default();
         scope.state.run_state.host = Some(format!("{host}/{endpoint}"));
     }
-    scope.state.others |= super::entries(Some(inputs)).iter().any(|it| it.key.text.contains("env"));
+    scope.state.others |=
+        yaml_nodes::entries(Some(inputs)).iter().any(|it| it.key.text.contains("env"));
     scope
 }
 
@@ -818,7 +820,7 @@ fn deploys_unnamed_file(action: &str, inputs: Option<&Node>) -> bool {
         ["aws", "azure", "cdk", "cfn", "cloudformation", "pulumi", "spacelift", "terraform"];
 
     // The commands of a local action, and those in the inputs, are read where they are written.
-    let mut texts = super::entries(inputs).iter().filter_map(|it| it.node.as_text());
+    let mut texts = yaml_nodes::entries(inputs).iter().filter_map(|it| it.node.as_text());
     if action.starts_with('.') || texts.any(mentions_deploy) {
         return false;
     }

@@ -2,10 +2,10 @@
 
 use swarm_plan_core::limit::Limit;
 
-use crate::repository::discovery::interpreting::placeholder::{self, StringPart};
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::placeholder::{self, StringPart};
 use crate::repository::discovery::interpreting::programs::only_reads;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::has_glob;
+use crate::repository::discovery::reading::file_matching::has_glob;
 use crate::repository::discovery::shell::environment::MAX_PATH;
 use crate::repository::discovery::shell::merge::distinct;
 use crate::repository::discovery::shell::output::ProgramOutput;

@@ -5,13 +5,12 @@ use swarm_plan_core::shell::{
     UnwrappedCommand, WrapperEnvironment, WrapperTarget, is_shell_identifier,
 };
 
-use crate::repository::discovery::assembling::debug_log;
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::script_format::{ScriptFormat, detect_script_format};
+use crate::repository::discovery::base::{file_log, path, placeholder};
 use crate::repository::discovery::interpreting::programs::{ProgramAction, mentions_renderer};
 use crate::repository::discovery::interpreting::script_facts::ScriptSource;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
-use crate::repository::discovery::script::{make, mentions_deploy};
+use crate::repository::discovery::reading::script_text::mentions_deploy;
+use crate::repository::discovery::script::make;
 use crate::repository::discovery::shell::docker::{options, positionals};
 use crate::repository::discovery::shell::output::StandardStream;
 use crate::repository::discovery::shell::run::ShellInterpreter;
@@ -50,7 +49,7 @@ impl ShellInterpreter<'_, '_> {
         };
 
         let log_skipped = |reason| {
-            debug_log::skips_call(
+            file_log::skips_call(
                 self.repository_files.tree,
                 &self.place.path,
                 file.as_deref(),
@@ -104,7 +103,7 @@ impl ShellInterpreter<'_, '_> {
         let renders = (mentions_renderer(script) || script.contains("stack config"))
             && !script.contains("sed -i");
         renders
-            && (self.captures > 0 || arguments.iter().any(|it| it.contains(".y")))
+            && (self.captures > 0 || arguments.iter().any(|it| path::mentions_yaml(it)))
             && !mentions_deploy(script)
     }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::repository::discovery::interpreting::placeholder::{self, StringPart};
+use crate::repository::discovery::base::placeholder::{self, StringPart};
 use crate::repository::discovery::shell::ShellState;
 
 impl ShellState {

@@ -4,9 +4,8 @@ use swarm_plan_core::shell::deploy::GLOBAL_OPTIONS_WITH_VALUE;
 
 use crate::deploy_tools::DockerLogin;
 use crate::deploy_tools::command::SwarmSelection;
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::interpreting::programs::ProgramAction;
-use crate::repository::discovery::reading::path;
 use crate::repository::discovery::shell::docker::{options, ssh_destination};
 use crate::repository::discovery::shell::run_state::{CiRunner, host_name};
 use crate::repository::discovery::shell::ssh_address;

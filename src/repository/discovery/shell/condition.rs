@@ -2,7 +2,7 @@
 
 use swarm_plan_core::shell::command::{ShellCommand, SimpleCommand};
 
-use crate::repository::discovery::interpreting::placeholder::{self, StringPart};
+use crate::repository::discovery::base::placeholder::{self, StringPart};
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::ShellState;
 

@@ -9,10 +9,10 @@ use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 
 use crate::deploy_tools::compose::{ComposePipeline, DEFAULT_FILES, OVERRIDE_FILES};
 use crate::deploy_tools::{DeployFlags, DeployMethod, DockerLogin, ResolveImage, Tool};
-use crate::repository::discovery::interpreting::placeholder::{self, StringPart};
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::placeholder::{self, StringPart};
 use crate::repository::discovery::interpreting::programs::ProgramAction;
 use crate::repository::discovery::interpreting::script_facts::StackFileArgument;
-use crate::repository::discovery::reading::path;
 use crate::repository::discovery::script::budget::SEARCH;
 use crate::repository::discovery::shell::client::{
     DockerCall, limit_logins, login_arguments, misplaced_env_file, unknown_client,

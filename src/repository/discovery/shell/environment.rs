@@ -4,14 +4,13 @@ use swarm_plan_core::memo::Memo;
 use swarm_plan_core::shell::{is_shell_identifier, quote};
 
 use crate::deploy_tools::shell_file::UnexpandedValue;
-use crate::repository::discovery::interpreting::placeholder;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::{PathMatch, SearchAmong};
+use crate::repository::discovery::base::{path, placeholder};
+use crate::repository::discovery::reading::file_matching::{PathMatch, SearchAmong};
+use crate::repository::discovery::reading::marks::used;
 use crate::repository::discovery::script::budget::{SEARCH, ScriptBudget};
 use crate::repository::discovery::script::gitlab;
 use crate::repository::discovery::shell::load::LoadedTextUse;
 use crate::repository::discovery::shell::merge::distinct;
-use crate::repository::discovery::shell::relevant::used;
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::ShellState;
 

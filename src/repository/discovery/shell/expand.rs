@@ -4,9 +4,9 @@ use std::borrow::Cow;
 
 use swarm_plan_core::shell::quote;
 
-use crate::repository::discovery::interpreting::placeholder::{self, StringPart};
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::is_specific;
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::placeholder::{self, StringPart};
+use crate::repository::discovery::reading::file_matching::is_specific;
 use crate::repository::discovery::script::budget::MAX_VALUE;
 use crate::repository::discovery::shell::output::{ProgramOutput, StandardStream};
 use crate::repository::discovery::shell::run::{NESTING, ShellInterpreter};

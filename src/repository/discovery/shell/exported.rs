@@ -6,8 +6,9 @@ use std::sync::Arc;
 
 use crate::deploy_tools::loaded_env_files::LoadedEnvFiles;
 use crate::deploy_tools::shell_file::UnexpandedValue;
+use crate::repository::discovery::reading::marks::used;
+use crate::repository::discovery::shell::ShellState;
 use crate::repository::discovery::shell::run::ShellInterpreter;
-use crate::repository::discovery::shell::{ShellState, used};
 
 /// The environment of one command.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

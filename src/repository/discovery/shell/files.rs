@@ -1,21 +1,20 @@
 //! Interprets the programs that copy, write, edit or filter files.
 
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::path::{self, is_yaml};
+use crate::repository::discovery::base::placeholder;
 use crate::repository::discovery::interpreting::programs::{
     ProgramAction, asks_to_write, is_own_program, only_reads,
 };
-use crate::repository::discovery::reading::path::{self, is_yaml};
-use crate::repository::discovery::resolving::unread_steps::is_understood;
+use crate::repository::discovery::interpreting::unread_step::is_understood;
+use crate::repository::discovery::reading::marks::used;
 use crate::repository::discovery::script::budget::SEARCH;
-use crate::repository::discovery::shell::EditorArguments;
-use crate::repository::discovery::shell::FileEdit;
 use crate::repository::discovery::shell::docker::{options, positionals};
 use crate::repository::discovery::shell::exported::Renderer;
 use crate::repository::discovery::shell::filter::filtered;
 use crate::repository::discovery::shell::output::ProgramOutput;
-use crate::repository::discovery::shell::relevant::used;
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::ShellState;
+use crate::repository::discovery::shell::{EditorArguments, FileEdit};
 
 impl ShellInterpreter<'_, '_> {
     /// Interprets a program as one that copies files, or transforms its input into its output.

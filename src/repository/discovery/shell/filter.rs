@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use regex::Regex;
 
-use crate::repository::discovery::interpreting::placeholder::{self, StringPart};
-use crate::repository::discovery::interpreting::regex_cache::compiled;
+use crate::repository::discovery::base::placeholder::{self, StringPart};
+use crate::repository::discovery::base::regex_cache::compiled;
 use crate::repository::discovery::script::budget::MAX_VALUE;
 
 /// The maximum number of commands in one `sed` script.

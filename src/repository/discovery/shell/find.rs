@@ -2,7 +2,7 @@
 
 use regex::Regex;
 
-use crate::repository::discovery::reading::path;
+use crate::repository::discovery::base::path;
 use crate::repository::discovery::script::budget::SEARCH;
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::ShellState;

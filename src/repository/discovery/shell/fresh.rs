@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 
 use crate::deploy_tools::fresh_value::FreshValue;
-use crate::repository::discovery::interpreting::placeholder::{self, StringPart};
-use crate::repository::discovery::shell::{ShellState, used};
+use crate::repository::discovery::base::placeholder::{self, StringPart};
+use crate::repository::discovery::reading::marks::used;
+use crate::repository::discovery::shell::ShellState;
 
 impl ShellState {
     /// Returns the exported variables that have a new value in every deploy.

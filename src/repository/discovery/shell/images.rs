@@ -3,10 +3,9 @@
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Entry, Node};
 
+use crate::repository::discovery::base::yaml_nodes::entries;
+use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::builds::BuildCommand;
-use crate::repository::discovery::interpreting::placeholder;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::script;
 use crate::repository::discovery::shell::client::DockerCall;
 use crate::repository::discovery::shell::docker::{options, positionals, subcommand};
 use crate::repository::discovery::shell::run::ShellInterpreter;
@@ -53,7 +52,7 @@ impl ShellInterpreter<'_, '_> {
             let text = self.text(state, file).filter(|it| it.contains("build")).unwrap_or_default();
             let root = yaml::parse(SourceId::default(), &text).root;
 
-            for Entry { key, node } in script::entries(root.get("services")) {
+            for Entry { key, node } in entries(root.get("services")) {
                 let is_wanted =
                     selected_services.is_empty() || selected_services.contains(&&key.text);
                 let Some(image) = built_image(node).filter(|_| is_wanted) else { continue };

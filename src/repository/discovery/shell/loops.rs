@@ -2,11 +2,10 @@
 
 use swarm_plan_core::shell::command::{ShellCommand, SimpleCommand};
 
-use crate::repository::discovery::interpreting::placeholder;
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::{PathMatch, SearchAmong, has_glob};
+use crate::repository::discovery::base::{path, placeholder};
+use crate::repository::discovery::reading::file_matching::{PathMatch, SearchAmong, has_glob};
+use crate::repository::discovery::reading::script_text::read_script;
 use crate::repository::discovery::script::budget::SEARCH;
-use crate::repository::discovery::script::read_script;
 use crate::repository::discovery::shell::environment::MAX_PATH;
 use crate::repository::discovery::shell::merge::distinct;
 use crate::repository::discovery::shell::run::ShellInterpreter;

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::limit::Limit;
 
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::placeholder;
 use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
 
 /// The maximum number of paths that are followed at once.

@@ -47,7 +47,6 @@ pub(super) use filter::{EditorArguments, SedSubstitution, substitutions};
 pub(super) use option_loops::{OptionLoops, run_with_all_options};
 pub(super) use output::{ProgramOutput, ScriptPath};
 pub(super) use processing::{FileEdit, OutputProcessing};
-pub(super) use relevant::used;
 pub(super) use run::ShellInterpreter;
 pub(super) use run_state::{CiRunner, RunState};
 pub(super) use script_cache::ParsedScripts;

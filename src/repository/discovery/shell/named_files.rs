@@ -6,8 +6,8 @@
 use swarm_plan_core::shell::command::{ShellCommand, SimpleCommand};
 use swarm_plan_core::shell::{is_assignment, without_wrappers};
 
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::script::mentions_deploy;
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::reading::script_text::mentions_deploy;
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::ShellState;
 

@@ -6,9 +6,9 @@ use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::value::file_system::network_file_system;
 use swarm_plan_core::value::namespace::Namespace;
 
+use crate::repository::discovery::base::placeholder;
+use crate::repository::discovery::base::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::builds::recreated_objects::{ObjectAction, ObjectCommand};
-use crate::repository::discovery::interpreting::placeholder;
-use crate::repository::discovery::reading::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::shell::client::DockerCall;
 use crate::repository::discovery::shell::docker::{options, positionals, subcommand};
 use crate::repository::discovery::shell::run::ShellInterpreter;

@@ -5,9 +5,9 @@
 
 use std::rc::Rc;
 
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::placeholder;
 use crate::repository::discovery::interpreting::script_facts::{ScriptFacts, ScriptSource};
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
 use crate::repository::discovery::shell::merge::{differing_variables, join};
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::{ShellFlow, ShellState};

@@ -2,8 +2,8 @@
 
 use crate::deploy_tools::compose::ComposePipeline;
 use crate::deploy_tools::{DeployMethod, Tool};
+use crate::repository::discovery::base::path;
 use crate::repository::discovery::interpreting::programs::ProgramAction;
-use crate::repository::discovery::reading::path;
 use crate::repository::discovery::shell::ScriptPath;
 use crate::repository::discovery::shell::filter::filtered;
 

@@ -5,14 +5,12 @@ use swarm_plan_core::shell::{
     UnwrappedCommand, WrapperEnvironment, WrapperTarget, is_assignment, without_wrappers,
 };
 
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::interpreting::programs::{
     ProgramAction, is_instant, mentions_renderer,
 };
-use crate::repository::discovery::reading::path;
 use crate::repository::discovery::script::budget::COMMAND;
-use crate::repository::discovery::shell::docker::options;
-use crate::repository::discovery::shell::docker::ssh_destination;
+use crate::repository::discovery::shell::docker::{options, ssh_destination};
 use crate::repository::discovery::shell::merge::distinct;
 use crate::repository::discovery::shell::output::ProgramOutput;
 use crate::repository::discovery::shell::run::{ShellInterpreter, append};
@@ -406,7 +404,7 @@ impl ShellInterpreter<'_, '_> {
             return Some((&words[..command.start], words[command.start].clone()));
         }
 
-        let gets_stack = |it: &str| runs && it.contains(' ') && it.contains(".y");
+        let gets_stack = |it: &str| runs && it.contains(' ') && path::mentions_yaml(it);
         let at = 1 + words.iter().skip(1).position(|it| is_script(it) || gets_stack(it))?;
         // `ssh` joins all its arguments into one script, as in `ssh host cd app '&&' docker …`.
         let end = if is_remote { words.len() } else { at + 1 };

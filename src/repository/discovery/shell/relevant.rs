@@ -8,6 +8,7 @@ use aho_corasick::AhoCorasick;
 use rustc_hash::FxHashSet;
 
 use crate::repository::discovery::interpreting::programs::renderers;
+use crate::repository::discovery::reading::marks::used;
 
 /// Substrings that mark a line whose variables are relevant.
 const MARKS: [&str; 16] = [
@@ -94,14 +95,4 @@ fn add_missing<'a>(names: &mut FxHashSet<String>, more: impl IntoIterator<Item =
             names.insert(name.clone());
         }
     }
-}
-
-/// Returns the names of the variables that `text` refers to with `$`.
-pub(in crate::repository::discovery) fn used(text: &str) -> impl Iterator<Item = String> {
-    text.split('$').skip(1).filter_map(|after| {
-        let name = after.trim_start_matches(['{', '!', '#']);
-        let end = name.find(|it: char| !(it.is_ascii_alphanumeric() || it == '_'));
-        let end = end.unwrap_or(name.len());
-        (end > 0).then(|| name[..end].to_owned())
-    })
 }

@@ -5,14 +5,12 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-
 use swarm_plan_core::shell::command::{Redirect, ShellCommand};
 
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::interpreting::script_facts::{ScriptFacts, ScriptSource};
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::{DiscoveryFiles, has_glob};
-use crate::repository::discovery::resolving::unread_steps::is_understood;
+use crate::repository::discovery::interpreting::unread_step::is_understood;
+use crate::repository::discovery::reading::file_matching::{DiscoveryFiles, has_glob};
 use crate::repository::discovery::script::budget::{COMMAND, FOR_ALL_PATHS, FOR_ONE_PATH};
 use crate::repository::discovery::shell::RunState;
 use crate::repository::discovery::shell::condition::asks_for_stack;
@@ -392,8 +390,9 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         match made {
             Some(path) => {
                 let filter = printed.processing.filters.last();
-                let may_be_yaml = |file: &str| file.contains(".y") || !placeholder::is_known(file);
-                let is_unexplained_yaml = path.contains(".y")
+                let may_be_yaml =
+                    |file: &str| path::mentions_yaml(file) || !placeholder::is_known(file);
+                let is_unexplained_yaml = path::mentions_yaml(path)
                     && !filter.is_some_and(|it| is_understood(it))
                     && !printed.sources.iter().any(|it| may_be_yaml(&it.path));
                 if is_unexplained_yaml {

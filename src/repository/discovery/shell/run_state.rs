@@ -4,8 +4,8 @@ use std::fmt::Display;
 use std::rc::Rc;
 
 use crate::deploy_tools::StackRemoval;
-use crate::repository::discovery::interpreting::placeholder::{self, StringPart};
-use crate::repository::discovery::interpreting::route::{ConditionBranch, DeployTarget};
+use crate::repository::discovery::base::placeholder::{self, StringPart};
+use crate::repository::discovery::base::route::{ConditionBranch, DeployTarget};
 use crate::repository::discovery::shell::ssh_address;
 
 /// The maximum number of branches, and of removed stacks, that a `RunState` keeps.

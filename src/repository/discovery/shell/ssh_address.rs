@@ -1,6 +1,6 @@
 //! Finds the address with which the user's Docker client reaches the machine on which a script deploys over SSH.
 
-use crate::repository::discovery::reading::path;
+use crate::repository::discovery::base::path;
 use crate::repository::discovery::shell::docker::{options, ssh_destination};
 
 /// Returns the login and the machine of the `ssh` in `words`, such as `deploy@example.org:2222`. It can have unknown

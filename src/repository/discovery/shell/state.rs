@@ -6,8 +6,7 @@ use std::rc::Rc;
 
 use crate::deploy_tools::loaded_env_files::LoadedFile;
 use crate::deploy_tools::shell_file::UnexpandedValue;
-use crate::repository::discovery::interpreting::placeholder;
-use crate::repository::discovery::reading::path;
+use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::shell::output::{ScriptPath, StandardStream, list_size};
 use crate::repository::discovery::shell::run_state::RunState;

@@ -4,7 +4,7 @@ use swarm_plan_core::shell::{
     UnwrappedCommand, WrapperEnvironment, is_assignment, without_wrappers,
 };
 
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::placeholder;
 use crate::repository::discovery::shell::docker::options;
 use crate::repository::discovery::shell::state::ShellState;
 

@@ -1,49 +1,52 @@
-//! A finding in each of its phases. Every type wraps the one before it, and adds what one step has decided.
+//! The one type for a finding, from the rule that states it to the report that prints it.
 //!
-//! | Type | Made by | Adds |
-//! |---|---|---|
-//! | [`Finding`] | A rule | The texts, the subject, the cause and the assumptions |
-//! | [`JudgedFinding`] | [`decide`](super::assumption::decide) | The final severity, and what the problem stops |
-//! | [`TrackedFinding`] | The end of the analysis of a stack | The identities that match it in another version, and its age |
+//! Each step fills its own group of fields:
 //!
-//! Two more types carry a finding to the user. `RepositoryFinding` in `deploy/report/` adds the stacks that share
-//! it and whether a baseline accepts it. `FindingBlock` is the form that `output/finding/` prints.
+//! | Step | Fills |
+//! |---|---|
+//! | A rule | The texts, the subjects, the cause and the assumptions |
+//! | [`decide`](super::assumption::decide) | The final severity, and what the problem stops |
+//! | The end of the analysis of a stack | The identities that match it in another version, and its age |
+//! | The report of a repository | The [`Listing`] |
 
-mod conversion;
-mod judged;
+mod cause;
+mod listing;
 mod password;
 mod text;
-mod tracked;
 
 pub(crate) use crate::models::help::{CostRole, Help, HelpAlternative, with_clause};
-pub(crate) use judged::JudgedFinding;
-pub(crate) use password::{ExposedPassword, PassedSecret, PasswordKind};
+pub(crate) use cause::FindingCause;
+pub(crate) use listing::Listing;
+pub(crate) use password::{ExposedPassword, PassedSecret, PasswordKind, PasswordStrength};
 pub(crate) use text::{Note, NoteRole, step_as_note};
-pub(crate) use tracked::TrackedFinding;
 
+use std::sync::Arc;
+
+use swarm_plan_core::hidden::StackSecrets;
 use swarm_plan_core::source::Span;
 
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::models::calls::route::RouteFault;
 use crate::models::subject::FindingSubject;
+use crate::rules::framework::age::Age;
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::diagnostic::{Fix, Label, Severity};
-use crate::rules::framework::rule::FailureScope;
+use crate::rules::framework::identity::FindingIdentity;
+use crate::rules::framework::rule::{FailureScope, Impact, Rule};
 use crate::rules::framework::shared_cause::SharedCause;
 
-/// What a rule states about a problem, before assumptions and settings adjust its severity.
+/// A problem in a stack: a message, its locations, a help and an optional fix.
 ///
-/// Its texts, locations and fix are for people, and [`Self::to_diagnostic`] returns them as the released type. The
-/// other fields are for later steps, which combine findings by `cause`, match them across versions by `subjects`, and
-/// lower them for their `assumptions`.
+/// For a volume with `target: data`, `rule` is `mount-target-relative`, `span` covers `data`, `message` says that
+/// no task can start, and [`Self::help_text`] and `fix` both suggest `/data`.
 ///
-/// For example, a change from `postgres:16` to `postgres:17` has `17` in `acceptance_keys`. The comment
-/// `# swarm-plan: ignore[image-major-jump: 17]` then accepts this upgrade, but not a later one to 18.
+/// Its texts can quote secrets from the files. The reports of the `output` module mask them.
 #[derive(Clone, Debug)]
-pub(crate) struct Finding {
+#[non_exhaustive]
+pub struct Finding {
     /// The ID of the rule.
     pub rule: &'static str,
+    /// Its level, after the settings and what is uncertain about it have been applied.
     pub severity: Severity,
     /// A one-line description of the problem, without a final period.
     pub message: String,
@@ -53,6 +56,8 @@ pub(crate) struct Finding {
     /// Related locations that explain it.
     pub related: Vec<Label>,
     pub fix: Option<Fix>,
+
+    // What else its rule states.
     /// How to resolve it. Its text and the notes with its caveats are made from this when they are needed.
     help: Help,
     /// The help that replaces it if the service is not deployed yet.
@@ -62,67 +67,69 @@ pub(crate) struct Finding {
     /// How many of `own_notes` come before the caveats of the help.
     notes_before_caveats: usize,
     /// Whether the message names its service, so that a report need not repeat the name.
-    pub names_service: bool,
+    pub(crate) names_service: bool,
     /// What it is about. If its rule names no subject, one is derived from the span. A finding that stands for
     /// several places, such as the uses of an anchor, has the subject of each.
-    pub subjects: Vec<FindingSubject>,
-    pub cause: FindingCause,
-    pub origin: FindingOrigin,
-    /// What must be true for it to hold.
-    pub assumptions: Vec<Assumption>,
-    /// What it stops, if that differs from the usual finding of its rule.
-    pub stated_stops: Option<FailureScope>,
-    /// Whether it is only info, except in the change that adds it.
-    pub is_mild_unless_added: bool,
-    /// The words that tell it from a later finding on the same line. A comment that accepts it names them.
-    pub acceptance_keys: Vec<String>,
-    /// Whether those words were removed, because they are private.
-    pub has_hidden_keys: bool,
-    /// The number of findings that it stands for, if it is beyond the limit of its rule and only counted.
-    pub unlisted: Option<usize>,
-    /// The services that could be deployed without running into it, until that becomes a part of its help.
-    pub partial_release: Option<Box<PartialRelease>>,
-}
-
-/// What a rule knows about the cause of a finding. Findings with one cause are reported together.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct FindingCause {
-    /// The full name of the service whose removal causes it.
-    pub removed_service: Option<String>,
-    /// The full name of the external object that the swarm lacks.
-    pub missing_object: Option<String>,
-    /// A cause that other findings of its rule can have too.
-    pub shared: Option<SharedCause>,
-    /// The location and the service of each finding that was joined with this one for that cause.
-    pub joined_services: Vec<(Span, String)>,
+    pub(crate) subjects: Vec<FindingSubject>,
+    pub(crate) cause: FindingCause,
+    /// What makes a report join it with other findings of its rule.
+    pub(crate) shared_cause: Option<SharedCause>,
     /// The faults of the routing table that it reports, or that cause the loss which it reports.
-    pub route_faults: Vec<RouteFault>,
-    /// The stacks that do not fit together, if it is one side of such a shortage.
-    pub shortage: Option<FindingSubject>,
-    /// Whether it is a conflict between two stacks, and nothing is known to deploy one of them.
-    pub needs_undeployed_stack: bool,
-    /// The absolute form of the relative path that it reports.
-    pub resolved_path: Option<String>,
-    /// Whether that path is on a machine outside the swarm, so that a node has it only as a copy.
-    pub is_path_off_nodes: bool,
-    /// The keys of the services that get a default image because the deploy lacks the variable that it reports.
-    pub with_lost_image: Vec<String>,
-    /// Whether it only says that the removal of a stack takes all its services down.
-    pub is_only_downtime: bool,
-    /// Whether it is a misspelled word.
-    pub is_typo: bool,
-    /// Whether it is wrong indentation, so that the structure of the file is not what its author meant.
-    pub is_indentation: bool,
-    /// Whether it is about a name that no known service calls.
-    pub is_uncalled_name: bool,
-    /// Why the effect of a change is unknown, if that is what it reports.
-    pub doubt: ChangeDoubt,
-    /// The password in plain text that it reports.
-    pub password: Option<Box<ExposedPassword>>,
-    /// The secret that it reports because a variable passes it.
-    pub passed_secret: Option<Box<PassedSecret>>,
+    pub(crate) route_faults: Vec<RouteFault>,
     /// The variable that its help changes, although the service only reads it at its first start.
-    pub first_start_variable: Option<Box<FirstStartVariable>>,
+    pub(crate) first_start_variable: Option<Box<FirstStartVariable>>,
+    pub(crate) origin: FindingOrigin,
+    /// What must be true for it to hold.
+    pub(crate) assumptions: Vec<Assumption>,
+    /// What it stops, if that differs from the usual finding of its rule.
+    pub(crate) stated_stops: Option<FailureScope>,
+    /// Whether it is only info, except in the change that adds it.
+    pub(crate) is_mild_unless_added: bool,
+    /// The words that tell it from a later finding on the same line. A change from `postgres:16` to `postgres:17` has
+    /// `17`, so `# swarm-plan: ignore[image-major-jump: 17]` accepts this upgrade, but not a later one to 18.
+    pub(crate) acceptance_keys: Vec<String>,
+    /// Whether those words were removed, because they are private.
+    pub(crate) has_hidden_keys: bool,
+    /// The number of findings that it stands for, if it is beyond the limit of its rule and only counted.
+    pub(crate) unlisted: Option<usize>,
+    /// The services that could be deployed without running into it, until that becomes a part of its help.
+    pub(crate) partial_release: Option<Box<PartialRelease>>,
+
+    // What follows from its assumptions, the settings and the other findings.
+    /// What does not work if it holds. The severity doesn't say that, because assumptions and settings change it.
+    pub(crate) stops: FailureScope,
+    /// How bad it is, for the order of a report.
+    pub(crate) impact: Impact,
+    /// Whether it is an error whatever the settings say.
+    pub(crate) is_certain: bool,
+    /// Its level in the change that adds it, if it is milder in a stack that already has it.
+    pub(crate) level_if_added: Option<Severity>,
+    /// Whether it is a warning only because the hook cannot know which version is deployed.
+    pub(crate) is_error_in_diff: bool,
+    /// The messages of the other findings that it stands for.
+    pub(crate) effects: Vec<String>,
+    /// The lesser findings that it makes redundant. They are not reported, but they are not new once it is fixed.
+    pub(crate) covered: Vec<Self>,
+    /// The addresses that worked before the change which adds it, and that it takes down.
+    pub(crate) outages: Vec<String>,
+
+    // What recognizes it in another version of its stack.
+    /// Its identity at each of its subjects, which depends on neither its wording nor its line. Without any, it matches
+    /// no finding of another version.
+    pub(crate) identities: Vec<FindingIdentity>,
+    /// A hash of the values behind its text. Stacks that give a shared line different values have different findings.
+    pub(crate) values: u64,
+    /// Whether a change introduces it, and why.
+    pub(crate) age: Age,
+    /// The findings with a shared cause that were joined into this one, if there are several.
+    pub(crate) parts: Vec<Self>,
+    /// The location and the service of each of those that is about another service.
+    pub(crate) joined_services: Vec<(Span, String)>,
+
+    // What a report needs.
+    pub(crate) listing: Listing,
+    /// The secrets of its stack, so that a report of the library can mask them. The program keeps them apart.
+    pub(crate) secrets: Option<Arc<StackSecrets>>,
 }
 
 /// A variable whose value a service stores in its volume when it first starts, such as `POSTGRES_USER`.
@@ -169,7 +176,10 @@ impl Finding {
             notes_before_caveats: 0,
             names_service: false,
             subjects: Vec::new(),
-            cause: FindingCause::default(),
+            cause: FindingCause::Other,
+            shared_cause: None,
+            route_faults: Vec::new(),
+            first_start_variable: None,
             origin: FindingOrigin::State,
             assumptions: Vec::new(),
             stated_stops: None,
@@ -178,7 +188,54 @@ impl Finding {
             has_hidden_keys: false,
             unlisted: None,
             partial_release: None,
+            stops: FailureScope::Nothing,
+            impact: Rule::DEFAULT.impact.of_finding(FailureScope::Nothing),
+            is_certain: false,
+            level_if_added: None,
+            is_error_in_diff: false,
+            effects: Vec::new(),
+            covered: Vec::new(),
+            outages: Vec::new(),
+            identities: Vec::new(),
+            values: 0,
+            age: Age::without_base(FindingOrigin::State),
+            parts: Vec::new(),
+            joined_services: Vec::new(),
+            listing: Listing::default(),
+            secrets: None,
         }
+    }
+
+    /// Returns a copy with another severity and message, and without a help, notes, related locations or a fix.
+    pub(crate) fn restated(&self, severity: Severity, message: String) -> Self {
+        let mut copy = Self { severity, message, related: Vec::new(), fix: None, ..self.clone() };
+        copy.clear_help_and_notes();
+        copy
+    }
+
+    /// Gives it its identities, and [its own age](Self::with_own_age).
+    pub(crate) fn identified(self, identities: Vec<FindingIdentity>) -> Self {
+        Self { identities, ..self }.with_own_age()
+    }
+
+    /// Gives it the age that it has until it is compared with another version.
+    pub(super) fn with_own_age(self) -> Self {
+        Self { age: Age::without_base(self.origin), ..self }
+    }
+
+    /// Becomes another finding, but keeps its age and its place in the report.
+    pub(super) fn replace_with(&mut self, other: Self) {
+        *self = Self { age: self.age, listing: std::mem::take(&mut self.listing), ..other };
+    }
+
+    /// Whether the change introduces it.
+    pub(crate) fn is_new(&self) -> bool {
+        matches!(self.age, Age::New(_))
+    }
+
+    /// Returns the level that it has if a change adds it.
+    pub(crate) fn highest_level(&self) -> Severity {
+        self.level_if_added.map_or(self.severity, |it| it.max(self.severity))
     }
 
     /// Lowers the severity of a finding that is milder than others of its rule.
@@ -195,7 +252,7 @@ impl Finding {
 
     /// Whether it has a fix that corrects a misspelled word.
     pub(crate) fn has_spelling_fix(&self) -> bool {
-        self.cause.is_typo && self.fix.is_some()
+        self.cause.is_typo() && self.fix.is_some()
     }
 
     /// Whether another analysis of the same files has it as `other`.

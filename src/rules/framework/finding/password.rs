@@ -12,10 +12,23 @@ pub(crate) struct ExposedPassword {
     pub file_variable: Option<String>,
     /// Whether its help suits any image, because it leaves the reading of the secret to the application.
     pub has_general_help: bool,
-    /// Whether the value is only a placeholder or a hash.
-    pub is_substitute: bool,
+    pub strength: PasswordStrength,
+    /// Whether a baseline of an earlier release can have it as a placeholder.
+    pub was_placeholder: bool,
     /// Whether its help offers to keep its env file out of Git.
     pub can_leave_git: bool,
+}
+
+/// How much a password gives away, with the most urgent first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum PasswordStrength {
+    /// A generated key or token, which probably opens an account elsewhere.
+    Key,
+    Strong,
+    /// It is easy to guess, and so probably a throwaway value.
+    Weak,
+    /// Only a placeholder or a hash.
+    Substitute,
 }
 
 /// How a password is written. The report of `check` has one block for each kind.

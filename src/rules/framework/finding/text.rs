@@ -7,7 +7,7 @@ use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::Span;
 
 use crate::rules::framework::diagnostic::{Fix, Label, docker_note};
-use crate::rules::framework::finding::{Finding, Help};
+use crate::rules::framework::finding::{Finding, FindingCause, Help};
 
 /// A note of a finding.
 #[derive(Clone, Debug)]
@@ -40,7 +40,7 @@ impl NoteRole {
 
 impl Finding {
     /// Returns a one-line description of the problem, without a final period.
-    pub(crate) fn message(&self) -> &Sentence {
+    pub fn message(&self) -> &Sentence {
         Sentence::of(&self.message)
     }
 
@@ -88,9 +88,19 @@ impl Finding {
         !self.help.is_empty()
     }
 
-    /// Returns its help as the formats for programs have it.
-    pub(crate) fn help_text(&self) -> Option<String> {
+    /// Returns advice on how to resolve it, with one alternative or one numbered step on each line.
+    pub fn help_text(&self) -> Option<String> {
         self.has_help().then(|| self.help.to_string())
+    }
+
+    /// Returns the help for a format that also prints the notes, which have the steps that all alternatives need.
+    pub(crate) fn help_beside_notes(&self) -> Option<String> {
+        self.has_help().then(|| self.help.lines_of_options().join("\n"))
+    }
+
+    /// Returns additional information, such as Docker's own error message.
+    pub fn note_texts(&self) -> Vec<String> {
+        self.notes().map(|it| it.text.into_owned()).collect()
     }
 
     /// Removes its help and its notes.
@@ -109,16 +119,26 @@ impl Finding {
             .chain(notes)
             .chain(labels)
             .chain(helps.flat_map(Help::texts_mut))
+            .chain(&mut self.effects)
+            .chain(&mut self.outages)
     }
 
-    /// Passes each of those texts through `mask`. A comment or a command with a mask in it would not work, and is left out.
+    /// Passes each of those texts through `mask`, also in the findings that it stands for. A comment or a command with a
+    /// mask in it would not work, and is left out.
     pub(crate) fn mask_texts(&mut self, mask: impl Fn(&str) -> String + Copy) {
-        if self.acceptance_keys.iter().any(|it| mask(it) != *it) {
+        let all_keys = self.acceptance_keys.join(" ");
+        if self.acceptance_keys.iter().chain([&all_keys]).any(|it| mask(it) != *it) {
             self.withhold_ignore_comment();
         }
         self.drop_commands(|it| mask(it) != it);
         for text in self.printed_texts_mut() {
             *text = mask(text);
+        }
+        if let FindingCause::Doubt(doubt) = &mut self.cause {
+            *doubt = doubt.map_paths(mask);
+        }
+        for finding in self.covered.iter_mut().chain(&mut self.parts) {
+            finding.mask_texts(mask);
         }
     }
 

@@ -63,6 +63,8 @@ pub struct Rule {
     pub needs_registry: bool,
     /// Whether the new tasks run, but without their clients or their files, so that no update is "without downtime".
     pub cuts_service_off: bool,
+    /// Whether `diff` shows the findings at any level, because they say what the deploy as a whole is.
+    pub is_always_shown: bool,
 }
 
 impl Rule {
@@ -93,6 +95,7 @@ impl Rule {
         needs_visitors: false,
         needs_registry: false,
         cuts_service_off: false,
+        is_always_shown: false,
     };
 
     /// Returns the rule's checks in the order in which they run.

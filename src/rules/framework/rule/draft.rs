@@ -26,6 +26,8 @@ pub(super) struct FindingOverrides {
     pub(super) losses: Vec<String>,
     pub(super) caveat: Option<String>,
     pub(super) cause: FindingCause,
+    pub(super) shared_cause: Option<SharedCause>,
+    pub(super) route_faults: Vec<RouteFault>,
 }
 
 /// A builder that says how one finding differs from the usual finding of its rule. [`Self::report`] ends it.
@@ -94,7 +96,7 @@ impl<'f> Draft<'f, '_> {
 
     /// Says which faults of the routing table the finding is about.
     pub(crate) fn of_route_faults(mut self, faults: impl IntoIterator<Item = RouteFault>) -> Self {
-        self.facts.cause.route_faults.extend(faults);
+        self.facts.route_faults.extend(faults);
         self
     }
 
@@ -117,13 +119,15 @@ impl<'f> Draft<'f, '_> {
 
     /// Says that the finding is one effect of taking the service with this full name out of the stack.
     pub(crate) fn of_removed(mut self, service: Option<&str>) -> Self {
-        self.facts.cause.removed_service = service.map(str::to_owned);
+        if let Some(service) = service {
+            self.facts.cause = FindingCause::RemovedService(service.to_owned());
+        }
         self
     }
 
     /// Names the cause of the finding, so that all findings with this cause are reported as one.
     pub(crate) fn caused_by(mut self, cause: SharedCause) -> Self {
-        self.facts.cause.shared = Some(cause);
+        self.facts.shared_cause = Some(cause);
         self
     }
 
@@ -144,13 +148,15 @@ impl<'f> Draft<'f, '_> {
 
     /// If `condition` holds, says that the fix corrects a misspelled word, which no step of a deploy would do.
     pub(crate) fn of_typo_if(mut self, condition: bool) -> Self {
-        self.facts.cause.is_typo = condition;
+        if condition {
+            self.facts.cause = FindingCause::Typo;
+        }
         self
     }
 
     /// Says why the effect of a change is unknown.
     pub(crate) fn with_doubt(mut self, doubt: ChangeDoubt) -> Self {
-        self.facts.cause.doubt = doubt;
+        self.facts.cause = FindingCause::Doubt(doubt);
         self
     }
 

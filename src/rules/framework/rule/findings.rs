@@ -18,7 +18,7 @@ use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::diagnostic::{Severity, Spot};
 use crate::rules::framework::edit::YamlCursor;
-use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::finding::{Finding, FindingCause, FindingOrigin};
 use crate::rules::framework::found::MOST;
 use crate::rules::framework::rule::draft::FindingOverrides;
 use crate::rules::framework::rule::refusal::add_docker_notes;
@@ -253,6 +253,8 @@ impl<'a> RuleContext<'a> {
         finding.subjects.extend(overrides.subject);
         finding.assumptions = overrides.assumptions;
         finding.cause = overrides.cause;
+        finding.shared_cause = overrides.shared_cause;
+        finding.route_faults = overrides.route_faults;
         finding.is_mild_unless_added = overrides.is_mild_unless_added;
         finding.stated_stops = overrides.stops;
         finding.acceptance_keys = overrides.losses;
@@ -262,7 +264,7 @@ impl<'a> RuleContext<'a> {
         if let Some(StackProblemDetails::ExternalMissing { name, .. }) =
             self.problem.map(|it| &it.fact)
         {
-            finding.cause.missing_object = Some(name.clone());
+            finding.cause = FindingCause::MissingObject(name.clone());
         }
         if let Some(caveat) = overrides.caveat {
             finding.essential_note(caveat);

@@ -6,6 +6,7 @@ use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::field::{FieldValue, known_items};
 
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::constraint::Address;
 
 use crate::models::calls::ConfiguredProgram;
 use crate::models::calls::config::{ProxyConfigFile, config_files};
@@ -14,7 +15,7 @@ use crate::models::traefik::{ProxyView, TraefikDefinition, TraefikNode, traefik_
 use crate::rules::shared::caddy;
 
 /// An address in Docker's default ingress network.
-const MESH: Ipv4Addr = Ipv4Addr::new(10, 0, 0, 2);
+const MESH: IpAddr = IpAddr::V4(Ipv4Addr::new(10, 0, 0, 2));
 
 /// The starts of the words with which a proxy takes the client's address from elsewhere, in lowercase.
 const REAL_ADDRESS: &[&str] = &[
@@ -56,14 +57,12 @@ fn judge_range(word: &str) -> Option<MatchedClients> {
         return Some(MatchedClients::Everyone);
     }
 
-    let (address, bits) = word.split_once('/').unwrap_or((word, "32"));
-    let address = address.parse::<IpAddr>().ok()?;
-    let bits = bits.parse::<u32>().ok()?;
-    match address {
-        _ if bits == 0 || address.is_loopback() => None,
-        IpAddr::V4(it) if (it.to_bits() ^ MESH.to_bits()).leading_zeros() >= bits => {
+    let range = Address::read(word)?.network();
+    match range.addr() {
+        address if range.prefix_len() == 0 || address.is_loopback() => None,
+        _ if range.contains(&MESH) => {
             // Whoever names the ingress network alone knows about it.
-            (bits < 24).then_some(MatchedClients::Everyone)
+            (range.prefix_len() < 24).then_some(MatchedClients::Everyone)
         }
         IpAddr::V4(it) if matches!(it.octets(), [10, 0, ..] | [172, 16..32, ..]) => None,
         _ => Some(MatchedClients::Nobody),

@@ -1,6 +1,6 @@
 //! An update adds a network alias that older Engines do not register.
 
-use swarm_plan_core::plan::diff::{Diff, Outcome, ServiceNote};
+use swarm_plan_core::plan::diff::{Diff, Outcome, Remark};
 use swarm_plan_core::swarm::spec::Mode;
 use swarm_plan_core::value::release::Version;
 
@@ -85,7 +85,7 @@ fn keeps_task(ServiceUpdate { change, new, .. }: ServiceUpdate) -> bool {
     let batch = new.update_config.as_ref().map_or(1, |it| it.parallelism);
 
     let is_rolling_update = change.outcome == Outcome::Restart
-        && !change.service_notes.contains(&ServiceNote::RemovedFirst)
+        && !change.remarks.contains(&Remark::RemovedFirst)
         && !new.mode.is_job();
     let starts_before_stopping = tasks > 0 && new.starts_first();
     let has_several_batches = (1..tasks).contains(&batch);

@@ -44,15 +44,6 @@ fn looks_for_peers(service: &Named<Service>, image: &str) -> bool {
     image::image_repository_name(image) == "portainer/agent" || values.any(|it| it.value == peers)
 }
 
-/// Whether an image in which no health check was found is known to inherit none either.
-fn inherits_no_check(service: &Named<Service>, stack: &Stack) -> bool {
-    // Docker's official images have no health check, so a Dockerfile based on one inherits none.
-    let is_official = |base: &str| image::is_official(image::image_repository_name(base));
-    stack.images.config(service).is_some_and(|config| {
-        config.healthcheck.is_some() || config.base.as_deref().is_none_or(is_official)
-    })
-}
-
 /// Reports the missing check at the setting that relies on it, or else at the image.
 fn report(service: &Named<Service>, image: &Text, stack: &Stack, context: &mut RuleContext) {
     let setting = start_first_setting(service)
@@ -62,7 +53,7 @@ fn report(service: &Named<Service>, image: &Text, stack: &Stack, context: &mut R
         "{name} has no health check, so Swarm cannot detect a version that starts but does not work"
     );
 
-    let image_has_none = inherits_no_check(service, stack);
+    let image_has_none = stack.images.inherits_no_health_check(service);
     // People rarely write a check for a program that is not theirs.
     let is_stock = stack.images.dockerfile(service).is_none()
         && (is_official(image) || recognized_image(service).is_some());

@@ -12,7 +12,7 @@ use crate::models::traefik::labels::{is_label, written};
 use crate::models::traefik::route_change::{RouteChange, RouteEvent, public_name};
 use crate::models::traefik::swarm_state::RoutingState;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::JudgedFinding;
+use crate::rules::framework::finding::Finding;
 use crate::rules::network::{
     docker_api_unreachable, route_removed, traefik_network_unshared, traefik_without_docker,
 };
@@ -25,7 +25,7 @@ const CUT_OFF: [&str; 3] = [
     traefik_without_docker::RULE.id,
 ];
 
-impl JudgedFinding {
+impl Finding {
     fn is_about(&self, stack: &str, id: &ServiceId) -> bool {
         id.stack == stack && self.service.as_ref() == Some(&id.service)
     }
@@ -49,7 +49,7 @@ impl JudgedFinding {
         // An explained route gets no finding from `route-removed`, so this finding must be about a fault, and at least
         // a warning. That rule's own findings carry the faults of their routes too, but are their effect, not their
         // cause.
-        let can_explain = !self.cause.route_faults.is_empty() && self.severity >= Severity::Warning;
+        let can_explain = !self.route_faults.is_empty() && self.severity >= Severity::Warning;
         if !can_explain || self.rule == route_removed::RULE.id {
             return;
         }
@@ -58,8 +58,7 @@ impl JudgedFinding {
         let mut loses_protection = false;
         for route in routes {
             // `route.faults` has the faults that the route has after the change, but not before it.
-            let Some(fault) = self.cause.route_faults.iter().find(|it| route.faults.contains(it))
-            else {
+            let Some(fault) = self.route_faults.iter().find(|it| route.faults.contains(it)) else {
                 continue;
             };
             let is_removed = route.change == RouteEvent::Goes;

@@ -26,8 +26,6 @@ struct PortOwner<'a> {
     file: &'a str,
     tie: SameSwarmEvidence,
     order: (usize, usize),
-    /// Whether nothing is known to deploy its stack, or the one that is being checked.
-    is_either_undeployed: bool,
 }
 
 /// A port that a service publishes under a known number.
@@ -119,8 +117,7 @@ fn users<'a>(
         let port = published(service).find(|it| it.key() == key)?;
         let (index, _) = order;
         let file = neighborhood.file(index, port.at.span.source).unwrap_or(&stack.file);
-        let is_either_undeployed = neighborhood.is_either_undeployed(index);
-        let user = PortOwner { stack, service, port, file, tie, order, is_either_undeployed };
+        let user = PortOwner { stack, service, port, file, tie, order };
         let name = user.name();
         let running = cluster.iter().flat_map(|it| &it.services);
         running.flatten().all(|it| it.name.value != name).then_some(user)
@@ -165,7 +162,6 @@ fn report_refused(
         format!("port {number}/{transport} is also published by {} of {file}", backticked(&name));
 
     let finding = second_is_refused(context, subject, is_sure, at, message);
-    finding.cause.needs_undeployed_stack = user.is_either_undeployed;
     finding.service = Some(service.name.value.clone());
     finding.help("publish a different port in the stack that does not run yet");
 

@@ -1,4 +1,4 @@
-# Whole values share a block, in the stack file and in an env file. It quotes the help that suits every image, and keeps
+# Whole values share a block, in the stack file and in an env file. It quotes the place with an exact edit, and keeps
 # the notes of all places. A password in a URL has its own block.
 . "$LIB/lib.sh"
 echo 'docker stack deploy -c shop.yml shop' > deploy.sh
@@ -20,13 +20,14 @@ volumes:
   rows:
 END
 run check; exits 1
-says 'error: .SMTP_PASSWORD. contains a secret in plain text \(12 characters\), and so do 2 more variables'
+says 'error: .POSTGRES_PASSWORD. contains a secret in plain text \(12 characters\), and so do 2 more variables'
 says 'note: For .POSTGRES_PASSWORD.: An existing database ignores a new value'
-says '3\. remove .SMTP_PASSWORD.'
+says '2\. replace .POSTGRES_PASSWORD. with .POSTGRES_PASSWORD_FILE: '
 says 'or at least keep api\.env out of Git, once'
-says 'also: shop\.yml:5 \(POSTGRES_PASSWORD, image supports POSTGRES_PASSWORD_FILE\) api\.env:1 \(PAYMENT_API_KEY\)'
+says 'also: api\.env:1 \(PAYMENT_API_KEY\) shop\.yml:11 \(SMTP_PASSWORD\)'
 says 'error: .DB_URL. contains a password in plain text \(12 characters\) -->'
 run check -v; lacks 'more variables'; says 'with .POSTGRES_PASSWORD_FILE: /run/secrets/shop_db_postgres_password.'
+says '3\. remove .SMTP_PASSWORD.'
 
 for number in 1 2 3 4 5 6 7 8 9; do echo "SHOP${number}_PASSWORD=Bd8-ryJ53gX$number"; done >> api.env
 run check; says 'and so do 11 more variables'; says 'SHOP7_PASSWORD\) and 2 more \(--show problems'

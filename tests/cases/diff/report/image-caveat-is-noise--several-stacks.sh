@@ -23,4 +23,5 @@ END
 commit
 run diff HEAD; says 'no changes, unless MAIL or TAG has changed|no changes, unless TAG or MAIL has changed'
 sed -i 's/web:1.4/web:1.5/' stack.yml blog.yml
-run diff HEAD; once 'has changed'; says TAG; says MAIL; lacks 'HUB|PORT|PREFIX|FEED'
+run diff HEAD; says '2 services will restart'; lacks 'has changed'
+run diff HEAD -v; once 'has changed,'; says 'If (TAG or MAIL|MAIL or TAG) has changed'

@@ -1,4 +1,4 @@
-# The edited service shares its port with a file that nothing deploys. The old warning only appears once something does.
+# The edited service shares its port with another file. Whether or not something deploys that, a new image leaves the old warning out.
 . "$LIB/lib.sh"
 echo 'docker stack deploy -c stack.yml store' > deploy.sh
 for it in stack:edge docker-compose:api; do
@@ -20,4 +20,5 @@ run diff HEAD; says 'edge will restart'; lacks 'port 80'
 echo 'docker stack deploy -c docker-compose.yml other' > deploy-other.sh
 commit
 sed -i s/1.1/1.2/ stack.yml
-run diff HEAD; says 'port 80'
+run diff HEAD; says 'edge will restart'; lacks 'port 80'
+run check; says 'port 80'

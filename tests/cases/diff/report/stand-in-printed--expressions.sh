@@ -22,9 +22,9 @@ commit
 sed -i 's|/db:|/db2:|; s/net.old/net.new/' roles/shop/templates/stack.yml.j2
 run diff HEAD
 says 'keep `\{\{ data.root \}\}/db`'
-says 'If \{\{ web.tag \}\} has changed'
 says 'needs the network \{\{ net.new \}\}'
 lacks 'data_root|net_old|net_new'
+run diff HEAD -v; says 'If \{\{ web.tag \}\} has changed'
 # The list of assumed values has no defaults either.
 for format in human markdown json html; do
     run diff HEAD -v --format "$format"

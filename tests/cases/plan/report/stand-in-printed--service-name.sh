@@ -35,7 +35,7 @@ run plan; says '\(service web-\{\{ zone \}\}\)'
 sed -i 's/postgres:16/nginx:{{ tag }}/' stack.yml.j2
 commit
 sed -i 's/redis:7.4/redis:8/' stack.yml.j2
-run diff HEAD; says 'If \{\{ tag \}\} has changed, web-\{\{ zone \}\} will restart'
+run diff HEAD -v; says 'If \{\{ tag \}\} has changed, web-\{\{ zone \}\} will restart'
 sed -i 's/web-{{ zone }}:/"{{ NAME }}":/; s/web-ZONES:/"{{ ENV }}-{{ NAME }}":/' stack.yml.j2
 run plan; says '\{\{ ENV \}\}-\{\{ NAME \}\}'; lacks '\{\{ \{\{'
 sed -i 's/"{{ NAME }}":/"{{ service }}":/' stack.yml.j2

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::yaml::{self, Node};
+use textwrap::{Options, WordSplitter};
 
 use crate::deploy_tools::compose::convert::converter::ComposeConverter;
 use crate::deploy_tools::compose::convert::{ConversionNote, ConversionNoteKind};
@@ -13,7 +14,7 @@ use crate::masking::escape::escape_control_chars;
 /// The most lines of the original that a comment repeats.
 const MAX_QUOTED: usize = 12;
 
-/// The width in characters at which the text of a comment is wrapped.
+/// The width in columns at which the text of a comment is wrapped.
 const WIDTH: usize = 88;
 
 /// Adds a comment for each decision above the line that it is about. Equal messages share one comment.
@@ -44,9 +45,11 @@ pub(super) fn add_decisions(text: &str, converter: &ComposeConverter) -> String 
 
 /// Writes each message as a `# DECIDE:` comment, with the lines that it quotes indented below it.
 fn comment_lines(messages: Vec<(&str, Vec<String>)>) -> Vec<String> {
+    let options = Options::new(WIDTH).word_splitter(WordSplitter::NoHyphenation).break_words(false);
     let mut lines = Vec::new();
     for (message, quoted) in messages {
-        lines.extend(wrapped(&format!("DECIDE: {message}")));
+        let text = format!("DECIDE: {message}");
+        lines.extend(textwrap::wrap(&text, &options).into_iter().map(String::from));
         lines.extend(quoted.iter().map(|line| format!("  {line}")));
     }
     lines.iter().map(|line| format!("# {}", escape_control_chars(line.trim_end()))).collect()
@@ -107,15 +110,4 @@ fn original(note: &ConversionNote, below: &str, sources: &Sources) -> Vec<String
     let lines =
         (first..=last).map(line).filter(|it| !it.trim_start().starts_with('#')).take(MAX_QUOTED);
     lines.map(|it| it[indent(it).min(indent(line(first)))..].to_owned()).collect()
-}
-
-fn wrapped(text: &str) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split(' ') {
-        match lines.last_mut().filter(|it| it.len() + word.len() < WIDTH) {
-            Some(line) => line.extend([" ", word]),
-            None => lines.push(word.to_owned()),
-        }
-    }
-    lines
 }

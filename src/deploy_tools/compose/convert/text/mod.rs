@@ -40,7 +40,7 @@ pub(super) fn write(
     anchors::translate_extensions(&first.root, &mut root);
 
     let original = without_tags(&sources.get(*source).text, &first.root);
-    let mut text = original.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+    let mut text = original.replace("\r\n", "\n");
     if !text.ends_with('\n') {
         text.push('\n');
     }

@@ -6,11 +6,11 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::yaml::{Map, Node, Value};
 
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::{DiscoveryFiles, SearchAmong};
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::reading::file_matching::{DiscoveryFiles, SearchAmong};
+use crate::repository::discovery::reading::script_text::read_script;
 use crate::repository::discovery::script::budget::{SEARCH, ScriptBudget};
 use crate::repository::discovery::script::gitlab::{inputs, one_or_more, size};
-use crate::repository::discovery::script::read_script;
 
 /// GitLab's limit for the included files of a pipeline.
 const MAX_FILES: usize = 150;

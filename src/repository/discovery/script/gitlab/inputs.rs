@@ -3,7 +3,7 @@
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Document, Node};
 
-use crate::repository::discovery::script::budget::MAX_SCRIPT;
+use crate::repository::discovery::reading::script_text::MAX_SCRIPT;
 use crate::repository::discovery::script::scalar;
 
 /// The variable that replaces an input whose value is not known.

@@ -11,12 +11,13 @@ mod variables;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::yaml::{Map, Node, Value};
 
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::script_format::ScriptFile;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::script_text::read_script;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::gitlab::files::{PipelineFiles, merge};
 use crate::repository::discovery::script::gitlab::variables::{JobVariables, VariableOverrides};
-use crate::repository::discovery::script::{ScriptFile, read_script};
 
 /// The path of a project's pipeline.
 pub(in crate::repository::discovery) const PIPELINE: &str = ".gitlab-ci.yml";

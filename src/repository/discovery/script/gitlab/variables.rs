@@ -7,13 +7,13 @@ use regex::{Captures, Regex};
 use swarm_plan_core::limit::Limit;
 use swarm_plan_core::yaml::{Entry, Map, Node};
 
-use crate::repository::discovery::interpreting::placeholder;
-use crate::repository::discovery::reading::path;
+use crate::repository::discovery::base::yaml_nodes::entries;
+use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::gitlab::files::PipelineFiles;
 use crate::repository::discovery::script::gitlab::{flattened, inherits, lines, one_or_more};
+use crate::repository::discovery::script::scalar;
 use crate::repository::discovery::script::written::OverwrittenVariables;
-use crate::repository::discovery::script::{entries, scalar};
 use crate::repository::discovery::shell::ShellState;
 
 /// GitLab's limit for the jobs of one `parallel:matrix`.

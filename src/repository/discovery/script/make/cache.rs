@@ -6,7 +6,7 @@ use std::rc::Rc;
 use rustc_hash::FxHashMap;
 
 use super::parse::{Makefile, read};
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
 use crate::repository::discovery::script::budget::ScriptBudget;
 
 /// The Makefiles that one script has called, by their paths. Scripts do not share them, because each must record

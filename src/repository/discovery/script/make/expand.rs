@@ -2,10 +2,9 @@
 
 use swarm_plan_core::limit::Limit;
 
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::interpreting::script_facts::{ScriptFacts, ScriptSource};
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::SearchAmong;
+use crate::repository::discovery::reading::file_matching::SearchAmong;
 use crate::repository::discovery::script::budget::{MAX_VALUE, SEARCH, ScriptBudget};
 use crate::repository::discovery::script::make::{DEPTH, IncludedAssignment, MakeScope};
 use crate::repository::discovery::shell::{ShellInterpreter, is_shell_identifier};

@@ -18,14 +18,15 @@ use swarm_plan_core::limit::Limit;
 
 use crate::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
 use crate::deploy_tools::shell_file::UnexpandedValue;
-use crate::repository::discovery::interpreting::placeholder;
+use crate::repository::discovery::base::script_format::ScriptFile;
+use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::interpreting::programs::mentions_renderer;
 use crate::repository::discovery::interpreting::script_facts::{ScriptFacts, ScriptSource};
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::script_text::read_script;
 use crate::repository::discovery::script::budget::{COMMAND, SEARCH, ScriptBudget};
 use crate::repository::discovery::script::make::parse::{MakeVariables, Makefile, read};
-use crate::repository::discovery::script::{ScriptFile, read_script, start, starts};
+use crate::repository::discovery::script::{start, starts};
 use crate::repository::discovery::shell::{ShellInterpreter, ShellState, is_shell_identifier};
 
 /// The maximum depth of variables that refer to each other.

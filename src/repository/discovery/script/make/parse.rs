@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::repository::discovery::reading::path;
-use crate::repository::discovery::resolving::file_matching::DiscoveryFiles;
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::reading::script_text::read_script;
 use crate::repository::discovery::script::budget::{COMMAND, SEARCH, ScriptBudget};
-use crate::repository::discovery::script::read_script;
 
 /// The maximum depth of Makefiles that include each other.
 const MAX_INCLUDE_DEPTH: usize = 4;

@@ -1,0 +1,15 @@
+//! Writes the findings of the library as `check` would.
+
+use std::io;
+
+use termcolor::WriteColor;
+
+use crate::output::{CheckFormat, CheckView, ReportFormat};
+use crate::review::supplied;
+
+impl CheckFormat {
+    /// Writes a report, with the secrets of its stacks masked.
+    pub fn write(self, view: CheckView, out: &mut dyn WriteColor) -> io::Result<()> {
+        ReportFormat::from(self).print(&supplied::report(view.stacks, view.into()), out)
+    }
+}

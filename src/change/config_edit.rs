@@ -1,0 +1,162 @@
+//! Finds the lines that differ between two contents of a config, and decides which of them a report may show.
+
+use std::path::{Path, PathBuf};
+
+use rustc_hash::{FxHashMap, FxHashSet};
+use similar::DiffTag;
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::private::config;
+use swarm_plan_core::swarm::spec::Data;
+
+use crate::change::old_state::OldState;
+use crate::deploy::DeployInputs;
+use crate::repository::disk::{git, history};
+use crate::rules::framework::edit::lines::bounded_steps;
+
+/// How the text of a config changes.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ConfigEdit {
+    /// The file with the new content, as the user sees it.
+    pub file: String,
+    pub added: usize,
+    pub removed: usize,
+    /// The changed lines that a report may show, if they were asked for.
+    pub lines: Vec<ChangedLine>,
+    /// The number of those that it may not show, because no commit is known to have them.
+    pub withheld: usize,
+}
+
+/// A line that a config gains or loses.
+#[derive(Clone, Debug)]
+pub(crate) struct ChangedLine {
+    pub is_added: bool,
+    pub text: String,
+    /// Whether it is added, and a removed line differs from it only in the whitespace at its ends.
+    pub is_reindented: bool,
+}
+
+/// How much a report says about the changed lines of a config.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum LineDetail {
+    #[default]
+    Counted,
+    /// The lines that are known to be public, without what might still be secret.
+    Masked,
+    /// The lines as they are, for `--show-secrets`.
+    Unmasked,
+}
+
+/// A config that a deploy sends in the place of a running one.
+#[derive(Clone, Copy)]
+pub(crate) struct ConfigVersions<'a> {
+    pub inputs: &'a DeployInputs,
+    pub diff: &'a Diff<'a>,
+    pub old: &'a OldState,
+    /// Its names in the swarm, which can be equal.
+    pub old_name: &'a str,
+    pub new_name: &'a str,
+    /// The absolute path of the file with the new content.
+    pub path: &'a Path,
+}
+
+impl ConfigVersions<'_> {
+    /// Compares the contents. Returns `None` if one is unknown, binary or also a secret, or if no line differs.
+    pub(crate) fn edit(self, detail: LineDetail) -> Option<ConfigEdit> {
+        let [old_text, new_text] = self.texts()?;
+        let [old, new] = [&old_text, &new_text].map(|it| it.lines().collect::<Vec<_>>());
+
+        // Each changed line is its side, where `true` is the new one, and its index.
+        let mut changed: Vec<(bool, usize)> = Vec::new();
+        for step in bounded_steps(&old, &new).iter().filter(|it| it.tag() != DiffTag::Equal) {
+            changed.extend(step.old_range().map(|at| (false, at)));
+            changed.extend(step.new_range().map(|at| (true, at)));
+        }
+        if changed.is_empty() {
+            return None;
+        }
+
+        let added = changed.iter().filter(|(is_added, _)| *is_added).count();
+        let file = self.inputs.shown_path(self.path.to_owned());
+        let mut edit =
+            ConfigEdit { file, added, removed: changed.len() - added, ..ConfigEdit::default() };
+        let line = |is_added: bool, at: usize| if is_added { new[at] } else { old[at] };
+        changed.retain(|&(is_added, at)| !line(is_added, at).trim().is_empty());
+
+        let removed = changed.iter().filter(|(is_added, _)| !is_added).map(|&(_, at)| old[at]);
+        let removed: FxHashMap<_, _> = removed.map(|it| (it.trim(), it)).collect();
+        let shown = |is_added: bool, at: usize, text: &str| {
+            let is_reindented =
+                is_added && removed.get(new[at].trim()).is_some_and(|it| *it != new[at]);
+            ChangedLine { is_added, text: text.to_owned(), is_reindented }
+        };
+
+        let names = self.file_names();
+        let is_confidential = |text: &str| config::is_confidential(text, names.iter().copied());
+        match detail {
+            LineDetail::Counted => {}
+            _ if is_confidential(&old_text) || is_confidential(&new_text) => {}
+            LineDetail::Unmasked => {
+                for (is_added, at) in changed {
+                    edit.lines.push(shown(is_added, at, line(is_added, at)));
+                }
+            }
+            LineDetail::Masked => {
+                let (committed, is_under_review) = (self.committed_lines(), self.is_under_review());
+                let masked = [&old_text, &new_text].map(|it| config::masked_lines(it));
+                for (is_added, at) in changed {
+                    if (is_added && is_under_review) || committed.contains(line(is_added, at)) {
+                        edit.lines.push(shown(is_added, at, &masked[usize::from(is_added)][at]));
+                    } else {
+                        edit.withheld += 1;
+                    }
+                }
+            }
+        }
+        Some(edit)
+    }
+
+    /// Returns the old and the new text, unless one is binary or the content of a secret.
+    fn texts(self) -> Option<[String; 2]> {
+        let specs = self.diff.specs;
+        let new = &specs.configs.iter().find(|it| it.name == self.new_name)?.data;
+        let old = match self.old {
+            OldState::Swarm(swarm) => swarm.real.configs.get(self.old_name, self.diff)?,
+            OldState::Files(_) => {
+                &self.old.specs().configs.iter().find(|it| it.name == self.old_name)?.data
+            }
+        };
+
+        let text = |data: &Data| {
+            let text = String::from_utf8(data.bytes()?).ok().filter(|it| !it.contains('\0'))?;
+            let mut secrets = specs.secrets.iter().chain(&self.old.specs().secrets);
+            (!secrets.any(|it| it.data == *data)).then_some(text)
+        };
+        Some([text(old)?, text(new)?])
+    }
+
+    /// Returns the name of its file, and those under which services mount it.
+    fn file_names(&self) -> Vec<&str> {
+        let services = self.diff.specs.services.values();
+        let uses = services.flat_map(|it| &it.task_template.container_spec.configs);
+        let targets = uses.filter(|it| it.name == self.new_name).filter_map(|it| it.file.as_ref());
+        let paths = targets.map(|it| Path::new(&it.name)).chain([self.path]);
+        paths.filter_map(|it| it.file_name()?.to_str()).collect()
+    }
+
+    /// Returns the lines that commits have in its file, or in the one that the old stack files name.
+    fn committed_lines(self) -> FxHashSet<String> {
+        let old_files = self.old.stack().into_iter().flat_map(|it| &it.object_names);
+        let old_files = old_files.filter(|(_, name)| *name == self.old_name);
+        let files: Vec<PathBuf> =
+            old_files.map(|(file, _)| file.clone()).chain([self.path.to_owned()]).collect();
+        history::committed_lines(&self.inputs.deploy.source.root, &files)
+    }
+
+    /// Whether its new lines are an edit of a tracked file, in a comparison with Git.
+    fn is_under_review(self) -> bool {
+        let root = &self.inputs.deploy.source.root;
+        self.old.impact().is_some()
+            && self.inputs.tree().is_tracked(self.path)
+            && git::shows_edits_of(root, self.path)
+    }
+}

@@ -1,0 +1,118 @@
+//! `swarm-plan init --hook`: installs Git's `pre-commit` hook, or says what to add where something else owns it.
+
+use std::io::Write;
+use std::path::{Path, PathBuf};
+
+use swarm_plan_core::value::shell::{argument, is_shell};
+
+use crate::cli::error::{Error, path_for_display};
+use crate::cli::init::hook_manager::HookManager;
+use crate::cli::init::hook_script::{COMMAND, runs_check};
+use crate::cli::outcome::Outcome;
+use crate::deploy::relativize_path;
+use crate::repository::disk::hook::{CommitHook, HookFolder, is_on_path};
+
+/// Installs the hook of the repository around `directory`. Is clean only if each commit then runs swarm-plan.
+pub(super) fn install(directory: &Path, out: &mut dyn Write) -> Result<Outcome, Error> {
+    let refusal = |reason: &str| Error::usage(format!("cannot install the hook: {reason}"));
+    let hook = CommitHook::locate(directory).map_err(|reason| refusal(&reason))?;
+    if !is_on_path("swarm-plan") {
+        return Err(refusal(
+            "`swarm-plan` is not on PATH, so the hook would block every commit; add its directory to PATH",
+        ));
+    }
+
+    let path = shown(hook.path.clone());
+    let existing = hook.text();
+    let manager = HookManager::of(&hook);
+    let is_installed = existing.as_deref().is_some_and(runs_check)
+        || manager.as_ref().is_some_and(|it| it.is_installed && it.addition.is_none());
+    if is_installed && hook.is_active() {
+        writeln!(out, "kept {path}, which already runs swarm-plan")?;
+        return Ok(Outcome::Clean);
+    }
+
+    let (reason, steps) = match (manager, existing, hook.folder) {
+        (Some(manager), ..) => {
+            (format!("this repository uses {}", manager.name), manager_steps(&manager, &hook))
+        }
+        (None, _, HookFolder::Unusable) => (
+            format!("Git looks for it at {path}, where no file can be"),
+            "Remove the setting that `git config --show-origin core.hooksPath` shows, and run this command again."
+                .to_owned(),
+        ),
+        (None, Some(text), _) => (format!("{path} exists"), steps_for_existing(&text, &hook)),
+        (None, None, HookFolder::Tracked) => {
+            ("the folder of the hooks is committed".to_owned(), steps_for_new(&path))
+        }
+        (None, None, HookFolder::Outside) => (
+            "the folder of the hooks is outside this repository, and others might use it too".to_owned(),
+            steps_for_new(&path),
+        ),
+        (None, None, HookFolder::Private) => {
+            let failure = |source| Error::Create { path: hook.path.clone(), source };
+            hook.create(&script()).map_err(failure)?;
+            writeln!(out, "wrote {path}\nGit will now reject a commit that adds an error to a stack.")?;
+            return Ok(Outcome::Clean);
+        }
+    };
+    writeln!(out, "The hook was not installed, because {reason}.\n{steps}")?;
+    Ok(Outcome::Findings)
+}
+
+fn script() -> String {
+    format!("#!/bin/sh\nexec {COMMAND}\n")
+}
+
+fn shown(path: PathBuf) -> String {
+    path_for_display(&relativize_path(path))
+}
+
+fn manager_steps(manager: &HookManager, hook: &CommitHook) -> String {
+    let file = shown(hook.root.join(&manager.file));
+    let edit = match &manager.addition {
+        Some(addition) => format!("Add this to {file}{}:\n\n{}\n", addition.place, addition.lines),
+        None => format!("{file} already has swarm-plan."),
+    };
+    let directory = shown(hook.root.join(&manager.directory));
+    let place =
+        if matches!(&*directory, "" | ".") { String::new() } else { format!(" in {directory}") };
+    let caveat = manager.caveat.map(|it| format!(" {it}")).unwrap_or_default();
+    format!("{edit}\nThen run `{}`{place}.{caveat}", manager.install_command)
+}
+
+fn steps_for_new(path: &str) -> String {
+    let folder = Path::new(path).parent().filter(|it| !it.as_os_str().is_empty() && !it.is_dir());
+    let preparation = folder
+        .map(|it| format!("Run `mkdir -p {}`. ", argument(&it.to_string_lossy())))
+        .unwrap_or_default();
+    format!("{preparation}Add this to the new file {path}:\n\n{}\n{}", script(), activation(path))
+}
+
+/// The line goes first, because a hook often ends with `exec` or `exit`.
+fn steps_for_existing(text: &str, hook: &CommitHook) -> String {
+    let path = shown(hook.path.clone());
+    let interpreter = text.lines().next().and_then(|it| it.strip_prefix("#!"));
+    let edit = match interpreter {
+        _ if runs_check(text) => {
+            "It has swarm-plan, but Git ignores a hook that is not executable.".to_owned()
+        }
+        Some(line) if line.split(['/', ' ', '\t']).any(is_shell) => {
+            format!("Add this to {path}, below its first line:\n\n{COMMAND} || exit\n")
+        }
+        // Git gives a script without `#!` to `sh`.
+        None if !text.is_empty() => {
+            format!("Add this at the top of {path}:\n\n{COMMAND} || exit\n")
+        }
+        _ => format!("Make {path} run this command, and fail if the command does:\n\n{COMMAND}\n"),
+    };
+    if hook.is_active() {
+        edit.trim_end().to_owned()
+    } else {
+        format!("{edit}\n{}", activation(&path))
+    }
+}
+
+fn activation(path: &str) -> String {
+    format!("Then run `chmod +x {}`.", argument(path))
+}

@@ -1,0 +1,223 @@
+//! The tools that own a repository's hooks: pre-commit, Husky and Lefthook. They would replace or bypass a plain hook,
+//! so swarm-plan has to go into their configuration.
+
+use std::path::{Path, PathBuf};
+
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::yaml::{self, Node};
+
+use crate::cli::init::hook_script::{COMMAND, is_check, runs_check};
+use crate::repository::disk::hook::CommitHook;
+
+/// The caveat for a tool whose install command fails if `core.hooksPath` is set.
+const NEEDS_USUAL_FOLDER: &str = "It only works once you unset `core.hooksPath`.";
+
+/// A tool that a repository uses for its hooks.
+pub(super) struct HookManager {
+    pub name: &'static str,
+    /// Its configuration, relative to the root.
+    pub file: PathBuf,
+    /// The lines to add to `file`. `None` if it already runs swarm-plan for each commit.
+    pub addition: Option<Addition>,
+    pub install_command: &'static str,
+    /// Where that command runs, relative to the root.
+    pub directory: PathBuf,
+    /// A sentence that says why that command would fail.
+    pub caveat: Option<&'static str>,
+    /// Whether the hook of this clone starts the tool.
+    pub is_installed: bool,
+}
+
+/// Lines for a configuration file, with the indentation that they need there.
+pub(super) struct Addition {
+    /// The words that follow the name of the file, such as ", below `repos:`".
+    pub place: &'static str,
+    pub lines: String,
+}
+
+impl HookManager {
+    /// Returns the tool of a repository. Of several, that is the one which Git starts.
+    pub(super) fn of(hook: &CommitHook) -> Option<Self> {
+        let script = hook.text().unwrap_or_default();
+        let all = [husky(hook), pre_commit(hook, &script), lefthook(hook, &script)];
+        all.into_iter().flatten().min_by_key(|it| !it.is_installed)
+    }
+}
+
+fn husky(hook: &CommitHook) -> Option<HookManager> {
+    // Husky sets `core.hooksPath` to `.husky/_`, or to `.husky` before version 9. That need not be in the root.
+    let in_root = hook.path.strip_prefix(&hook.root).ok();
+    let active = in_root.and_then(|path| path.ancestors().find(|it| it.ends_with(".husky")));
+    let folder = active.unwrap_or(Path::new(".husky"));
+    let directory = folder.parent()?;
+
+    let package = hook.file(directory.join("package.json")).unwrap_or_default();
+    let package: serde_json::Value = serde_json::from_str(&package).unwrap_or_default();
+    let prepare = package["scripts"]["prepare"].as_str().unwrap_or_default();
+    // Version 4 has its hooks under the key `husky`, and leaves a hook of the user alone.
+    let is_dependency =
+        package["devDependencies"]["husky"].is_string() && package["husky"].is_null();
+    if !hook.root.join(folder).is_dir() && !prepare.contains("husky") && !is_dependency {
+        return None;
+    }
+
+    let file = folder.join("pre-commit");
+    let is_before_9 = prepare.contains("husky install") || in_root == Some(&*file);
+    let addition = match hook.file(&file) {
+        Some(script) if runs_check(&script) => None,
+        Some(_) => {
+            Some(Addition { place: ", above its other commands", lines: COMMAND.to_owned() })
+        }
+        None if is_before_9 => Some(Addition {
+            place: ", and make that file executable",
+            lines: format!("#!/bin/sh\n{COMMAND}"),
+        }),
+        None => Some(Addition { place: "", lines: COMMAND.to_owned() }),
+    };
+    Some(HookManager {
+        name: "Husky",
+        file,
+        addition,
+        install_command: if is_before_9 { "npx husky install" } else { "npx husky" },
+        directory: directory.to_owned(),
+        caveat: None,
+        is_installed: active.is_some(),
+    })
+}
+
+fn pre_commit(hook: &CommitHook, script: &str) -> Option<HookManager> {
+    const FILE: &str = ".pre-commit-config.yaml";
+    let text = hook.file(FILE)?;
+
+    // A local hook needs no address or version of swarm-plan's repository.
+    let entry = format!(
+        "- repo: local\n  hooks:\n    - id: swarm-plan\n      name: swarm-plan\n      entry: {COMMAND}\n      \
+         language: system\n      stages: [pre-commit]\n      always_run: true\n      require_serial: true\n      \
+         verbose: true"
+    );
+    let first_item = lines_below(&text, "repos:").and_then(|lines| lines.first().copied());
+    let addition = match first_item {
+        Some(item) => {
+            Addition { place: ", below `repos:`", lines: indented(&entry, indentation(item)) }
+        }
+        None => Addition {
+            place: ", as its list `repos`",
+            lines: format!("repos:\n{}", indented(&entry, "  ")),
+        },
+    };
+    Some(HookManager {
+        name: "pre-commit",
+        file: FILE.into(),
+        addition: (!has_pre_commit_entry(&text)).then_some(addition),
+        install_command: "pre-commit install",
+        directory: PathBuf::new(),
+        caveat: hook.has_custom_folder.then_some(NEEDS_USUAL_FOLDER),
+        is_installed: script.contains("File generated by pre-commit"),
+    })
+}
+
+/// Whether pre-commit's configuration runs swarm-plan for a commit, and not only for a push or on demand.
+fn has_pre_commit_entry(text: &str) -> bool {
+    fn items(list: Option<&Node>) -> &[Node] {
+        list.and_then(Node::as_list).unwrap_or_default()
+    }
+
+    let document = yaml::parse(SourceId::default(), text);
+    let repos = items(document.root.get("repos"));
+    repos.iter().flat_map(|it| items(it.get("hooks"))).any(|entry| {
+        let field = |key| entry.get(key).and_then(Node::as_text);
+        // The published hooks have their own command and stages.
+        let (is_ours, default_stages) = match field("entry") {
+            Some(command) => (is_check(command), document.root.get("default_stages")),
+            None => (matches!(field("id"), Some("swarm-plan" | "swarm-plan-system")), None),
+        };
+        let stages = items(entry.get("stages").or(default_stages));
+        let is_commit = |stage: &Node| matches!(stage.as_text(), Some("pre-commit" | "commit"));
+        is_ours && (stages.is_empty() || stages.iter().any(is_commit))
+    })
+}
+
+fn lefthook(hook: &CommitHook, script: &str) -> Option<HookManager> {
+    const NAMES: [&str; 5] =
+        ["lefthook", ".lefthook", ".config/lefthook", "lefthook-local", ".lefthook-local"];
+    let files = NAMES
+        .into_iter()
+        .flat_map(|name| ["yml", "yaml", "toml", "json"].map(|ending| format!("{name}.{ending}")));
+    let (file, text) =
+        files.into_iter().find_map(|it| Some((PathBuf::from(&it), hook.file(&it)?)))?;
+
+    let (has_entry, addition) = match file.extension().and_then(|it| it.to_str()) {
+        Some("toml") => {
+            let table = text.parse::<toml::Table>().unwrap_or_default();
+            let section = table.get("pre-commit").and_then(|it| serde_json::to_value(it).ok());
+            let lines = format!("[pre-commit.commands.swarm-plan]\nrun = \"{COMMAND}\"");
+            (section.as_ref().is_some_and(has_run_entry), Addition { place: ", at its end", lines })
+        }
+        Some("json") => {
+            let settings: serde_json::Value = serde_json::from_str(&text).unwrap_or_default();
+            let lines = format!("\"swarm-plan\": {{\"run\": \"{COMMAND}\"}}");
+            let place = ", in the `commands` of `pre-commit`";
+            (has_run_entry(&settings["pre-commit"]), Addition { place, lines })
+        }
+        _ => {
+            let section = lines_below(&text, "pre-commit:");
+            let commands = section.iter().flatten().filter_map(|it| it.split_once("run:"));
+            let has_entry = commands.map(|(_, command)| command).any(is_check);
+            (has_entry, lefthook_yaml(section.as_deref()))
+        }
+    };
+    Some(HookManager {
+        name: "Lefthook",
+        file,
+        addition: (!has_entry).then_some(addition),
+        install_command: "lefthook install",
+        directory: PathBuf::new(),
+        caveat: hook.has_custom_folder.then_some(NEEDS_USUAL_FOLDER),
+        is_installed: script.contains("call_lefthook"),
+    })
+}
+
+/// Whether a part of Lefthook's settings has a command that runs swarm-plan.
+fn has_run_entry(settings: &serde_json::Value) -> bool {
+    let fields = settings.as_object().into_iter().flat_map(serde_json::Map::values);
+    let mut children = fields.chain(settings.as_array().into_iter().flatten());
+    settings["run"].as_str().is_some_and(is_check) || children.any(has_run_entry)
+}
+
+/// Returns the lines for `lefthook.yml`, given those of its section `pre-commit`. YAML allows each key only once.
+fn lefthook_yaml(section: Option<&[&str]>) -> Addition {
+    let command = format!("swarm-plan:\n  run: {COMMAND}");
+    let commands = format!("commands:\n{}", indented(&command, "  "));
+    let Some(section) = section else {
+        let lines = format!("pre-commit:\n{}", indented(&commands, "  "));
+        return Addition { place: ", at its end", lines };
+    };
+
+    let first_below = |key: &str| section.iter().skip_while(|it| it.trim() != key).nth(1);
+    if let Some(line) = first_below("commands:") {
+        let place = ", below the `commands:` of `pre-commit`";
+        return Addition { place, lines: indented(&command, indentation(line)) };
+    }
+    if let Some(line) = first_below("jobs:") {
+        let lines = indented(&format!("- name: swarm-plan\n  run: {COMMAND}"), indentation(line));
+        return Addition { place: ", below the `jobs:` of `pre-commit`", lines };
+    }
+    let margin = section.first().map_or("  ", |it| indentation(it));
+    Addition { place: ", below `pre-commit:`", lines: indented(&commands, margin) }
+}
+
+/// Returns the lines that belong to a top-level `key` of a YAML text, without comments and empty lines.
+fn lines_below<'a>(text: &'a str, key: &str) -> Option<Vec<&'a str>> {
+    let lines = text.lines().map(|it| it.split(" #").next().unwrap_or(it).trim_end());
+    let mut lines = lines.filter(|it| !it.is_empty() && !it.starts_with('#'));
+    lines.find(|it| *it == key)?;
+    Some(lines.take_while(|it| it.starts_with([' ', '-'])).collect())
+}
+
+fn indentation(line: &str) -> &str {
+    &line[..line.len() - line.trim_start_matches(' ').len()]
+}
+
+fn indented(lines: &str, margin: &str) -> String {
+    lines.lines().map(|it| format!("{margin}{it}")).collect::<Vec<_>>().join("\n")
+}

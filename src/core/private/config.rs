@@ -1,0 +1,274 @@
+//! Decides how much of a config's text a report can show. No detector knows every format, so this errs towards hiding.
+
+use std::ops::Range;
+use std::sync::LazyLock;
+
+use regex::Regex;
+
+use crate::private::{MASK, looks_generated, pieces};
+use crate::secret;
+
+/// A word after which a password can follow, with the endings that complete it, and with the sign of an assignment.
+static SECRET_WORD: LazyLock<Regex> = LazyLock::new(|| {
+    let words = "pass(word|wd|phrase)?|pwd?\\b|psk|secret|key|token|auth(orization|entication)?|credential|\
+        bearer|cookie|salt|login|identified";
+    Regex::new(&format!(r#"(?i-u)({words})s?(["']?\s*[:=]\s*|\s+)?"#)).expect("a valid pattern")
+});
+
+/// The start of an entry such as `ann:PASSWORD` or `"ann" "PASSWORD"`.
+static ACCOUNT: LazyLock<Regex> = LazyLock::new(|| {
+    Regex::new(r#"(?-u)^([\w.@-]+:[!-~]|"[\w.@-]+"\s+")"#).expect("a valid pattern")
+});
+
+/// The key of a value whose name is in another attribute, element or line.
+static VALUE_KEY: LazyLock<Regex> =
+    LazyLock::new(|| Regex::new(r#"(?i-u)\bvalue["']?\s*[:=>]\s*"#).expect("a valid pattern"));
+
+/// The parts of a name by which a file is known to list accounts.
+const PASSWORD_FILES: [&str; 9] =
+    ["passw", "pgpass", "htdigest", "netrc", "shadow", "userlist", "credential", "secret", "token"];
+
+/// Strings that mark a private key.
+const KEY_MARKS: [&str; 5] =
+    ["PRIVATE KEY", "AGE-SECRET-KEY", "PuTTY-User-Key-File", "OpenVPN Static key", "\nPrivateKey"];
+
+/// Whether no line of a config may be shown, because it has a private key or lists passwords. `names` are those of
+/// its file and of its targets.
+pub fn is_confidential<'a>(text: &str, names: impl IntoIterator<Item = &'a str>) -> bool {
+    let is_of_passwords = |name: &str| {
+        let name = name.to_ascii_lowercase();
+        PASSWORD_FILES.iter().any(|it| name.contains(it))
+    };
+    let mut entries = text.lines().map(str::trim).filter(|it| !it.is_empty() && !is_comment(it));
+
+    KEY_MARKS.iter().any(|it| text.contains(it))
+        || names.into_iter().any(is_of_passwords)
+        || entries.all(is_account)
+}
+
+/// Whether a line is like `ann:HASH` or `db:5432:shop:ann:PASSWORD`, or is one word, which can be a password itself.
+fn is_account(line: &str) -> bool {
+    let is_one_word = !line.contains(char::is_whitespace);
+    ACCOUNT.is_match(line) || (is_one_word && (line.contains(':') || !line.contains('=')))
+}
+
+fn is_comment(content: &str) -> bool {
+    content.starts_with(['#', ';'])
+}
+
+/// How far the secret that a line names goes on below that line.
+#[derive(Clone, Copy)]
+enum OpenValue {
+    /// The next line, and those that are indented further than the key, as after `password: |`.
+    Indented { key: usize, is_first: bool },
+    /// Up to the line that ends with this quote or bracket.
+    Until(&'static str),
+    /// Up to the next header, as after `[secrets]`.
+    Section,
+    /// The rest of a comment.
+    Comment,
+}
+
+impl OpenValue {
+    /// Returns the value that a line without its `indentation` leaves open.
+    fn after(content: &str, indentation: usize) -> Option<Self> {
+        if is_comment(content) {
+            return ends_with_secret_word(content).then_some(Self::Comment);
+        }
+        let code = without_comment(content);
+        if let Some(closer) = unclosed(code).filter(|_| SECRET_WORD.is_match(code)) {
+            return Some(Self::Until(closer));
+        }
+        let below = if code.starts_with('[') {
+            Self::Section
+        } else {
+            Self::Indented { key: indentation, is_first: true }
+        };
+        ends_with_secret_word(code).then_some(below)
+    }
+
+    /// Whether a line belongs to the value.
+    fn contains(self, content: &str, indentation: usize) -> bool {
+        match self {
+            Self::Indented { key, is_first } => {
+                let is_item = indentation == key && content.starts_with('-');
+                is_first || indentation > key || is_item
+            }
+            Self::Until(_) => true,
+            Self::Section => !content.starts_with('['),
+            Self::Comment => is_comment(content),
+        }
+    }
+
+    /// Returns what is still open after one of its lines.
+    fn rest(self, content: &str, indentation: usize) -> Option<Self> {
+        match self {
+            Self::Indented { key, is_first } => {
+                // A first line that is not indented can be the next setting, with a value of its own.
+                let may_be_setting = indentation <= key && !content.starts_with(['-', '#', ';']);
+                let own = Self::after(content, indentation).filter(|_| may_be_setting);
+                own.or(Some(Self::Indented { key, is_first: is_first && is_comment(content) }))
+            }
+            Self::Until(closer) => {
+                let code = without_comment(content).trim_end_matches([',', ';']);
+                (!code.ends_with(closer)).then_some(self)
+            }
+            Self::Section | Self::Comment => Some(self),
+        }
+    }
+}
+
+/// Returns each line of a config without its indentation, and without what might be secret.
+pub fn masked_lines(text: &str) -> Vec<String> {
+    let lines: Vec<_> = text.lines().collect();
+    let mut open: Option<OpenValue> = None;
+
+    let mut masked = Vec::new();
+    for (at, line) in lines.iter().enumerate() {
+        let content = line.trim_start();
+        let indentation = line.len() - content.len();
+        if content.is_empty() {
+            masked.push(String::new());
+        } else if let Some(value) = open.filter(|it| it.contains(content, indentation)) {
+            open = value.rest(content, indentation);
+            masked.push(MASK.to_owned());
+        } else {
+            open = OpenValue::after(content, indentation);
+            let around = &lines[at.saturating_sub(1)..lines.len().min(at + 2)];
+            masked.push(masked_line(content, around));
+        }
+    }
+    masked
+}
+
+fn without_comment(line: &str) -> &str {
+    line.split(" #").next().unwrap_or(line).trim_end()
+}
+
+/// Returns the quote or the bracket that a line opens, but does not close.
+fn unclosed(code: &str) -> Option<&'static str> {
+    let count = |text: &str| code.matches(text).count();
+    let quote = ["\"\"\"", "'''", "\"", "'"].into_iter().find(|it| count(it) % 2 == 1);
+    let bracket =
+        [("[", "]"), ("(", ")")].into_iter().find(|(open, close)| count(open) > count(close));
+    bracket.map(|(_, close)| close).or(quote)
+}
+
+/// Whether the last word of a line names a secret.
+fn ends_with_secret_word(line: &str) -> bool {
+    let is_in_name = |it: char| it.is_alphanumeric() || it == '_';
+    let last_word = line.rsplit(|it| !is_in_name(it)).find(|it| !it.is_empty());
+    last_word.is_some_and(|it| SECRET_WORD.is_match(it))
+}
+
+/// Masks a line. `around` has it and its neighbors, which can name its value.
+fn masked_line(line: &str, around: &[&str]) -> String {
+    let mut hidden: Vec<Range<usize>> =
+        pieces::ranges(line).filter(|it| looks_generated(&line[it.clone()])).collect();
+    hidden.extend(secret::shapes(line).into_iter().chain(secret::suspects(line)));
+    hidden.extend(password_in_url(line));
+
+    let word = SECRET_WORD.find_at(line, upstream_directive(line).map_or(0, str::len));
+    let value = VALUE_KEY.find(line).filter(|_| around.iter().any(|it| SECRET_WORD.is_match(it)));
+    let account = ACCOUNT.find(line).map(|it| it.end() - 1);
+    let starts = word.into_iter().chain(value).map(|it| it.end()).chain(account);
+    hidden.extend(starts.map(|start| start..line.len()).filter(|it| !it.is_empty()));
+    pieces::replaced(line, &pieces::merged(hidden), |_| MASK.to_owned())
+}
+
+/// Returns the start of a line with which nginx passes a request on. No password follows that `pass`.
+fn upstream_directive(line: &str) -> Option<&'static str> {
+    let directives = ["proxy_pass ", "fastcgi_pass ", "grpc_pass ", "uwsgi_pass "];
+    directives.into_iter().find(|it| line.starts_with(it) && without_comment(line).ends_with(';'))
+}
+
+/// Returns the place of all that is between a user's name and the last `@`, as in `ann:PASSWORD@tcp(db)`.
+fn password_in_url(line: &str) -> Option<Range<usize>> {
+    let end = line.rfind('@')?;
+    let user = match line[..end].find("://") {
+        Some(scheme) => scheme + "://".len(),
+        None => line[..end].rfind(char::is_whitespace).unwrap_or(0),
+    };
+    let start = user + line[user..end].find(':').map_or(0, |colon| colon + 1);
+    (start > user || line[..user].ends_with("://"))
+        .then_some(start..end)
+        .filter(|it| !it.is_empty())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{is_confidential, masked_lines};
+
+    #[test]
+    fn passwords_are_masked_in_any_format() {
+        for text in [
+            "password = hunter2",
+            "requirepass hunter2",
+            "  \"apiKey\": \"hunter2\",",
+            "<Password>hunter2</Password>",
+            "user ann insecure-password hunter2",
+            "proxy_set_header Authorization \"Basic hunter2\";",
+            "url: postgres://ann:hunter2@db/shop",
+            "dsn = ann:hunter2@tcp(db)/shop",
+            "remote = https://hunter2@git.example.org/shop",
+            "CREATE USER ann IDENTIFIED BY 'hunter2';",
+            "db_pw=hunter2",
+            "password: >-\n  hunter2",
+            "tokens:\n- first\n- hunter2",
+            "- name: DB_PASSWORD\n  value: hunter2",
+            "<secret>\nhunter2\n</secret>",
+            "mode = my-secret-hunter2",
+            "password = \"\"\"\nfirst\nhunter2\n\"\"\"",
+            "api_keys = [\n\"first\",\n\"hunter2\",\n]",
+            "password: \"first\n  hunter2\"",
+            "[secrets]\nann = first\nbob = hunter2",
+            "<name>db.password</name>\n<value>hunter2</value>",
+            "<add value=\"hunter2\" key=\"Password\"/>",
+            "- value: hunter2\n  name: DB_PASSWORD",
+            "<add key=\"Token\"/>\n<entry key=\"password\">\nhunter2\n</entry>",
+            "# password:\n#   hunter2",
+            "realm = shop\nann:hunter2",
+            "realm = shop\n\"ann\" \"hunter2\"",
+            "proxy_pass http://ann:hunter2@api;",
+            "proxy_pass hunter2",
+        ] {
+            assert!(!masked_lines(text).concat().contains("hunter2"), "{text}");
+        }
+        assert_eq!(masked_lines("id = Vq7mZr41xKpe # ours"), ["id = *** # ours"]);
+    }
+
+    #[test]
+    fn settings_stay_readable() {
+        let text = "auth:\n  ann: x\nupload_limit = 20m\nserver api:3000 weight=2;\nmail = ann@example.org\npassword = x";
+        let shown = [
+            "auth:",
+            "***",
+            "upload_limit = 20m",
+            "server api:3000 weight=2;",
+            "mail = ann@example.org",
+            "password = ***",
+        ];
+        assert_eq!(masked_lines(text), shown);
+
+        for before in ["# Enable auth", "keys = [\n\"a\",\n]", "[secrets]\na = b\n[web]"] {
+            let lines = masked_lines(&format!("{before}\nproxy_pass http://api:3000;"));
+            assert_eq!(lines[lines.len() - 1], "proxy_pass http://api:3000;", "{before}");
+        }
+    }
+
+    #[test]
+    fn keys_and_lists_of_accounts_are_confidential() {
+        let key = format!("a = 1\n-----BEGIN {} KEY-----\n", "PRIVATE");
+        for text in [&key, "ann:$apr1$x$y\n# old\nbob:plain\n", "db:5432:shop:ann:x\n", "hunter2\n"]
+        {
+            assert!(is_confidential(text, ["app.conf"]), "{text}");
+        }
+        for text in ["ann:x:Ann Lee\n; old\n", "\"ann\" \"x\"\n", "[Interface]\nPrivateKey = x\n"] {
+            assert!(is_confidential(text, ["app.conf"]), "{text}");
+        }
+        assert!(is_confidential("ann x\n", ["users.conf", "userlist.txt"]));
+        for text in ["workers = 4\n", "workers=4\n", "server:\n  port: 80\n"] {
+            assert!(!is_confidential(text, ["app.conf"]), "{text}");
+        }
+    }
+}

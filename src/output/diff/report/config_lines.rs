@@ -1,0 +1,50 @@
+//! Words how the content of a config changes: a count in its row, and with `-v` the lines.
+
+use swarm_plan_core::plural::format_count;
+
+use crate::change::config_edit::ConfigEdit;
+use crate::masking::mask::Mask;
+use crate::output::diff::report::line::{EditLine, Mark};
+
+/// The number of changed lines that are shown of one config. A generated file can have thousands.
+const MOST_LINES: usize = 200;
+
+/// The number of characters that are shown of a line. A minified file has only one.
+const LONGEST_LINE: usize = 400;
+
+/// Returns a phrase such as `2 lines added, 1 removed`.
+pub(super) fn counts(edit: &ConfigEdit) -> String {
+    match (edit.added, edit.removed) {
+        (added, 0) => format!("{} added", format_count(added, "line")),
+        (0, removed) => format!("{} removed", format_count(removed, "line")),
+        (added, removed) => format!("{} added, {removed} removed", format_count(added, "line")),
+    }
+}
+
+/// Returns the changed lines, each after the name of its file.
+pub(super) fn lines(edit: &ConfigEdit, mask: &Mask) -> Vec<EditLine> {
+    let file = mask.redact(&edit.file);
+    let shown = edit.lines.iter().take(MOST_LINES).map(|line| {
+        let side = if line.is_added { Mark::Added } else { Mark::Removed };
+        let mut shown = EditLine::new(side, &file, &shortened(&mask.redact(&line.text)));
+        shown.remarks.extend(line.is_reindented.then(|| "other whitespace".to_owned()));
+        shown
+    });
+
+    let left_out = [
+        (edit.lines.len().saturating_sub(MOST_LINES), "the edit is too long"),
+        (edit.withheld, "no commit is known to have that text"),
+    ];
+    let left_out = left_out.into_iter().filter(|(count, _)| *count > 0).map(|(count, reason)| {
+        let text = format!("{} not shown, because {reason}", format_count(count, "line"));
+        EditLine::new(Mark::Changed, &file, &text)
+    });
+    shown.chain(left_out).collect()
+}
+
+fn shortened(line: &str) -> String {
+    match line.char_indices().nth(LONGEST_LINE) {
+        Some((end, _)) => format!("{}…", &line[..end]),
+        None => line.to_owned(),
+    }
+}

@@ -1,0 +1,59 @@
+//! Compares the services of two files, to tell whether one overrides or repeats the other.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::source::SourceId;
+use swarm_plan_core::yaml::{self, Node};
+
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::yaml_nodes::entries;
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+
+/// Whether `other` has more than half of the services of `file`, so that they are two versions of one application.
+pub(crate) fn has_most_services_of(world: &DiscoveryFiles, other: &str, file: &str) -> bool {
+    let [others, own] = [other, file].map(|it| services_where(&world.stack_text(it), |_| true));
+    2 * others.intersection(&own).count() > own.len()
+}
+
+/// Whether `other` has each service of `file`.
+pub(crate) fn has_all_services_of(world: &DiscoveryFiles, other: &str, file: &str) -> bool {
+    let [others, own] = [other, file].map(|it| services_where(&world.stack_text(it), |_| true));
+    own.is_subset(&others)
+}
+
+/// Whether a service of a file has a `build` key.
+pub(crate) fn builds_image(world: &DiscoveryFiles, file: &str) -> bool {
+    let text = world.stack_text(file);
+    text.contains("build") && !services_where(&text, |it| it.get("build").is_some()).is_empty()
+}
+
+/// Whether a file leaves its images to another file. A single missing image is a mistake, unless another file has that
+/// service.
+pub(crate) fn is_override(world: &DiscoveryFiles, file: &str) -> bool {
+    let lacking = services_where(&world.stack_text(file), |it| !has_image(it));
+    if lacking.len() > 1 && world.stack_files.get(file).is_some_and(|it| it.lacks_images) {
+        return true;
+    }
+
+    // The base is usually in the same directory, which saves parsing the other files.
+    let (near, far): (Vec<_>, Vec<_>) = world
+        .stack_files
+        .keys()
+        .filter(|it| *it != file)
+        .partition(|it| path::folder(it) == path::folder(file));
+    near.into_iter().chain(far).any(|other| {
+        let text = world.stack_text(other);
+        lacking.iter().any(|it| text.contains(it))
+            && !services_where(&text, has_image).is_disjoint(&lacking)
+    })
+}
+
+pub(crate) fn has_image(service: &Node) -> bool {
+    ["image", "build", "extends"].iter().any(|key| service.get(key).is_some())
+}
+
+pub(crate) fn services_where(text: &str, is_wanted: fn(&Node) -> bool) -> BTreeSet<String> {
+    let root = yaml::parse(SourceId::default(), text).root;
+    let wanted = entries(root.get("services")).iter().filter(|it| is_wanted(&it.node));
+    wanted.map(|it| it.key.text.clone()).collect()
+}

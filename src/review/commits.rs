@@ -1,0 +1,106 @@
+//! Separates what a commit did from the problems that it inherited, for the rows of `diff --last`.
+
+use std::cmp::Reverse;
+
+use crate::analysis::verdict::Effect;
+use crate::output::{
+    ComparedChange, DeployLikelihood, JudgedCommit, Problem, ReportOptions, StackState,
+};
+use crate::review::verdict;
+use crate::rules::{RuleTopic, id};
+
+/// Judges the `change` of one commit twice: with all that its deploy runs into, and without inherited problems, so that
+/// one broken commit is not blamed on all the commits after it.
+pub(crate) fn assess(mut change: ComparedChange, options: ReportOptions) -> JudgedCommit {
+    let verdict_of = |change: &ComparedChange| {
+        let verdict = verdict::decide(&change.entries(), options.policy);
+        (verdict.status(), change.verdict_text(&verdict, options))
+    };
+    let whole = verdict_of(&change);
+    let triggered = worst_triggered_problem(&change).cloned();
+
+    // Those that make a deploy fail for certain are kept aside, for the remarks below the list of commits.
+    let mut inherited_failures = take_inherited_problems(&mut change);
+    inherited_failures
+        .retain(|it| it.weight.is_of_change() && it.weight.effect().is_certain_failure());
+    defer_update_failures(&mut change);
+
+    let (own_status, own_text) = verdict_of(&change);
+    let worst_own = worst_own_problem(&change).cloned();
+    let triggered = triggered.filter(|_| worst_own.is_none());
+    JudgedCommit {
+        whole,
+        row_status: if triggered.is_some() {
+            own_status.with_triggered_problem()
+        } else {
+            own_status
+        },
+        own: (own_status, own_text),
+        worst_own,
+        triggered,
+        own_problems: change.problems().map(|(_, it)| it.clone()).collect(),
+        inherited_failures,
+    }
+}
+
+/// Whether a `change` is known to do something to a deployed stack, or to add a problem.
+pub(crate) fn changes_a_stack(change: &ComparedChange) -> bool {
+    let mut deployed = change.stacks.iter().filter(|it| !it.is_hypothetical());
+    deployed.any(|it| it.is_fixed || it.state == StackState::Gone || it.has_changed_object())
+        || worst_own_problem(change).is_some()
+}
+
+/// Whether a `change` edits something that might affect a deploy in an unknown way.
+pub(crate) fn has_unchecked_edit(change: &ComparedChange) -> bool {
+    change.stacks.iter().any(|it| {
+        (it.likelihood == DeployLikelihood::Possible && !it.rows.is_empty())
+            || it.state == StackState::Refused
+    }) || change.problems().any(|(_, it)| it.is_own() && it.weight.effect() == Effect::Unknown)
+}
+
+/// Returns the worst old problem that a `change` runs into: Docker still rejects a stack that it edits, or it
+/// restarts a service that then fails or loses its data.
+fn worst_triggered_problem(change: &ComparedChange) -> Option<&Problem> {
+    let triggered = change.stacks.iter().flat_map(|stack| {
+        let old = stack.problems.iter().filter(|it| !it.is_own() && it.weight.is_of_change());
+        old.filter(|problem| match problem.weight.effect() {
+            Effect::Rejects => true,
+            effect => {
+                effect >= Effect::Risk && problem.block.services.iter().any(|it| stack.restarts(it))
+            }
+        })
+    });
+    triggered.min_by_key(|it| Reverse(it.weight.effect()))
+}
+
+/// Removes and returns the problems that were there before a `change`.
+fn take_inherited_problems(change: &mut ComparedChange) -> Vec<Problem> {
+    let stacks = change.stacks.iter_mut();
+    stacks.flat_map(|stack| stack.problems.extract_if(.., |it| !it.is_own())).collect()
+}
+
+/// Lowers the errors about updates of new services to risks. The deploy that creates a service does not update it.
+fn defer_update_failures(change: &mut ComparedChange) {
+    for stack in &mut change.stacks {
+        let mut problems = std::mem::take(&mut stack.problems);
+        for Problem { weight, block, .. } in &mut problems {
+            let needs_update = block.rule.is_some_and(|it| id::HARMFUL_START_FIRST.contains(&it));
+            let is_of_new_service =
+                !block.services.is_empty() && block.services.iter().all(|it| stack.creates(it));
+            if needs_update && is_of_new_service && weight.effect().is_failure() {
+                *weight = weight.with_effect(Effect::Risk);
+            }
+        }
+        stack.problems = problems;
+    }
+}
+
+/// Returns the problem of a `change` that costs most. Lost data is only a warning, but outweighs the error about a password.
+fn worst_own_problem(change: &ComparedChange) -> Option<&Problem> {
+    let all = change.problems().map(|(_, it)| it);
+    all.filter(|it| it.is_own() && it.weight.effect() >= Effect::Risk).min_by_key(|problem| {
+        let loses_data = RuleTopic::of(problem.block.rule) == RuleTopic::LostData;
+        let impact = problem.finding.as_ref().map(|finding| finding.impact);
+        Reverse((problem.weight.effect(), loses_data, impact, problem.weight.severity()))
+    })
+}

@@ -1,0 +1,39 @@
+//! Weighs the problems of a compared stack once its rows are known, so that the two don't repeat or contradict each other.
+
+use crate::analysis::verdict::{Blame, Effect, Policy};
+use crate::output::{ComparedStack, DeployVerdict, Problem};
+use crate::review::verdict;
+use crate::rules::framework::diagnostic::Severity;
+
+/// Settles the problems of a `stack`, and returns the verdict on its deploy alone. `policy` is that of the command.
+pub(crate) fn settle(stack: &mut ComparedStack, policy: Policy) -> DeployVerdict {
+    let mut problems = std::mem::take(&mut stack.problems);
+    // A rule sees only the specs, but a row can know of a restart from the files, as behind an old rejection.
+    problems.retain(|problem| !problem.missed_restart().is_some_and(|it| stack.restarts(it)));
+    for problem in problems.iter_mut().filter(|it| only_repeats_row(it, stack)) {
+        problem.weight = problem.weight.with_effect(Effect::None);
+    }
+    stack.problems = problems;
+
+    let entries: Vec<_> = stack.entries().collect();
+    let with_threshold = Policy { fail_on: policy.fail_on, ..Policy::DEPLOY };
+    DeployVerdict {
+        verdict: verdict::decide(&entries, Policy::DEPLOY),
+        passes: !verdict::decide(&entries, with_threshold).fails(),
+    }
+}
+
+/// Whether a problem is an old warning whose cause a row names.
+fn only_repeats_row(problem: &Problem, stack: &ComparedStack) -> bool {
+    problem.block.is_existing
+        && problem.weight.effect() == Effect::Risk
+        && problem.weight.severity() == Severity::Warning
+        && problem.finding.as_ref().is_some_and(|it| stack.names_cause_of(it))
+}
+
+/// Keeps the failures of a `stack` from failing a command that describes a swarm on which it doesn't run.
+pub(crate) fn excuse_as_undeployed(stack: &mut ComparedStack) {
+    for problem in stack.problems.iter_mut().filter(|it| it.weight.effect().is_failure()) {
+        problem.weight = problem.weight.with_blame(Blame::Undeployed);
+    }
+}

@@ -1,0 +1,135 @@
+//! Decides a verdict. `output` cannot import this module, and so only prints the verdicts that it is given.
+
+use indexmap::IndexSet;
+
+use crate::analysis::outcome::DeployStatus;
+use crate::analysis::verdict::{
+    Blame, DeployFailure, Effect, Entry, FailureReason, Objection, Policy, Verdict,
+};
+
+/// Decides the verdict. The status is [`DeployStatus::Fails`] exactly if the command fails because of a problem.
+pub(crate) fn decide(entries: &[Entry], policy: Policy) -> Verdict {
+    let (failing, passing): (Vec<_>, Vec<_>) = entries
+        .iter()
+        .filter(|it| it.weight.effect().is_failure())
+        .partition(|it| policy.rejects_deploy(it.weight));
+    let reason = reason_to_fail(entries, &failing, policy);
+
+    // These objections ask whether something differs, so they say nothing about the state of the stacks.
+    let status = match reason {
+        None
+        | Some(FailureReason::Objection(
+            Objection::Changes | Objection::OtherChanges | Objection::PendingFixes,
+        )) => entries.iter().map(|it| it.weight.status_if_passing()).max().unwrap_or_default(),
+        Some(_) => DeployStatus::Fails,
+    };
+
+    let tolerated: Vec<_> = passing.into_iter().filter(|it| it.weight.is_of_change()).collect();
+    Verdict::new(status, reason, worst_failure(&tolerated))
+}
+
+/// Like [`decide`], for the verdict of a whole command. The debug log shows how it was reached.
+pub(crate) fn of_command(entries: &[Entry], policy: Policy) -> Verdict {
+    let verdict = decide(entries, policy);
+    for Entry { stack, rule, weight } in entries.iter().filter(|it| it.weight.is_notable()) {
+        log::debug!(
+            "{} in {stack} {}, and {}",
+            rule.unwrap_or("a problem without a rule"),
+            weight.explanation(),
+            if policy.rejects(*weight) { "fails the command" } else { "lets the command pass" },
+        );
+    }
+    log::debug!("the verdict is {}, because {}", verdict.status().symbol(), explanation(&verdict));
+    verdict
+}
+
+fn explanation(verdict: &Verdict) -> String {
+    match (verdict.reason(), verdict.status()) {
+        (Some(FailureReason::Deploy(it)), _) => {
+            format!("the deploy of {} would not succeed", it.stacks.join(", "))
+        }
+        (Some(FailureReason::Threshold(level)), _) => {
+            format!("a finding reaches --fail-on {level}")
+        }
+        (Some(FailureReason::Objection(it)), _) => {
+            format!("no problem fails the command, which still fails for the reason {it:?}")
+        }
+        (None, DeployStatus::Works) => "no problem affects the result".to_owned(),
+        (None, _) => "there are problems, but none fails the command".to_owned(),
+    }
+}
+
+/// Returns the reason that matters most to the author of a change. `failing` has the deploys that fail the command.
+fn reason_to_fail(entries: &[Entry], failing: &[&Entry], policy: Policy) -> Option<FailureReason> {
+    let deploy = worst_failure(failing);
+    let is_reached = entries.iter().any(|it| policy.reaches_threshold(it.weight));
+    let threshold = if is_reached { policy.fail_on } else { None };
+
+    match (deploy, threshold) {
+        (Some(deploy), _) if deploy.blame >= Blame::Past => Some(FailureReason::Deploy(deploy)),
+        (_, Some(level)) => Some(FailureReason::Threshold(level)),
+        (Some(deploy), None) => Some(FailureReason::Deploy(deploy)),
+        (None, None) => policy.objection.map(FailureReason::Objection),
+    }
+}
+
+fn worst_failure(entries: &[&Entry]) -> Option<DeployFailure> {
+    let rank = |entry: &Entry| (entry.weight.blame(), entry.weight.effect());
+    let (blame, effect) = entries.iter().map(|it| rank(it)).max()?;
+
+    // A report shows no finding of an unchanged stack, so the verdict has to name each one that fails.
+    let is_unchanged = blame < Blame::Past;
+    let is_alike =
+        |it: &&&Entry| rank(it) == (blame, effect) || (is_unchanged && it.weight.blame() == blame);
+    let alike = entries.iter().filter(is_alike);
+
+    let stacks: IndexSet<_> = alike.map(|it| it.stack.clone()).collect();
+    let has_effect = |stack: &String| {
+        entries.iter().any(|it| it.stack == *stack && it.weight.effect() == effect)
+    };
+    let effect = if stacks.iter().all(has_effect) { effect } else { Effect::Breaks };
+    Some(DeployFailure { effect, blame, stacks: stacks.into_iter().collect() })
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::analysis::outcome::DeployStatus;
+    use crate::analysis::verdict::{
+        Blame, Effect, Entry, FailingDeploys, FailureReason, Objection, Policy, ProblemAssessment,
+        Verdict,
+    };
+    use crate::rules::framework::diagnostic::Severity;
+
+    fn verdict(effect: Effect, blame: Blame, policy: Policy) -> Verdict {
+        let weight = ProblemAssessment::without_finding(effect, blame);
+        super::decide(&[Entry { stack: "shop".to_owned(), rule: None, weight }], policy)
+    }
+
+    #[test]
+    fn a_failing_deploy_counts_according_to_the_policy() {
+        let status = |blame, deploys| {
+            verdict(Effect::Breaks, blame, Policy { deploys, ..Policy::DEPLOY }).status()
+        };
+        assert_eq!(status(Blame::Past, FailingDeploys::Known), DeployStatus::Fails);
+        assert_eq!(status(Blame::Past, FailingDeploys::New), DeployStatus::Risk);
+        assert_eq!(status(Blame::UnchangedStack, FailingDeploys::Known), DeployStatus::Fails);
+        assert_eq!(status(Blame::UnchangedStack, FailingDeploys::New), DeployStatus::Works);
+        assert_eq!(status(Blame::UnchangedGuess, FailingDeploys::Known), DeployStatus::Works);
+    }
+
+    #[test]
+    fn only_findings_of_the_change_reach_the_threshold() {
+        let policy = Policy::of_check(Severity::Warning);
+        let reason = FailureReason::Threshold(Severity::Warning);
+        assert_eq!(verdict(Effect::Risk, Blame::Change, policy).reason(), Some(&reason));
+        assert!(!verdict(Effect::Risk, Blame::Deploy, policy).fails());
+    }
+
+    #[test]
+    fn differences_fail_the_command_without_changing_its_status() {
+        let policy = Policy { objection: Some(Objection::Changes), ..Policy::DEPLOY };
+        let verdict = super::decide(&[], policy);
+        assert!(verdict.fails());
+        assert_eq!(verdict.status(), DeployStatus::Works);
+    }
+}

@@ -1,0 +1,160 @@
+//! Finds the account that a password logs in to. The two have to stay equal, so they get one Docker secret.
+//!
+//! Equal values alone show nothing: someone who uses `admin123` everywhere should end up with separate secrets.
+
+use std::borrow::Cow;
+
+use rustc_hash::FxHashMap;
+use swarm_plan_core::image::Kind;
+use swarm_plan_core::source::{Named, Span};
+use swarm_plan_core::stack::file_support::file_support;
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::models::calls::ServiceCall;
+use crate::models::services::{known_env_value, recognized_image};
+use crate::rules::framework::rule::RuleContext;
+
+/// The ends of the names of passwords, with the longest first.
+const PASSWORD_ENDINGS: [&str; 4] = ["PASSWORD", "PASSWD", "PASS", "PWD"];
+
+/// The ends of the names of addresses, with the longest first.
+const ADDRESS_ENDINGS: [&str; 9] =
+    ["HOSTNAME", "ADDRESS", "SERVER", "HOSTS", "ADDR", "HOST", "DSN", "URI", "URL"];
+
+/// A password as one service has it.
+pub(super) struct Credential<'a> {
+    pub service: &'a Named<Service>,
+    /// Its variable or option. Empty if it has none.
+    pub name: &'a str,
+    /// The password, or the expression that supplies it, such as `${DB_PASSWORD}`.
+    pub value: Cow<'a, str>,
+    pub span: Span,
+    pub form: CredentialForm,
+}
+
+/// How a service has a password.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum CredentialForm {
+    /// It is the whole value of a variable.
+    Variable,
+    /// It is inside the value of a variable, as in a URL.
+    InValue,
+    Command,
+    HealthCheck,
+}
+
+/// Returns, for each of the `credentials`, the index of the one with the account that it logs in to.
+pub(super) fn accounts(
+    credentials: &[Option<Credential>],
+    stack: &Stack,
+    context: &RuleContext,
+) -> Vec<Option<usize>> {
+    let mut by_server: FxHashMap<(&str, &str), Vec<(usize, &Credential)>> = FxHashMap::default();
+    for (index, credential) in credentials.iter().enumerate() {
+        if let Some(account) = credential.as_ref().filter(|it| it.is_account(context)) {
+            by_server
+                .entry((&account.service.name.value, &account.value))
+                .or_default()
+                .push((index, account));
+        }
+    }
+
+    let account_of = |client: &Credential| {
+        if by_server.is_empty() || !client.fits_plain_secret() || client.is_account(context) {
+            return None;
+        }
+        let user = client.user(context);
+        let mut candidates = Vec::new();
+        for (server, is_certain) in client.servers(stack, context) {
+            let accounts = by_server.get(&(server, &*client.value)).into_iter().flatten();
+            // phpMyAdmin has `PMA_HOST`, but names the password as the server does.
+            let fitting = accounts.filter(|(_, account)| {
+                let is_other_user =
+                    user.zip(account.user(context)).is_some_and(|(one, other)| one != other);
+                (is_certain || account.name == client.name) && !is_other_user
+            });
+            candidates.extend(fitting.map(|(index, _)| *index));
+        }
+        candidates.sort_unstable();
+        candidates.dedup();
+        if let [only] = candidates[..] { Some(only) } else { None }
+    };
+    credentials.iter().map(|it| account_of(it.as_ref()?)).collect()
+}
+
+impl Credential<'_> {
+    /// Whether it sets the password of an account on a well-known server, as `POSTGRES_PASSWORD` and `--requirepass` do.
+    fn is_account(&self, context: &RuleContext) -> bool {
+        let is_setting = matches!(self.form, CredentialForm::Variable | CredentialForm::Command);
+        is_setting
+            && self.name_without_ending().is_some()
+            && recognized_image(self.service)
+                .is_some_and(|it| it.is_stateful() || it.product.kind == Kind::Cache)
+            && self.fits_plain_secret()
+            && !context
+                .calls_of(self.service)
+                .iter()
+                .any(|it| it.own_service().is_none() && self.is_for(it))
+    }
+
+    /// Whether its secret has nothing but the password. The file of `DATABASE_URL_FILE` needs the whole URL.
+    fn fits_plain_secret(&self) -> bool {
+        let reader = file_support(self.service, self.name).reader();
+        reader.is_none_or(|it| self.form != CredentialForm::InValue && it.format.is_none())
+    }
+
+    /// Returns the services of the stack that it might log in to, each with whether the address belongs to this password.
+    fn servers<'s>(&'s self, stack: &Stack, context: &RuleContext<'s>) -> Vec<(&'s str, bool)> {
+        let calls = context.calls_of(self.service).iter();
+        let called = calls.filter_map(|call| {
+            let server = &call.target()?.service;
+            (server.stack == stack.context.stack_name)
+                .then(|| (server.service.as_str(), self.is_for(call)))
+        });
+        let itself = (self.form == CredentialForm::HealthCheck)
+            .then_some((self.service.name.as_str(), true));
+        called.chain(itself).collect()
+    }
+
+    /// Whether it is written in the value that has an address, or named after it, as `DB_PASSWORD` is after `DB_HOST`.
+    fn is_for(&self, call: &ServiceCall) -> bool {
+        if call.place.span.contains(self.span) {
+            return true;
+        }
+
+        let setting = call.setting.to_ascii_uppercase();
+        let mut start = setting.as_str();
+        while let Some(shorter) = ADDRESS_ENDINGS.iter().find_map(|it| start.strip_suffix(it)) {
+            start = shorter.trim_end_matches(['_', '.', '-']);
+        }
+        let Some(own) = self.name_without_ending().filter(|_| !start.is_empty()) else {
+            return false;
+        };
+        let rest =
+            own.to_ascii_uppercase().strip_prefix(start).map(|it| it.replace(['_', '.', '-'], ""));
+        rest.is_some_and(|it| matches!(it.as_str(), "" | "ROOT" | "USER"))
+    }
+
+    /// Returns `DB_` for `DB_PASSWORD`, and `None` for a name such as `DB_ENCRYPTION_KEY`.
+    fn name_without_ending(&self) -> Option<&str> {
+        let name = self.name.to_ascii_uppercase();
+        let start = PASSWORD_ENDINGS.iter().find_map(|it| name.strip_suffix(it))?;
+        self.name.get(..start.len())
+    }
+
+    /// Returns the user whose password it is, if the service says so.
+    fn user<'s>(&'s self, context: &RuleContext<'s>) -> Option<&'s str> {
+        if self.form == CredentialForm::InValue {
+            let before =
+                context.whole_text(self.span).get(..self.span.start())?.strip_suffix(':')?;
+            return before.rsplit(['/', '"', '\'', ' ', '=']).next().filter(|it| !it.contains('$'));
+        }
+
+        let start = self.name_without_ending()?;
+        let names = ["USER", "USERNAME", "user", "username"].map(|it| format!("{start}{it}"));
+        if let Some(user) = names.iter().find_map(|it| known_env_value(self.service, it)) {
+            return Some(user.as_str());
+        }
+        start.ends_with("ROOT_").then_some("root")
+    }
+}

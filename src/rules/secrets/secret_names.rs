@@ -1,0 +1,85 @@
+//! Hands out names for new Docker secrets.
+
+use rustc_hash::FxHashSet;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::model::text;
+
+/// The longest name of a secret that Swarm accepts.
+const LONGEST: usize = 64;
+
+const SEPARATORS: [char; 3] = ['_', '-', '.'];
+
+/// The names that the secrets of a stack have, or have been offered.
+pub(super) struct SecretNames<'a> {
+    stack_name: &'a str,
+    /// In lower case, because Swarm ignores the case of a name.
+    taken: FxHashSet<String>,
+}
+
+impl<'a> SecretNames<'a> {
+    /// Starts with the keys of the declared secrets, their names in the swarm, and their files in containers.
+    pub(super) fn of(stack: &'a Stack) -> Self {
+        let stack_name = stack.context.stack_name.as_str();
+        let declared = stack.secrets.iter().flat_map(|secret| {
+            let key = &secret.name.value;
+            [
+                key.clone(),
+                format!("{stack_name}_{key}"),
+                text(secret.value.name.as_ref()).to_owned(),
+            ]
+        });
+        let targets = stack.services.iter().flat_map(|it| &it.secrets).flat_map(|it| &it.target);
+        let files = targets.map(|it| it.trim_start_matches("/run/secrets/").to_owned());
+        Self {
+            stack_name,
+            taken: declared.chain(files).map(|it| it.to_ascii_lowercase()).collect(),
+        }
+    }
+
+    /// Returns a new name for the secret that replaces a `variable`. The name of an external secret is global in the
+    /// swarm, so it includes the stack and the service. It repeats a word only if the shorter name is taken.
+    pub(super) fn take(&mut self, service: Option<&str>, variable: &str) -> String {
+        let stack = accepted(self.stack_name);
+        let rest = accepted(
+            &[service, Some(variable)].into_iter().flatten().collect::<Vec<_>>().join("_"),
+        );
+        // Without its second `db`, a name of the stack `shop_db` could also be one of the stack `shop`.
+        let prefix = if stack.contains('_') { "" } else { &stack };
+        let short = format!("{stack}_{}", without_repeated_words(&rest, prefix));
+        let full = format!("{stack}_{rest}");
+
+        let mut name = shortened(&short, LONGEST).to_owned();
+        if self.taken.contains(&name) {
+            shortened(&full, LONGEST).clone_into(&mut name);
+        }
+        let mut number = 1;
+        while !self.taken.insert(name.clone()) {
+            number += 1;
+            let suffix = format!("_{number}");
+            name = format!("{}{suffix}", shortened(&short, LONGEST - suffix.len()));
+        }
+        name
+    }
+}
+
+/// Returns a name in lower case, with only the characters that Swarm accepts.
+fn accepted(name: &str) -> String {
+    let is_refused = |it: char| !it.is_ascii_alphanumeric() && !SEPARATORS.contains(&it);
+    name.to_ascii_lowercase().replace(is_refused, "_")
+}
+
+/// Returns `name` without the words that it or its `prefix` has already had. Numbers stay, as in `node_1_key_1`.
+fn without_repeated_words(name: &str, prefix: &str) -> String {
+    let mut seen: FxHashSet<_> = prefix.split(SEPARATORS).collect();
+    let pieces = name.split_inclusive(SEPARATORS).filter(|piece| {
+        let word = piece.trim_end_matches(SEPARATORS);
+        !word.is_empty() && (seen.insert(word) || word.bytes().all(|it| it.is_ascii_digit()))
+    });
+    pieces.collect()
+}
+
+/// Cuts an ASCII `name` to the `most` characters, so that it starts and ends with a letter or a digit.
+fn shortened(name: &str, most: usize) -> &str {
+    let name = name.trim_start_matches(SEPARATORS);
+    name[..name.len().min(most)].trim_end_matches(SEPARATORS)
+}
