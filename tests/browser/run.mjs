@@ -32,6 +32,22 @@ function plan(folder, format) {
   return done.stdout;
 }
 
+/** Returns a new directory with these `files`. An object is written as JSON, which is valid YAML. */
+function folderWith(files) {
+  const folder = mkdtempSync(join(work, "files-"));
+  for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), typeof content === "string" ? content : JSON.stringify(content));
+  return folder;
+}
+
+/** Returns the page of the story `node-lost` without its `--down`, so that the reader chooses the scenario. */
+const withScenarios = () => plan(folderWith(Object.fromEntries(["stack.yml", "nodes.yml"].map((it) => [it, readFileSync(join(stories, "node-lost", it), "utf8")]))), "html");
+
+const THREE_NODES = "nodes: {m1: {role: manager}, w1: {}, w2: {}}\n";
+/** Returns a service that can only run on the nodes whose names fit a `condition`, such as `== w1`. */
+const placed = (condition, image = "app:1") => ({ image, deploy: { placement: { constraints: [`node.hostname ${condition}`] } } });
+const pageOf = (services, args = "") => plan(folderWith({ "nodes.yml": THREE_NODES, "stack.yml": { services }, args }), "html");
+const rowsOfServices = (page) => page.locator("#services tr").evaluateAll((them) => them.map((row) => [...row.cells].map((it) => it.textContent.trim())));
+
 /** Returns the HTML diff of a directory with `old.yml` and `new.yml`, or with `args`. */
 function diff(folder) {
   const args = existsSync(join(folder, "args")) ? readFileSync(join(folder, "args"), "utf8") : "old.yml new.yml";
@@ -175,11 +191,12 @@ const tests = {
       const [text, facts] = [plan(folder, "html"), JSON.parse(plan(folder, "json"))];
       const { page, done } = await open(story, text);
       await openAll(page);
-      assert.equal(await page.locator("h1").innerText(), plan(join(stories, story), "human").trimEnd().split("\n").at(-1).slice(2).replace(/; (updates interrupt|a node failure can leave) .*|`/g, ""));
+      assert.equal(await page.locator("h1").innerText(), plan(join(stories, story), "human").trimEnd().split("\n").at(-1).slice(2).replaceAll("`", ""));
       assert.doesNotMatch(await page.locator("main").innerText(), /`|\b(undefined|NaN)\b/, story);
       assert.equal(await page.locator(".node").count(), facts.nodes.length, story);
       assert.equal(await page.locator("[data-update]").count(), facts.update.length, story);
-      assert.equal(await page.locator("[data-pending]").count(), facts.pending.length, story);
+      const pending = await page.locator("[data-pending]").evaluateAll((them) => them.flatMap((it) => it.dataset.pending.split(" ")));
+      assert.deepEqual(pending.sort(), facts.pending.map((it) => it.service).sort(), story);
       const chips = await page.locator(".nodes .task:not(.came)").allInnerTexts();
       const shown = chips.map((it) => Number((it.match(/×(\d+)$/) || [0, 1])[1])).reduce((sum, it) => sum + it, 0);
       assert.equal(shown, facts.placement.filter((it) => it.message === null && it.node !== null).length, story);
@@ -256,12 +273,9 @@ const tests = {
   },
 
   async "clicking a node simulates its loss, and Escape restores it"() {
-    const { page, done } = await open("click", plan(join(stories, "node-lost"), "html"));
+    const { page, done } = await open("click", withScenarios());
     const node = (name) => page.locator(`[data-node="${name}"]`);
     const chips = (name) => node(name).locator(".task").allInnerTexts();
-    // The page opens with the failure that `--down` asks for.
-    assert.match(await page.locator("[data-lost]").innerText(), /✗ If w1 fails/);
-    await page.keyboard.press("Escape");
     assert.deepEqual(await chips("w2"), ["api ×2", "db"]);
     await node("w1").click();
     assert.equal(await node("w1").getAttribute("aria-pressed"), "true");
@@ -282,8 +296,7 @@ const tests = {
   },
 
   async "the page can be used with only the keyboard"() {
-    const { page, done } = await open("keyboard", plan(join(stories, "node-lost"), "html"));
-    await page.keyboard.press("Escape");
+    const { page, done } = await open("keyboard", withScenarios());
     for (let presses = 0; presses < 60 && !(await page.evaluate(() => document.activeElement.matches(".node"))); presses++) await page.keyboard.press("Tab");
     const focused = () => page.evaluate(() => document.activeElement.dataset.node);
     assert.equal(await focused(), "m1");
@@ -518,7 +531,7 @@ const tests = {
     writeFileSync(join(folder, "stack.yml"), JSON.stringify({ services: { db, ...Object.fromEntries(others) }, volumes: { data: {} } }));
     const { page, done } = await open("order", plan(folder, "html"));
     const order = await page.locator("main > *").evaluateAll((them) => them.map((it) => it.id || it.localName));
-    assert.deepEqual(order.slice(0, 6), ["result", "div", "problems", "services", "load", "map"]);
+    assert.deepEqual(order.slice(0, 7), ["result", "div", "contents", "problems", "services", "load", "map"]);
     assert.ok((await page.locator("#problems").boundingBox()).y < 400);
     assert.match(await page.locator("#services").innerText(), /shop_db\s+\S+\s+\w+\s+1\s[^]*shop_web0\s+\S+\s+\w+\s+2\s[^]*does not follow ORDER\.$/);
     assert.equal(await page.locator("#together .lane").count(), 21);
@@ -526,7 +539,7 @@ const tests = {
     await page.evaluate(() => { location.hash = "without=m1"; });
     await page.locator("h1", { hasText: "the managers will lose their quorum if m1 fails" }).waitFor();
     assert.match(await page.locator(".tiles").innerText(), /^1[01] of 21[^]*No quorum/);
-    assert.match(await page.locator("#services").innerText(), /0 of 1 run/);
+    assert.match(await page.locator("#services").innerText(), /0\/1 ✗/);
     await page.keyboard.press("Escape");
     assert.doesNotMatch(await page.locator("h1").innerText(), /if m1 fails/);
     assert.match(await page.locator("#problems").innerText(), /2 copies of db[^]*stack\.yml:1:\d+.* single-writer-start-first[^]*stop-first/);
@@ -697,6 +710,185 @@ const tests = {
     await page.locator('[data-node="w1"]').click();
     assert.match(await page.locator("h1").innerText(), /shop_db will stay down if w1 fails/);
     await done();
+  },
+
+  async "the heading is the verdict of the terminal, also after a scenario"() {
+    const folder = folderWith({ "nodes.yml": THREE_NODES, "stack.yml": { services: { db: placed("== w1"), api: { image: "api:1", environment: { DB_HOST: "db" } } } } });
+    const verdict = plan(folder, "human").trimEnd().split("\n").at(-1).slice(2);
+    assert.match(verdict, /updates interrupt db/);
+    const { page, done } = await open("heading", plan(folder, "html"));
+    assert.equal(await page.locator("h1").innerText(), verdict);
+    await page.locator('[data-node="w1"]').click();
+    assert.notEqual(await page.locator("h1").innerText(), verdict);
+    await page.keyboard.press("Escape");
+    assert.equal(await page.locator("h1").innerText(), verdict);
+    await done();
+  },
+
+  async "in a scenario, the table has the nodes that remain, and nothing promises an update"() {
+    const moving = { image: "app:1", deploy: { placement: { constraints: ["node.role == worker"] } } };
+    const { page, done } = await open("after", pageOf({ moving, pinned: placed("== w1"), safe: placed("== m1") }));
+    const before = await rowsOfServices(page);
+    const node = before.find(([name]) => name === "shop_moving")[2];
+    const other = node === "w1" ? "w2" : "w1";
+    assert.match(await page.locator(".tiles").innerText(), /updates can finish/);
+    await page.locator(`[data-node="${node}"]`).click();
+    assert.deepEqual((await rowsOfServices(page)).slice(0, 2), [["service", "tasks before", `without ${node}`, "nodes after"], ["shop_moving", "1/1", "1/1", other]]);
+    await page.keyboard.press("Escape");
+    await page.locator('[data-node="w1"]').click();
+    const [, , pinned, safe] = await rowsOfServices(page);
+    assert.deepEqual([pinned.slice(0, 3), safe], [["shop_pinned", "1/1", "0/1 ✗"], ["shop_safe", "1/1", "1/1", "m1"]]);
+    assert.doesNotMatch(pinned[3], /w1/);
+    await page.locator('[data-node="m1"]').click();
+    assert.match(await page.locator(".tiles").innerText(), /No quorum/);
+    assert.doesNotMatch(await page.locator(".tiles").innerText(), /updates can finish/);
+    assert.match(await page.locator("#updates > summary").innerText(), /with all nodes/);
+    await page.keyboard.press("Escape");
+    assert.deepEqual(await rowsOfServices(page), before);
+    assert.equal(await page.locator(".scope").count(), 0);
+    await done();
+  },
+
+  async "tasks that never ran are not said to recover"() {
+    const web = { image: "web:1", deploy: { replicas: 3 } };
+    for (const [services, expected] of [[{ web }, /^shop: all tasks will recover without w1$/], [{ web, lost: placed("== none") }, /^shop: the tasks that were running will recover without w1\. With all nodes, 1 of 4 tasks cannot run/]]) {
+      const { page, done } = await open("never", pageOf(services), {}, "#without=w1");
+      assert.match(await page.locator("h1").innerText(), expected);
+      await done();
+    }
+  },
+
+  async "a page of --down or --drain keeps its scenario, and offers no other"() {
+    for (const [option, event] of [["--down", "w1 fails"], ["--drain", "w1 is drained"]]) {
+      const { page, done } = await open("fixed", pageOf({ db: placed("== w1"), api: { ...placed("== m1"), environment: { DB_HOST: "db" } } }, `${option} w1`), {}, "#without=");
+      await openAll(page);
+      const before = await page.locator("main").innerText();
+      assert.match(await page.locator("[data-lost]").innerText(), new RegExp(`✗ If ${event}`));
+      assert.deepEqual((await rowsOfServices(page)).find(([name]) => name === "shop_db").slice(1, 3), ["1/1", "0/1 ✗"]);
+      assert.equal(await page.locator('.box.down[data-name="shop_db"]').count(), 1);
+      assert.equal(await page.locator("#nodes button, #losses button, #map select").count(), 0);
+      await page.keyboard.press("Escape");
+      await page.locator('[data-node="w2"]').click();
+      assert.equal(await page.locator("main").innerText(), before);
+      await done();
+    }
+  },
+
+  async "in a diff, a lost node names its scope, changes the table, and returns with Escape"() {
+    const stack = (image) => ({ services: { web: placed("== w1", image) } });
+    const folder = folderWith({ "nodes.yml": THREE_NODES, "old.yml": stack("web:1"), "new.yml": stack("web:2"), args: "old.yml new.yml -n nodes.yml" });
+    const { page, done } = await open("scope", diff(folder));
+    await page.locator("#outcome > summary").click();
+    const before = await rowsOfServices(page);
+    await page.locator('[data-node="w2"]').click();
+    const told = await page.locator("[data-lost]").innerText();
+    assert.match(told, /^Without w2, for the tasks of shop[^]*leaves out what they need from other stacks/);
+    assert.doesNotMatch(told, /no outage/);
+    await page.locator('[data-node="w1"]').click();
+    assert.equal((await rowsOfServices(page))[1][2], "0/1 ✗");
+    await page.keyboard.press("Escape");
+    assert.equal(await page.locator("[data-lost]").count(), 0);
+    assert.deepEqual(await rowsOfServices(page), before);
+    await done();
+  },
+
+  async "the map marks a proxy without tasks, and its routes"() {
+    const labels = ["traefik.http.routers.web.rule=Host(`shop.example.org`)", "traefik.http.services.web.loadbalancer.server.port=80"];
+    const on = (node) => ({ constraints: [`node.hostname == ${node}`] });
+    for (const [deploy, mark] of [[{ placement: on("m1") }, null], [{ replicas: 0, placement: on("m1") }, /has no tasks/], [{ mode: "global", placement: on("none") }, /has no tasks/], [{ placement: on("none") }, /cannot run/]]) {
+      const traefik = { image: "traefik:v3.3", command: ["--providers.swarm", "--entrypoints.web.address=:80"], ports: ["80:80"], volumes: ["/var/run/docker.sock:/var/run/docker.sock"], deploy };
+      for (const hash of ["", "#without=w2"]) {
+        const { page, done } = await open("idle", pageOf({ traefik, web: { ...placed("== w1"), deploy: { labels, placement: on("w1") } } }), {}, hash);
+        assert.match(await page.locator('.box.service[data-name="shop_traefik"] .mark').innerText(), mark ?? /^$/, JSON.stringify(deploy));
+        assert.equal(await page.locator(".box.route .mark").innerText(), mark ? "! needs traefik" : "", JSON.stringify(deploy));
+        await done();
+      }
+    }
+  },
+
+  async "play ends, and can replay"() {
+    const { page, done } = await open("play", plan(join(stories, "fits"), "html"));
+    await page.clock.install();
+    await openAll(page);
+    for (const card of await page.locator("[data-update]").all()) {
+      const [button, said] = [card.locator(".controls button").first(), card.locator("output")];
+      const duration = (await card.locator("summary").innerText()).match(/takes about (\S+)/)[1];
+      for (const label of ["play", "replay"]) {
+        assert.equal(await button.innerText(), label);
+        await button.dispatchEvent("click");
+        assert.equal(await button.innerText(), "pause");
+        assert.doesNotMatch(await said.innerText(), new RegExp(`^after ${duration}:`));
+        await page.clock.runFor(9000);
+        assert.match(await said.innerText(), new RegExp(`^after ${duration}:`));
+      }
+    }
+    await done();
+  },
+
+  async "a button that disappears passes on the focus"() {
+    const { page, done } = await open("focus", withScenarios());
+    const focused = (key) => page.evaluate((name) => document.activeElement.dataset[name], key);
+    for (const key of ["Enter", "Escape"]) {
+      await page.locator('[data-node="w1"]').click();
+      await page.locator("[data-lost] button").press(key);
+      assert.equal(await focused("node"), "w1", key);
+    }
+    await page.locator('[data-zone="b"]').press("Enter");
+    assert.equal(await focused("zone"), "b");
+    await done();
+    const map = await open("focus", bySize[3]);
+    await map.page.locator('.box.service[data-name="shop_api"]').click();
+    await map.page.locator("#map .details button").press("Enter");
+    assert.equal(await map.page.evaluate(() => document.activeElement.dataset.name), "shop_api");
+    await map.done();
+  },
+
+  async "a long plan has links to its sections, and a short one has none"() {
+    const { page, done } = await open("links", bySize[40], {}, "#without=w1");
+    assert.deepEqual(await page.locator("#contents a").allInnerTexts(), await page.locator("main > .section > summary h2").allInnerTexts());
+    const link = page.locator("#contents a", { hasText: "Capacity" });
+    const isShown = (it) => it.locator("#room[open]").evaluate((section) => section.getBoundingClientRect().top < innerHeight);
+    await link.press("Enter");
+    assert.ok(await isShown(page));
+    assert.equal(await page.locator("#room > summary:focus, [data-lost]").count(), 2);
+    const copied = await open("links", bySize[40], {}, await link.getAttribute("href"));
+    assert.ok(await isShown(copied.page));
+    assert.equal(await copied.page.locator("[data-lost]").count(), 1);
+    await Promise.all([done(), copied.done()]);
+    const short = await open("links", bySize[3]);
+    assert.equal(await short.page.locator("#contents").count(), 0);
+    await short.done();
+  },
+
+  async "pending tasks with one cause share a card"() {
+    const services = { a: placed("== gone"), b: placed("== gone"), c: placed("== other"), d: placed("== gone") };
+    const { page, done } = await open("causes", pageOf(services));
+    const titles = await page.locator("[data-pending] h3").allInnerTexts();
+    assert.deepEqual(titles.map((it) => it.trim().replace(/\s+/g, " ")), ["shop_a, shop_b, shop_d 3 tasks pending", "shop_c 1 task pending"]);
+    await done();
+  },
+
+  async "a service that a template names is shown as it is written"() {
+    const cwd = folderWith({
+      "nodes.yml": THREE_NODES,
+      "site.yml": "- hosts: all\n  tasks:\n    - template: {src: stack.yml.j2, dest: /srv/stack.yml}\n    - shell: docker stack deploy -c /srv/stack.yml shop\n",
+      "stack.yml.j2": "services:\n  db: {image: 'db:1'}\n  web-{{ zone }}: {image: 'web:1', environment: {DB_HOST: db}, ports: ['80:80'], deploy: {replicas: 3}}\n",
+    });
+    const { page, done } = await open("template", spawnSync(program, ["plan", "--format", "html"], { cwd, encoding: "utf8" }).stdout);
+    for (const step of [() => page.locator('.box[data-name="shop_db"]').click(), () => page.locator('[data-node="w1"]').click()]) {
+      await step();
+      await openAll(page);
+      assert.match(await page.locator("#services").innerText(), /shop_web-\{\{ zone \}\}/);
+      assert.doesNotMatch(await page.locator("main").innerText(), /ZONE/);
+    }
+    await done();
+  },
+
+  async "the manual says that --maintenance has no page"() {
+    const cwd = folderWith({ "nodes.yml": THREE_NODES, "stack.yml": { services: { web: placed("== w1") } } });
+    const { status, stdout } = spawnSync(program, ["plan", "stack.yml", "--maintenance", "--format", "html"], { cwd, encoding: "utf8" });
+    assert.deepEqual([status, stdout], [2, ""]);
+    assert.match(readFileSync(join(stories, "../../docs/plan.md"), "utf8"), /`--maintenance` has no page/);
   },
 
   async "Mermaid renders every diagram in the Markdown reports"() {
