@@ -7,9 +7,9 @@ use swarm_plan_core::stack::Stack;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::invisible;
 use crate::rules::framework::rule::Group;
 use crate::rules::framework::rule::Grouping;
+use crate::rules::framework::{curly_quotes, invisible};
 
 /// The maximum number of YAML errors that are listed per file and rule. Later errors are usually
 /// caused by the first ones.
@@ -55,7 +55,7 @@ pub(super) fn explain_merges(findings: &mut Vec<Finding>, stack: &Stack, sources
     }
 }
 
-/// Points out invisible characters that make Docker refuse a stack or make an inventory invalid.
+/// Points out invisible characters and curly quotes that make Docker refuse a stack or make an inventory invalid.
 pub(super) fn explain_invisible(findings: &mut [Finding], sources: &Sources) {
     for finding in findings {
         if finding.unlisted.is_some()
@@ -66,6 +66,9 @@ pub(super) fn explain_invisible(findings: &mut [Finding], sources: &Sources) {
         }
 
         let cause = invisible::explain(finding, sources);
+        if cause.is_none() && finding.severity == Severity::Error {
+            curly_quotes::explain(finding, finding.rule == rules::id::YAML_SYNTAX, sources);
+        }
         // The parser's guess, such as a missing space, is about text that looks right.
         if finding.rule == rules::id::YAML_SYNTAX
             && let Some(cause) = cause

@@ -363,6 +363,7 @@ fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
         has_working_command: stack.context.has_working_command,
         path_origin: context.method.working_dir.clone(),
         is_deployed_by_powershell: context.method.is_in_powershell,
+        mounted_texts: crate::models::mounted_texts::read(stack, request.disk),
         // These were set by `read_configs`.
         config_contents: std::mem::take(&mut stack.context.config_contents),
         unread_configs: std::mem::take(&mut stack.context.unread_configs),

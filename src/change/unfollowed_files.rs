@@ -28,6 +28,7 @@ use crate::repository::disk;
 use crate::repository::disk::changes::changes_below;
 use crate::rules::framework::change::{ChangeFacts, UncheckedFile};
 use crate::rules::framework::unchecked_reason::UncheckedReason;
+use crate::rules::shared::init_scripts::{INIT_DIRECTORY, script_name, skips_init_scripts};
 use crate::rules::{ConfigUptake, MountedFile};
 
 /// The most files of one mount that are compared one by one. For a larger mount, Git says which have changed.
@@ -47,6 +48,7 @@ impl ChangedDeploy<'_> {
     /// Records the files that have changed since the tree `old`, and whose effect `diff` does not show:
     ///
     /// - `facts.stale_configs` gets the bind-mounted configs whose old settings a service keeps until it restarts.
+    /// - `facts.edited_init_scripts` gets the scripts that a database will not run on its existing data.
     /// - `facts.unfollowed` gets the other mounted files and inputs of the deploy whose effect is unknown.
     ///
     /// For example, editing a bind-mounted `nginx.conf` changes no spec, so the deploy does not restart nginx.
@@ -63,6 +65,8 @@ impl ChangedDeploy<'_> {
             .filter(|change| change.object == Object::Service && !keeps_tasks(change.outcome))
             .filter_map(|change| change.key.as_ref())
             .collect();
+
+        facts.edited_init_scripts = self.edited_init_scripts(stack, old, diff);
 
         let new = self.tree();
         let mut services_by_edited_file: IndexMap<String, IndexSet<&str>> = IndexMap::new();
@@ -81,6 +85,10 @@ impl ChangedDeploy<'_> {
                 .or_insert_with(|| self.edits_below(&source, old, MAX_FILES));
             for path in &*edited_files {
                 let target = target_of(path, &source, mount);
+                let init_scripts = facts.edited_init_scripts.get(&service.name.value);
+                if init_scripts.is_some() && script_name(&target).is_some() {
+                    continue;
+                }
                 let is_single_file_mount = *path == source;
                 let file = MountedFile {
                     service,
@@ -117,6 +125,39 @@ impl ChangedDeploy<'_> {
         }
 
         self.record_unfollowed_files(services_by_edited_file, stack, old, diff, facts);
+    }
+
+    /// Returns the names of the bind-mounted init scripts that differ from the tree `old`, by the key of each database that
+    /// will not run them.
+    fn edited_init_scripts(
+        &self,
+        stack: &Stack,
+        old: &dyn Files,
+        diff: &Diff,
+    ) -> BTreeMap<String, Vec<String>> {
+        let mut edited = BTreeMap::<_, Vec<_>>::new();
+        for service in &stack.services {
+            let skips_them = || {
+                let new = diff.specs.services.get(&service.name.value);
+                let running = new.and_then(|it| diff.running.services.get(&it.name));
+                running
+                    .zip(new)
+                    .is_some_and(|(running, new)| skips_init_scripts(&running.spec, new))
+            };
+            let mounts = service.volumes.iter();
+            for mount in mounts.filter(|it| text(it.target.as_ref()).starts_with(INIT_DIRECTORY)) {
+                let Some(source) = self.source_of(mount, Some(old)).filter(|_| skips_them()) else {
+                    continue;
+                };
+                let paths = self.edits_below(&source, old, MAX_FILES);
+                for path in paths.iter().filter(|it| self.tree().size(it).is_ok()) {
+                    if let Some(name) = script_name(&target_of(path, &source, mount)) {
+                        edited.entry(service.name.value.clone()).or_default().push(name.to_owned());
+                    }
+                }
+            }
+        }
+        edited
     }
 
     /// Returns the keys of the services that use the commit or the time, so that they restart although the `diff` of two

@@ -6,6 +6,7 @@
 //! the `mod.rs` of either. The other files each answer one kind of question, such as what a container executes
 //! (`execution`), what it mounts (`mounts`), or which networks it shares with a proxy (`proxy_networks`).
 
+pub(crate) mod built_start;
 pub(crate) mod calls;
 pub(crate) mod constraints;
 pub(crate) mod execution;
@@ -15,6 +16,7 @@ pub(crate) mod listening;
 pub(crate) mod manual_change;
 pub(crate) mod message_format;
 pub(crate) mod misspelled_file;
+pub(crate) mod mounted_texts;
 pub(crate) mod mounts;
 pub(crate) mod program_settings;
 pub(crate) mod proxy_networks;

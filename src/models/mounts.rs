@@ -92,13 +92,18 @@ pub(crate) fn data_paths<'a>(service: &'a Service, known: &RecognizedImage) -> V
 /// Returns the writable mount that holds the data of a known image.
 pub(crate) fn data_mount<'a>(service: &'a Service, known: &RecognizedImage) -> Option<&'a Mount> {
     let paths = data_paths(service, known);
-    service.volumes.iter().filter(|it| is_writable(it)).find(|mount| {
-        let target = mount.target.as_ref().map_or("", |it| it.value.trim_end_matches('/'));
+    let holds_data = |mount: &&Mount| {
+        let target = text(mount.target.as_ref()).trim_end_matches('/');
         let lasts = matches!(mount.mount_type(), Some(MountType::Volume | MountType::Bind));
         lasts
             && mount.source.is_some()
+            && is_writable(mount)
             && paths.iter().any(|path| path_contains(target, path) || path_contains(path, target))
-    })
+    };
+
+    // A mount inside another one replaces it there, as a local volume inside a shared directory does.
+    let innermost = known.data().and_then(|it| innermost_mount(service, it));
+    innermost.into_iter().chain(&service.volumes).find(holds_data)
 }
 
 /// Returns whether two concurrent tasks can corrupt the data of a known image. Applications with an

@@ -13,6 +13,7 @@ use swarm_plan_core::stack::field::{
     FieldValue, could_start_with, has_unknown, known_items, known_start,
 };
 use swarm_plan_core::stack::model::{Port, Text, UpdateConfig, text};
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Network, Service, Stack};
 use swarm_plan_core::value::constraint::{Key, Operator};
 use swarm_plan_core::value::image::Image;
@@ -102,6 +103,13 @@ pub(crate) fn known_replica_count(service: &Service) -> Option<u64> {
         FieldValue::Unknown(_) => None,
         FieldValue::Known(it) => Some(it.value),
     }
+}
+
+/// Whether the service has several replicas, or is global and can use several nodes.
+pub(crate) fn has_several_tasks(service: &Named<Service>, stack: &Stack) -> bool {
+    known_replica_count(service).is_some_and(|it| it > 1)
+        || (service.is_global()
+            && stack.context.nodes.has_several_nodes_for(service) == HoldsOnNodes::Yes)
 }
 
 /// Returns `update_config.order` if it is `start-first`.

@@ -31,7 +31,7 @@ use crate::output::{
 use crate::review::order::{OrderSections, safe_order};
 use crate::review::replaced_contents::ContentComparer;
 use crate::review::single_points;
-use crate::review::{connections, outside_inputs, revert, status_findings};
+use crate::review::{connections, init_scripts, outside_inputs, revert, status_findings};
 use crate::rules::advice::ObjectNames;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, FindingCause};
@@ -212,6 +212,7 @@ fn review(
         }),
         connections: connections::describe(prepared, sources, to_mask, inputs, &[]),
         image_reasons: digests::reasons(prepared, old.shown_services()),
+        init_script_notes: init_scripts::notes(diff, &change),
         old_specs,
         base_note: change.base_note.clone(),
         revert_notes: revert::sentences(diff, &change),

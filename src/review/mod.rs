@@ -11,6 +11,7 @@ pub(crate) mod compare;
 pub(crate) mod compared;
 mod connections;
 pub(crate) mod gate;
+mod init_scripts;
 pub(crate) mod order;
 mod outside_inputs;
 pub(crate) mod planned;

@@ -99,9 +99,16 @@ impl Stage {
         }
 
         match keyword {
-            "ADD" | "COPY" => self.config.has_next_server |= arguments.contains(".next/standalone"),
-            "CMD" => self.config.command = command_text(arguments),
-            "ENTRYPOINT" => self.config.entrypoint = command_text(arguments),
+            "ADD" | "COPY" => {
+                self.config.has_next_server |= arguments.contains(".next/standalone");
+                self.record_copy(arguments);
+            }
+            "WORKDIR" => {
+                let directory = expand(arguments.trim_matches('"'), &self.variables);
+                self.config.layout.change_directory(directory.as_deref());
+            }
+            "CMD" => self.config.command = command_items(arguments),
+            "ENTRYPOINT" => self.config.entrypoint = command_items(arguments),
             "ENV" => self.set_variables(arguments),
             "HEALTHCHECK" => self.config.healthcheck = health_check(arguments),
             "USER" => self.config.user = self.values(arguments).pop().unwrap_or_default(),
@@ -114,6 +121,22 @@ impl Stage {
                 self.config.exposed_ports.extend(ports);
             }
             _ => {}
+        }
+    }
+
+    /// Records a `COPY` or an `ADD`, unless one of its paths is unknown.
+    fn record_copy(&mut self, mut arguments: &str) {
+        let mut options = Vec::new();
+        while arguments.starts_with("--") {
+            let (option, rest) = first_word(arguments);
+            options.push(option);
+            arguments = rest;
+        }
+
+        let written: Vec<String> =
+            serde_json::from_str(arguments).unwrap_or_else(|_| words(arguments));
+        if let Some(paths) = written.iter().map(|it| expand(it, &self.variables)).collect() {
+            self.config.layout.add_copy(&options, paths);
         }
     }
 
@@ -139,10 +162,10 @@ impl Stage {
     }
 }
 
-/// Returns `node server.js` for both `["node", "server.js"]` and the shell form.
-fn command_text(arguments: &str) -> String {
-    serde_json::from_str::<Vec<String>>(arguments)
-        .map_or_else(|_| arguments.to_owned(), |it| it.join(" "))
+/// Returns the items of `CMD` or `ENTRYPOINT`. Docker gives anything but a JSON list to a shell.
+fn command_items(arguments: &str) -> Vec<String> {
+    serde_json::from_str(arguments)
+        .unwrap_or_else(|_| ["/bin/sh", "-c", arguments].map(str::to_owned).into())
 }
 
 /// Whether an instruction may add a program to the image or to its containers.

@@ -6,6 +6,8 @@ use std::fmt;
 use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 
+use crate::image::layout::{ImageLayout, absolute};
+
 /// The results of looking up the images of one deploy, and how that deploy treats images.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
@@ -153,12 +155,19 @@ pub struct ImageConfig {
     /// The variables of a Dockerfile's `ENV`. `None` is an unknown value.
     #[serde(skip)]
     pub environment: BTreeMap<String, Option<String>>,
-    /// The arguments of a Dockerfile's `ENTRYPOINT`, joined by spaces.
+    /// The items of a Dockerfile's `ENTRYPOINT`. The shell form starts with `/bin/sh -c`.
     #[serde(skip)]
-    pub entrypoint: String,
-    /// The arguments of a Dockerfile's `CMD`, joined by spaces.
+    pub entrypoint: Vec<String>,
+    /// The items of a Dockerfile's `CMD`, in the same form.
     #[serde(skip)]
-    pub command: String,
+    pub command: Vec<String>,
+    /// The working directory of a Dockerfile, and the files that it copies.
+    #[serde(skip)]
+    pub layout: ImageLayout,
+    /// The texts of the scripts that `ENTRYPOINT` and `CMD` start, by their paths in the image, if the build context
+    /// has them.
+    #[serde(skip)]
+    pub start_scripts: BTreeMap<String, String>,
     /// Whether a Dockerfile copies the standalone server of Next.js into the image.
     #[serde(skip)]
     pub has_next_server: bool,
@@ -168,6 +177,15 @@ impl ImageConfig {
     /// Returns whether the image has no settings other than these.
     pub fn is_complete(&self) -> bool {
         self.base.is_none()
+    }
+
+    /// Returns the absolute paths at which a container may find a program or a script. A bare name is looked up in the
+    /// usual `PATH`, and then in the working directory, where `sh NAME` finds it.
+    pub fn program_paths(&self, program: &str) -> Vec<String> {
+        let in_path = ["/usr/local/bin", "/usr/bin", "/bin"].map(Some);
+        let in_path = in_path.into_iter().filter(|_| !program.contains('/'));
+        let directories = in_path.chain([self.layout.working_dir.as_deref()]);
+        directories.filter_map(|it| absolute(program, it)).collect()
     }
 
     /// Returns the exposed TCP ports.

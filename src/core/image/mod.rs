@@ -5,7 +5,7 @@
 //! `program` describes a row. `mirror` and `version` interpret an image's name and tag, and files such as
 //! `end_of_life` and `file_variable` each answer one question.
 //!
-//! `facts`, `dockerfile` and `build` are about the images of a particular deploy instead, as a registry or
+//! `facts`, `dockerfile`, `layout` and `build` are about the images of a particular deploy instead, as a registry or
 //! the repository describes them.
 
 mod agent;
@@ -14,9 +14,11 @@ pub mod build;
 mod completions;
 pub mod dockerfile;
 pub mod drives;
+pub mod dump;
 mod end_of_life;
 pub mod facts;
 mod file_variable;
+pub mod layout;
 mod mirror;
 mod official;
 mod product;

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
+use crate::image::dump::DumpFormats;
 use crate::image::parse_tag_version;
 use crate::image::product::{Kind, Tool};
 use crate::image::upgrade::Upgrade;
@@ -96,6 +97,9 @@ pub struct Program {
     pub open: Option<Login>,
     /// How its data gets from one version to another.
     pub upgrade: Option<Upgrade>,
+    /// The formats of its dumps, if it is Redis or a fork.
+    #[serde(default)]
+    pub dump_formats: DumpFormats,
     /// Whether its server exits with 0 when Docker stops it.
     #[serde(default)]
     pub stops_cleanly: bool,
@@ -302,7 +306,7 @@ pub struct AdminOption {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Sqlite {
-    /// Its directory.
+    /// Its file, or the directory that has nothing else. A mount at any other path inside the data doesn't hold it.
     pub path: String,
     /// The prefix of the variables that select another database.
     pub unless: Option<String>,

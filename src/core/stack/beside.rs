@@ -40,8 +40,8 @@ pub struct StackContext {
     pub stack_name: String,
     /// The names that `.env` sets.
     pub dotenv: Vec<String>,
-    /// The paths of configs that contain Swarm template placeholders.
-    pub templates: IndexSet<String>,
+    /// The kind of Swarm's template placeholders in each config that has some, by path.
+    pub templates: BTreeMap<String, Placeholders>,
     /// The first [`DIGITS`] hex digits of each config's SHA-256, by path. Secrets are not hashed,
     /// because a hash would allow guessing a weak one.
     pub hashes: BTreeMap<String, String>,
@@ -59,6 +59,8 @@ pub struct StackContext {
     pub config_contents: BTreeMap<String, String>,
     /// The absolute paths of such files that exist, but cannot be read.
     pub unread_configs: Vec<String>,
+    /// The contents of the other single text files that services mount, by their absolute paths.
+    pub mounted_texts: BTreeMap<String, String>,
     /// The variables that the deploy sets, if the stack uses one that it does not set.
     pub set_variables: Vec<String>,
     /// The keys of the secrets whose file is one line with a final newline. Only the secrets of
@@ -289,10 +291,20 @@ pub const DIGITS: usize = 12;
 /// The maximum size of a `.env` or config file that is read, in bytes.
 const LARGEST: u64 = 1_024_000;
 
+/// What the placeholders of a config stand for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Placeholders {
+    /// Only environment variables, which the templates of some programs can fill in too.
+    Variables,
+    /// Something that only Swarm knows, such as the node.
+    OfSwarm,
+}
+
+/// The starts of template expressions for an environment variable.
+const VARIABLES: &[&str] = &["{{ env \"", "{{env \""];
+
 /// The starts of template expressions that are specific to Swarm.
-const PLACEHOLDERS: &[&str] = &[
-    "{{ env \"",
-    "{{env \"",
+const OF_SWARM: &[&str] = &[
     "{{ secret \"",
     "{{secret \"",
     "{{ config \"",
@@ -310,7 +322,7 @@ struct ConfigFacts {
     /// The first [`DIGITS`] hex digits of its hash, which are enough to tell its versions apart.
     hash: String,
     has_windows_lines: bool,
-    is_template: bool,
+    placeholders: Option<Placeholders>,
 }
 
 impl ConfigFacts {
@@ -318,16 +330,24 @@ impl ConfigFacts {
         Self {
             hash: sha256(content).chars().take(DIGITS).collect(),
             has_windows_lines: memchr::memmem::find(content, b"\r\n").is_some(),
-            is_template: has_placeholders(&String::from_utf8_lossy(content)),
+            placeholders: placeholders(&String::from_utf8_lossy(content)),
         }
     }
 }
 
-/// Whether a config has a placeholder of Swarm outside its comments.
-fn has_placeholders(content: &str) -> bool {
-    let mut settings =
-        content.lines().filter(|line| line.contains("{{") && !line.trim_start().starts_with('#'));
-    content.contains("{{") && settings.any(|line| PLACEHOLDERS.iter().any(|it| line.contains(it)))
+/// Returns the kind of Swarm's placeholders that a config has outside its comments.
+fn placeholders(content: &str) -> Option<Placeholders> {
+    let has = |starts: &[&str]| {
+        let mut settings = content
+            .lines()
+            .filter(|line| line.contains("{{") && !line.trim_start().starts_with('#'));
+        content.contains("{{") && settings.any(|line| starts.iter().any(|it| line.contains(it)))
+    };
+    if has(OF_SWARM) {
+        Some(Placeholders::OfSwarm)
+    } else {
+        has(VARIABLES).then_some(Placeholders::Variables)
+    }
 }
 
 /// Returns the `.env` that [`read`] searches for the variables that are not set, if there are any.
@@ -361,9 +381,7 @@ fn of_files(stack: &Stack, disk: &dyn Files) -> StackContext {
         if facts.has_windows_lines {
             found.with_windows_lines.insert(file.value.clone());
         }
-        if facts.is_template {
-            found.templates.insert(file.value.clone());
-        }
+        found.templates.extend(facts.placeholders.map(|it| (file.value.clone(), it)));
     }
 
     let secrets = stack.secrets.iter().filter(|it| !is_true(&it.external));

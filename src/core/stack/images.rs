@@ -7,11 +7,12 @@ use std::sync::Arc;
 use crate::image::build::{Builds, Recipe};
 use crate::image::dockerfile;
 use crate::image::facts::{DeployImages, HealthCheck, ImageConfig, ImageFacts};
+use crate::shell::CommandLine;
 use crate::source::{self, Files, Named, Spanned, decode_lossy};
 use crate::stack::model::{Build, Service, Text, is_true};
 use crate::stack::{Input, Stack, placeholder};
 
-/// The maximum size of a Dockerfile that is read, in bytes.
+/// The maximum size of a Dockerfile or a start script that is read, in bytes.
 const MAX_DOCKERFILE: u64 = 256 * 1024;
 
 /// Everything that is known about the images of a stack.
@@ -43,9 +44,13 @@ impl StackImages {
         let mut read_by_image = BTreeMap::new();
         for service in services.iter().filter(|it| it.build.is_none() && !builds.all.is_empty()) {
             let Some(image) = &service.image else { continue };
-            let config = read_by_image
-                .entry(&image.value)
-                .or_insert_with(|| read(builds.recipe(&placeholder::replace(image, "*"))?, disk));
+            let config = read_by_image.entry(&image.value).or_insert_with(|| {
+                let image = placeholder::replace(image, "*");
+                let recipe = builds.recipe(&image)?;
+                let build =
+                    builds.with_tag_of(&image).find(|it| it.recipe.as_ref() == Some(recipe));
+                read(recipe, build.and_then(|it| it.context.as_deref()), disk)
+            });
             self.dockerfiles.extend(config.clone().map(|it| (service.name.value.clone(), it)));
         }
     }
@@ -119,16 +124,44 @@ fn read_dockerfile(build: &Build, input: &Input) -> Option<ImageConfig> {
         None => None,
     };
 
-    let dockerfile = source::normalize_path(&input.working_dir.join(Path::new(context)).join(name));
+    let context = input.working_dir.join(context);
+    let dockerfile = source::normalize_path(&context.join(name));
     let arguments = build.args.iter().map(|argument| {
         let value = argument.value.as_ref().and_then(known).map(str::to_owned);
         (argument.name.value.clone(), value)
     });
-    read(&Recipe { dockerfile, target, arguments: arguments.collect() }, input.disk)
+    read(&Recipe { dockerfile, target, arguments: arguments.collect() }, Some(&context), input.disk)
 }
 
-fn read(recipe: &Recipe, disk: &dyn Files) -> Option<ImageConfig> {
-    disk.size(&recipe.dockerfile).ok().filter(|it| *it <= MAX_DOCKERFILE)?;
-    let bytes = disk.read(&recipe.dockerfile).ok()?;
-    dockerfile::read(&decode_lossy(&bytes), recipe.target.as_deref(), &recipe.arguments)
+/// Reads a Dockerfile, and the scripts in its build `context` with which its containers start.
+fn read(recipe: &Recipe, context: Option<&Path>, disk: &dyn Files) -> Option<ImageConfig> {
+    let text = read_text(&recipe.dockerfile, disk)?;
+    let mut config = dockerfile::read(&text, recipe.target.as_deref(), &recipe.arguments)?;
+    if let Some(context) = context {
+        config.start_scripts = start_scripts(&config, context, disk);
+    }
+    Some(config)
+}
+
+fn start_scripts(
+    config: &ImageConfig,
+    context: &Path,
+    disk: &dyn Files,
+) -> BTreeMap<String, String> {
+    let lines = [&config.entrypoint, &config.command]
+        .map(|items| CommandLine::of(&items.iter().map(String::as_str).collect::<Vec<_>>()));
+    let programs = lines.iter().flat_map(|it| &it.commands).filter_map(|it| it.words.first());
+
+    let script_at = |path: String| {
+        let origins = config.layout.origins_in_context(&path);
+        let mut files = origins.iter().map(|it| context.join(it.trim_start_matches('/')));
+        let text = files.find_map(|it| read_text(&source::normalize_path(&it), disk))?;
+        (!text.contains('\0')).then_some((path, text))
+    };
+    programs.flat_map(|it| config.program_paths(&it.text)).filter_map(script_at).collect()
+}
+
+fn read_text(path: &Path, disk: &dyn Files) -> Option<String> {
+    disk.size(path).ok().filter(|it| *it <= MAX_DOCKERFILE)?;
+    Some(decode_lossy(&disk.read(path).ok()?))
 }

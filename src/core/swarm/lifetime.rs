@@ -255,22 +255,41 @@ pub fn stops_cleanly(service: &Named<Service>) -> bool {
 }
 
 /// The words of commands that wait for work from a queue.
-const QUEUE_WORKERS: [&[&str]; 8] = [
+const QUEUE_WORKERS: &[&[&str]] = &[
+    &["arq"],
     &["artisan", "horizon"],
+    &["artisan", "queue:listen"],
     &["artisan", "queue:work"],
+    &["artisan", "schedule:work"],
     &["celery", "beat"],
     &["celery", "worker"],
     &["dramatiq"],
+    &["jobs:work"],
+    &["manage.py", "qcluster"],
+    &["manage.py", "rqworker"],
+    &["manage.py", "run_huey"],
     &["messenger:consume"],
+    &["resque:work"],
     &["rq", "worker"],
     &["sidekiq"],
 ];
 
 /// Whether a command line runs a queue worker, and has no option that ends it with the queue.
 fn is_queue_worker(line: &[&str]) -> bool {
-    let line = CommandLine::of(line);
-    let has = |wanted: &&str| line.words().any(|it| program_name(&it.text) == *wanted);
-    QUEUE_WORKERS.iter().any(|it| it.iter().all(has))
+    CommandLine::of(line).commands.iter().any(waits_for_queue)
+}
+
+/// Whether the last command of a line is a queue worker, which serves no requests.
+pub fn ends_with_queue_worker(line: &CommandLine) -> bool {
+    // Flower is a web server, which `celery -A worker flower` starts.
+    let is_flower = line.words().any(|it| it.text == "flower");
+    last_command(line).is_some_and(waits_for_queue) && !is_flower
+}
+
+fn waits_for_queue(command: &ProgramInvocation) -> bool {
+    let has = |wanted: &&str| command.words.iter().any(|it| program_name(&it.text) == *wanted);
+    !command.takes_text()
+        && QUEUE_WORKERS.iter().any(|it| it.iter().all(has))
         && !["--burst", "--once", "--stop-when-empty"].iter().any(has)
 }
 

@@ -20,6 +20,7 @@ pub(crate) mod networks;
 pub(crate) mod published;
 pub(crate) mod route;
 mod script;
+mod servers;
 mod settings;
 pub(crate) mod stale;
 

@@ -13,6 +13,7 @@ use crate::models::calls::call::{AddressRole, CallSource, ServiceCall};
 use crate::models::calls::dns::DnsMember;
 use crate::models::calls::locate;
 use crate::models::calls::script::CommandScanner;
+use crate::models::calls::servers::listens_on;
 
 /// Suffixes of the names of settings whose value can be a host without a port.
 const HOST_ENDINGS: &[&str] = &["ADDR", "ADDRESS", "BIND", "HOST", "HOSTNAME", "HOSTS", "SERVER"];
@@ -53,9 +54,6 @@ const PUBLIC: &[&str] = &[
     "VIRTUAL",
     "VITE_",
 ];
-
-/// Servers whose option `--host` is the address to listen on.
-const SERVERS: &[&str] = &["fastapi", "flask", "uvicorn"];
 
 /// Adds the unresolved calls of a service. Without `sources`, they have no spans.
 pub(super) fn read(caller: DnsMember, sources: Option<&Sources>, calls: &mut Vec<ServiceCall>) {
@@ -199,6 +197,11 @@ impl Reader<'_> {
 
         let role = match source {
             CallSource::HealthCheck | CallSource::ImageHealthCheck => AddressRole::Connect,
+            CallSource::Command | CallSource::Script
+                if listens_on(&text[address.host.clone()], setting, self.caller.service) =>
+            {
+                AddressRole::Listen
+            }
             _ => role(&name, self.caller.service),
         };
         let call = ServiceCall::new(self.caller.id(), source, text.place, text, address);
@@ -216,14 +219,12 @@ fn has_ending(name: &str, endings: &[&str]) -> bool {
 /// Returns what a service does with the addresses of a setting, whose name is in upper case.
 fn role(name: &str, service: &Service) -> AddressRole {
     let has = |words: &[&str]| words.iter().any(|it| name.contains(it));
-    let is_server = || command_line(service).any(|it| SERVERS.contains(&it.as_str()));
     let listens = has(&["BIND", "LISTEN", "NETWORK.HOST"]) && !has(&["LISTENER_NAME", "LDAP"]);
 
     match name {
         _ if has(&["ADVERTISE"]) => AddressRole::Advertise,
         _ if listens => AddressRole::Listen,
         "-B" => AddressRole::Listen,
-        "--HOST" if is_server() => AddressRole::Listen,
         "HOSTNAME" | "--HOSTNAME" => AddressRole::Public,
         // Traefik 1 only saves these options for other instances.
         "--DOCKER.ENDPOINT" if command_line(service).any(|it| it.value == "storeconfig") => {

@@ -10,7 +10,7 @@
 //! | complete | [`implicit_defaults`] | whether each service has a port, and each router a service and a rule |
 //! | merge | [`merge`] | whether definitions of one name agree |
 //! | resolve | [`resolve`], [`unresolved`] | what each name refers to |
-//! | build | [`values`], [`matchers`], [`shadow`] | whether values and rules can work |
+//! | build | [`values`], [`matchers`], [`shadow`], [`bypass`] | whether values and rules can work |
 //!
 //! Each step leaves [`fault`]s, which the rules report by their [`FaultTopic`]. [`traefik_routing_table`] has the views
 //! of all proxies that a stack can see.
@@ -19,6 +19,7 @@
 //! and after a deploy, `route_change` takes two states from `swarm_state`, and `addresses` compares their routes.
 
 mod addresses;
+mod bypass;
 mod content;
 mod decode;
 mod disabled;

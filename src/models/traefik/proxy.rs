@@ -389,19 +389,13 @@ impl TraefikProxy {
     /// defined where we cannot see it.
     fn read_routes(&mut self, container: &ContainerFiles) {
         self.has_all_routes = !self.is_open;
-        // If both options are set, only the directory is read.
-        let directory = self.options.get_non_empty("providers.file.directory");
-        let Some(option) =
-            directory.or_else(|| self.options.get_non_empty("providers.file.filename")).cloned()
-        else {
-            return;
-        };
+        let Some(option) = self.source_of_routes().cloned() else { return };
         let path = self.absolute(option.written());
         let unread_before = self.unread.len();
 
         let mut faults = Vec::new();
         let mut directory_note = None;
-        if directory.is_some() {
+        if option.is("directory") {
             let listing = container.list(&path);
             directory_note =
                 Some(format!("Traefik loads no file of the directory {}.", backticked(&path)));
@@ -488,13 +482,26 @@ impl TraefikProxy {
 
     /// Whether it watches a path of its container for new routes.
     pub(crate) fn watches_target(&self, path: &str) -> bool {
-        let source = self
-            .options
-            .get_non_empty("providers.file.directory")
-            .or_else(|| self.options.get_non_empty("providers.file.filename"));
-        source.is_some_and(|it| path_contains(&self.absolute(it.written()), path))
+        self.source_of_routes().is_some_and(|it| path_contains(&self.absolute(it.written()), path))
             && self.options.boolean_at("providers.file.watch", true) != Some(false)
             && self.options_file.as_deref() != Some(path)
+    }
+
+    /// Whether its file provider may load a path of its container, which is not that of its options.
+    pub(crate) fn may_load_as_routes(&self, path: &str) -> bool {
+        let may_be_provided = match self.source_of_routes() {
+            Some(source) => {
+                source.is_unknown() || path_contains(&self.absolute(source.written()), path)
+            }
+            None => self.is_open,
+        };
+        may_be_provided && self.options_file.as_deref() != Some(path)
+    }
+
+    /// Returns the option that names the file or the directory of routes. If both are set, only the directory is read.
+    fn source_of_routes(&self) -> Option<&TraefikNode> {
+        let directory = self.options.get_non_empty("providers.file.directory");
+        directory.or_else(|| self.options.get_non_empty("providers.file.filename"))
     }
 
     /// Whether no fault certainly keeps it from starting.

@@ -242,7 +242,7 @@ impl ProxyView {
 
     /// Returns the routes that a router has if it works: one for each alternative of its rule, as with two hosts that
     /// are joined by `||`.
-    fn routes_of(
+    pub(super) fn routes_of(
         &self,
         router: TraefikDefinition,
         parts: &UsedDefinitions,

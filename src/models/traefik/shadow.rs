@@ -6,6 +6,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::models::calls::config::traefik::tree::TraefikNode;
 use crate::models::message_format::backticked;
+use crate::models::traefik::bypass;
 use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::models::traefik::implicit_defaults::service_of;
 use crate::models::traefik::labels::TraefikProtocol;
@@ -14,13 +15,13 @@ use crate::models::traefik::merge::between;
 use crate::models::traefik::view::{ProviderEntry, ProxyView, TraefikDefinition};
 
 /// An HTTP router of which everything is known that decides which requests it gets.
-struct Router<'a> {
-    definition: TraefikDefinition<'a>,
-    entry: &'a ProviderEntry,
+pub(super) struct Router<'a> {
+    pub definition: TraefikDefinition<'a>,
+    pub entry: &'a ProviderEntry,
     rule: &'a str,
     requests: Vec<RequestPattern>,
     /// Empty for all.
-    entry_points: Vec<&'a str>,
+    pub entry_points: Vec<&'a str>,
     priority: Option<i64>,
 }
 
@@ -58,14 +59,12 @@ impl<'a> Router<'a> {
         })
     }
 
-    fn rank(&self) -> i64 {
+    pub(super) fn rank(&self) -> i64 {
         self.priority.unwrap_or(self.rule.len() as i64)
     }
 
-    /// Whether it matches every request of a router for another service.
-    fn covers(&self, other: &Self) -> bool {
-        let own = self.definition.object;
-        let others = other.definition.object;
+    /// Whether its rule matches every request that the rule of another router does.
+    pub(super) fn covers_rule(&self, other: &Self) -> bool {
         let has = |wanted: &RequestPattern| {
             let path = wanted.path.as_deref().unwrap_or_default();
             self.requests.iter().any(|pattern| {
@@ -74,9 +73,14 @@ impl<'a> Router<'a> {
                     && pattern.path.as_ref().is_none_or(|prefix| path.starts_with(prefix))
             })
         };
+        self.rule == other.rule || other.requests.iter().all(has)
+    }
 
+    /// Whether it matches every request of a router for another service.
+    fn covers(&self, other: &Self) -> bool {
+        let own = self.definition.object;
+        let others = other.definition.object;
         let is_separate = !std::ptr::eq(self.entry, other.entry) && own.name() != others.name();
-        let covers_rule = || self.rule == other.rule || other.requests.iter().all(has);
         let has_same_tls = || own.node.has("tls") == others.node.has("tls");
         let covers_entry_points = || {
             self.entry_points.is_empty() == other.entry_points.is_empty()
@@ -87,7 +91,11 @@ impl<'a> Router<'a> {
                 .is_none_or(|it| Some(it) != service_of(others, Some(&other.entry.labels)))
         };
 
-        is_separate && covers_rule() && has_same_tls() && covers_entry_points() && services_differ()
+        is_separate
+            && self.covers_rule(other)
+            && has_same_tls()
+            && covers_entry_points()
+            && services_differ()
     }
 }
 
@@ -103,10 +111,13 @@ pub(super) fn check(view: &ProxyView, stack: &Stack) -> Vec<TraefikFault> {
 
     let first = |(at, own): (usize, &Router)| {
         let others = by_host.get(own.requests.first()?.host.as_deref()?)?;
-        let others = stack.context.cuts.take(Limit::RoutersOfHost, others);
-        let mut others =
-            others.filter(|it| routers[**it].rank() >= own.rank() && routers[**it].covers(own));
-        others.find_map(|it| fault(own, &routers[*it], *it < at, stack))
+        let others: Vec<_> = stack.context.cuts.take(Limit::RoutersOfHost, others).collect();
+        let mut covering = others.iter().map(|it| (**it, &routers[**it]));
+        let shadowed = covering.find_map(|(index, other)| {
+            let takes_all = other.rank() >= own.rank() && other.covers(own);
+            if takes_all { fault(own, other, index < at, stack) } else { None }
+        });
+        shadowed.or_else(|| bypass::check(own, others.iter().map(|it| &routers[**it]), view))
     };
     let own = routers.iter().enumerate().filter(|(_, router)| router.entry.stack.is_none());
     own.filter_map(first).chain(view.routers().filter_map(|it| takes_all_ports(it, view))).collect()

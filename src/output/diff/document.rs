@@ -431,7 +431,7 @@ impl<'a> StepBuilder<'_, 'a> {
         self.notes(change, remarks)
     }
 
-    /// Returns the masked sentences for some remarks of a change, and the reason for its image.
+    /// Returns the masked sentences for some remarks of a change, and those about its image and its init scripts.
     fn notes(
         &self,
         change: &diff::Change,
@@ -442,10 +442,11 @@ impl<'a> StepBuilder<'_, 'a> {
         let sentences = remarks.into_iter().filter_map(words::note);
         let mut notes: Vec<_> = sentences.map(|it| self.mask.redact(&it)).collect();
 
-        if change.object == Object::Service
-            && let Some(reason) = self.comparison.review.image_reasons.get(&change.name)
-        {
-            notes.push(self.mask.redact(reason));
+        if change.object == Object::Service {
+            let review = &self.comparison.review;
+            let reason = review.image_reasons.get(&change.name).copied();
+            let about_scripts = review.init_script_notes.get(&change.name).map(String::as_str);
+            notes.extend(reason.into_iter().chain(about_scripts).map(|it| self.mask.redact(it)));
         }
         notes
     }

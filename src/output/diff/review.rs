@@ -48,6 +48,8 @@ pub(crate) struct DiffReview {
     pub unexplained: Option<ProblemAssessment>,
     /// Why an image changes although the file does not, by the name of the service in the swarm.
     pub image_reasons: BTreeMap<String, &'static str>,
+    /// The sentence about the changed init scripts that will not run, by the name of the service in the swarm.
+    pub init_script_notes: BTreeMap<String, String>,
     pub old_side: OldSideKind,
     pub old_specs: OldSpecs,
     /// Whether Docker rejects the base of the change, but not the new version.

@@ -31,6 +31,8 @@ pub(crate) struct ChangeFacts {
     pub unfollowed: Vec<UncheckedFile>,
     /// The paths of the changed configs that a service mounts and does not read again, by the key of that service.
     pub stale_configs: BTreeMap<String, Vec<String>>,
+    /// The names of the edited or added init scripts in the bind mounts of a database that keeps its data, by its key.
+    pub edited_init_scripts: BTreeMap<String, Vec<String>>,
     /// Whether a service mounts a changed file, and restarts only because it uses the commit or the time.
     pub restarts_with_mounted_edit: bool,
     /// The texts of the settings files that each service mounts, by its key. Empty unless a port may have changed.

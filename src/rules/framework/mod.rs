@@ -17,6 +17,7 @@ pub(crate) mod assumption;
 pub(crate) mod captions;
 pub(crate) mod change;
 pub(crate) mod collected;
+pub(crate) mod curly_quotes;
 pub(crate) mod diagnostic;
 pub(crate) mod duplicates;
 pub(crate) mod edit;

@@ -60,14 +60,13 @@
 //! Docker manual, "Manage swarm service networks". Reported in vegasbrianc/prometheus#79.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::{
     Balancing, CallSource, CallTarget, ConfiguredProgram, DnsAnswer, ServiceCall, TASKS,
 };
 use crate::models::message_format::backticked;
-use crate::models::services::{backticked_name, known_replica_count, may_skip_virtual_ip};
+use crate::models::services::{backticked_name, has_several_tasks, may_skip_virtual_ip};
 use crate::models::traefik::{TraefikNode, labels_of};
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::Severity;
@@ -195,10 +194,4 @@ fn check_labels(service: &Named<Service>, stack: &Stack, context: &mut RuleConte
         .report(switch.name_at.place, message)
         .related(sticky.name_at.place.span, "the sticky sessions")
         .help("remove this label, so that Traefik connects to the tasks");
-}
-
-fn has_several_tasks(service: &Named<Service>, stack: &Stack) -> bool {
-    known_replica_count(service).is_some_and(|it| it > 1)
-        || (service.is_global()
-            && stack.context.nodes.has_several_nodes_for(service) == HoldsOnNodes::Yes)
 }

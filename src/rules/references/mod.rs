@@ -16,6 +16,7 @@ pub(super) mod misspelt_host;
 pub(super) mod nginx_upstream_stale;
 pub(super) mod nginx_upstream_unresolved;
 pub(super) mod path_misses_mount;
+pub(super) mod read_file_removed;
 pub(super) mod read_variable_removed;
 pub(super) mod script_not_executable;
 pub(super) mod script_with_windows_lines;

@@ -51,6 +51,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::models::built_start::start_items;
 use crate::models::services;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -88,7 +89,7 @@ fn next_server_on_hostname(service: &Named<Service>, stack: &Stack) -> Option<As
     let dockerfile = stack.images.dockerfile(service);
     let config = dockerfile.unwrap_or(&unread);
 
-    let line = start_command(service, config);
+    let line = start_items(service, config).join(" ");
     let programs: Vec<_> = line.split_whitespace().map(program_name).collect();
     // `server.js` is a common name, so the Dockerfile or the path has to show that it is that of Next.js.
     let runs_server = programs.iter().any(|it| matches!(*it, "server" | "server.js"))
@@ -116,17 +117,6 @@ fn next_server_on_hostname(service: &Named<Service>, stack: &Stack) -> Option<As
     let is_plain = base.contains("distroless")
         || matches!(program_name(base), "alpine" | "bun" | "debian" | "node" | "ubuntu");
     Some(if is_plain { Assumption::Likely } else { Assumption::Possible })
-}
-
-/// Returns the entrypoint and the command of a container, joined by spaces.
-fn start_command(service: &Service, dockerfile: &ImageConfig) -> String {
-    let own: Vec<_> = services::command_line(service).map(|it| it.value.as_str()).collect();
-    match (&service.entrypoint, &service.command) {
-        // An entrypoint in the stack file also discards the image's `CMD`.
-        (Some(_), _) => own.join(" "),
-        (None, Some(_)) => format!("{} {}", dockerfile.entrypoint, own.join(" ")),
-        (None, None) => format!("{} {}", dockerfile.entrypoint, dockerfile.command),
-    }
 }
 
 /// Reports a check that looks for Next.js on a loopback address.
@@ -212,7 +202,7 @@ fn inherits_any_address(service: &Named<Service>, stack: &Stack) -> bool {
 
     variables
         .any(|(name, value)| value.as_deref().is_some_and(has_any_address) && !is_replaced(name))
-        || has_any_address(&start_command(service, dockerfile))
+        || start_items(service, dockerfile).into_iter().any(has_any_address)
 }
 
 /// Whether a text has the address `0.0.0.0`, which means all IPv4 addresses.

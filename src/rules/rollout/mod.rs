@@ -49,3 +49,4 @@ pub(super) mod update_monitor_too_short;
 pub(super) mod update_no_failure_action;
 pub(super) mod update_parallelism_all;
 pub(super) mod update_skips_paused_node;
+pub(super) mod worker_inherits_healthcheck;

@@ -33,12 +33,16 @@
 //!
 //! If swarm-cronjob starts the service, set `restart_policy.condition` to `none` instead. It never scales up a job.
 //!
+//! Certbot's `certonly` and `renew` have to run regularly, so give them a `restart_policy.delay` such as `12h`. Without
+//! one, they can exceed the rate limits of Let's Encrypt within minutes.
+//!
 //! ## Source
 //!
 //! Docker's manual, "Compose Deploy Specification": `restart_policy`. SwarmKit's restart
 //! supervisor, `manager/orchestrator/restart/restart.go`. Reported in docker/for-linux#1558.
 //! crazy-max/swarm-cronjob, `internal/worker/worker.go`.
 
+use swarm_plan_core::image::image_repository_name;
 use swarm_plan_core::plan::OneShot;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
@@ -46,9 +50,11 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::{cron_label, ending_word, is_restarted_server};
 
-use crate::models::services::{backticked_name, command_line, may_be_job};
+use crate::models::execution::{command_words, commands};
+use crate::models::services::{backticked_name, command_line, may_be_job, resolved_image_text};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
+use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::lifetime::{JobRecipe, awaited, is_called, policy};
 
@@ -69,7 +75,11 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     for service in stack.services.iter().filter(|it| !may_be_job(it) && is_repeated(it)) {
         if let Some(label) = cron_label(service) {
             check_scheduled(service, label, stack, context);
-        } else if !restarts_on_schedule(service) {
+        } else if restarts_on_schedule(service) {
+            // The delay between its runs is intended.
+        } else if let Some(subcommand) = certbot_run(service) {
+            report_certbot(service, &subcommand, context);
+        } else {
             let is_awaited = awaited.contains(service.name.value.as_str());
             check_repeated(service, is_awaited, stack, context);
         }
@@ -95,6 +105,41 @@ fn check_scheduled(
     let finding = context.report(&label.name, message);
     finding.service = Some(service.name.value.clone());
     finding.help(NEVER_RESTART).fix(Patch::risky(patch, "never restart it"));
+}
+
+/// Returns the subcommand with which Certbot requests its certificates and exits, unless a script waits between runs.
+fn certbot_run(service: &Service) -> Option<Text> {
+    let line = commands(service);
+    let is_entrypoint = service.entrypoint.is_none()
+        && line.script.is_none()
+        && resolved_image_text(service)
+            .is_some_and(|it| image_repository_name(it).starts_with("certbot/"));
+    let is_last = line.commands.last().is_some_and(|it| it.program() == "certbot");
+    let waits = line.commands.iter().any(|it| it.program() == "sleep");
+    if !(is_entrypoint || is_last) || waits {
+        return None;
+    }
+    command_words(service).into_iter().find(|it| matches!(it.as_str(), "certonly" | "renew"))
+}
+
+/// As a job, Certbot would run only with a deploy, and the certificates would expire.
+fn report_certbot(service: &Named<Service>, subcommand: &Text, context: &mut RuleContext) {
+    let is_forced = command_words(service)
+        .iter()
+        .any(|it| matches!(it.as_str(), "--force-renewal" | "--renew-by-default"));
+    let help =
+        Help::from("set `deploy.restart_policy.delay` to `12h`, so that it runs twice a day")
+            .and_maybe(is_forced.then_some("remove the option that forces a renewal"));
+    let finding = context.report(subcommand, restart_message(service));
+    finding.service = Some(service.name.value.clone());
+    finding.note("Repeated requests can exceed the rate limits of Let's Encrypt.").help(help);
+}
+
+fn restart_message(service: &Named<Service>) -> String {
+    format!(
+        "Swarm will restart {} each time it exits, even after it succeeds",
+        backticked_name(service)
+    )
 }
 
 /// Whether the restart delay is the time between two runs, as `delay: 24h` is.
@@ -132,11 +177,7 @@ fn check_repeated(
     let recipe = (ending_command.is_some() || is_awaited).then(|| JobRecipe::new(service, context));
     let patch = if recipe.is_none() { never_restart(service, context) } else { None };
 
-    let message = format!(
-        "Swarm will restart {} each time it exits, even after it succeeds",
-        backticked_name(service)
-    );
-    let finding = context.report(place, message);
+    let finding = context.report(place, restart_message(service));
     finding.service = Some(service.name.value.clone());
     if restart_no.is_some() {
         finding.note("Docker sends no policy for `restart: \"no\"`, so the default applies.");

@@ -31,7 +31,7 @@ const OF_NGINX: [(&str, &str); 2] =
 type Contents = BTreeMap<String, String>;
 
 /// A configuration file of a service.
-pub(super) struct MountedConfig {
+pub(crate) struct MountedConfig {
     pub program: ConfiguredProgram,
     /// The absolute path in the repository.
     pub path: String,
@@ -93,7 +93,7 @@ fn find_config_files(
 }
 
 /// Returns the configuration files of a service that were read, each with its content.
-pub(super) fn mounted<'s>(service: &Service, stack: &'s Stack) -> Vec<(MountedConfig, &'s str)> {
+pub(crate) fn mounted<'s>(service: &Service, stack: &'s Stack) -> Vec<(MountedConfig, &'s str)> {
     let contents = &stack.context.config_contents;
     if contents.is_empty() {
         return Vec::new();

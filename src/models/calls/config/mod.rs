@@ -14,7 +14,7 @@ mod tokens;
 pub(crate) mod traefik;
 mod words;
 
-pub(crate) use files::{contents, read_bytes};
+pub(crate) use files::{contents, mounted, read_bytes};
 pub(crate) use prometheus::record_types;
 pub(crate) use words::{ProxyConfigFile, config_files};
 
@@ -25,7 +25,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::address::{ExpectedValue, addresses, range_in};
 use crate::models::calls::call::{Balancing, CallSource, ExternalFileRange, ServiceCall};
-use crate::models::calls::config::files::{MountedConfig, mounted};
+use crate::models::calls::config::files::MountedConfig;
 use crate::models::calls::dns::DnsMember;
 
 /// A program whose configuration is understood.

@@ -1,11 +1,10 @@
 //! Reports Traefik instances that each request the same certificates.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::message_format::backticked;
-use crate::models::services::known_replica_count;
+use crate::models::services::has_several_tasks;
 use crate::models::traefik::{effective_startup_options, is_traefik};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::finding::Help;
@@ -50,12 +49,4 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
             ])
                 .or(SuggestedAction::RunOne(service, stack).help_with_caveats("run 1 replica")),
         );
-}
-
-/// Whether the service has several replicas, or is global and can use several nodes.
-fn has_several_tasks(service: &Named<Service>, stack: &Stack) -> bool {
-    if known_replica_count(service).is_some_and(|it| it > 1) {
-        return true;
-    }
-    service.is_global() && stack.context.nodes.has_several_nodes_for(service) == HoldsOnNodes::Yes
 }

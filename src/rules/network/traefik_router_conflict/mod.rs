@@ -10,6 +10,8 @@
 //!   both.
 //! - If two services define the same Traefik service, Traefik balances requests between them.
 //! - If a router with higher priority matches all of another router's requests, the second router is never used.
+//! - If that second router has a login or an IP address filter, and the first leads to the same server without one, the
+//!   protected pages are public. Without a `priority`, adding a host name to the open router's rule is enough for this.
 //!
 //! Running several Traefik replicas causes a different conflict. The replicas don't share certificates, and a Let's
 //! Encrypt challenge might reach the wrong replica.

@@ -1,8 +1,11 @@
 //! A config has placeholders, and no `template_driver` that fills them.
 
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::model::is_true;
+use swarm_plan_core::stack::beside::Placeholders;
+use swarm_plan_core::stack::model::{is_true, text};
 
+use crate::models::files::config_path;
+use crate::models::traefik::proxy_of;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::rule::RuleContext;
 
@@ -11,7 +14,8 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
         stack.configs.iter().filter(|it| !is_true(&it.external) && it.template_driver.is_none())
     {
         let Some(file) = &config.file else { continue };
-        if !stack.context.templates.contains(file.as_str()) {
+        let Some(&placeholders) = stack.context.templates.get(file.as_str()) else { continue };
+        if placeholders == Placeholders::Variables && is_filled_by_traefik(&config.name, stack) {
             continue;
         }
 
@@ -29,4 +33,17 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
             .help("add `template_driver: golang`")
             .fix(Patch::risky(filled, "add `template_driver: golang`"));
     }
+}
+
+/// Whether only Traefik gets the config with this key, as a file of routes, which it runs as a template.
+fn is_filled_by_traefik(key: &str, stack: &Stack) -> bool {
+    let uses = stack
+        .services
+        .iter()
+        .flat_map(|service| service.configs.iter().map(move |it| (service, it)));
+    let mut uses = uses.filter(|(_, config)| text(config.source.as_ref()) == key).peekable();
+    uses.peek().is_some()
+        && uses.all(|(service, config)| {
+            proxy_of(service, stack).is_some_and(|it| it.may_load_as_routes(&config_path(config)))
+        })
 }

@@ -56,6 +56,11 @@
 //!   site: {name: site-2, file: ./site.conf, template_driver: golang}
 //! ```
 //!
+//! ## Details
+//!
+//! Traefik fills `{{ env "NAME" }}` in the files of its file provider by itself, so those aren't reported. Its file of
+//! options is no template.
+//!
 //! ## Source
 //!
 //! SwarmKit, `template/expand.go`: `ExpandContainerSpec`, and `template/getter.go`. Reported in

@@ -49,10 +49,13 @@
 //! - In a dynamic configuration file, they make Traefik ignore the whole file.
 //! - In a middleware, an invalid IP range or regular expression disables every router that uses the middleware.
 //! - In a label that turns on a feature, such as a router's `tls`, any value other than `true` turns it off.
+//! - `loadbalancer.sticky=true` sets no cookie, so it has no effect. For a service with several tasks, that is a warning.
 //!
 //! ## Source
 //!
 //! Measured with Traefik 2.11.2 and 3.7.1.
+
+mod sticky;
 
 use crate::models::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
@@ -65,6 +68,9 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
-    check: Check::Stack(|stack, context| report(FaultTopic::Value, stack, context)),
+    check: Check::Several(&[
+        Check::Stack(|stack, context| report(FaultTopic::Value, stack, context)),
+        Check::Service(sticky::check),
+    ]),
     ..Rule::DEFAULT
 };

@@ -55,6 +55,9 @@
 //! - MongoDB and Elasticsearch also read data from the previous major version.
 //! - Nextcloud can't skip a major version.
 //! - MySQL can't skip 5.7, 8.0, 8.4 or 9.7.
+//! - Redis and Valkey can't read a dump in a newer format, which came with Redis 7.0, 7.2, 7.4, 8.6 and 8.8, and with
+//!   Valkey 9. Valkey reads the dumps of Redis up to 7.2, and Redis those of Valkey up to 8. If a tag such as `7` can
+//!   also mean a release that works, this is a warning. A server with persistence turned off isn't reported.
 //! - MinIO and its fork can't read a single drive in the format from before October 2022.
 //!
 //! This rule needs an earlier version to compare with. It runs in `diff`, the hook and the editor, and in `check`
@@ -67,7 +70,10 @@
 //!
 //! [Upgrading a PostgreSQL cluster](https://www.postgresql.org/docs/current/upgrading.html), the
 //! release notes of MongoDB, the upgrade guide of Elasticsearch, "Upgrade Paths" in the manual of MySQL, and
-//! the page of `nextcloud` on Docker Hub; minio/docs#624.
+//! the page of `nextcloud` on Docker Hub; minio/docs#624. `src/rdb.h` of Redis and Valkey, and tests with Redis 7.2
+//! to 8.8 and Valkey 9.
+
+mod dumps;
 
 use swarm_plan_core::image;
 use swarm_plan_core::image::upgrade::VersionJump;
@@ -104,6 +110,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for change in diff.changes().filter(|it| it.object == Object::Service) {
         check_change(change, diff, deployment, context);
         check_minio_drive(change, diff, deployment, context);
+        dumps::check(change, diff, deployment, context);
     }
 }
 

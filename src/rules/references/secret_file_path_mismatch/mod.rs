@@ -1,4 +1,4 @@
-//! Detects a variable or command that refers to a secret file which won't exist in the container.
+//! Detects a variable, command or mounted config that refers to a secret file which won't exist in the container.
 //!
 //! ## Why
 //!
@@ -39,12 +39,17 @@
 //! mistyped directory, such as `/run/secret/db_password`, and about a variable that the image is
 //! known to read.
 //!
+//! In a config or a bind-mounted file of the repository, the rule warns about literal paths under
+//! `/run/secrets`. It skips scripts, comments, and files that several services share.
+//!
 //! Some programs start without their secret. If a variable such as `API_KEY_FILE` names a missing
 //! file, `diff` and `plan` therefore predict failing tasks only for an image that is known to read it.
 //!
 //! ## Source
 //!
 //! Docker manual, "Manage sensitive data with Docker secrets". Reported in docker/docs#18651.
+
+mod configs;
 
 use std::collections::BTreeSet;
 
@@ -66,6 +71,7 @@ use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{
     Absence, ChangeRole, Check, FailureScope, Group, Rule, RuleContext, RuleImpact,
 };
+use crate::rules::shared::named_files::SECRETS;
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-file-path-mismatch",
@@ -73,7 +79,11 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::References,
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
-    check: Check::Several(&[Check::Service(check), Check::Service(check_commands)]),
+    check: Check::Several(&[
+        Check::Service(check),
+        Check::Service(check_commands),
+        Check::Service(configs::check),
+    ]),
     covered_by: &[crate::rules::secrets::secret_path_as_value::RULE.id],
     absence: Absence::Specific,
     in_change: ChangeRole::EachRestart,
@@ -333,9 +343,6 @@ fn check_commands(service: &Named<Service>, stack: &Stack, context: &mut RuleCon
             .help(help(meant.as_deref(), is_declared));
     }
 }
-
-/// The directory in which Docker mounts secrets.
-const SECRETS: &str = "/run/secrets/";
 
 /// Returns the absolute paths that a word or a script has in full.
 fn absolute_paths(text: &str) -> impl Iterator<Item = &str> {

@@ -1,0 +1,198 @@
+//! A release of Redis or Valkey gets a dump in a format that it cannot read.
+
+use swarm_plan_core::image::dump::DumpFailure;
+use swarm_plan_core::image::{self, RecognizedImage};
+use swarm_plan_core::plan::diff::{Change, Diff};
+use swarm_plan_core::shell::CommandLine;
+use swarm_plan_core::swarm::spec::ServiceSpec;
+
+use crate::models::mounted_texts::{self, MountedText};
+use crate::models::mounts::{file_extension, path_contains};
+use crate::models::services::resolved_image_text;
+use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::finding::Help;
+use crate::rules::framework::rule::{RuleContext, StackOnCluster};
+use crate::rules::image::image_major_jump::removed_services;
+use crate::rules::shared::data::{before_failed_release, storage};
+
+/// The directory in which the images keep their dumps.
+const DATA: &str = "/data";
+
+pub(super) fn check(
+    change: &Change,
+    diff: &Diff,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
+) {
+    let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
+        return;
+    };
+    let Some((image, new)) = resolved_image_text(service).zip(deployment.spec(service)) else {
+        return;
+    };
+    if image::recognize_image(image).is_none_or(|it| it.product.speaks != "Redis") {
+        return;
+    }
+    let files = mounted_texts::of_service(service, deployment.stack);
+    let Some(reader) = Server::of(new, &files) else { return };
+
+    // A release that has never started has left the dump of the one before it.
+    let running = diff.running.services.get(&change.name);
+    let last_working = running.and_then(before_failed_release);
+    let changes_image =
+        change.fields.iter().any(|it| it.path == "TaskTemplate.ContainerSpec.Image");
+    let predecessors = match running {
+        Some(_) if !changes_image => return,
+        Some(running) => vec![last_working.as_ref().unwrap_or(&running.spec)],
+        None => removed_services(diff),
+    };
+    let mut writers = predecessors.into_iter().filter_map(|it| Server::of(it, &files));
+    let Some((failure, writer)) = writers.find_map(|it| Some((reader.failure(&it)?, it))) else {
+        return;
+    };
+
+    let has_never_worked = running.is_some_and(|it| it.versions().has_never_worked());
+    let is_certain = failure == DumpFailure::Certain
+        && !has_never_worked
+        && [&reader, &writer].iter().all(|it| it.is_fully_known);
+    let verb = if is_certain { "will" } else { "might" };
+    let message = format!(
+        "{} {verb} not start, because it cannot read the dump of {}",
+        reader.name(),
+        writer.name()
+    );
+    context
+        .draft()
+        .with_acceptance_keys([format!("{}-to-{}", writer.release(), reader.release())])
+        .assuming_if(!is_certain, Assumption::Likely)
+        .report(image.span(), message)
+        .help(
+            Help::from("run the new version as a second service with a new volume, and copy the keys to it")
+                .or(Help::from("give it a new, empty volume").provided("the keys can be lost")),
+        )
+        .service
+        .clone_from(&change.key);
+}
+
+/// One version of a service that runs Redis or Valkey with a lasting data directory.
+struct Server<'a> {
+    image: RecognizedImage<'a>,
+    /// The volume or the directory of the node that has its files.
+    storage: &'a str,
+    /// The lines of its config file, followed by its options without their dashes. The last of a name counts.
+    settings: Vec<Vec<String>>,
+    /// False if a config file, a variable or a private image might change its persistence.
+    is_fully_known: bool,
+}
+
+impl<'a> Server<'a> {
+    /// `files` are those that the service mounts now. They stand for the old ones too, which a spec doesn't have.
+    fn of(spec: &'a ServiceSpec, files: &[MountedText]) -> Option<Self> {
+        let container = &spec.task_template.container_spec;
+        let image = image::recognize_image(&container.image)?;
+        let is_only_digest = image.tag.is_none() && container.image.contains('@');
+        let mounts = container.mounts.iter().filter(|it| !it.source.is_empty());
+        let mount =
+            mounts.filter(|it| path_contains(&it.target, DATA)).max_by_key(|it| it.target.len())?;
+        if is_only_digest || container.image.contains('$') || mount.read_only {
+            return None;
+        }
+
+        let items: Vec<_> =
+            container.command.iter().chain(&container.args).map(String::as_str).collect();
+        let words = server_arguments(&items)?;
+        let config = words.first().filter(|it| file_extension(it) == Some("conf"));
+        let file = config.and_then(|path| files.iter().find(|it| it.mount_target == *path));
+
+        let lines = file.iter().flat_map(|it| it.text.lines());
+        let mut settings: Vec<Vec<String>> = lines
+            .map(|line| {
+                line.split_whitespace().map(|it| it.trim_matches(['"', '\'']).to_owned()).collect()
+            })
+            .collect();
+        for word in &words {
+            match (word.strip_prefix("--"), settings.last_mut()) {
+                (Some(option), _) => {
+                    settings.push(option.split_whitespace().map(str::to_owned).collect())
+                }
+                (None, Some(setting)) if Some(word) != config => setting.push(word.clone()),
+                (None, _) => {}
+            }
+        }
+
+        let has_extra_flags = container.env.iter().any(|it| it.starts_with("VALKEY_EXTRA_FLAGS="));
+        let is_fully_known = config.is_none() && !has_extra_flags && !image.is_copy();
+        Some(Self { image, storage: storage(mount), settings, is_fully_known })
+    }
+
+    /// Says whether it fails on the files that an earlier version has written.
+    fn failure(&self, writer: &Self) -> Option<DumpFailure> {
+        let has_same_place = self.storage == writer.storage
+            && self.value("dbfilename") == writer.value("dbfilename")
+            && [self, writer]
+                .iter()
+                .all(|it| matches!(it.value("dir"), None | Some(DATA | "." | "./" | "/data/")));
+        // With `appendonly`, it loads only that log, which starts with a dump unless the writer turns that off.
+        let finds_dump = if self.value("appendonly") == Some("yes") {
+            writer.value("appendonly") == Some("yes")
+                && writer.value("aof-use-rdb-preamble") != Some("no")
+        } else {
+            writer
+                .value("save")
+                .is_none_or(|it| !it.trim_matches(['"', '\'']).is_empty() && !it.contains('$'))
+        };
+        let checks_format = self.value("rdb-version-check") != Some("relaxed");
+        if !(has_same_place && finds_dump && checks_format) {
+            return None;
+        }
+
+        let [own, written] = [self, writer].map(|it| &it.image.program().dump_formats);
+        own.failure(
+            self.image.tag.unwrap_or_default(),
+            written,
+            writer.image.tag.unwrap_or_default(),
+        )
+    }
+
+    /// Returns the first argument of a setting, which is empty if it has none.
+    fn value(&self, name: &str) -> Option<&str> {
+        let setting =
+            self.settings.iter().rfind(|words| words.first().is_some_and(|it| it == name))?;
+        Some(setting.get(1).map_or("", String::as_str))
+    }
+
+    /// Returns the version in its tag, such as `7.4`, or else `latest`.
+    fn release(&self) -> String {
+        let numbers = image::parse_tag_version(self.image.tag.unwrap_or_default());
+        let numbers: Vec<_> = numbers.iter().take(2).map(u32::to_string).collect();
+        if numbers.is_empty() { "latest".to_owned() } else { numbers.join(".") }
+    }
+
+    fn name(&self) -> String {
+        match self.release().as_str() {
+            "latest" => format!("the latest {}", self.image.title()),
+            release => format!("{} {release}", self.image.title()),
+        }
+    }
+}
+
+/// Returns the arguments of the server, or `None` if the command line runs something else, such as a Sentinel.
+fn server_arguments(items: &[&str]) -> Option<Vec<String>> {
+    // The entrypoint of the image puts the server before an option or a config file.
+    let has_only_arguments =
+        items.first().is_none_or(|it| it.starts_with("--") || file_extension(it) == Some("conf"));
+    let words: Vec<String> = if has_only_arguments {
+        items.iter().map(|&it| it.to_owned()).collect()
+    } else {
+        let line = CommandLine::of(items);
+        // An earlier command might remove the dump.
+        let [command] =
+            &line.commands.iter().filter(|it| !it.is_substitution).collect::<Vec<_>>()[..]
+        else {
+            return None;
+        };
+        let server = command.words.iter().position(|it| it.text.ends_with("-server"))?;
+        command.words[server + 1..].iter().map(|it| it.text.clone()).collect()
+    };
+    (!words.iter().any(|it| it == "--sentinel")).then_some(words)
+}

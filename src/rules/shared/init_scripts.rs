@@ -1,0 +1,31 @@
+//! The scripts that the image of a database runs only while it creates its data.
+
+use swarm_plan_core::image::{Kind, recognize_image};
+use swarm_plan_core::swarm::spec::ServiceSpec;
+
+use crate::models::mounts::file_extension;
+use crate::rules::shared::data::gets_same_data;
+
+/// The directory of such scripts in the images of PostgreSQL, MySQL, MariaDB, MongoDB and others.
+pub(crate) const INIT_DIRECTORY: &str = "/docker-entrypoint-initdb.d";
+
+/// Returns the name of the file at a path of a container, if it is an init script.
+pub(crate) fn script_name(target: &str) -> Option<&str> {
+    let name = target.strip_prefix(INIT_DIRECTORY)?.strip_prefix('/')?;
+    let is_script =
+        matches!(file_extension(name)?, "bz2" | "gz" | "js" | "sh" | "sql" | "xz" | "zst");
+    (is_script && !name.contains('/')).then_some(name)
+}
+
+/// Whether the `new` version of a database finds the data of the `old` one, and so runs no init script.
+pub(crate) fn skips_init_scripts(old: &ServiceSpec, new: &ServiceSpec) -> bool {
+    let container = &new.task_template.container_spec;
+    // An image that is not known is usually built on one of a database.
+    let is_database =
+        recognize_image(&container.image).is_none_or(|it| it.product.kind == Kind::Database);
+    // ClickHouse has `CLICKHOUSE_ALWAYS_RUN_INITDB_SCRIPTS`, and a command of the service can run them too.
+    let may_run_them = container.env.iter().any(|it| it.contains("ALWAYS_RUN"))
+        || !container.command.is_empty()
+        || container.args.iter().any(|it| it.contains(INIT_DIRECTORY));
+    is_database && !may_run_them && gets_same_data(old, new)
+}

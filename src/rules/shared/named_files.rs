@@ -1,0 +1,157 @@
+//! Finds the paths that the settings in a mounted file name.
+
+use std::path::Path;
+
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::models::calls::config::mounts::ContainerMounts;
+use crate::models::execution::runs_file;
+use crate::models::files::may_exist;
+use crate::models::mounted_texts::{self, MountedText};
+use crate::models::mounts::file_extension;
+use crate::models::services::command_line;
+
+/// The directory in which Docker mounts secrets.
+pub(crate) const SECRETS: &str = "/run/secrets/";
+
+/// The extensions of programs, which can test for a file, and of text for people.
+const NO_SETTINGS: [&str; 18] = [
+    "bash", "cjs", "exs", "groovy", "htm", "html", "js", "lua", "md", "mjs", "php", "pl", "ps1",
+    "py", "rb", "sh", "ts", "txt",
+];
+
+/// The marks that start a comment up to the end of its line.
+const LINE_COMMENTS: [&str; 5] = ["#", ";", "//", "-- ", "%"];
+
+/// The marks around a comment that can have several lines.
+const BLOCK_COMMENTS: [(&str, &str); 3] = [("<!--", "-->"), ("/*", "*/"), ("{#", "#}")];
+
+/// Parts of a template that can leave out lines.
+const CONDITIONS: [&str; 5] = ["{{ if", "{{if", "{{- if", "{% if", "{%- if"];
+
+/// The number of missing files that is enough to report for one config.
+const MOST_NAMED: usize = 20;
+
+/// A path that a file of settings names, but that no mount gives to the container.
+pub(crate) struct MissingFile<'a> {
+    pub path: &'a str,
+    /// The one-based line of its first mention.
+    pub line: usize,
+}
+
+/// Returns the mounted files of a service that have `start`, and whose settings reach its program as they are written.
+pub(crate) fn settings_with<'a>(
+    start: &str,
+    service: &Service,
+    stack: &'a Stack,
+) -> Vec<MountedText<'a>> {
+    let mut files = mounted_texts::of_service(service, stack);
+    files.retain(|file| {
+        file.text.contains(start)
+            && !is_script(file, service)
+            && !is_for_other_containers(file.text)
+            && !CONDITIONS.iter().any(|it| file.text.contains(it))
+            && !stack.context.builds.rewrites(&file.path)
+    });
+    files
+}
+
+/// Whether several services mount a file. Each may then use only a part of its settings.
+pub(crate) fn is_shared(file: &MountedText, stack: &Stack) -> bool {
+    let mounts_it = |service: &Service| {
+        let mut sources =
+            ContainerMounts::of(service, stack).all.into_iter().filter_map(|it| it.source);
+        sources.any(|it| Path::new(&file.path).starts_with(it))
+    };
+    stack.services.iter().filter(|it| mounts_it(it)).nth(1).is_some()
+}
+
+/// Returns the literal paths in a `file` that begin with `start`, and that the containers of a service lack.
+pub(crate) fn missing_files<'a>(
+    start: &str,
+    file: &MountedText<'a>,
+    service: &Service,
+    stack: &Stack,
+) -> Vec<MissingFile<'a>> {
+    let mounts = ContainerMounts::of(service, stack);
+    let may_be_there = |path: &str| {
+        let has_mount_below =
+            mounts.all.iter().any(|it| it.target.starts_with(&format!("{path}/")));
+        // A command that names the path might create the file.
+        may_exist(service, path)
+            || has_mount_below
+            || command_line(service).any(|it| it.contains(path))
+    };
+
+    let mut missing: Vec<MissingFile> = Vec::new();
+    for (line, code) in without_comments(file.text) {
+        let paths = code.match_indices(start).filter_map(|(at, _)| literal_path(code, at));
+        for path in paths.filter(|_| !code.to_ascii_lowercase().contains("optional")) {
+            if missing.iter().all(|it| it.path != path) && !may_be_there(path) {
+                missing.push(MissingFile { path, line });
+            }
+        }
+        if missing.len() >= MOST_NAMED {
+            break;
+        }
+    }
+    missing
+}
+
+fn is_script(file: &MountedText, service: &Service) -> bool {
+    let mut extensions =
+        [&file.path, &file.mount_target].into_iter().filter_map(|it| file_extension(it));
+    file.text.starts_with("#!")
+        || extensions.any(|it| NO_SETTINGS.contains(&it))
+        || runs_file(service, &file.mount_target)
+}
+
+/// Whether a text describes containers, as a stack file for a deploy tool does. Its paths are theirs.
+fn is_for_other_containers(text: &str) -> bool {
+    text.contains("image:") && text.lines().any(|it| it.trim_end() == "services:")
+}
+
+/// Returns the lines of a text with their one-based numbers, each up to its first comment.
+fn without_comments(text: &str) -> impl Iterator<Item = (usize, &str)> {
+    let mut open_block: Option<&str> = None;
+    (1..).zip(text.lines()).map(move |(number, mut line)| {
+        if let Some(end) = open_block {
+            let Some((_, rest)) = line.split_once(end) else { return (number, "") };
+            (line, open_block) = (rest, None);
+        }
+
+        let mut code = line;
+        for mark in LINE_COMMENTS {
+            code = &code[..comment_start(code, mark).unwrap_or(code.len())];
+        }
+        for (mark, end) in BLOCK_COMMENTS {
+            if let Some(at) = comment_start(code, mark) {
+                open_block = (!line[at..].contains(end)).then_some(end);
+                code = &code[..at];
+            }
+        }
+        (number, code)
+    })
+}
+
+/// Returns the offset of a `mark` that starts a comment, unlike that in `https://` or `conf.d/*`.
+fn comment_start(line: &str, mark: &str) -> Option<usize> {
+    let mut starts = line.match_indices(mark).map(|(at, _)| at);
+    starts.find(|&at| at == 0 || line[..at].ends_with([' ', '\t', ';', '>']))
+}
+
+/// Returns the path that starts at the offset `at`, unless it is a part of a longer one, a pattern or a default.
+fn literal_path(line: &str, at: usize) -> Option<&str> {
+    let (before, rest) = line.split_at(at);
+    let is_of_name = |it: char| it.is_alphanumeric() || "/._-".contains(it);
+    let (path, after) = rest.split_at(rest.find(|it| !is_of_name(it)).unwrap_or(rest.len()));
+
+    // Caddy reads `{file./run/secrets/token}`.
+    let has_prefix = ["file://", "{file."].iter().any(|it| before.ends_with(it));
+    let is_start = has_prefix || !before.ends_with(|it| is_of_name(it) || "})".contains(it));
+    let is_end = !path.ends_with(['/', '.', '_', '-'])
+        && !after.starts_with(['$', '{', '*', '%', '?', '[', '\\']);
+    let in_variable = before.rsplit_once("${").map(|(_, name)| name).filter(|it| !it.contains('}'));
+    let is_default = in_variable.is_some_and(|it| it != "file:");
+    (is_start && is_end && !is_default).then_some(path)
+}

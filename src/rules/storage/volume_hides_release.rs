@@ -1,0 +1,133 @@
+//! Detects a named volume that covers the program of an image.
+//!
+//! ## Why
+//!
+//! Docker copies the image's files into a volume only while that is empty. If the volume covers the program, the first
+//! release stays in it. Later deploys succeed and show the new image, but the tasks still run the old program.
+//!
+//! ## Example
+//!
+//! ```text Dockerfile
+//! FROM debian:13-slim
+//! COPY server /app/server
+//! CMD ["/app/server"]
+//! ```
+//!
+//! ```yaml bad also key-ignored
+//! services:
+//!   api:
+//!     image: example/api:1.4
+//!     build: .
+//!     volumes: ["state:/app"]
+//!     deploy: {placement: {constraints: [node.hostname == w1]}}
+//! volumes:
+//!   state: {}
+//! ```
+//!
+//! ## Fix
+//!
+//! Mount only the directory that has the data. If the service is deployed, first copy that directory from the old
+//! volume into the new one.
+//!
+//! ```yaml good
+//! services:
+//!   api:
+//!     image: example/api:1.4
+//!     build: .
+//!     volumes: ["data:/app/data"]
+//!     deploy: {placement: {constraints: [node.hostname == w1]}}
+//! volumes:
+//!   data: {}
+//! ```
+//!
+//! ## Details
+//!
+//! The rule reports a volume only if the stage that is built copies the file that it runs to a path below the mount. It
+//! skips a service whose command or start script might copy files, or can't be read, and a volume that something else
+//! might fill: an external one, one with driver options, and one that another service mounts at another path.
+//!
+//! ## Source
+//!
+//! Docker's manual, "Volumes", section "Mounting a volume over existing data".
+
+use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::model::{Mount, Text, text};
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::models::built_start::BuiltStart;
+use crate::models::calls::config::mounts::ContainerMounts;
+use crate::models::message_format::{backticked, backticked_path};
+use crate::models::mounts::{
+    find_volume_declaration, has_unknown_target, innermost_mount, is_writable, local_volume,
+};
+use crate::models::services::{backticked_name, command_line};
+use crate::rules::advice::SuggestedAction;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "volume-hides-release",
+    summary: "volume keeps the program of the first release",
+    group: Group::Storage,
+    severity: Severity::Warning,
+    impact: RuleImpact::Breaks,
+    check: Check::Service(check),
+    ..Rule::DEFAULT
+};
+
+/// Programs with which a container can bring a new release into a volume.
+const COPYING: [&str; 10] =
+    ["cp", "curl", "git", "install", "ln", "mv", "rsync", "tar", "unzip", "wget"];
+
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    if service.volumes.is_empty() || has_unknown_target(service) {
+        return;
+    }
+    let start = BuiltStart::of(service, stack).filter(|it| !it.mentions(&COPYING));
+    let Some(start) = start else { return };
+    let program = start.program_file().filter(|it| start.dockerfile.layout.has_copy_at(it));
+    let Some(program) = program else { return };
+
+    let is_config =
+        ContainerMounts::of(service, stack).holder(&program).is_some_and(|it| it.is_file);
+    let Some(mount) = innermost_mount(service, &program).filter(|_| !is_config) else { return };
+    let Some(volume) = filled_once(mount, service, stack) else { return };
+
+    let message = format!(
+        "the volume {} covers {}, so {} will keep running its first release",
+        backticked(volume),
+        backticked_path(&program),
+        backticked_name(service)
+    );
+    context
+        .report(mount.place, message)
+        .note("Docker fills a volume from the image only while it is empty.")
+        .help(
+            SuggestedAction::ReplaceMount
+                .help_with_caveats("mount a new volume only at the directory that has the data"),
+        );
+}
+
+/// Returns the volume of a `mount` if it outlasts a release, and gets its files only from the image.
+fn filled_once<'a>(mount: &'a Mount, service: &Named<Service>, stack: &Stack) -> Option<&'a Text> {
+    let volume = local_volume(mount, stack)?;
+    let name = find_volume_declaration(stack, volume)?.value.name.as_ref();
+    // A name such as `app-${TAG}` gives each release its own volume.
+    let is_per_release = name.into_iter().chain([volume]).any(|it| it.place.is_interpolated());
+    let is_copied = mount.volume.as_ref().is_none_or(|it| !it.nocopy);
+
+    let may_fill = |other: &Named<Service>| {
+        let is_writer = |it: &&Mount| text(it.source.as_ref()) == volume.value && is_writable(it);
+        let has_copy_command = || {
+            let mut words = command_line(other).flat_map(|it| it.split_whitespace());
+            words.any(|it| COPYING.contains(&it))
+        };
+        other
+            .volumes
+            .iter()
+            .filter(is_writer)
+            .any(|it| text(it.target.as_ref()) != text(mount.target.as_ref()) || has_copy_command())
+    };
+    let mut others = stack.services.iter().filter(|it| it.name.value != service.name.value);
+    (is_copied && !is_per_release && !others.any(may_fill)).then_some(volume)
+}
