@@ -1,0 +1,44 @@
+"""A worker is reported by the stage that is built, and only if nothing in its container can answer the image's check."""
+from mocks import put
+from variants import findings_of
+
+STACK = """
+services:
+  worker:
+    image: registry.example.org/shop:1.4
+    build: {context: ., target: web}
+    command: php artisan queue:work
+"""
+DOCKERFILE = """
+FROM php:8.4-apache AS plain
+WORKDIR /srv
+COPY . .
+FROM plain AS web
+HEALTHCHECK CMD curl -f http://localhost/up || exit 1
+CMD ["apache2-foreground"]
+"""
+
+
+def is_reported(*replacements: str, dockerfile: str = DOCKERFILE) -> bool:
+    put("Dockerfile", dockerfile)
+    return bool(findings_of("worker-inherits-healthcheck", STACK, *replacements))
+
+
+WORKER = "php artisan queue:work"
+for command in (WORKER, "php artisan horizon", "bundle exec sidekiq", "sh -c 'sleep 5 && celery -A shop beat'"):
+    assert is_reported(WORKER, command), command
+for command in ("php artisan serve", "celery -A worker flower", f"sh -c 'apache2-foreground & {WORKER}'", f"{WORKER} --once"):
+    assert not is_reported(WORKER, command), command
+
+assert not is_reported("target: web", "target: plain")
+assert not is_reported("    command", "    healthcheck: {disable: true}\n    command")
+assert not is_reported(dockerfile=DOCKERFILE.replace("exit 1", "pgrep php"))
+assert not is_reported(dockerfile=DOCKERFILE.replace("curl -f http://localhost/up", "php artisan about"))
+assert not is_reported(dockerfile=DOCKERFILE.replace("php:8.4-apache", "example/supervised-php:8"))
+
+with_entrypoint = DOCKERFILE + 'ENTRYPOINT ["./start.sh"]\n'
+assert not is_reported(dockerfile=with_entrypoint), "the script is not in the repository"
+put("start.sh", '#!/bin/sh\nphp artisan migrate 2>&1 && exec "$@"\n')
+assert is_reported(dockerfile=with_entrypoint)
+put("start.sh", '#!/bin/sh\napache2-foreground &\nexec "$@"\n')
+assert not is_reported(dockerfile=with_entrypoint)
