@@ -30,7 +30,8 @@
 //!     external: true
 //! ```
 //!
-//! For writable data, copy the files into a named volume, or use an absolute path that exists on every node.
+//! For writable data, copy the files into a named volume, or use an absolute path that exists on every node. Unlike
+//! Compose, Swarm doesn't create a missing directory.
 //!
 //! ## Details
 //!
@@ -39,7 +40,9 @@
 //!
 //! The finding is a warning if the service is likely to run on a node that doesn't have the path:
 //!
-//! - It must run on a worker or on several nodes, or you deploy from a hosted CI runner or with `DOCKER_HOST=ssh://…`.
+//! - It must run on a worker or on several nodes.
+//! - Every deploy runs the client outside the swarm: with `DOCKER_HOST=ssh://…`, or on a
+//!   [hosted runner](../scripts.md#hosted-runners), as a deploy action does.
 //! - It can run on any of several nodes, according to your stack file or inventory.
 //!
 //! ## Source
@@ -173,14 +176,18 @@ fn help(service: &Service, mount: &Mount, moves: HoldsOnNodes, context: &RuleCon
             raise_version_hint(CONFIGS_SINCE, context)).into();
     }
 
-    let pin = if moves == HoldsOnNodes::No {
-        ""
+    let (place, pin) = if moves == HoldsOnNodes::No {
+        ("", "")
     } else if may_be_global(service) {
-        " that exists on every node"
+        (" that exists on every node", "")
     } else {
-        "; add a constraint for the nodes that have it"
+        ("", "; add a constraint for the nodes that have it")
     };
-    SuggestedAction::ReplaceMount.help_with_caveats(format!("use an absolute path{pin}"))
+    // Compose creates a missing directory, so an absolute path alone can still fail.
+    let is_file = kind.is_some() && file_extension(text(mount.target.as_ref())).is_some();
+    let create = if is_file { "" } else { ", and create the directory, because Swarm does not" };
+    SuggestedAction::ReplaceMount
+        .help_with_caveats(format!("use an absolute path{place}{create}{pin}"))
 }
 
 /// Returns the source of a mount as it is written, without quotes and without the target that follows
