@@ -443,6 +443,7 @@ fn join_by_cause(findings: &mut Vec<Finding>, stack_name: &str, change: Option<&
         };
         merge_by_cause::join_routes(findings, stack_name, &change.routes, is_cause);
         merge_by_cause::join_removals(findings);
+        merge_by_cause::join_lost_variables(findings);
     }
 }
 

@@ -16,6 +16,13 @@ use crate::rules::{COVERED, id};
 /// The most other effects that a finding lists.
 const MAX_EFFECTS: usize = 8;
 
+/// Drops the finding that a job doesn't set a variable, if another says that the change has removed it.
+pub(super) fn join_lost_variables(findings: &mut Vec<Finding>) {
+    let losses: Vec<_> =
+        findings.iter().filter(|it| it.rule == id::DEPLOY_INPUT_MISSING).cloned().collect();
+    findings.retain(|finding| !losses.iter().any(|it| finding.repeats_lost_variable(it)));
+}
+
 /// Joins the conflicts that the ports of one range have with one stack into that of the first port.
 ///
 /// Docker expands `8000-8009:8000-8009` to ten ports, so that one line would otherwise get up to ten findings.
@@ -151,7 +158,18 @@ impl Finding {
 
     /// Whether another analysis of the same files has `other`, a more specific finding about the same fault.
     pub(crate) fn is_covered_by(&self, other: &Finding) -> bool {
-        self.span == other.span && self.yields_to(other.rule, other.severity)
+        (self.span == other.span && self.yields_to(other.rule, other.severity))
+            || self.repeats_lost_variable(other)
+    }
+
+    /// Whether it says that a job doesn't set a variable, and `loss` says that the change has removed it. That doesn't
+    /// hold for a required variable, because only this finding says that the deploy fails.
+    fn repeats_lost_variable(&self, loss: &Finding) -> bool {
+        let is_never_set = self.rule == id::VARIABLE_NOT_PASSED && !self.subjects.is_empty();
+        is_never_set
+            && self.stated_stops.is_none()
+            && loss.rule == id::DEPLOY_INPUT_MISSING
+            && loss.span.contains(self.span)
     }
 
     /// Like [`Self::is_covered_by`], for a finding that a comment has silenced.

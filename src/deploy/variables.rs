@@ -26,7 +26,7 @@ use crate::analysis::value_origin::{EnvFileLocation, VariableOrigins};
 use crate::deploy::DeployInputs;
 use crate::deploy::env_placeholders::with_env_placeholders;
 use crate::deploy::working_directory::WorkingDirectory;
-use crate::deploy::{InputError, StackDeploy, Workspace, relativize_path};
+use crate::deploy::{InputError, StackDeploy, Workspace, full_path, relativize_path};
 use crate::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
 use crate::deploy_tools::shell_file::UnexpandedValue;
 use crate::deploy_tools::shell_file::misread::MisreadFile;
@@ -77,7 +77,11 @@ pub(super) fn of_deploy(
         deploy.source.method.environment(misread, environment, &deploy.source.root, stack_name);
     let root = &deploy.source.root;
     let script = deploy.script().map(|it| DeployScript { path: root.join(it), root: root.clone() });
-    let environment = environment.with_script(script);
+    let joined_texts = deploy.source.method.joined_files.among(|part| {
+        let part = full_path(&root.join(part));
+        deploy.source.files.iter().position(|it| full_path(it) == part)
+    });
+    let environment = environment.with_script(script).with_joined_texts(joined_texts);
     Ok((with_env_placeholders(environment, deploy, workspace)?, unread_lines))
 }
 

@@ -2,11 +2,12 @@
 
 use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::environment::DeployTimeVariables;
+use swarm_plan_core::stack::joined::parse_files;
 use swarm_plan_core::stack::unknown::UnknownDeployInputs;
 use swarm_plan_core::stack::{self, Input, Stack};
 use swarm_plan_core::yaml::{self, Document, Node, Value};
 
-use crate::deploy_tools::{ToolLoader, load_unchanged, parse_files, tree};
+use crate::deploy_tools::{ToolLoader, load_unchanged, tree};
 
 /// The mappings under `compose` of one `docker_stack` task.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,7 +48,7 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     };
 
     let files: Vec<_> = input.files.iter().copied().filter(|it| *it != playbook).collect();
-    let mut documents = parse_files(sources, &files, input);
+    let mut documents = parse_files(sources, &files, input.environment);
 
     let text = &sources.get(playbook).text;
     let Document { root: playbook_root, mut comments, .. } = yaml::parse(playbook, text);

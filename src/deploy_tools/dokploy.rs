@@ -1,16 +1,17 @@
 //! The changes that Dokploy makes to a stack file.
 
 use swarm_plan_core::source::{Named, Sources, Spanned};
+use swarm_plan_core::stack::joined::parse_files;
 use swarm_plan_core::stack::{self, Input, Network, Stack};
 use swarm_plan_core::yaml::Value;
 
-use crate::deploy_tools::{ToolLoader, parse_files, tree};
+use crate::deploy_tools::{ToolLoader, tree};
 
 /// The network through which the Traefik of Dokploy reaches services.
 pub(crate) const NETWORK: &str = "dokploy-network";
 
 pub(super) fn load(_: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack {
-    let mut documents = parse_files(sources, input.files, input);
+    let mut documents = parse_files(sources, input.files, input.environment);
     for (source, document) in &mut documents {
         let text = &sources.get(*source).text;
         // In YAML 1.2, a leading zero does not make a number octal.

@@ -15,6 +15,7 @@ mod dokploy;
 pub(crate) mod env_file;
 pub(crate) mod fresh_value;
 pub(crate) mod jinja;
+pub(crate) mod joined_files;
 pub(crate) mod loaded_env_files;
 mod login;
 pub(crate) mod names;
@@ -39,14 +40,15 @@ pub(crate) use source_code::SourceCode;
 pub(crate) use table::Tool;
 
 use swarm_plan_core::image::build::Builds;
-use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::env_placeholders::EnvPlaceholders;
 use swarm_plan_core::stack::environment::{DeployTimeVariables, Environment};
-use swarm_plan_core::stack::loader::{ComposeUse, LostVariable, StackLoader};
+use swarm_plan_core::stack::joined::parse_files;
+use swarm_plan_core::stack::loader::{ComposeUse, LostVariable, StackLoader, VariableLoss};
 use swarm_plan_core::stack::{self, Input, Object, Stack};
-use swarm_plan_core::yaml::Document;
 
 use crate::deploy_tools::command::SwarmSelection;
+use crate::deploy_tools::joined_files::JoinedFiles;
 use crate::deploy_tools::loaded_env_files::LoadedEnvFiles;
 use crate::deploy_tools::shell_file::misread::MisreadFile;
 use crate::deploy_tools::tool_files::GeneratedEnvFile;
@@ -169,6 +171,8 @@ pub(crate) struct DeployMethod {
     pub(crate) sudo: Vec<String>,
     /// The logins that precede the deploy in the same file.
     pub(crate) logins: Vec<DockerLogin>,
+    /// The stack files that reach Docker as one text.
+    pub(crate) joined_files: JoinedFiles,
     /// The Compose command that prints the stack.
     pub(crate) pipeline: Option<compose::ComposePipeline>,
     /// Whether the output of `docker stack config` is deployed, so that variables are replaced twice.
@@ -396,6 +400,12 @@ impl StackLoader for ToolLoader {
         let removal_without_wait = self.method.removal.as_ref().filter(|it| !it.waits);
         stack.tool.removed_just_before = removal_without_wait.map(|it| (it.path.clone(), it.line));
         stack.tool.lost_variables.clone_from(&self.method.lost_variables);
+        // The settings and the options can say that a job has more variables than it shows.
+        stack.tool.lost_variables.retain(|it| {
+            let is_stated = input.environment.contains_key(&it.name)
+                || input.environment.given().names.contains(&it.name);
+            !is_stated || !matches!(it.cause, VariableLoss::NeverSet { .. })
+        });
         stack.tool.interpolates_twice = self.method.interpolates_twice;
         stack.tool.waits_for_tasks = self.method.waits_for_tasks;
         stack.tool.resolving_container = behavior.has_own_paths.then(|| self.method.tool().name());
@@ -406,22 +416,6 @@ impl StackLoader for ToolLoader {
 
 /// Loads the files without changing them.
 fn load_unchanged(_: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack {
-    let documents = parse_files(sources, input.files, input);
+    let documents = parse_files(sources, input.files, input.environment);
     stack::load_documents(sources, input, documents, None)
-}
-
-fn parse_files(sources: &Sources, files: &[SourceId], input: &Input) -> Vec<(SourceId, Document)> {
-    files
-        .iter()
-        .map(|&it| {
-            (
-                it,
-                stack::substitution_markers::parse_for_deploy(
-                    it,
-                    &sources.get(it).text,
-                    input.environment,
-                ),
-            )
-        })
-        .collect()
 }

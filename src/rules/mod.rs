@@ -102,8 +102,8 @@ pub(crate) use topic::RuleTopic;
 /// The IDs of the rules that code outside of the rules treats in a special way.
 pub(crate) mod id {
     use crate::rules::{
-        compose, inventory, network, placement, refusals, rollout, secrets, security, storage,
-        suppressions, swarm, variables, yaml,
+        compose, inventory, network, placement, references, refusals, rollout, secrets, security,
+        storage, suppressions, swarm, variables, yaml,
     };
 
     pub(crate) const MISSING_EXTERNAL_OBJECTS: [&str; 3] = [
@@ -189,12 +189,14 @@ pub(crate) mod id {
     pub(crate) const MISSING_EXTERNAL_SECRET: &str = refusals::MISSING_EXTERNAL_SECRET.id;
     pub(crate) const CONFIG_NOT_VERSIONED: &str = compose::config_not_versioned::RULE.id;
     pub(crate) const SECRET_IN_ENVIRONMENT: &str = secrets::secret_in_environment::RULE.id;
+    pub(crate) const DEPLOY_INPUT_MISSING: &str = references::deploy_input_missing::RULE.id;
     pub(crate) const ENV_LINE_MISREAD: &str = variables::env_line_misread::RULE.id;
     pub(crate) const FIRST_START_VARIABLE_CHANGED: &str =
         storage::first_start_variable_changed::RULE.id;
     pub(crate) const SERVICE_LABELS_WRONG_LEVEL: &str =
         network::service_labels_wrong_level::RULE.id;
     pub(crate) const UNUSED_IGNORE: &str = suppressions::unused_ignore::RULE.id;
+    pub(crate) const VARIABLE_NOT_PASSED: &str = variables::variable_not_passed::RULE.id;
     pub(crate) const YAML_SYNTAX: &str = refusals::YAML_SYNTAX.id;
 }
 

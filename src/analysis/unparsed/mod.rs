@@ -180,8 +180,12 @@ fn objects_with_tabs(document: &Document, text: &str) -> Vec<Span> {
     // boundary, because its level is a guess.
     let sections = document.root.as_map().into_iter().flat_map(|it| &it.entries);
     let objects = sections.clone().filter_map(|it| it.node.as_map()).flat_map(|it| &it.entries);
-    let mut block_starts: Vec<_> =
-        sections.chain(objects).map(|it| line_start(it.key.span.start())).collect();
+    let mut block_starts: Vec<_> = sections
+        .chain(objects)
+        .map(|it| it.key.span)
+        .filter(|it| it.source == error.span.source)
+        .map(|it| line_start(it.start()))
+        .collect();
     block_starts.retain(|it| !has_tab(&text[*it..]));
     block_starts.push(text.len());
     block_starts.sort_unstable();

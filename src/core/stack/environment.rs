@@ -9,6 +9,7 @@ use crate::image::facts::DeployImages;
 use crate::memo::Memo;
 use crate::secret;
 use crate::stack::env_placeholders::EnvPlaceholders;
+use crate::stack::joined::JoinedText;
 use crate::stack::loader::StackLoader;
 use crate::stack::unknown::UnknownDeployInputs;
 use crate::value::client::DockerClient;
@@ -26,6 +27,7 @@ pub struct Environment {
     env_placeholders: Arc<EnvPlaceholders>,
     script: Option<Arc<DeployScript>>,
     loader: Option<Arc<dyn StackLoader>>,
+    joined_texts: Arc<Vec<JoinedText>>,
     images: Arc<DeployImages>,
     client: DockerClient,
     today: Option<Day>,
@@ -158,6 +160,19 @@ impl Environment {
     /// Returns the loader of the deploy tool.
     pub(crate) fn loader(&self) -> Option<&dyn StackLoader> {
         self.loader.as_deref()
+    }
+
+    /// Returns the same environment for a deploy that joins some of its files before Docker reads them.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_joined_texts(self, texts: Vec<JoinedText>) -> Self {
+        Self { joined_texts: Arc::new(texts), ..self }
+    }
+
+    /// Returns the groups of files that Docker reads as one text each.
+    #[doc(hidden)]
+    pub fn joined_texts(&self) -> &[JoinedText] {
+        &self.joined_texts
     }
 
     /// Marks every variable that is not in `sure` as assumed. Such variables come from a `.env`

@@ -3,9 +3,8 @@
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
-use std::ops::Range;
 
-use crate::source::{SourceMapping, Span, ValueLocation};
+use crate::source::{SourceMapping, Sources, Span, ValueLocation};
 use crate::stack::environment::Environment;
 use crate::stack::fact::StackProblemDetails;
 use crate::stack::placeholder::is_filled_by_tool;
@@ -37,8 +36,7 @@ pub struct VariableUse {
 
 pub(super) struct Interpolation<'a> {
     pub file: usize,
-    /// The text of the file.
-    pub source: &'a str,
+    pub sources: &'a Sources,
     pub environment: &'a Environment,
     /// The names that are parts of a password. They count neither as uses nor as unknown.
     pub stray: BTreeSet<String>,
@@ -49,11 +47,16 @@ pub(super) struct Interpolation<'a> {
     /// The variables whose values are unknown.
     pub unknown: &'a mut BTreeSet<String>,
     pub values: &'a mut UnknownValues,
-    /// The byte ranges of the marks in the file, sorted.
-    pub marks: Vec<Range<usize>>,
+    /// The spans of the marks, sorted.
+    pub marks: Vec<Span>,
 }
 
-impl Interpolation<'_> {
+impl<'a> Interpolation<'a> {
+    /// Returns the whole text of the file that has a span.
+    fn file_text(&self, span: Span) -> &'a str {
+        &self.sources.get(span.source).text
+    }
+
     /// Returns a copy of the tree with its variables substituted.
     pub(super) fn tree(&mut self, node: &Node) -> Node {
         self.node(node, &mut Vec::new())
@@ -110,7 +113,7 @@ impl Interpolation<'_> {
         // A script replaces the marks before Docker runs, so a `$` in one is not a variable.
         let marks: Vec<_> = self.marks_in(place.span).collect();
         let mut masked_text = text.to_owned();
-        for mark in marks.iter().map(|it| &self.source[it.range()]) {
+        for mark in marks.iter().map(|it| &self.file_text(*it)[it.range()]) {
             masked_text = masked_text.replace(mark, &substitution_markers::masked(mark));
         }
         let text = masked_text.as_str();
@@ -174,7 +177,7 @@ impl Interpolation<'_> {
                 continue;
             }
 
-            let span = search.place(text, &used.range, place, self.source);
+            let span = search.place(text, &used.range, place, self.file_text(place.span));
             let is_unknown = unknown.contains(&used.name);
             if is_unknown {
                 self.record_unknown_part(span, path);
@@ -303,10 +306,13 @@ impl Interpolation<'_> {
 
     /// Returns the parts of marks that are inside a span.
     fn marks_in(&self, span: Span) -> impl Iterator<Item = Span> {
-        let first = self.marks.partition_point(|it| it.end <= span.start());
-        let marks = self.marks[first..].iter().take_while(move |it| it.start < span.end());
+        let first =
+            self.marks.partition_point(|it| (it.source, it.end()) <= (span.source, span.start()));
+        let marks = self.marks[first..]
+            .iter()
+            .take_while(move |it| it.source == span.source && it.start() < span.end());
         marks.map(move |mark| {
-            Span::new(span.source, mark.start.max(span.start()), mark.end.min(span.end()))
+            Span::new(span.source, mark.start().max(span.start()), mark.end().min(span.end()))
         })
     }
 
@@ -321,7 +327,7 @@ impl Interpolation<'_> {
 
     /// Writes `${NAME}` for a mark in a value, or for the whole value if the mark is not found there.
     fn replace_mark(&mut self, value: &str, mark: Span) -> String {
-        let written = &self.source[mark.range()];
+        let written = &self.file_text(mark)[mark.range()];
         let name = substitution_markers::name(written);
         let masked = substitution_markers::masked(written);
         let placeholder = format!("${{{name}}}");
@@ -379,7 +385,7 @@ impl Interpolation<'_> {
             },
         };
 
-        let span = Search::default().place(text, &range, place, self.source);
+        let span = Search::default().place(text, &range, place, self.file_text(place.span));
         self.push(fact, ValueLocation { span, ..place }, path);
     }
 

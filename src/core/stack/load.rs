@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashSet;
 
-use crate::source::{Files, SourceId, Sources};
+use crate::source::{Files, SourceId, Sources, Span};
 use crate::stack::decode::{FileSections, StackDecoder};
 use crate::stack::environment::Environment;
 use crate::stack::fact::StackProblemDetails;
@@ -16,8 +16,8 @@ use crate::stack::model::is_true;
 use crate::stack::problem::{FileStep, Problem, Step};
 use crate::stack::unknown::{Elsewhere, PartialStack};
 use crate::stack::{
-    File, Stack, check, exposure, image, merge, substitution_markers, support, unknown_text,
-    version,
+    File, Stack, check, exposure, image, joined, merge, substitution_markers, support,
+    unknown_text, version,
 };
 use crate::value::release::Release;
 use crate::value::{duration, port};
@@ -43,17 +43,7 @@ pub fn load(sources: &mut Sources, input: &Input) -> Stack {
         return loader.load(sources, input);
     }
 
-    let parse = |&file: &SourceId| {
-        (
-            file,
-            substitution_markers::parse_for_deploy(
-                file,
-                &sources.get(file).text,
-                input.environment,
-            ),
-        )
-    };
-    let documents = input.files.iter().map(parse).collect();
+    let documents = joined::parse_files(sources, input.files, input.environment);
     load_documents(sources, input, documents, None)
 }
 
@@ -76,7 +66,9 @@ pub fn load_documents(
 
     let sections = match combine {
         Some(combine) => decode_combined(&mut files, combine, sources, input, &mut stack),
-        None => decode_files(&mut files, sources, input, &mut stack),
+        None => joined::as_read_by_docker(&mut files, input.environment.joined_texts(), |read| {
+            decode_files(read, sources, input, &mut stack)
+        }),
     };
     stack.files = files;
     // `Stack::is_unknown` does a binary search in these spans.
@@ -303,6 +295,12 @@ fn has_dollar(node: &Node) -> bool {
     }
 }
 
+/// Returns the sources in which the values of a file can be written.
+fn sources_of<'a>(file: &'a File, input: &Input<'a>) -> &'a [SourceId] {
+    let is_alone = input.environment.joined_texts().is_empty();
+    if is_alone { std::slice::from_ref(&file.source) } else { input.files }
+}
+
 /// Returns the tree of the file with index `at`, with its variables substituted.
 fn interpolate(
     file: &File,
@@ -311,18 +309,26 @@ fn interpolate(
     input: &Input,
     stack: &mut Stack,
 ) -> Node {
-    let source = &sources.get(file.source).text;
+    let texts = sources_of(file, input);
+    let mut marks = Vec::new();
+    for &source in texts {
+        let text = &sources.get(source).text;
+        let found = substitution_markers::find(text, &stack.unknown.substitution_markers);
+        marks.extend(found.into_iter().map(|it| Span::new(source, it.start, it.end)));
+    }
+    marks.sort_unstable();
+
     let mut interpolation = Interpolation {
         file: at,
-        source,
+        sources,
         environment: input.environment,
-        stray: exposure::stray_names(&file.document, source, input.environment),
+        stray: exposure::stray_names(&file.document, texts, sources, input.environment),
         problems: &mut stack.problems,
         uses: &mut stack.variables,
         given: &mut stack.unknown_value_spans,
         unknown: &mut stack.unknown_variables,
         values: &mut stack.unknown_values,
-        marks: substitution_markers::find(source, &stack.unknown.substitution_markers),
+        marks,
     };
     interpolation.tree(&file.document.root)
 }
@@ -345,7 +351,7 @@ fn decode(
     problems.extend(version.unsupported(file_index, release));
     // With an unsupported `version`, go on with the newest schema to find the other problems.
     let minor = version.minor.unwrap_or(crate::stack::keys::NEWEST);
-    let reported = validate(file, file_index, minor, release, problems);
+    let reported = validate(file, file_index, minor, input, problems);
 
     let mut decoder = StackDecoder {
         file: file_index,
@@ -373,15 +379,17 @@ fn validate(
     file: &File,
     at: usize,
     minor: u8,
-    release: Release,
+    input: &Input,
     problems: &mut Vec<Problem>,
 ) -> FxHashSet<(usize, usize)> {
+    let release = input.environment.release();
     // Docker first converts the file to JSON, which fails for values such as `.inf`.
     for (span, fact) in check::unprintable(file.tree()) {
         problems.push(Problem::at(fact, span).refused(release, Step::File(at, FileStep::Encode)));
     }
+    let own = sources_of(file, input);
     let refused =
-        problems.iter().filter(|it| it.refusal.is_some() && it.span.source == file.source);
+        problems.iter().filter(|it| it.refusal.is_some() && own.contains(&it.span.source));
     let mut reported: FxHashSet<_> = refused.map(|it| (it.span.start(), it.span.end())).collect();
 
     let violations = check::check(file.tree(), minor, &formats(release));

@@ -93,7 +93,7 @@ pub enum Likelihood {
     Unknown,
 }
 
-/// A variable that a script sets, but that its deploy command does not see.
+/// A variable that a deploy command does not see, usually although its script sets it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LostVariable {
     /// The name of the variable.
@@ -126,6 +126,11 @@ pub enum VariableLoss {
     SudoRs,
     /// The job of the deploy writes it to `.env`, and nothing loads that file.
     OnlyInWrittenDotenv,
+    /// Only jobs on GitHub's own machines deploy the stack, and none of their steps sets it.
+    NeverSet {
+        /// A variable with a similar name that the job sets, and that nothing uses.
+        similar: Option<String>,
+    },
 }
 
 /// Whether `docker compose` also runs the files of a stack, and so needs the keys that Swarm ignores.

@@ -8,7 +8,8 @@
 //! - Errors: a `problem` locates a `fact`, `docker_message` puts it into Docker's words, and `verdict` picks the one
 //!   that Docker prints.
 //! - Inputs: `environment` has the variables. `unknown`, `substitution_markers` and `placeholder` describe what only
-//!   the deploy knows, and `field` lets rules tell such values from known ones.
+//!   the deploy knows, and `field` lets rules tell such values from known ones. `joined` reads the files that Docker
+//!   gets as one text.
 //! - Context for the rules: secrets in plain text (`exposure`), related files (`beside`), other stacks
 //!   (`neighbors`, `neighborhood`) and nodes (`nodes`, `assumed_nodes`).
 //! - Output: `show` prints a stack as `docker stack config` does.
@@ -31,6 +32,8 @@ pub mod file_support;
 mod image;
 pub mod images;
 mod interpolate;
+#[doc(hidden)]
+pub mod joined;
 pub mod keys;
 mod known_part;
 mod load;
@@ -162,7 +165,8 @@ pub struct Stack {
 #[derive(Clone, Debug)]
 pub struct File {
     pub source: SourceId,
-    /// The document before interpolation.
+    /// The document before interpolation. If the deploy joins files, an alias can bring in values whose spans are in
+    /// another source.
     pub document: Arc<Document>,
     /// The tree after interpolation, or `None` if nothing was interpolated.
     pub interpolated: Option<Node>,
@@ -172,6 +176,13 @@ impl File {
     /// Returns the tree that Docker validates, which is the interpolated one if there is one.
     pub fn tree(&self) -> &Node {
         self.interpolated.as_ref().unwrap_or(&self.document.root)
+    }
+
+    /// Whether the deploy joins the file to an earlier one, whose last section it continues instead of overriding it.
+    #[doc(hidden)]
+    pub fn continues_section(&self) -> bool {
+        let first = self.document.root.as_map().and_then(|it| it.entries.first());
+        first.is_some_and(|it| it.key.span.range().is_empty())
     }
 }
 

@@ -90,8 +90,8 @@ use crate::repository::discovery::choosing::{
     local_twins, role, siblings,
 };
 use crate::repository::discovery::completing::{
-    forgotten_variables, merge_conflicts, refused_commands, skipped, stack_inputs,
-    uncertain_deploys, unknown_inputs,
+    forgotten_variables, hosted_variables, merge_conflicts, refused_commands, skipped,
+    stack_inputs, uncertain_deploys, unknown_inputs,
 };
 use crate::repository::discovery::interpreting::script_facts::{DeployCommand, ScriptFacts};
 use crate::repository::discovery::interpreting::{programs, result_cache};
@@ -205,6 +205,7 @@ fn discover(
     unknown_inputs::record(&world, &all_scripts, &facts, &left_out, &mut stacks);
     env_templates::record(&world, &all_scripts, &mut stacks);
     uncertain_deploys::record(&unfollowed, &gaps, &given_up, &mut stacks);
+    hosted_variables::record(&world, &mut stacks);
     uncertain_deploys::weigh_lost_commands(&unresolved, &gaps, &stacks, entries, &mut given_up);
 
     // Reports must tell the skipped files that might be deployed from those that don't matter.

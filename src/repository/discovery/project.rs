@@ -345,6 +345,9 @@ impl Project {
         let name = stack.name.as_deref().unwrap_or_default();
         let method = self.facts(stack).method;
         let read = |it: &str| Some((tree.path(it).display().to_string(), tree.bytes(it)?));
+        let joined_texts =
+            method.joined_files.among(|part| stack.files.iter().position(|it| it == part));
+        let environment = environment.with_joined_texts(joined_texts);
         method.environment(
             MisreadFile::among(&method.loaded_env_files, &environment, read),
             environment,

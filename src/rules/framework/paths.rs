@@ -149,15 +149,16 @@ impl<'a> SpanPaths<'a> {
 
         if let Some((name, (key, node))) = service.and_then(|it| services.get_key_value(it)) {
             let outline = self.outlines.entry((span.source, Some(name)));
-            let part =
-                outline.or_insert_with(|| Outline::of(node, Some(*key), texts, wanted)).part(span);
+            let part = outline
+                .or_insert_with(|| Outline::of(span.source, node, Some(*key), texts, wanted))
+                .part(span);
             if part.is_some() {
                 return part;
             }
         }
 
         let outline = self.outlines.entry((span.source, None));
-        outline.or_insert_with(|| Outline::of(root, None, texts, wanted)).part(span)
+        outline.or_insert_with(|| Outline::of(span.source, root, None, texts, wanted)).part(span)
     }
 }
 
@@ -252,12 +253,18 @@ impl<'a> Outline<'a> {
     ///
     /// `root` is a service, with `key` as the span of its name, or else the root of a file. `wanted` has the sorted
     /// start offsets of the spans that will be looked up, if known. Parts that contain none of them are left out, which
-    /// saves hashing their paths.
-    fn of(root: &'a Node, key: Option<Span>, texts: &Texts<'a>, wanted: Option<&[usize]>) -> Self {
+    /// saves hashing their paths. So are those that an alias brings in from outside the `file`.
+    fn of(
+        file: SourceId,
+        root: &'a Node,
+        key: Option<Span>,
+        texts: &Texts<'a>,
+        wanted: Option<&[usize]>,
+    ) -> Self {
         let mut parts = Vec::new();
         let mut ways = Ways(Vec::new());
         let mut add = |ways: &mut Ways<'a>, way, span: Span, node, kind| {
-            if wanted.is_none_or(|starts| has_start_in(starts, span)) {
+            if span.source == file && wanted.is_none_or(|starts| has_start_in(starts, span)) {
                 parts.push(Part { span, path: ways.path(way, texts), node, kind, outer: None });
             }
         };

@@ -52,7 +52,7 @@ fn remove_redundant_entry(
 ) -> Option<(Patch, &'static str)> {
     // After a syntax error, the parsed tree can't be trusted.
     let stack = context.stack().filter(|it| !it.is_broken())?;
-    if has_repeat_between(first, again, context) {
+    if first.source != again.source || has_repeat_between(first, again, context) {
         return None;
     }
 
@@ -80,10 +80,10 @@ fn has_repeat_between(first: Span, again: Span, context: &RuleContext) -> bool {
 /// Words the finding for a mapping that has a `second` merge key.
 pub(super) fn second_merge_key(first: Span, second: Span, context: &RuleContext) -> FindingWording {
     let text = context.whole_text(second);
-    let patch = merge_keys::join(text, first, second)
-        .filter(|_| !has_repeat_between(first, second, context));
+    let can_join = first.source == second.source && !has_repeat_between(first, second, context);
+    let patch = can_join.then(|| merge_keys::join(text, first, second)).flatten();
     // The second mapping can have overridden a key between the two, which it no longer does afterwards.
-    let fix = if merge_keys::are_adjacent(text, first, second) {
+    let fix = if can_join && merge_keys::are_adjacent(text, first, second) {
         Patch::safe(patch, "use 1 merge key")
     } else {
         Patch::risky(patch, "use 1 merge key")

@@ -36,7 +36,8 @@
 //!
 //! By default, swarm-plan assumes that your deploy script or CI job might export any variable. It
 //! then only reports likely typos, where the name is close to that of a variable which is set. To
-//! report every unset variable, pass `--strict`.
+//! report every unset variable, pass `--strict`. If only hosted jobs deploy the stack,
+//! [`variable-not-passed`](variable-not-passed.md) reports the variables that they don't set.
 //!
 //! ## Source
 //!
@@ -47,6 +48,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use swarm_plan_core::secret::is_secret_name;
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{Span, ValueLocation};
+use swarm_plan_core::stack::loader::VariableLoss;
 use swarm_plan_core::stack::{Stack, StackProblemDetails, VariableUse};
 
 use crate::models::message_format::{
@@ -74,8 +76,13 @@ pub(crate) const RULE: Rule = Rule {
 const GIVEN: &str = "If the deploy sets it, add it to `given` in swarm-plan.toml.";
 
 fn check(stack: &Stack, context: &mut RuleContext) {
-    let uses = unset_uses(stack, context);
+    let mut uses = unset_uses(stack, context);
     if stack.unknown.variables {
+        // Another rule reports what a hosted job never sets, and names the similar variable.
+        let lost = stack.tool.lost_variables.iter();
+        for lost in lost.filter(|it| matches!(it.cause, VariableLoss::NeverSet { .. })) {
+            uses.remove(lost.name.as_str());
+        }
         return report_misspelled(&uses, stack, context);
     }
 

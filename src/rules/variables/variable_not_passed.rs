@@ -45,6 +45,8 @@
 //! - A variable without a default is set in one environment's env file, but missing from another's.
 //! - Several commands deploy the same stack, and one of them doesn't load the env file that another
 //!   one uses.
+//! - Only jobs on [hosted runners](../scripts.md#hosted-runners) deploy the stack, and none of their steps sets a
+//!   variable without a default.
 //!
 //! ## Source
 //!
@@ -58,10 +60,12 @@ use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 use swarm_plan_core::stack::{Stack, VariableUse};
 
 use crate::models::message_format::{backticked, backticked_sorted_list};
+use crate::models::subject::FindingSubject;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::framework::shared_cause::SharedCause;
+use crate::rules::shared::dollars::is_meant_for_container;
 use crate::rules::variables::unset_variable::may_be_secret;
 
 pub(crate) const RULE: Rule = Rule {
@@ -95,11 +99,14 @@ fn check(stack: &Stack, context: &mut RuleContext) {
             continue;
         };
 
-        match lost.cause {
+        match &lost.cause {
             VariableLoss::NotExported => not_exported(lost, used, context),
             VariableLoss::Sudo => dropped.push((lost, used)),
             VariableLoss::SudoRs => at_risk.push((lost, used)),
             VariableLoss::Forgotten => forgotten(&lost.name, &location(lost), stack, context),
+            VariableLoss::NeverSet { similar } => {
+                never_set(lost, similar.as_deref(), stack, context)
+            }
             VariableLoss::NotLoaded { .. } | VariableLoss::OnlyInWrittenDotenv => {}
         }
     }
@@ -296,4 +303,43 @@ fn forgotten(name: &str, other: &str, stack: &Stack, context: &mut RuleContext) 
         .report(ValueLocation { span: used.span, ..used.place }, message)
         .note(format!("Another deploy of these files gets it from {other}."))
         .help(format!("set it in each environment{or_default}"));
+}
+
+/// Reports a variable that no step of a hosted job sets. The job does set the `similar` one, which nothing uses.
+fn never_set(lost: &LostVariable, similar: Option<&str>, stack: &Stack, context: &mut RuleContext) {
+    // An anchor that this stack doesn't use has no effect, unless it requires the variable.
+    let matters = |used: &&VariableUse| {
+        let is_in_extension = used.path.first().is_some_and(|it| it.starts_with("x-"));
+        used.name == lost.name
+            && !used.has_default
+            && (used.is_required || !is_in_extension)
+            && !is_meant_for_container(used, stack, context)
+    };
+    let Some(used) = decisive_use(stack.variables.iter().filter(matters)) else { return };
+    // Other rules report an unset variable if all variables are known, or if `.env` has it.
+    if !used.is_set && (!stack.unknown.variables || stack.context.dotenv.contains(&lost.name)) {
+        return;
+    }
+
+    let set = "set it under `env` in the job or in the step that deploys";
+    let help = match similar {
+        Some(similar) => format!(
+            "use the same name in both places; the job sets {}, which nothing uses",
+            backticked(similar)
+        ),
+        None if may_be_secret(used, context) => set.to_owned(),
+        None => format!("{set}, or write a default"),
+    };
+    let effect = if used.is_required { "reject the file" } else { "use an empty string" };
+    let message = format!("the job that deploys does not set variable {}", backticked(&lost.name));
+    context
+        .draft()
+        .with_subject(FindingSubject::named(&lost.name))
+        .lacking_variable(used)
+        .report_known_part(ValueLocation { span: used.span, ..used.place }, message)
+        .note(format!(
+            "The step at {} runs on a hosted runner, which has only what its job sets, so Docker will {effect}.",
+            location(lost)
+        ))
+        .help(help);
 }

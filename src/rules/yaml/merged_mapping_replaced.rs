@@ -76,7 +76,9 @@ fn check(stack: &Stack, context: &mut RuleContext) {
             }
 
             for alias in &anchor.uses {
-                if let Some(map) = around(&document.root, *alias)
+                // If the deploy joins files, the alias can be in a later one.
+                if let Some(file) = stack.files.iter().find(|it| it.source == alias.source)
+                    && let Some(map) = around(&file.document.root, *alias)
                     && is_merged(*alias, context)
                 {
                     report_replaced_mappings(map, base, context);

@@ -102,7 +102,13 @@ const LARGEST_CONFIG: u64 = 1_024_000;
 pub fn find(stack: &Stack, sources: &mut Sources, disk: &dyn Files) -> Vec<Exposure> {
     let mut found = Vec::new();
     for file in &stack.files {
-        found.extend(in_stack_file(file, &sources.get(file.source).text, stack));
+        let mut of_file = in_stack_file(file, sources, stack);
+        // An alias can lead to a secret that was found in an earlier file.
+        of_file.retain(|new| {
+            let is_same = |it: &Exposure| end_of(it) == end_of(new);
+            new.span.source == file.source || !found.iter().any(is_same)
+        });
+        found.append(&mut of_file);
     }
     for &file in &stack.env_files {
         found.extend(in_file(file, &sources.get(file).text, Section::EnvFile));
@@ -117,10 +123,11 @@ pub fn find(stack: &Stack, sources: &mut Sources, disk: &dyn Files) -> Vec<Expos
 }
 
 /// Returns the secrets in one `file` of a stack. A value that another replaces is missing from the tree, but anyone can
-/// still read it in the `text`.
-fn in_stack_file(file: &File, text: &str, stack: &Stack) -> Vec<Exposure> {
+/// still read it in the text.
+fn in_stack_file(file: &File, sources: &Sources, stack: &Stack) -> Vec<Exposure> {
+    let text = &sources.get(file.source).text;
     let anchor_may_win = stack.client.accepts_repeated_keys() && !file.document.anchors.is_empty();
-    let mut found = in_document(&file.document, text);
+    let mut found = in_document_among(&file.document, &|it| sources.get(it).text.as_str());
     if anchor_may_win || !file.document.duplicates.is_empty() {
         let marks = &stack.unknown.substitution_markers;
         let whole =
@@ -172,7 +179,15 @@ fn search_configs(
 
 /// Returns the exposed secrets of one stack file, whose text is `source`.
 pub fn in_document(document: &Document, source: &str) -> Vec<Exposure> {
-    let mut walk = Walk { source, service: None, entrypoint: None, found: Vec::new() };
+    in_document_among(document, &|_| source)
+}
+
+/// Like [`in_document`], for a document whose aliases can lead into other files. `text_of` returns the text of each.
+fn in_document_among<'a>(
+    document: &Document,
+    text_of: &'a dyn Fn(SourceId) -> &'a str,
+) -> Vec<Exposure> {
+    let mut walk = Walk { text_of, service: None, entrypoint: None, found: Vec::new() };
     for entry in entries(&document.root) {
         match entry.key.text.as_str() {
             "services" => walk.services(&entry.node),
@@ -191,8 +206,13 @@ pub fn in_document(document: &Document, source: &str) -> Vec<Exposure> {
 
     // An anchor comes first. Its aliases only add what their keys show to be a secret.
     let mut known = BTreeSet::new();
-    walk.found.retain(|(it, is_alias)| known.insert(it.span.end()) || !is_alias);
+    walk.found.retain(|(it, is_alias)| known.insert(end_of(it)) || !is_alias);
     walk.found.into_iter().map(|(it, _)| it).collect()
+}
+
+/// Returns where a secret ends. Searches under different keys agree on that, but not always on its start.
+fn end_of(exposure: &Exposure) -> (SourceId, usize) {
+    (exposure.span.source, exposure.span.end())
 }
 
 /// Returns the exposed secrets of an env file or a config file.
@@ -239,7 +259,7 @@ impl Origin {
 }
 
 struct Walk<'a> {
-    source: &'a str,
+    text_of: &'a dyn Fn(SourceId) -> &'a str,
     service: Option<String>,
     /// The program that the image of the current service starts, which its `command` can omit.
     entrypoint: Option<&'static str>,
@@ -435,7 +455,7 @@ impl<'a> Walk<'a> {
     }
 
     fn written(&self, span: Span) -> &'a str {
-        self.source.get(span.range()).unwrap_or_default()
+        (self.text_of)(span.source).get(span.range()).unwrap_or_default()
     }
 }
 

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use rustc_hash::FxHashSet;
 
-use super::{Exposure, Section, has_shape, in_document};
+use super::{Exposure, Section, has_shape, in_document_among};
 use crate::image::{file_variable, takes_secret_name};
 use crate::secret::{self, Confidence, LeakKind};
-use crate::source::{Files, Sources};
+use crate::source::{Files, SourceId, Sources};
 use crate::stack::Stack;
 use crate::stack::environment::Environment;
 use crate::stack::file_support::file_reader;
@@ -17,19 +17,22 @@ use crate::stack::neighbors::{NeighborService, NeighborStack};
 use crate::yaml::Document;
 
 /// Returns the names that Docker looks up because a secret in a stack file contains `$`. They are parts
-/// of the secret, unless the deploy has such a variable.
+/// of the secret, unless the deploy has such a variable. The values of the `document` are written in `files`.
 pub(in crate::stack) fn stray_names(
     document: &Document,
-    source: &str,
+    files: &[SourceId],
+    sources: &Sources,
     environment: &Environment,
 ) -> BTreeSet<String> {
-    if secret::stray_variables(source, 0..source.len()).next().is_none() {
+    let text_of = |file: SourceId| sources.get(file).text.as_str();
+    let has_candidate = |text: &str| secret::stray_variables(text, 0..text.len()).next().is_some();
+    if !files.iter().any(|it| has_candidate(text_of(*it))) {
         return BTreeSet::new();
     }
 
-    let exposures = in_document(document, source);
-    let ranges = exposures.iter().flat_map(|it| it.stray_variables(source));
-    let names = ranges.map(|it| &source[it.start() + 1..it.end()]);
+    let exposures = in_document_among(document, &text_of);
+    let spans = exposures.iter().flat_map(|it| it.stray_variables(text_of(it.span.source)));
+    let names = spans.map(|it| &text_of(it.source)[it.start() + 1..it.end()]);
     let is_set =
         |it: &&str| environment.contains_key(*it) || environment.given().names.contains(*it);
     names.filter(|it| !is_set(it)).map(str::to_owned).collect()

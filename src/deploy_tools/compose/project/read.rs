@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 use swarm_plan_core::source::{self, Files, SourceId, Sources, Span, go_error, normalize_path};
+use swarm_plan_core::stack::joined::parse_files;
 use swarm_plan_core::stack::substitution_markers;
 use swarm_plan_core::stack::unknown::PartialStack;
 use swarm_plan_core::yaml::{Entry, Map, Node, Value};
@@ -38,8 +39,12 @@ pub(in crate::deploy_tools::compose) fn load(
     };
 
     let mut command_variables = ComposeVariables::clone(request.environment);
-    for source in request.files {
-        reader.parse(*source);
+    if request.environment.joined_texts().is_empty() {
+        for source in request.files {
+            reader.parse(*source);
+        }
+    } else {
+        reader.project.documents = parse_files(reader.sources, request.files, request.environment);
     }
 
     let name = reader.name(&command_variables);

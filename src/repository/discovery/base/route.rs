@@ -27,6 +27,8 @@ pub(crate) struct DeployRoute {
     pub(crate) has_variable_name: bool,
     /// Whether the Docker client runs on a machine outside the swarm.
     pub(crate) has_remote_client: bool,
+    /// The index of the step whose variables the client puts into the files, if it runs on one of GitHub's machines.
+    pub(crate) hosted_step: Option<usize>,
     /// The address of the machine on which the client runs, such as `ssh://deploy@example.org`, if `ssh` starts it.
     pub(crate) ssh_address: Option<String>,
     /// The directory of the repository in which the command runs, if that is certain.

@@ -176,7 +176,10 @@ fn is_same(world: &DiscoveryFiles, one: &DiscoveredStack, other: &DiscoveredStac
     let targets_agree = || !target(one).differs_from(&target(other));
     let variables_agree = || !one.facts.method.variables.iter().any(differs);
 
-    a.files == b.files && names_agree() && env_files_agree() && targets_agree() && variables_agree()
+    let has_same_texts = a.files == b.files
+        && one.facts.method.joined_files.texts == other.facts.method.joined_files.texts;
+
+    has_same_texts && names_agree() && env_files_agree() && targets_agree() && variables_agree()
 }
 
 /// Merges `other` into `kept`, when both are commands that deploy the same stack, as in `deploy.sh` and in a CI job.

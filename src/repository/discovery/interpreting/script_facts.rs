@@ -39,6 +39,8 @@ pub(crate) struct ScriptFacts {
     pub(crate) made: Vec<GeneratedFile>,
     /// The names of the sources in `made`, for the script that is being read.
     pub(crate) source_names: FxHashSet<String>,
+    /// The paths whose latest redirection was `>>`.
+    pub(crate) opened_for_appending: FxHashSet<String>,
     /// The files that each script reads. It is set once all scripts have been followed.
     pub(crate) reads: Arc<ScriptReads>,
     /// The run that is being read. See [`crate::repository::discovery::base::route::DeployRoute::run`].
@@ -511,6 +513,13 @@ impl ScriptFacts {
         {
             self.made[count].moment = Some(self.moment(state));
         }
+    }
+
+    /// Returns what was last written to the file at `path`, if no condition or deploy lies between that and `state`.
+    pub(crate) fn just_written(&self, state: &ShellState, path: &str) -> Option<&ProgramOutput> {
+        let file = state.source(path);
+        let last = self.made.iter().rfind(|it| it.file == file)?;
+        (last.moment.as_ref()? == &self.moment(state)).then_some(&last.from)
     }
 
     /// Records that the run starts a `program` that is no script of the repository, or an action of GitHub.

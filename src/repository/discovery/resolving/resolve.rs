@@ -9,6 +9,7 @@ use swarm_plan_core::stack::environment::DeployTimeVariables;
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 use swarm_plan_core::stack::unknown::{Doubt, PartialStack};
 
+use crate::deploy_tools::joined_files::JoinedFiles;
 use crate::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
 use crate::deploy_tools::{Tool, env_file, shell_file};
 use crate::repository::discovery::base::deploy_facts::{DeployEvidence, DeployFacts};
@@ -35,7 +36,7 @@ use crate::repository::discovery::resolving::locate::{self, is_only_local};
 use crate::repository::discovery::resolving::optional_files;
 use crate::repository::discovery::resolving::unread_steps::UnreadSteps;
 use crate::repository::discovery::shell::{
-    ExportedEnvironment, OutputProcessing, ProgramOutput, RenderCommand, ScriptPath,
+    AddedText, ExportedEnvironment, OutputProcessing, ProgramOutput, RenderCommand, ScriptPath,
     bind_selection, is_shell_identifier,
 };
 use crate::repository::disk::discover::kind_of;
@@ -78,6 +79,28 @@ struct Reading {
     is_printed: bool,
     /// Whether a file is in a temporary directory, which may hold the checkout of another repository.
     is_elsewhere: bool,
+    /// The indexes of the `files` that continue the text of the one before.
+    continuations: Vec<usize>,
+    /// Whether line breaks are printed between those files.
+    adds_line_breaks: bool,
+    /// Whether a part of such a text was not found.
+    lacks_joined_part: bool,
+}
+
+impl Reading {
+    /// Groups the files that reach Docker as one text.
+    fn joined_files(&self) -> JoinedFiles {
+        let mut texts: Vec<Vec<String>> = Vec::new();
+        for (index, file) in self.files.iter().enumerate() {
+            match texts.last_mut().filter(|_| self.continuations.contains(&index)) {
+                Some(text) => text.push(file.clone()),
+                None => texts.push(vec![file.clone()]),
+            }
+        }
+        texts.iter_mut().for_each(remove_repeated);
+        texts.retain(|it| it.len() > 1);
+        JoinedFiles { texts, adds_line_breaks: self.adds_line_breaks }
+    }
 }
 
 pub(crate) fn resolve(
@@ -582,9 +605,15 @@ impl Resolver<'_, '_> {
     fn printed(&self, reading: Reading, output: &ProgramOutput, depth: usize) -> Vec<Reading> {
         let first = reading.files.len();
         let mut readings = vec![reading];
-        for source in &output.sources {
-            let next =
-                readings.into_iter().flat_map(|it| self.program_input(it, output, source, depth));
+        for (index, source) in output.sources.iter().enumerate() {
+            let next = readings.into_iter().flat_map(|it| {
+                if output.joins(index) {
+                    let continues = output.continuations.contains(&index) && it.files.len() > first;
+                    self.joined_part(it, output, source, continues, depth)
+                } else {
+                    self.program_input(it, output, source, depth)
+                }
+            });
             readings = self.cuts.take(Limit::FileCombinations, next).collect();
         }
 
@@ -593,12 +622,59 @@ impl Resolver<'_, '_> {
             reading.others |= output.others;
             reading.processing.then(&output.processing);
             reading.is_printed = true;
+            reading.adds_line_breaks |= output.added_text == AddedText::LineBreaks;
             for rendering in &output.renderings {
                 let added = first..reading.files.len();
                 reading.renderings.extend(added.map(|index| (index, Rc::clone(rendering))));
             }
         }
         readings
+    }
+
+    /// Extends `reading` with one of the files that `output` joins. It `continues` the last file, unless it is the first.
+    ///
+    /// Docker gets its text whatever that is, so it need not look like a stack file. Often it has only anchors.
+    fn joined_part(
+        &self,
+        reading: Reading,
+        output: &ProgramOutput,
+        source: &ScriptPath,
+        continues: bool,
+        depth: usize,
+    ) -> Vec<Reading> {
+        let index = reading.files.len();
+        let wanted = placeholder::bind(&source.path, &reading.values);
+        let mut readings = match self.fragment(source, &wanted) {
+            Some(file) => vec![self.with_file(reading, file)],
+            None => self.program_input(reading, output, source, depth),
+        };
+
+        for reading in &mut readings {
+            if reading.files.len() == index {
+                reading.lacks_joined_part = true;
+            } else if continues {
+                reading.continuations.push(index);
+            }
+        }
+        readings
+    }
+
+    /// Returns the one file at the path `wanted`, if it is no stack file by itself and no script generates it.
+    fn fragment(&self, source: &ScriptPath, wanted: &str) -> Option<PathMatch> {
+        if is_arbitrary(wanted)
+            || is_template(wanted)
+            || self.made_by_own_script(source, wanted).is_some()
+        {
+            return None;
+        }
+
+        let file = if let Some(path) = locate::exact(self.world, source, wanted) {
+            PathMatch { path, values: Vec::new() }
+        } else {
+            let [only] = self.find(source, wanted, SearchAmong::Files).try_into().ok()?;
+            only
+        };
+        (!self.world.stack_files.contains_key(&file.path)).then_some(file)
     }
 
     /// Extends `reading` with one input of a program, if that is a stack file or a template.
@@ -812,11 +888,24 @@ impl Resolver<'_, '_> {
         let processing =
             if reading.processing.compose.is_some() { &none } else { &reading.processing };
         facts.unknown.steps = steps.before(deploy, &reading.files, processing);
+        // The missing part can have anchors, or any other lines that the rest needs.
+        if reading.lacks_joined_part && facts.unknown.steps.is_empty() {
+            facts.unknown.steps.push("cat".to_owned());
+        }
         facts.saved_as.clone_from(&reading.processing.saved_as);
         facts.routes.push(self.route(reading));
 
         facts.method = reading.processing.apply(&deploy.method, &self.facts.edits);
+        facts.method.joined_files = reading.joined_files();
         let own_directory = reading.files.first().map_or("", |it| path::folder(it));
+        // Shared anchors are often in another directory, which says nothing about the paths in the stack.
+        if facts.method.working_dir.is_none() && !reading.continuations.is_empty() {
+            let has_services = |file: &&String| {
+                self.world.stack_files.get(*file).is_some_and(|it| it.has_services)
+            };
+            let main_file = reading.files.iter().find(has_services);
+            facts.method.working_dir = main_file.map(|it| path::folder(it).to_owned());
+        }
         facts
             .method
             .working_dir
@@ -836,7 +925,14 @@ impl Resolver<'_, '_> {
             *text = placeholder::bind(text, &reading.values);
         }
 
+        // Behind `ssh`, the client has the variables of the server. A program in front of it can have its own.
+        let has_own_client = self.deploy.has_remote_client || self.deploy.method.swarm.is_some();
+        let is_direct = reading.renderings.is_empty()
+            && reading.processing.filters.is_empty()
+            && reading.processing.compose.is_none();
+
         DeployRoute {
+            hosted_step: trail.hosted_step.filter(|_| has_own_client && is_direct),
             target: trail.target(),
             environment: trail.environment.clone().filter(|it| placeholder::is_known(it)),
             run: self.deploy.run.clone(),

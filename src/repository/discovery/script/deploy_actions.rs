@@ -4,7 +4,7 @@ use swarm_plan_core::image::parse_tag_version;
 
 use crate::deploy_tools::{DeployFlags, ResolveImage};
 
-/// The facts from the definition and the script of one action.
+/// The facts from the definition and the script of one action. Each runs the Docker client on the runner.
 pub(super) struct DeployAction {
     /// The input that names the stack files.
     pub(super) files_input: &'static str,
@@ -20,6 +20,10 @@ pub(super) struct DeployAction {
     pub(super) registry_input: &'static str,
     pub(super) user_input: &'static str,
     pub(super) password_inputs: &'static [&'static str],
+    /// The input with the path of a file whose variables it exports.
+    pub(super) env_file_input: Option<&'static str>,
+    /// The variables that it exports by itself, separated by spaces.
+    pub(super) own_variables: &'static str,
 }
 
 /// From `action.yml`, at the tags `v2` to `v4`.
@@ -37,6 +41,8 @@ const SERVERSIDEUP: DeployAction = DeployAction {
     registry_input: "registry",
     user_input: "registry-username",
     password_inputs: &["registry-password", "registry-token"],
+    env_file_input: None,
+    own_variables: "MD5_CHECKSUM",
 };
 
 /// From `action.yaml` and `src/main.sh`, at the tag `v1.4.0`.
@@ -50,6 +56,24 @@ const CSSNR: DeployAction = DeployAction {
     registry_input: "registry_host",
     user_input: "registry_user",
     password_inputs: &["registry_pass"],
+    env_file_input: Some("env_file"),
+    own_variables: "",
+};
+
+/// From `action.yml` and `scripts/docker-entrypoint.sh`. Its `env_file` has the lines of a file, and not a path.
+const KITCONCEPT: DeployAction = DeployAction {
+    files_input: "stack_file",
+    default_files: "",
+    mode_input: None,
+    flags: DeployFlags { with_registry_auth: Some(true), ..DeployFlags::DOCKER },
+    forwarding_input: None,
+    waits_for_tasks: false,
+    registry_input: "registry",
+    user_input: "username",
+    password_inputs: &["password"],
+    env_file_input: None,
+    own_variables: "DEBUG DEPLOY_TIMEOUT DOCKER_HOST ENV_FILE PASSWORD PRUNE REGISTRY REMOTE_HOST REMOTE_PORT \
+        REMOTE_PRIVATE_KEY REMOTE_USER RESOLVE_IMAGE SCALE_AFTER STACK_FILE STACK_NAME STACK_PARAM USERNAME",
 };
 
 impl DeployAction {
@@ -67,6 +91,7 @@ impl DeployAction {
                 Some(Self { flags, ..CSSNR })
             }
             "cssnr/stack-deploy-action" => Some(CSSNR),
+            "kitconcept/docker-stack-deploy" => Some(KITCONCEPT),
             _ => None,
         }
     }

@@ -13,6 +13,7 @@ mod doco_cd;
 mod document;
 pub(super) mod fill_steps;
 pub(super) mod gitlab;
+pub(super) mod hosted_job;
 mod just;
 mod komodo;
 pub(super) mod make;

@@ -28,6 +28,8 @@ pub(super) struct CommandScope {
     /// Whether variables have the values that the file gives them, as in a Taskfile or a playbook. In a
     /// pipeline, only literal values are known.
     pub(super) has_final_values: bool,
+    /// Whether the command is in a job that runs directly on one of GitHub's machines.
+    pub(super) is_in_hosted_job: bool,
 }
 
 impl CommandScope {
@@ -325,10 +327,9 @@ fn apply_scope_entry(key: &str, node: &Node, scope: &mut CommandScope, budget: &
             }
         }
         "runs-on" => {
-            let label = node.as_text().unwrap_or_default();
-            scope.state.run_state.runner = Some(CiRunner::of(label));
+            scope.state.run_state.runner = Some(CiRunner::of(node));
             // PowerShell is the default shell on GitHub's Windows runners.
-            if label.starts_with("windows") {
+            if CiRunner::label(node).starts_with("windows") {
                 scope.dialect = Dialect::PowerShell;
             }
         }

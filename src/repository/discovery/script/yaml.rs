@@ -26,7 +26,8 @@ use crate::repository::discovery::script::scope::{
 };
 use crate::repository::discovery::script::written::OverwrittenVariables;
 use crate::repository::discovery::script::{
-    ansible, build_action, flag, may_write, mentions_removal, portainer, scalar, start, starts,
+    ansible, build_action, flag, hosted_job, may_write, mentions_removal, portainer, scalar, start,
+    starts,
 };
 use crate::repository::discovery::shell::{
     FileEdit, ProgramOutput, RunState, ShellInterpreter, ShellState,
@@ -242,6 +243,9 @@ impl<'r, 't> Reader<'r, 't> {
             let trail_before = self.trail.clone();
             let steps_before = self.steps;
             let conditions_before = self.facts.conditions;
+            if key == "steps" && scope.is_in_hosted_job {
+                scope.state.run_state.hosted_step = Some(index);
+            }
             self.child(index, item, &scope, key);
 
             // A step that was not interpreted might take time, and one with a condition might not run.
@@ -284,6 +288,7 @@ impl<'r, 't> Reader<'r, 't> {
     fn read_mapping(&mut self, map: &Map, outer: &CommandScope, name: &str) {
         let mut scope = outer.clone();
         scope.enter(map, self.world, &self.facts.budget);
+        scope.is_in_hosted_job |= hosted_job::is_hosted(self.path, map);
 
         // Ansible's module can have a prefix, as in `community.docker.docker_stack`.
         if let Some(index) = map.entries.iter().position(|it| it.key.text.ends_with("docker_stack"))
@@ -682,7 +687,12 @@ impl<'r, 't> Reader<'r, 't> {
         let method = DeployMethod { flags, waits_for_tasks, ..DeployMethod::default() };
 
         let name = input(inputs, &NAMES);
+        let first_new = self.facts.deploys.len();
         self.record_deploy(inputs, &action_scope(inputs, scope), name.as_deref(), &files, &method);
+        // These actions run the client on the runner, and only connect it to the server.
+        for deploy in &mut self.facts.deploys[first_new..] {
+            deploy.has_remote_client = scope.is_in_hosted_job;
+        }
     }
 
     /// Records a deploy if `map` looks like an entry in a list of stacks, in a format that no known tool defines. An

@@ -112,9 +112,8 @@ impl ShellInterpreter<'_, '_> {
         let mut state = state.clone();
         state.output.take();
         for file in &options(&words[at..], &["-c", "--compose-file"]) {
-            let read =
-                ProgramOutput { sources: vec![state.source(file)], ..ProgramOutput::default() };
-            state.output.add(if file == "-" { ProgramOutput::clone(&state.input) } else { read });
+            let read = self.content_of_operand(&state, file);
+            state.output.add_separately(read);
         }
 
         let interpolates = !words.iter().any(|it| it.starts_with("--skip-interpolation"));

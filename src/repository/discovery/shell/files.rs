@@ -28,6 +28,14 @@ impl ShellInterpreter<'_, '_> {
             return self.record_copies(state, &positionals(words, with_value));
         }
 
+        if program == "cat"
+            && let Some(joined) = self.concatenated(state, words)
+        {
+            state.input.take();
+            state.output = joined.into();
+            return;
+        }
+
         let mut output = state.input.take();
         self.record_edits(state, program, words);
 

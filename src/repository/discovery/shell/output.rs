@@ -3,6 +3,7 @@
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
+use crate::repository::discovery::interpreting::programs::ProgramAction;
 use crate::repository::discovery::shell::exported::RenderCommand;
 use crate::repository::discovery::shell::processing::OutputProcessing;
 use crate::repository::discovery::shell::state::CopyOnWrite;
@@ -25,6 +26,21 @@ pub(crate) struct ProgramOutput {
     pub(in crate::repository::discovery) renderings: Vec<Rc<RenderCommand>>,
     /// The programs that produced it from its sources.
     pub(in crate::repository::discovery) processing: OutputProcessing,
+    /// The indexes of the sources whose text directly continues that of the one before, as after `cat a.yml b.yml`.
+    pub(in crate::repository::discovery) continuations: Vec<usize>,
+    /// What other commands have printed around the sources.
+    pub(in crate::repository::discovery) added_text: AddedText,
+}
+
+/// The text that an output has besides its source files.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum AddedText {
+    #[default]
+    Nothing,
+    /// Empty lines and comments, which only separate the files.
+    LineBreaks,
+    /// Anything else, so that the files alone don't show what Docker gets.
+    Content,
 }
 
 /// A path as a script writes it, with the working directories that it may be relative to.
@@ -53,8 +69,47 @@ impl ProgramOutput {
         self == NO_OUTPUT
     }
 
-    /// Appends the output of a later command.
+    /// Returns the output that has just the content of a file.
+    pub(super) fn of_file(file: ScriptPath) -> Self {
+        Self { sources: vec![file], ..Self::default() }
+    }
+
+    /// Whether the source at `index` is known to be one of several parts of a text.
+    pub(in crate::repository::discovery) fn joins(&self, index: usize) -> bool {
+        self.added_text != AddedText::Content
+            && [index, index + 1].iter().any(|it| self.continuations.contains(it))
+    }
+
+    /// Returns what the output has besides the lines of its sources.
+    pub(super) fn text_besides_sources(&self) -> AddedText {
+        let is_filler = |line: &str| line.trim().is_empty() || line.trim().starts_with('#');
+        let renders = |program: &String| ProgramAction::of(program) == ProgramAction::Renders;
+        let mut programs = self.processing.filters.iter().filter_map(|it| it.first());
+        match &self.text {
+            _ if self.processing.resolves_paths() || !programs.all(renders) => AddedText::Content,
+            Some(text) if text.lines().all(is_filler) => AddedText::LineBreaks,
+            Some(_) => AddedText::Content,
+            None => self.added_text,
+        }
+    }
+
+    /// Appends the output of a later command, whose text continues this one.
     pub(super) fn add(&mut self, more: Self) {
+        // An output without a predecessor keeps its own record, whichever programs it has passed through since.
+        if self.is_empty() {
+            *self = more;
+            return;
+        }
+
+        if !self.sources.is_empty() && !more.sources.is_empty() {
+            self.continuations.push(self.sources.len());
+        }
+        self.added_text = self.text_besides_sources().max(more.text_besides_sources());
+        self.add_separately(more);
+    }
+
+    /// Adds another input of a program that parses each by itself, as `docker stack config` does.
+    pub(super) fn add_separately(&mut self, more: Self) {
         if self.is_empty() {
             *self = more;
             return;
@@ -64,6 +119,8 @@ impl ProgramOutput {
             (Some(a), Some(b)) => Some(a + &b),
             _ => None,
         };
+        self.continuations.extend(more.continuations.iter().map(|it| it + self.sources.len()));
+        self.added_text = self.added_text.max(more.added_text);
         self.sources.extend(more.sources);
         self.env_files.extend(more.env_files);
         self.others |= more.others;
@@ -130,4 +187,6 @@ const NO_OUTPUT: &ProgramOutput = &ProgramOutput {
         filters: Vec::new(),
         saved_as: Vec::new(),
     },
+    continuations: Vec::new(),
+    added_text: AddedText::Nothing,
 };

@@ -344,7 +344,11 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         for redirect in redirects {
             match redirect {
                 Redirect::From(word) => state.input = self.input_from(&mut state, word).into(),
-                Redirect::To(word) => made = Some(self.string(&mut state, word)),
+                Redirect::To(word) => {
+                    let file = self.string(&mut state, word);
+                    self.facts.opened_for_appending.remove(&file);
+                    made = Some(file);
+                }
                 Redirect::Append(word) => made = Some(self.append_target(&mut state, word)),
                 Redirect::Other => {}
                 Redirect::Here { text, .. } => {
@@ -372,6 +376,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         let file = self.string(state, word);
         let mut paths = state.folders.iter().map(|it| path::join(it, &file));
         if !paths.any(|it| self.repository_files.stack_file(&it).is_some()) {
+            self.facts.opened_for_appending.insert(file.clone());
             return file;
         }
 
@@ -389,6 +394,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
     ) {
         match made {
             Some(path) => {
+                let printed = self.content_after_write(state, path, printed);
                 let filter = printed.processing.filters.last();
                 let may_be_yaml =
                     |file: &str| path::mentions_yaml(file) || !placeholder::is_known(file);

@@ -3,6 +3,8 @@
 use std::fmt::Display;
 use std::rc::Rc;
 
+use swarm_plan_core::yaml::Node;
+
 use crate::deploy_tools::StackRemoval;
 use crate::repository::discovery::base::placeholder::{self, StringPart};
 use crate::repository::discovery::base::route::{ConditionBranch, DeployTarget};
@@ -23,6 +25,8 @@ pub(crate) struct RunState {
     pub(in crate::repository::discovery) ssh_address: Option<String>,
     /// The kind of machine that runs the CI job, if that is known.
     pub(in crate::repository::discovery) runner: Option<CiRunner>,
+    /// The index of the current step, in a job that runs directly on one of GitHub's machines.
+    pub(in crate::repository::discovery) hosted_step: Option<usize>,
     /// The argument of the last `docker context use`.
     pub(super) context: Option<String>,
     removed: Vec<Removed>,
@@ -37,15 +41,29 @@ pub(in crate::repository::discovery) enum CiRunner {
 }
 
 impl CiRunner {
-    /// Reads the label in `runs-on`, such as `ubuntu-latest` or `ubuntu-24.04`.
-    pub(in crate::repository::discovery) fn of(label: &str) -> Self {
-        match label.split_once('-') {
-            Some(("ubuntu" | "windows" | "macos", version))
-                if version == "latest" || version.starts_with(char::is_numeric) =>
+    /// Reads the value of `runs-on`. GitHub's own labels are like `ubuntu-latest`, `macos-15` or `ubuntu-24.04-arm`.
+    pub(in crate::repository::discovery) fn of(runs_on: &Node) -> Self {
+        let is_version = |word: &str| {
+            matches!(word, "latest" | "slim")
+                || word.bytes().all(|it| it.is_ascii_digit() || it == b'.')
+        };
+        match Self::label(runs_on).split('-').collect::<Vec<_>>()[..] {
+            ["ubuntu" | "windows" | "macos", version]
+            | ["ubuntu" | "windows", version, "arm"]
+            | ["macos", version, "intel" | "large" | "xlarge"]
+                if is_version(version) =>
             {
                 Self::Hosted
             }
             _ => Self::SelfHosted,
+        }
+    }
+
+    /// Returns the only label in `runs-on`. It is empty for a group or for several labels.
+    pub(in crate::repository::discovery) fn label(runs_on: &Node) -> &str {
+        match runs_on.as_list() {
+            Some([only]) => only.as_text().unwrap_or_default(),
+            _ => runs_on.as_text().unwrap_or_default(),
         }
     }
 }

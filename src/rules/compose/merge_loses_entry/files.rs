@@ -6,7 +6,7 @@ use swarm_plan_core::yaml::{Entry, Node, Value};
 
 /// Returns each pair of consecutive files as `(base, override)`.
 pub(super) fn pairs(stack: &Stack) -> impl Iterator<Item = (&File, &File)> {
-    stack.files.iter().zip(stack.files.iter().skip(1))
+    stack.files.iter().zip(stack.files.iter().skip(1)).filter(|(_, over)| !over.continues_section())
 }
 
 /// Returns the entries of the mapping at `path`, or an empty slice if there is no such mapping.

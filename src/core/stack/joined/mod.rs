@@ -1,0 +1,155 @@
+//! Stack files that reach Docker as one text, as with `cat common.yml stack.yml | docker stack deploy -c -`.
+//!
+//! The text is parsed as a whole, so an alias can use an anchor of an earlier file. The result is then divided into a
+//! document for each file, because findings, comments and fixes belong to a file. A value that comes through an alias
+//! keeps the span of its anchor, which can therefore be in another source than its document.
+
+mod parts;
+mod tree;
+
+use std::collections::btree_map::{BTreeMap, Entry};
+use std::sync::Arc;
+
+use crate::source::{SourceId, Sources, Span};
+use crate::stack::File;
+use crate::stack::environment::Environment;
+use crate::stack::joined::parts::Concatenation;
+use crate::stack::substitution_markers::parse_for_deploy;
+use crate::yaml::{self, Correction, Document};
+
+/// Several files of a stack that Docker reads as one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct JoinedText {
+    /// The indexes of its parts among the files of the stack.
+    pub files: Vec<usize>,
+    /// Whether the deploy puts a line break between them. Otherwise, a last line without one runs into the next file.
+    pub adds_line_breaks: bool,
+}
+
+/// Parses the `files` of a stack as its deploy passes them to Docker, and returns a document for each.
+pub fn parse_files(
+    sources: &Sources,
+    files: &[SourceId],
+    environment: &Environment,
+) -> Vec<(SourceId, Document)> {
+    let mut joined = BTreeMap::new();
+    for text in environment.joined_texts() {
+        let parts: Vec<_> = text.files.iter().filter_map(|it| files.get(*it).copied()).collect();
+        for (file, document) in parse_joined(sources, &parts, text.adds_line_breaks, environment) {
+            match joined.entry(file) {
+                Entry::Vacant(entry) => _ = entry.insert(document),
+                // A file with anchors can be a part of several texts.
+                Entry::Occupied(entry) => {
+                    for (known, again) in entry.into_mut().anchors.iter_mut().zip(document.anchors)
+                    {
+                        known.uses.extend(again.uses);
+                    }
+                }
+            }
+        }
+    }
+
+    let parse = |&file: &SourceId| {
+        let alone = || parse_for_deploy(file, &sources.get(file).text, environment);
+        (file, joined.remove(&file).unwrap_or_else(alone))
+    };
+    files.iter().map(parse).collect()
+}
+
+/// Parses `files` as one text, and returns the share of each.
+fn parse_joined(
+    sources: &Sources,
+    files: &[SourceId],
+    adds_line_breaks: bool,
+    environment: &Environment,
+) -> Vec<(SourceId, Document)> {
+    let parse = |is_separated: &dyn Fn(SourceId) -> bool| {
+        let joined = Concatenation::of(sources, files, is_separated);
+        let document = parse_for_deploy(SourceId::default(), &joined.text, environment);
+        (joined, document)
+    };
+
+    let (joined, document) = parse(&|_| adds_line_breaks);
+    let unterminated = joined.unterminated_files();
+    let Some(first_error) = document.errors.first().filter(|_| !unterminated.is_empty()) else {
+        return joined.divide(document);
+    };
+
+    // Two lines that run together give an error that makes sense in neither file. Report the missing line break
+    // instead, and go on with the text as it was meant.
+    let (separated, as_meant) = parse(&|_| true);
+    let error_count = as_meant.errors.len();
+    if error_count >= document.errors.len() {
+        return joined.divide(document);
+    }
+
+    let mut documents = separated.divide(as_meant);
+    for (file, share) in documents.iter_mut().filter(|(file, _)| unterminated.contains(file)) {
+        let (_, without_break) = parse(&|other| other != *file);
+        if without_break.errors.len() > error_count {
+            let text = &sources.get(*file).text;
+            share.errors.insert(0, missing_line_break(*file, text, &first_error.docker));
+        }
+    }
+    documents
+}
+
+/// Returns the error for a `file` whose last line runs into the next file. `docker` is what Docker prints.
+fn missing_line_break(file: SourceId, text: &str, docker: &str) -> yaml::Error {
+    let last_character = text.char_indices().next_back().map_or(0, |(at, _)| at);
+    let line_break = if text.contains("\r\n") { "\r\n" } else { "\n" };
+    let title = "end the file with a line break";
+    yaml::Error {
+        span: Span::new(file, last_character, text.len()),
+        message: "the last line has no line break, so the deploy joins it with the next file's first line"
+            .to_owned(),
+        repeats_value: false,
+        docker: docker.to_owned(),
+        help: Some(title.to_owned()),
+        related: None,
+        repair: Some(Correction {
+            title: title.to_owned(),
+            edits: vec![(Span::new(file, text.len(), text.len()), line_break.to_owned())],
+        }),
+        may_be_text: false,
+    }
+}
+
+/// Calls `load` with what Docker reads: one file for each of the `texts`, and the other `files` as they are. Each of the
+/// `files` then gets its share of the tree that `load` has interpolated.
+pub(super) fn as_read_by_docker<T>(
+    files: &mut [File],
+    texts: &[JoinedText],
+    load: impl FnOnce(&mut [File]) -> T,
+) -> T {
+    if texts.is_empty() {
+        return load(files);
+    }
+
+    let mut groups: Vec<Vec<usize>> = texts.iter().map(|it| it.files.clone()).collect();
+    let is_alone = |index: &usize| texts.iter().all(|it| !it.files.contains(index));
+    groups.extend((0..files.len()).filter(is_alone).map(|index| vec![index]));
+    for group in &mut groups {
+        group.retain(|index| *index < files.len());
+    }
+    // The first file of a text can also start an earlier one, so the last gives the order.
+    groups.sort_by_key(|group| group.last().copied());
+
+    let united = |group: &Vec<usize>| {
+        let root = tree::unite(group.iter().map(|index| &files[*index].document.root));
+        let source = root.span().source;
+        let document = Arc::new(Document { root, ..Document::default() });
+        File { source, document, interpolated: None }
+    };
+    let mut wholes: Vec<File> = groups.iter().map(united).collect();
+    let loaded = load(&mut wholes);
+
+    for (group, whole) in groups.iter().zip(&wholes) {
+        let Some(interpolated) = &whole.interpolated else { continue };
+        for &index in group {
+            let file = &mut files[index];
+            file.interpolated = Some(tree::share_of_file(interpolated, file.source));
+        }
+    }
+    loaded
+}

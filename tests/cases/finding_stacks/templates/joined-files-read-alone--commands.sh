@@ -1,0 +1,21 @@
+# Each of these commands gives Docker one text, so the anchor of the first file is known in the second.
+. "$LIB/joined.sh"
+while read -r command; do
+    deploys_with "$command"
+    run check --format json
+    checked common.yml stack.yml
+    holds 'len(report["stacks"]) == 1 and not errors and not warnings'
+done <<'END'
+docker stack deploy -c <(cat common.yml stack.yml) shop
+cat common.yml stack.yml | docker stack deploy -c - shop
+cat ./*.yml | docker stack deploy -c - shop
+cat common.yml stack.yml | envsubst | docker stack deploy -c - shop
+envsubst < stack.yml | cat common.yml - | docker stack deploy -c - shop
+cat common.yml <(echo) stack.yml | docker stack deploy -c - shop
+{ cat common.yml; echo; cat stack.yml; } | docker stack deploy -c - shop
+for file in common.yml stack.yml; do cat "$file"; echo; done | docker stack deploy -c - shop
+cat common.yml stack.yml > all.yml; docker stack deploy -c all.yml shop
+cat common.yml > all.yml; echo >> all.yml; cat stack.yml >> all.yml; docker stack deploy -c all.yml shop
+cat common.yml stack.yml | docker stack config -c - | docker stack deploy -c - shop
+ssh manager 'cd /srv/shop && cat common.yml stack.yml | docker stack deploy -c - shop'
+END
