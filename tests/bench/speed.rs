@@ -8,7 +8,6 @@
     reason = "a benchmark may panic, and prints what it measures"
 )]
 
-mod history;
 mod mode;
 mod placement;
 mod repository;
