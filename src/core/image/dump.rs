@@ -1,4 +1,6 @@
 //! Which releases of Redis and Valkey can read each other's dumps. These are RDB files, which have a numbered format.
+//!
+//! Checked on 2027-01-05 against `src/rdb.h` and `src/rdb.c` of both programs.
 
 use serde::Deserialize;
 

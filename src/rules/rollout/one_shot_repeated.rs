@@ -126,7 +126,7 @@ fn certbot_run(service: &Service) -> Option<Text> {
 fn report_certbot(service: &Named<Service>, subcommand: &Text, context: &mut RuleContext) {
     let is_forced = command_words(service)
         .iter()
-        .any(|it| matches!(it.as_str(), "--force-renewal" | "--renew-by-default"));
+        .any(|it| matches!(it.strip_prefix("--"), Some("force-renewal" | "renew-by-default")));
     let help =
         Help::from("set `deploy.restart_policy.delay` to `12h`, so that it runs twice a day")
             .and_maybe(is_forced.then_some("remove the option that forces a renewal"));
