@@ -99,7 +99,7 @@ fn asked_services<'d>(
     let edited = diff.changes().filter(|it| is_edited_service(it)).filter_map(|change| {
         let key = change.key.as_ref()?;
         let (running, new) =
-            diff.running.services.get(&change.name).zip(diff.specs.services.get(key))?;
+            diff.running.service(&change.name).zip(diff.specs.services.get(key))?;
         let revert = Revert::of_last_update(running, new, &prepared.stack);
         let edits_setting = changed_paths(&running.spec, new).iter().any(|it| it != IMAGE_PATH);
         Some(AskedService {

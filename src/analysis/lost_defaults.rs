@@ -94,7 +94,7 @@ fn image_variables_without_value<'a>(prepared: &'a PreparedDeploy) -> Vec<&'a Va
 /// Returns the image that the last deploy gave a service, if it still runs, and the one that this `change` replaces it with.
 fn replaced_release<'a>(change: &Change, diff: &'a Diff) -> Option<[&'a str; 2]> {
     change.fields.iter().find(|it| it.path == IMAGE_PATH && it.outcome != Outcome::Unknown)?;
-    let running = &diff.running.services.get(&change.name)?.spec;
+    let running = &diff.running.service(&change.name)?.spec;
     let deployed = running.labels.get(IMAGE_LABEL)?;
     let new = diff.specs.services.get(change.key.as_ref()?)?.labels.get(IMAGE_LABEL)?;
 

@@ -187,7 +187,7 @@ impl Simulation {
 
     /// Whether tasks run before the deploys, and there are few enough for a plan.
     fn simulates_running_tasks(&self) -> bool {
-        self.cluster().tasks.as_ref().is_some_and(|it| !it.is_empty()) && self.excess().is_none()
+        self.cluster().has_tasks() && self.excess().is_none()
     }
 
     /// The placement of the new tasks. Running tasks keep their nodes unless an update is stuck, even if the deploy
@@ -359,7 +359,7 @@ impl Simulation {
     /// The swarm after all deploys. If possible, it has room for the `upcoming` services of a later deploy.
     pub(super) fn result(&self, upcoming: &[ServiceSpec]) -> Cluster {
         // Over running tasks, our search also uses the facts about the specs, and can give another order.
-        let is_first_deploy = self.input.cluster.tasks.as_ref().is_none_or(Vec::is_empty);
+        let is_first_deploy = !self.input.cluster.has_tasks();
         plan::after_deploys(
             &self.input.stacks(),
             &self.input.networks,

@@ -22,7 +22,8 @@ use crate::rules::framework::suppression::{self, Directive, Silenced, Suppressio
 pub(crate) fn directives(sources: &Sources, stack: &Stack) -> Vec<Directive> {
     let mut found = Vec::new();
     for (id, source) in sources.all() {
-        if !source.text.contains("swarm-plan:") {
+        // One of the sources can be the description of a large swarm.
+        if memchr::memmem::find(source.text.as_bytes(), b"swarm-plan:").is_none() {
             continue;
         }
 

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
 use swarm_plan_core::cluster::running::RunningService;
+use swarm_plan_core::shared::Shared;
 
 use crate::analysis::contents::running;
 use crate::analysis::{DeployContext, PreparationDepth, prepare};
@@ -88,5 +89,5 @@ fn load_departed_services(
         spec.endpoint_spec = None;
         !spec.task_template.container_spec.mounts.is_empty() && !kept.contains(key)
     });
-    running("", &specs).services.into_values().collect()
+    running("", &specs).services.into_inner().into_values().map(Shared::into_inner).collect()
 }

@@ -88,7 +88,7 @@ impl<'a> ExistingOutage<'a> {
             services.filter(|it| is_left_alone(it) && is_down(it, diff)).collect();
         let waiting = down.iter().filter(|it| has_waiting_task(it, diff));
         let stopped = diff.specs.services.iter().filter(|(_, spec)| {
-            let running = diff.running.services.get(&spec.name);
+            let running = diff.running.service(&spec.name);
             let scales_to_zero =
                 matches!(&spec.mode, Mode::Replicated(mode) if mode.replicas == Some(0));
             scales_to_zero
@@ -162,7 +162,7 @@ fn is_left_alone(change: &Change) -> bool {
 /// Whether the service of a `change` has too few working tasks before the deploy, is a server that has exited, or is a
 /// script waiting for its next run.
 fn is_down(change: &Change, diff: &Diff) -> bool {
-    let Some(service) = diff.running.services.get(&change.name) else { return false };
+    let Some(service) = diff.running.service(&change.name) else { return false };
     service.shortfall_among(None, Some(diff.running)).is_some()
         || change.remarks.iter().any(|it| matches!(it, Remark::NotRunning { .. }))
         || rules::ended_server(service, diff).is_some()
@@ -172,7 +172,7 @@ fn is_down(change: &Change, diff: &Diff) -> bool {
 /// Whether the service of a `change` has a pending task that Swarm would start as soon as a node has room, even without
 /// a deploy.
 fn has_waiting_task(change: &Change, diff: &Diff) -> bool {
-    let service = diff.running.services.get(&change.name);
+    let service = diff.running.service(&change.name);
     let Some(tasks) = service.and_then(|it| it.tasks.as_ref()) else { return false };
     tasks.wanted().any(|task| task.lacks_node() && !task.may_be_forgotten())
 }

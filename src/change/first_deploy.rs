@@ -47,7 +47,7 @@ fn leaving_programs<'a>(diff: &'a Diff, old: &'a OldState) -> BTreeSet<&'a str> 
         diff.left.iter().filter(|it| it.object == Object::Service).map(|it| &it.name);
     let services = diff.changes().filter(|it| it.object == Object::Service);
     let pruned = services.filter(|it| it.outcome == Outcome::Delete).map(|it| &it.name);
-    let leaving_here = left_running.chain(pruned).filter_map(|it| diff.running.services.get(it));
+    let leaving_here = left_running.chain(pruned).filter_map(|it| diff.running.service(it));
     let leaving_elsewhere = old.change_context().departed.iter().flat_map(|it| it.services());
     leaving_here.chain(leaving_elsewhere).map(|it| program(&it.spec)).collect()
 }

@@ -51,7 +51,7 @@ impl RealSwarm {
     pub(super) fn revealed_for(&self, stack: &str) -> DeployedState {
         let own = self.revealed.iter().flat_map(|it| it.services_of(stack));
         let mut state = self.shown.clone();
-        state.services.extend(own.map(|(name, service)| (name.to_owned(), service.clone())));
+        state.services.extend(own.map(|(name, service)| (name.to_owned(), service.clone().into())));
         state
     }
 

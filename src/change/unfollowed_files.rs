@@ -139,7 +139,7 @@ impl ChangedDeploy<'_> {
         for service in &stack.services {
             let skips_them = || {
                 let new = diff.specs.services.get(&service.name.value);
-                let running = new.and_then(|it| diff.running.services.get(&it.name));
+                let running = new.and_then(|it| diff.running.service(&it.name));
                 running
                     .zip(new)
                     .is_some_and(|(running, new)| skips_init_scripts(&running.spec, new))

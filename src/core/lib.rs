@@ -27,6 +27,9 @@ pub mod amount;
 /// Results that stacks with the same input share.
 pub mod memo;
 
+/// Values that are copied only when they change.
+pub mod shared;
+
 /// The syntax of shells, and the wrappers of commands.
 pub mod shell;
 

@@ -45,7 +45,7 @@ type Shared<K, T> = Mutex<FxHashMap<K, Arc<T>>>;
 /// The inventories and stacks that a workspace has parsed. Each is used only while its inputs are the same.
 #[derive(Default)]
 pub(crate) struct ParseCache {
-    inventories: Mutex<Inventories>,
+    inventories: Arc<Mutex<Inventories>>,
     /// A stack can be kept twice: with and without the objects that earlier deploys create.
     stacks: Shared<(StackKey, Arc<CreatedObjects>), KeptStack>,
     /// `None` unless the files cannot change.
@@ -65,6 +65,11 @@ impl ParseCache {
     /// It does not notice if their files change.
     pub(crate) fn of_whole_stacks() -> Self {
         Self { loaded: Some(Shared::default()), ..Self::default() }
+    }
+
+    /// Returns a cache for other versions of the stacks, which shares only the inventories with this one.
+    pub(crate) fn without_stacks(&self) -> Self {
+        Self { inventories: Arc::clone(&self.inventories), ..Self::default() }
     }
 
     /// Takes over the stacks that `other` has loaded for these deploys. They must read the same in both trees.

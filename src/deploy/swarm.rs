@@ -6,7 +6,7 @@ use std::time::SystemTime;
 use swarm_plan_core::cluster::pairing::copy_manual_settings;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::cluster::{Cluster, Problem, export, inventory};
-use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::source::{Source, SourceId, Sources};
 use swarm_plan_core::value::inventory_facts::InventoryFacts;
 
 use crate::deploy::parse_cache::ParseCache;
@@ -70,12 +70,10 @@ impl ParsedNodes {
 /// The state of a running swarm. It is read once, and shared by all stacks.
 #[derive(Debug)]
 pub(crate) struct LiveSwarm {
-    /// The address of the manager.
-    name: String,
     /// The options with which the user has selected it.
     pub selection: Arc<SwarmSelection>,
-    /// The text that findings about the nodes point into.
-    text: String,
+    /// The text that findings about the nodes point into. Its name is the address of the manager.
+    description: Arc<Source>,
     /// All that the Engine has reported, unless the text has it.
     reported: Option<ParsedNodes>,
     parsed: ParseCache,
@@ -91,9 +89,11 @@ impl LiveSwarm {
         selection: Arc<SwarmSelection>,
     ) -> Self {
         Self {
-            name: source.to_owned(),
             selection,
-            text: export::inventory(&reported.cluster, source),
+            description: Arc::new(Source::new(
+                source,
+                export::inventory(&reported.cluster, source),
+            )),
             reported: Some(reported),
             parsed: ParseCache::default(),
             proxies: RunningProxies::default(),
@@ -105,9 +105,8 @@ impl LiveSwarm {
         // A snapshot holds JSON values, which always serialize.
         let text = serde_json::to_string(snapshot).unwrap_or_default();
         Self {
-            name: snapshot.source.clone(),
             selection,
-            text,
+            description: Arc::new(Source::new(&snapshot.source, text)),
             reported: None,
             parsed: ParseCache::default(),
             proxies: RunningProxies::default(),
@@ -126,9 +125,9 @@ impl LiveSwarm {
 
     /// Like [`Self::cluster`], with the problems of its description.
     pub(super) fn nodes(&self, sources: &mut Sources) -> Arc<ParsedNodes> {
-        let source = sources.add(&self.name, self.text.as_str());
+        let source = sources.add_shared(Arc::clone(&self.description));
         self.parsed.nodes("", source, "", || {
-            let mut nodes = ParsedNodes::read(source, &self.text);
+            let mut nodes = ParsedNodes::read(source, &self.description.text);
             if let Some(reported) = &self.reported {
                 let cluster = Arc::make_mut(&mut nodes.cluster);
                 export::restore_omitted(cluster, &reported.cluster);

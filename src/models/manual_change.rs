@@ -44,8 +44,7 @@ pub(crate) fn has_overwritten(key: &str, diff: &Diff, histories: &ServiceHistori
 /// Returns the changed fields that might hold a manual change worth keeping.
 pub(crate) fn candidates<'a>(change: &'a Change, diff: &Diff) -> Vec<&'a Field> {
     let is_of_real_service = diff.running.is_real_swarm() && change.object == Object::Service;
-    let Some(service) = diff.running.services.get(&change.name).filter(|_| is_of_real_service)
-    else {
+    let Some(service) = diff.running.service(&change.name).filter(|_| is_of_real_service) else {
         return Vec::new();
     };
 
@@ -112,7 +111,7 @@ fn is_manual_without_history(field: &Field, change: &Change, diff: &Diff) -> boo
     }
 
     let new = change.key.as_ref().and_then(|it| diff.specs.services.get(it));
-    diff.running.services.get(&change.name).zip(new).is_some_and(|(service, new)| {
+    diff.running.service(&change.name).zip(new).is_some_and(|(service, new)| {
         let is_file_unchanged = service.spec.labels.get(IMAGE_LABEL) == new.labels.get(IMAGE_LABEL);
         is_file_unchanged && !service.versions().is_undo()
     })

@@ -155,7 +155,7 @@ impl Reverts {
     ) -> Self {
         let undone = edited.filter_map(|key| {
             let new = diff.specs.services.get(key)?;
-            let service = diff.running.services.get(&new.name)?;
+            let service = diff.running.service(&new.name)?;
             let earlier = histories.get(&new.name).into_iter().flat_map(|it| &it.earlier_versions);
             let of_commits =
                 earlier.rev().filter_map(|it| Revert::of_commit(it, service, new, stack));
@@ -168,7 +168,7 @@ impl Reverts {
         let is_broken = |service: &RunningService| service.is_down() || has_failed_update(service);
         let working = histories
             .iter()
-            .filter(|(name, _)| !diff.running.services.get(*name).is_some_and(is_broken));
+            .filter(|(name, _)| !diff.running.service(*name).is_some_and(is_broken));
         let barred = working.filter_map(|(name, history)| {
             Some((Namespace(diff.name).strip(name).to_owned(), NoRevert::of(history)?))
         });

@@ -24,7 +24,7 @@ impl<'a> ServiceUpdate<'a> {
         let services = diff.changes().filter(|it| it.object == Object::Service);
         let updates = services.filter_map(|change| {
             let key = change.key.as_ref()?;
-            let old = &diff.running.services.get(&change.name)?.spec;
+            let old = &diff.running.service(&change.name)?.spec;
             Some(Self {
                 change,
                 old,

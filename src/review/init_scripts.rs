@@ -16,7 +16,7 @@ use crate::rules::shared::init_scripts::{INIT_DIRECTORY, script_name, skips_init
 pub(super) fn notes(diff: &Diff, facts: &ChangeFacts) -> BTreeMap<String, String> {
     let mut notes = BTreeMap::new();
     for change in diff.changes().filter(|it| it.object == Object::Service) {
-        let old = diff.running.services.get(&change.name).map(|it| &it.spec);
+        let old = diff.running.service(&change.name).map(|it| &it.spec);
         let new = change.key.as_ref().and_then(|it| diff.specs.services.get(it));
         let Some((old, new)) = old.zip(new) else { continue };
 

@@ -43,7 +43,7 @@ impl ContentComparer<'_> {
         let mut compared = BTreeMap::new();
         let mut replaced = Vec::new();
         for service in self.diff.specs.services.values() {
-            let Some(running) = self.diff.running.services.get(&service.name) else { continue };
+            let Some(running) = self.diff.running.service(&service.name) else { continue };
             let before = files(&running.spec);
             for (object, target, name) in files(service) {
                 let is_replaced =

@@ -28,7 +28,7 @@ pub(super) fn hazard(
 
 /// Whether a service does not exist yet, or is known to lack a task that serves.
 pub(super) fn is_down(change: &Change, diff: &Diff) -> bool {
-    let running = diff.running.services.get(&change.name);
+    let running = diff.running.service(&change.name);
     running.is_none_or(|it| it.tasks.is_some() && it.versions().serving().next().is_none())
 }
 
@@ -78,7 +78,7 @@ fn unfinished_migration(
 
     unchanged_migrations.find_map(|change| {
         let name = diff.specs.facts.shown_name(&change.name);
-        let service = diff.running.services.get(&change.name)?;
+        let service = diff.running.service(&change.name)?;
         match service.versions().current() {
             VersionState::Failed => Some(format!(
                 "the migration {name} has failed: {}",
@@ -114,7 +114,7 @@ fn second_writer(diff: &Diff) -> Option<String> {
         created.filter_map(|it| diff.specs.services.get(it.key.as_ref()?)).collect();
 
     diff.left.iter().filter(|it| it.object == Object::Service).find_map(|left| {
-        let old = &diff.running.services.get(&left.name)?.spec;
+        let old = &diff.running.service(&left.name)?.spec;
         let new = created.iter().find(|it| share_storage(old, it))?;
         Some(format!(
             "{} would write to the data of {}, which keeps running",

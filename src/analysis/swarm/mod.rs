@@ -10,7 +10,7 @@ pub(crate) mod earlier;
 pub(crate) mod links;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use rustc_hash::FxHashSet;
 use swarm_plan_core::cluster::Cluster;
@@ -192,6 +192,8 @@ pub(crate) struct SwarmModel {
     whole: OnceLock<Simulation>,
     /// The simulation without what rests on a guess, if there is such a thing.
     certain: OnceLock<Option<Simulation>>,
+    /// The latest model in which one of the stacks has other files. A fixed stack is analyzed several times.
+    latest_variant: Mutex<Option<StackInSwarm>>,
 }
 
 impl SwarmModel {
@@ -231,6 +233,7 @@ impl SwarmModel {
             past,
             whole: OnceLock::new(),
             certain: OnceLock::new(),
+            latest_variant: Mutex::default(),
         })
     }
 
@@ -354,24 +357,27 @@ impl StackInSwarm {
         known: Option<&Self>,
         is_same_state: bool,
     ) -> Self {
-        let on_same_cluster = if is_same_state { known } else { None };
-        if let Some(on_same_cluster) = on_same_cluster
-            && on_same_cluster.member().is_like(&member)
-        {
-            return on_same_cluster.clone();
+        let Some(known) = known.filter(|_| is_same_state) else {
+            return Self::replacing(known, member, Arc::new(cluster.clone()));
+        };
+        if known.member().is_like(&member) {
+            return known.clone();
         }
 
-        // Build a new model that keeps the other stacks, if there are any, and replaces this stack's member.
+        let mut latest = known.swarm.latest_variant.lock().unwrap_or_else(PoisonError::into_inner);
+        latest.take_if(|it| it.index != known.index || !it.member().is_like(&member));
+        let build = || Self::replacing(Some(known), member, Arc::clone(&known.swarm.before));
+        latest.get_or_insert_with(build).clone()
+    }
+
+    /// Builds a model that has `member` in the place of `known`, and keeps the other stacks, if there are any.
+    fn replacing(known: Option<&Self>, member: SwarmMember, before: Arc<Cluster>) -> Self {
         let (mut entries, index) = match known {
             Some(known) => (known.swarm.entries.clone(), known.index),
             None => (vec![SwarmEntry { member: Arc::default(), is_weak: false, run: None }], 0),
         };
         entries[index].member = Arc::new(member);
 
-        let before = match on_same_cluster {
-            Some(on_same_cluster) => Arc::clone(&on_same_cluster.swarm.before),
-            None => Arc::new(cluster.clone()),
-        };
         let running_links = known.map(|it| it.swarm.running_links.clone()).unwrap_or_default();
         Self::new(&SwarmModel::build(entries, before, Some([index].into()), running_links), index)
     }

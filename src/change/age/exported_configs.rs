@@ -62,7 +62,7 @@ impl<'a> ExportedConfigs<'a> {
     /// file of each, by its new name.
     pub(super) fn rename_in(&self, state: &mut DeployedState) -> BTreeMap<String, PathBuf> {
         let mut files = BTreeMap::new();
-        for (service, running) in &mut state.services {
+        for (service, running) in state.services.iter_mut() {
             for config in &mut running.spec.task_template.container_spec.configs {
                 let Some(file) = &config.file else { continue };
                 let target = (service.clone(), file.name.clone());

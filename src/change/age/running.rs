@@ -121,7 +121,7 @@ impl<'a> SwarmEdits<'a> {
         else {
             return false;
         };
-        let Some(old) = self.diff.running.services.get(&new.name) else { return false };
+        let Some(old) = self.diff.running.service(&new.name) else { return false };
         rules::definition(finding.rule).group == Group::Inventory
             && new.endpoint_spec.iter().flat_map(|it| &it.ports).any(|it| !it.is_ingress())
             && constraints(&old.spec) != constraints(new)
@@ -201,7 +201,7 @@ fn swarm_with_known_values(diff: &Diff) -> DeployedState {
 }
 
 fn is_down(change: &Change, diff: &Diff) -> bool {
-    let service = diff.running.services.get(&change.name);
+    let service = diff.running.service(&change.name);
     service.is_some_and(|it| it.shortfall_among(None, Some(diff.running)).is_some())
 }
 
@@ -223,7 +223,7 @@ fn is_of_image(field: &Field) -> bool {
 
 /// Whether a field differs because of the stack file. An image also changes when its tag moves.
 fn is_edited(change: &Change, field: &Field, diff: &Diff) -> bool {
-    let old = diff.running.services.get(&change.name).map(|it| &it.spec);
+    let old = diff.running.service(&change.name).map(|it| &it.spec);
     let new = change.key.as_ref().and_then(|key| diff.specs.services.get(key));
     let [old, new] = [old, new].map(|spec| spec.and_then(|it| it.labels.get(IMAGE_LABEL)));
     field.outcome != diff::Outcome::Unknown && (!is_of_image(field) || old != new)

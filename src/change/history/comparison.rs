@@ -200,7 +200,7 @@ fn compare_image(
         return None;
     }
 
-    let running_spec = &diff.running.services.get(&change.name)?.spec;
+    let running_spec = &diff.running.service(&change.name)?.spec;
     let running_image = &running_spec.task_template.container_spec.image;
     // `docker stack deploy` sets this label, and `docker service update --image` leaves it alone.
     let last_deployed_image = running_spec.labels.get(IMAGE_LABEL);

@@ -261,7 +261,7 @@ impl StackSearch<'_> {
     }
 
     fn service(&self, name: &str) -> Option<&RunningService> {
-        self.swarm.cluster.running.as_ref()?.services.get(name)
+        self.swarm.cluster.running.as_ref()?.service(name)
     }
 
     fn swarm_before_updates(&self) -> ComparedSwarm<'_> {

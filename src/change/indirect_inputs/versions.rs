@@ -99,7 +99,8 @@ impl FileVersions {
 
     /// Whether the old or the new version contains `text`.
     pub(super) fn mentions(&self, text: &str) -> bool {
-        self.any(|it| it.contains(text))
+        let finder = memchr::memmem::Finder::new(text);
+        self.any(|it| finder.find(it.as_bytes()).is_some())
     }
 
     /// Whether the file sets a variable after the change.

@@ -251,12 +251,15 @@ impl OldFiles {
     fn add_services_of_other_stacks(&self, state: &mut DeployedState) {
         // If `shop` is now deployed as `store`, the services of `shop` keep running.
         if let Some(specs) = self.former_specs() {
-            state.services.extend(running("", specs).services);
+            state.services.extend(running("", specs).services.into_inner());
         }
         // A service that moves here from another stack has left its data behind, so the rules must see it.
         let departed = self.impact.iter().flat_map(|it| it.context.departed.iter());
         for service in departed.flat_map(|it| it.services()) {
-            state.services.entry(service.spec.name.clone()).or_insert_with(|| service.clone());
+            state
+                .services
+                .entry(service.spec.name.clone())
+                .or_insert_with(|| service.clone().into());
         }
     }
 }

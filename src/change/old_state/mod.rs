@@ -134,9 +134,9 @@ impl OldState {
 /// Frees the ports of the stacks that the deploy of `inputs` removes first, as with `docker stack rm blog`.
 fn free_ports_of_removed_stacks(state: &mut DeployedState, inputs: &DeployInputs) {
     for stack in &inputs.deploy.source.method.removed_stacks {
-        let specs = state.services.values_mut().map(|it| &mut it.spec);
-        for spec in specs.filter(|it| belongs_to_stack(&it.labels, stack)) {
-            spec.endpoint_spec = None;
+        let services = state.services.values_mut();
+        for service in services.filter(|it| belongs_to_stack(&it.spec.labels, stack)) {
+            service.spec.endpoint_spec = None;
         }
     }
 }

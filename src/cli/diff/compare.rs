@@ -397,7 +397,8 @@ fn old_state(
     global: &GlobalArgs,
 ) -> Result<OldState, Error> {
     // The old side runs on the same nodes, but shares no loaded stack.
-    let workspace = Workspace::of(workspace.inventories.clone());
+    let parse_cache = Arc::new(workspace.parse_cache.without_stacks());
+    let workspace = Workspace { parse_cache, ..Workspace::of(workspace.inventories.clone()) };
     match old {
         OldSideSource::Live(_, swarm) => of_swarm(swarm, None),
         OldSideSource::Snapshot(snapshot, path) => {

@@ -100,13 +100,14 @@ impl SwarmOverview {
         change: &mut ComparedChange,
     ) -> Result<(), Error> {
         let undeclared = undeclared(&pairs).stacks;
+        let deployed: BTreeSet<_> = stacks(&self.running).into_keys().map(str::to_owned).collect();
         let mut has_differences = false;
         for StackPair { old, new, .. } in pairs {
             let Some(mut deploy) = new else { continue };
             let StackDescription { name, files, .. } = deploy.about();
             // The deploy may have had variables that are not set here.
             deploy.options.is_deployed_elsewhere = true;
-            if !stacks(&self.running).contains_key(name.as_str()) {
+            if !deployed.contains(&name) {
                 self.troubles
                     .push((name, format!("is not deployed ({})", join_abbreviated(&files))));
                 let pair = StackPair::new(old, Some(deploy));

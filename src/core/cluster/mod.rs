@@ -36,6 +36,7 @@ pub use task_error::TaskError;
 pub use update_state::UpdateState;
 
 use crate::cluster::running::DeployedState;
+use crate::shared::Shared;
 use crate::source::{Named, Spanned};
 use crate::swarm::convert::Existing;
 use crate::value::client::DockerClient;
@@ -69,9 +70,9 @@ pub struct Cluster {
     pub configs: Option<Vec<Spanned<String>>>,
     /// Cluster volumes.
     pub volumes: Option<Vec<Named<Volume>>>,
-    pub networks: Option<Vec<Named<Network>>>,
-    pub services: Option<Vec<Named<Service>>>,
-    pub tasks: Option<Vec<Task>>,
+    pub networks: Option<Shared<Vec<Named<Network>>>>,
+    pub services: Option<Shared<Vec<Named<Service>>>>,
+    pub tasks: Option<Shared<Vec<Task>>>,
     /// The complete running state that a deploy is compared with, if it is available.
     pub running: Option<Box<DeployedState>>,
     /// Further facts about the swarm, such as the directories that all nodes mount.
@@ -87,6 +88,12 @@ impl Cluster {
     /// Returns the same swarm with another state to compare a deploy with.
     pub fn with_running(self, running: Option<DeployedState>) -> Self {
         Self { running: running.map(Box::new), ..self }
+    }
+
+    /// Whether it is known to have tasks.
+    #[doc(hidden)]
+    pub fn has_tasks(&self) -> bool {
+        self.tasks.as_ref().is_some_and(|it| !it.is_empty())
     }
 
     /// Infers the Docker client release from the Engine versions of the managers. Uses the newest,

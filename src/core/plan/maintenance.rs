@@ -333,7 +333,7 @@ impl<'a> Swarm<'a> {
             apply_moves(&mut self.services[moves[0].service], moves);
         }
 
-        self.settled.tasks = Some(place::settled_tasks(&self.services, &self.settled));
+        self.settled.tasks = Some(place::settled_tasks(&self.services, &self.settled).into());
         let specs: Vec<&ServiceSpec> = self.services.iter().map(|it| it.spec).collect();
         let schedule = scheduler::schedule(&specs, &self.settled, &self.options);
 
@@ -344,7 +344,7 @@ impl<'a> Swarm<'a> {
             service.tasks.retain(|task| !self.given_up.contains(&(index, task.slot)));
         }
         drop(schedule.state);
-        self.settled.tasks = Some(place::settled_tasks(&self.services, &self.settled));
+        self.settled.tasks = Some(place::settled_tasks(&self.services, &self.settled).into());
     }
 }
 

@@ -1,6 +1,6 @@
 //! Computes the final placement of all tasks, after removed tasks have released their resources.
 
-use crate::cluster::running::{RunningService, Shortfall};
+use crate::cluster::running::Shortfall;
 use crate::cluster::{Cluster, Service as Running, Task, TaskState};
 use crate::plan::DeployedStacks;
 use crate::plan::assumptions::TaskConditions;
@@ -105,7 +105,7 @@ pub(super) fn waiting(
     let first = empty.replay(&wanted, options, conditions.trial);
     // In an empty swarm no task is replaced or removed, so nothing changes later.
     if existing.is_empty()
-        && cluster.tasks.as_ref().is_none_or(Vec::is_empty)
+        && !cluster.has_tasks()
         && let Some(service) = wanted.iter().position(|it| it.name == name)
     {
         let others = (0..wanted.len()).filter(|it| *it != service);
@@ -216,14 +216,14 @@ fn may_free_room_for_pending(services: &[Service]) -> bool {
 /// Whether the version of each task of the service is known.
 fn knows_versions(cluster: &Cluster, service: &str) -> bool {
     let running = cluster.running.as_ref().and_then(|it| it.services.get(service));
-    running.is_none_or(RunningService::knows_versions)
+    running.is_none_or(|it| it.knows_versions())
 }
 
 /// Returns the shortfall of a service that the deploy leaves alone but that is not fully running.
 /// Services with pending tasks are skipped, because they are reported separately.
 fn current_shortfall(service: &Service, cluster: &Cluster) -> Option<Down> {
     let is_kept = service.change.as_ref().is_some_and(|it| it.replaced == 0);
-    let running = cluster.running.as_ref()?.services.get(service.name)?;
+    let running = cluster.running.as_ref()?.service(service.name)?;
     if !is_kept || service.spec.mode.is_job() || service.waiting() > 0 {
         return None;
     }
@@ -311,7 +311,7 @@ pub(super) fn settled_cluster(
         volumes: cluster.volumes.clone(),
         networks: cluster.networks.clone(),
         services: Some(services.iter().map(running).collect()),
-        tasks: Some(settled_tasks(services, cluster)),
+        tasks: Some(settled_tasks(services, cluster).into()),
         facts: cluster.facts.clone(),
         ..Cluster::default()
     }

@@ -72,7 +72,7 @@ pub(super) fn search(
 ) -> PlacementSearch {
     let space = SearchSpace::new(wanted, positions, cluster, options);
     // Without existing tasks, there is nothing to replace or remove.
-    if cluster.tasks.as_ref().is_none_or(Vec::is_empty) {
+    if !cluster.has_tasks() {
         return space.search();
     }
     if space.has_room_for_any_update() {

@@ -146,7 +146,13 @@ impl<'a> RolloutRun<'a> {
             return Some(refusal);
         }
 
-        let others = self.possible_conflicts(spec, own).into_iter();
+        // Only the first service that publishes some ports can be named, and hundreds can publish the same ones.
+        let mut others = self.possible_conflicts(spec, own);
+        others.dedup_by(|(_, later), (_, earlier)| {
+            later.endpoint_spec == earlier.endpoint_spec
+                && !later.name.eq_ignore_ascii_case(&spec.name)
+        });
+        let others = others.into_iter();
         let others = others.map(|(at, it)| (format!("{at:010}"), it.clone()));
         let mut services: std::collections::BTreeMap<_, _> = others.collect();
         // This key sorts after the numeric ones, so a conflict is attributed to the new spec.

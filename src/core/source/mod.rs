@@ -13,6 +13,7 @@ mod lines;
 
 use std::num::NonZeroU32;
 use std::ops::{Deref, Range};
+use std::sync::Arc;
 
 pub use encoding::{NotText, decode, decode_lossy, decode_utf8, has_byte_order_mark, utf8_mark};
 pub use files::{Files, NoFiles, Unreadable, go_error, is_ours, normalize_path, without_number};
@@ -290,28 +291,40 @@ impl Source {
     }
 }
 
-/// All source files of one analysis.
+/// All source files of one analysis. Its clones share their texts.
 #[derive(Clone, Debug, Default)]
-pub struct Sources(Vec<Source>);
+pub struct Sources(Vec<Arc<Source>>);
 
 impl Sources {
     pub fn add(&mut self, name: impl Into<String>, text: impl Into<String>) -> SourceId {
-        self.0.push(Source::new(name, text));
+        self.add_shared(Arc::new(Source::new(name, text)))
+    }
+
+    /// Adds a source that other analyses have too, such as the description of a swarm.
+    #[doc(hidden)]
+    pub fn add_shared(&mut self, source: Arc<Source>) -> SourceId {
+        self.0.push(source);
         SourceId::new(self.0.len() - 1)
+    }
+
+    /// Returns the sources for a caller that keeps them.
+    #[doc(hidden)]
+    pub fn shared(&self) -> &[Arc<Source>] {
+        &self.0
     }
 
     /// Changes the name that reports show for a source.
     #[doc(hidden)]
     pub fn rename(&mut self, id: SourceId, name: String) {
-        if let Some(source) = self.0.get_mut(id.index()) {
-            source.name = name;
+        if let Some(source) = self.0.get_mut(id.index()).filter(|it| it.name != name) {
+            Arc::make_mut(source).name = name;
         }
     }
 
     /// Replaces the content of a source and keeps its name.
     pub fn replace(&mut self, id: SourceId, text: impl Into<String>) {
         if let Some(source) = self.0.get_mut(id.index()) {
-            *source = Source::new(std::mem::take(&mut source.name), text);
+            *source = Arc::new(Source::new(&source.name, text));
         }
     }
 
@@ -320,6 +333,6 @@ impl Sources {
     }
 
     pub fn all(&self) -> impl Iterator<Item = (SourceId, &Source)> {
-        self.0.iter().enumerate().map(|(at, source)| (SourceId::new(at), source))
+        self.0.iter().enumerate().map(|(at, source)| (SourceId::new(at), &**source))
     }
 }

@@ -33,7 +33,7 @@ impl FailingService {
         snapshot.reduce_tasks(now);
 
         let running = DeployedState::of_snapshot(&snapshot);
-        running.services.values().filter(|it| it.is_failing()).map(Self::of).collect()
+        running.services.values().filter(|it| it.is_failing()).map(|it| Self::of(it)).collect()
     }
 
     fn of(service: &RunningService) -> Self {

@@ -107,7 +107,7 @@ impl Exporter {
     /// the names of these services in `stacks`.
     pub(crate) fn use_running_versions(&mut self, stacks: &[&str]) -> Vec<String> {
         let mut unfinished = Vec::new();
-        for (name, service) in &mut self.running.services {
+        for (name, service) in self.running.services.iter_mut() {
             if stack_of(&service.spec).is_some_and(|it| stacks.contains(&it))
                 && let Some(note) = notes::use_running_version(service)
             {

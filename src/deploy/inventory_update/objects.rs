@@ -132,7 +132,7 @@ fn is_in_api_format(service: &Node) -> bool {
 
 /// Updates a list of network names. Such a list cannot say that a network is local, so none of those is added.
 fn update_network_names(list: &YamlCursor, comparison: &Comparison, editor: &mut Editor) -> Edited {
-    let networks = comparison.live.networks.as_deref().unwrap_or_default();
+    let networks = comparison.live.networks.clone().unwrap_or_default();
     let listed = list.children();
     for item in &listed {
         if networks.iter().all(|it| item.node().as_text() != Some(it.name.as_str())) {

@@ -4,9 +4,10 @@
 
 use std::collections::BTreeSet;
 use std::ops::Range;
-use std::sync::{Mutex, OnceLock, PoisonError};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError, Weak};
 
 use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::source::Source;
 use swarm_plan_core::stack::public_names::is_like_name;
 
 use crate::masking::mask::Vocabulary;
@@ -76,18 +77,33 @@ pub(super) enum MatchedSecretPart<'a> {
 pub(super) struct PublicText {
     vocabulary: Vocabulary,
     /// The texts that are not in `files` yet. They are indexed at the first match, which is rare.
-    pending: Vec<String>,
+    pending: Vec<Arc<Source>>,
+    /// The sources that were added, by their addresses. All stacks of a swarm share the one that describes it.
+    added: FxHashMap<usize, Weak<Source>>,
     files: Index,
 }
 
 impl PublicText {
     pub(super) fn new(vocabulary: Vocabulary) -> Self {
-        Self { vocabulary, pending: Vec::new(), files: Index::default() }
+        Self {
+            vocabulary,
+            pending: Vec::new(),
+            added: FxHashMap::default(),
+            files: Index::default(),
+        }
     }
 
     /// Exempts `text`, which the readers of the output can see anyway.
     pub(super) fn add(&mut self, text: &str) {
-        self.pending.push(text.to_owned());
+        self.pending.push(Arc::new(Source::new("", text)));
+    }
+
+    /// Like [`Self::add`], for the text of a `source`.
+    pub(super) fn add_source(&mut self, source: &Arc<Source>) {
+        // The weak pointer keeps the address from being used again.
+        if self.added.insert(Arc::as_ptr(source).addr(), Arc::downgrade(source)).is_none() {
+            self.pending.push(Arc::clone(source));
+        }
     }
 
     /// Whether the match in these bytes of `text` is public.
@@ -106,7 +122,7 @@ impl PublicText {
         }
 
         for pending in self.pending.drain(..) {
-            self.files.add(&pending);
+            self.files.add(&pending.text);
         }
         self.files.has(found) || (self.can_be_ours(text, range, kind) && self.is_own_word(found))
     }

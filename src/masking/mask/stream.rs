@@ -123,10 +123,10 @@ pub(crate) fn add_stack(name: &str, environment: &Environment, sources: &Sources
         }
 
         state.public.add(name);
-        for (_, source) in sources.all() {
+        for source in sources.shared() {
             state.public.add(&source.name);
             if !confidential::is_outside(&source.text) {
-                state.public.add(&source.text);
+                state.public.add_source(source);
             }
         }
     });

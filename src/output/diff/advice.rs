@@ -94,7 +94,7 @@ pub(super) fn advice(
         // A renamed service can conflict with its old self, which keeps running.
         (Object::Service, Outcome::Fails) => {
             let old = change.remarks.iter().find_map(|it| match it {
-                Remark::RenamedFrom { old, runs_on: true, .. } => diff.running.services.get(old),
+                Remark::RenamedFrom { old, runs_on: true, .. } => diff.running.service(old),
                 _ => None,
             })?;
             Some(advise_removal(
@@ -129,7 +129,7 @@ fn free_ports(
 
     let mut commands = Vec::new();
     for holder in holders {
-        let running = diff.running.services.get(holder);
+        let running = diff.running.service(holder);
         let Some(endpoint) = running.and_then(|it| it.spec.endpoint_spec.as_ref()) else {
             continue;
         };

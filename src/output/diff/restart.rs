@@ -144,7 +144,7 @@ impl ReviewedComparison<'_> {
             None => UpdateForecast::configured(spec, tasks, one_shot, self.entrances()),
         };
 
-        let old = self.diff.running.services.get(&change.name);
+        let old = self.diff.running.service(&change.name);
         if matches!(forecast.effect, UpdateEffect::Seamless | UpdateEffect::Rolling)
             && old.is_some_and(|it| switches_routed_port(&it.spec, spec))
         {

@@ -100,7 +100,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let stack = deployment.stack;
     for change in diff.changes().filter(|it| !it.fields.is_empty()) {
         let Some(service) = change.key.as_ref().and_then(|it| stack.service(it)) else { continue };
-        let Some(old) = diff.running.services.get(&change.name) else { continue };
+        let Some(old) = diff.running.service(&change.name) else { continue };
 
         let keeps_image =
             !change.fields.iter().any(|it| it.path == "TaskTemplate.ContainerSpec.Image");

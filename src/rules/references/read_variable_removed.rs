@@ -90,7 +90,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let stack = deployment.stack;
     for change in diff.changes().filter(|it| !it.fields.is_empty()) {
         let Some(service) = change.key.as_ref().and_then(|it| stack.service(it)) else { continue };
-        let Some(old) = diff.running.services.get(&change.name) else { continue };
+        let Some(old) = diff.running.service(&change.name) else { continue };
 
         let variables =
             old.spec.task_template.container_spec.env.iter().filter_map(|it| it.split_once('='));

@@ -152,7 +152,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let dependencies = Dependencies::of(stack, context.calls());
     // While one member of a cluster is down, the others answer. `cluster-restarts-together` checks that.
     for (database, outage) in databases.into_iter().filter(|(it, _)| !dependencies.is_member(it)) {
-        let is_down_now = diff.running.services.get(database).is_some_and(RunningService::is_down);
+        let is_down_now = diff.running.service(database).is_some_and(RunningService::is_down);
         // A caller is harmed if it passes three tests. First, it needs this database. The stack's files show that, and
         // for a database that is down now, so can a connection to another stack. Second, it has something to lose: if
         // the database is down now, a caller that is down too, or that retries a failed version, has not. Nor has
@@ -225,8 +225,7 @@ fn outage_of(database: &RunningService, diff: &Diff) -> Outage {
 
 /// Whether a client has something to lose. If the outage has already broken it, the deploy might be the repair.
 fn replaces_working_version(client: &RestartedService, diff: &Diff) -> bool {
-    let is_down =
-        diff.running.services.get(&client.change.name).is_some_and(RunningService::is_down);
+    let is_down = diff.running.service(&client.change.name).is_some_and(RunningService::is_down);
     !is_down && client.change.retry().is_none()
 }
 
@@ -234,7 +233,7 @@ fn replaces_working_version(client: &RestartedService, diff: &Diff) -> bool {
 /// order would protect.
 fn is_repaired(caller: &RestartedService, database: &str, diff: &Diff, reverts: &Reverts) -> bool {
     let key = &caller.service.name.value;
-    let running = diff.running.services.get(&caller.change.name).filter(|it| has_failed_update(it));
+    let running = diff.running.service(&caller.change.name).filter(|it| has_failed_update(it));
     let Some((running, new)) = running.zip(diff.specs.services.get(key)) else { return false };
     if reverts.of(key).is_some_and(|it| it.is_whole) {
         return true;

@@ -100,7 +100,7 @@ pub(crate) const RULE: Rule = Rule {
 /// version. The task is then *forgotten*: it stays pending even if a node becomes available.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for change in diff.changes().filter(|it| keeps_version(it)) {
-        let running = diff.running.services.get(&change.name);
+        let running = diff.running.service(&change.name);
         let Some(tasks) = running.and_then(|it| it.tasks.as_ref()) else { continue };
         let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
             continue;

@@ -152,7 +152,7 @@ fn report_stopped_task(
     // that worked.
     let help = help_for_down_callee(change, diff, context).unwrap_or_else(|| {
         let last_good_version =
-            diff.running.services.get(&change.name).and_then(|it| it.versions().last_good());
+            diff.running.service(&change.name).and_then(|it| it.versions().last_good());
         help(last_good_version.map(|it| it.container_spec.image.as_str()))
     });
 
@@ -188,7 +188,7 @@ fn check_previous_spec(
     deployment: &StackOnCluster,
     context: &mut RuleContext,
 ) {
-    let running = diff.running.services.get(&change.name).filter(|_| keeps_version(change));
+    let running = diff.running.service(&change.name).filter(|_| keeps_version(change));
     let service_in_file = change.key.as_ref().and_then(|it| deployment.stack.service(it));
     let (Some(service), Some(service_in_file), Some(span)) =
         (running, service_in_file, change.span)

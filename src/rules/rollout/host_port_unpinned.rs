@@ -106,7 +106,7 @@ fn on_known_nodes(
     let cluster = deployment.cluster;
     let Some(spec) = deployment.spec(service) else { return };
     let swarm = cluster.running.as_ref().filter(|it| it.is_real_swarm());
-    let running = swarm.and_then(|it| it.services.get(&spec.name));
+    let running = swarm.and_then(|it| it.service(&spec.name));
     if !can_move_port(spec, running, cluster) {
         return;
     }

@@ -93,7 +93,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let facts = context.change_facts();
     for change in diff.changes() {
         let Some(field) = change.fields.iter().find(|it| it.path == IMAGE_PATH) else { continue };
-        let Some(service) = diff.running.services.get(&change.name) else { continue };
+        let Some(service) = diff.running.service(&change.name) else { continue };
         let Some(span) = field.span.or(change.span) else { continue };
 
         let running_image = without_digest(&service.spec.task_template.container_spec.image);

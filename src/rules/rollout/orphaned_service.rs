@@ -91,7 +91,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             }
             None => describe_removed(&[&orphan.name]),
         };
-        let Some(service) = diff.running.services.get(&orphan.name) else { continue };
+        let Some(service) = diff.running.service(&orphan.name) else { continue };
 
         let help = help(&service.spec, diff, deployment, context);
         context

@@ -158,7 +158,7 @@ pub(super) fn keeps_version(change: &Change) -> bool {
 /// Whether a service is new or edited, and deploying it does not repeat a failing version.
 fn is_released(change: &Change, diff: &Diff) -> bool {
     let is_edited = change.outcome == Outcome::Create || !change.fields.is_empty();
-    let is_failing = diff.running.services.get(&change.name).is_some_and(|service| {
+    let is_failing = diff.running.service(&change.name).is_some_and(|service| {
         service.is_failing()
             || service.tasks.iter().flat_map(|it| &it.all).any(RunningTask::lacks_node)
     });

@@ -102,7 +102,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for service in &deployment.stack.services {
         let Some(new) = deployment.spec(service) else { continue };
         let Some(image) = &service.image else { continue };
-        let Some(old) = diff.running.services.get(&new.name).map(|it| &it.spec) else { continue };
+        let Some(old) = diff.running.service(&new.name).map(|it| &it.spec) else { continue };
         let Some(placement) = &old.task_template.placement else { continue };
         // The running service must have a filter, and keep its image. The filter says nothing about the platforms of
         // another one.

@@ -37,7 +37,7 @@ impl RecoveryProspect {
     /// is `false` for a mere possibility. Returns `None` if no failure is recorded, or if nothing gives hope.
     pub(super) fn find(change: &Change, diff: &Diff, context: &RuleContext) -> Option<Self> {
         let stack = context.stack()?;
-        let running = diff.running.services.get(&change.name)?;
+        let running = diff.running.service(&change.name)?;
         let last_failure = running.versions().last_failure()?;
 
         if let Some(database) = last_failure.missed_database() {
@@ -82,7 +82,7 @@ impl RecoveryProspect {
 /// Returns the full name of a service that `caller` depends on, that is down, and that the deploy leaves as it is.
 pub(super) fn down_callee(caller: &str, diff: &Diff, context: &RuleContext) -> Option<String> {
     let is_changed = |name: &str| diff.changes().any(|it| it.name == name && changes_tasks(it));
-    let is_down = |name: &str| diff.running.services.get(name).is_some_and(RunningService::is_down);
+    let is_down = |name: &str| diff.running.service(name).is_some_and(RunningService::is_down);
     called_services(caller, diff, context)
         .into_iter()
         .find(|it| it != caller && is_down(it) && !is_changed(it))
@@ -94,7 +94,7 @@ pub(super) fn help_for_down_callee(
     diff: &Diff,
     context: &RuleContext,
 ) -> Option<String> {
-    let service = diff.running.services.get(&change.name)?;
+    let service = diff.running.service(&change.name)?;
     let last_failure = service.versions().last_failure()?;
     if last_failure.state == TaskState::Rejected {
         return None;
@@ -153,7 +153,7 @@ pub(super) fn callees_in_other_stacks<'a>(
 
 /// Whether a changed service does not exist yet, is down, or gets other networks or aliases.
 fn becomes_available(change: &Change, diff: &Diff) -> bool {
-    let running = diff.running.services.get(&change.name);
+    let running = diff.running.service(&change.name);
     running.is_none_or(|it| it.versions().serving().next().is_none())
         || change.fields.iter().any(|it| it.path.starts_with("TaskTemplate.Networks"))
 }

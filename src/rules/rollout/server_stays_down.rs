@@ -123,7 +123,7 @@ fn check_tasks(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleConte
     // The outcomes up to `InPlace` replace no task. A service with 0 tasks is meant to be down.
     let is_kept = |it: &&Change| it.outcome <= Outcome::InPlace && it.tasks != Some(0);
     for change in diff.changes().filter(is_kept) {
-        let Some(running) = diff.running.services.get(&change.name) else { continue };
+        let Some(running) = diff.running.service(&change.name) else { continue };
         let Some(service) = change.key.as_ref().and_then(|it| deployment.stack.service(it)) else {
             continue;
         };

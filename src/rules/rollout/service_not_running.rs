@@ -202,7 +202,7 @@ fn trouble_of_kept_tasks(
         Remark::NotRunning { running, tasks, error: Some(_) } => Some((*running, *tasks)),
         _ => None,
     })?;
-    let service = diff.running.services.get(&change.name)?;
+    let service = diff.running.service(&change.name)?;
     // The restart policy allows no further attempt, as with `condition: none`, so only a forced update helps.
     let is_given_up = service.shortfall(None).is_some_and(|it| it.is_given_up);
     // A task in a crash loop can be up at this moment, although `running` does not count it.

@@ -136,7 +136,7 @@ fn has_mounted_sqlite(service: &Service) -> bool {
 /// Reports a service that takes the data of one that keeps running, after the service or its stack was renamed.
 fn check_renamed(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let left = diff.left.iter().filter(|it| it.object == Object::Service);
-    let left = left.filter_map(|it| Some(&diff.running.services.get(&it.name)?.spec));
+    let left = left.filter_map(|it| Some(&diff.running.service(&it.name)?.spec));
     let left: Vec<_> = left
         .chain(services_under_old_stack_name(diff, deployment, context))
         .filter(|spec| !matches!(&spec.mode, Mode::Replicated(spec) if spec.replicas == Some(0)))

@@ -173,7 +173,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 
 /// Returns the names of the secrets that the deploy gives the service with this `key`, and that it no longer has.
 fn returning_secrets<'a>(key: &str, diff: &'a Diff) -> Vec<&'a str> {
-    let running_spec = |new: &ServiceSpec| diff.running.services.get(&new.name).map(|it| &it.spec);
+    let running_spec = |new: &ServiceSpec| diff.running.service(&new.name).map(|it| &it.spec);
     let Some(new) = diff.specs.services.get(key) else { return Vec::new() };
     let Some(running) = running_spec(new) else { return Vec::new() };
 

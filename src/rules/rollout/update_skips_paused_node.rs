@@ -72,7 +72,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let cluster = deployment.cluster;
     for node in cluster.nodes.iter().filter(|it| it.availability.value == Availability::Pause) {
         for change in diff.changes().filter(|it| it.object == Object::Service) {
-            let Some(old) = diff.running.services.get(&change.name) else { continue };
+            let Some(old) = diff.running.service(&change.name) else { continue };
             let Some(new) = change.key.as_ref().and_then(|it| diff.specs.services.get(it)) else {
                 continue;
             };

@@ -101,7 +101,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             continue;
         };
         let Some(known) = known_or_base(service, deployment.stack) else { continue };
-        let old = diff.running.services.get(&change.name);
+        let old = diff.running.service(&change.name);
         let Some((old, new)) = old.zip(deployment.spec(service)) else { continue };
         let is_running = diff.running.is_real_swarm() && old.versions().serving().next().is_some();
         let old = &old.spec.task_template.container_spec;

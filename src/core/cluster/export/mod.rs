@@ -64,7 +64,7 @@ pub fn restore_omitted(exported: &mut Cluster, reported: &Cluster) {
         node.value.engine = version.map(|it| Spanned::new(it, node.name.place));
         node.value.copy_manager_status(original);
     }
-    for service in exported.services.iter_mut().flatten() {
+    for service in exported.services.as_deref_mut().into_iter().flatten() {
         if let Some(original) = reported.service(&service.name) {
             service.value = original.value.clone();
         }

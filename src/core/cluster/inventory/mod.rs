@@ -200,10 +200,11 @@ fn root(reader: &mut InventoryReader, node: &yaml::Node, facts: &mut InventoryFa
     cluster.secrets = existing(reader, root, "secrets", |reader, it| reader.texts("secrets", it));
     cluster.configs = existing(reader, root, "configs", |reader, it| reader.texts("configs", it));
     cluster.volumes = existing(reader, root, "volumes", object::volumes);
-    cluster.networks = existing(reader, root, "networks", object::networks);
-    cluster.services = root.has("services").then(|| service::all(reader, root.raw("services")));
+    cluster.networks = existing(reader, root, "networks", object::networks).map(Into::into);
+    cluster.services =
+        root.has("services").then(|| service::all(reader, root.raw("services")).into());
     let tasks = root.has("tasks").then(|| task::all(reader, root.raw("tasks"), &cluster));
-    cluster.tasks = tasks;
+    cluster.tasks = tasks.map(Into::into);
     cluster
 }
 

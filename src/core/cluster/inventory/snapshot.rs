@@ -27,8 +27,8 @@ pub(super) fn cluster(root: &Node) -> (Cluster, Vec<Problem>) {
 
     if let Some(items) = list("services") {
         let services = services(items, networks.unwrap_or_default(), &mut problems);
-        cluster.tasks = list("tasks").map(|items| tasks(items, &services, &cluster));
-        cluster.services = Some(services);
+        cluster.tasks = list("tasks").map(|items| tasks(items, &services, &cluster).into());
+        cluster.services = Some(services.into());
     }
     (cluster, problems)
 }

@@ -30,6 +30,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::cluster::{TaskError, UpdateState};
 use crate::memo::Memo;
 use crate::private::SwarmPieces;
+use crate::shared::Shared;
 use crate::swarm::convert::{NAMESPACE_LABEL, id_of};
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::newer::Api;
@@ -53,10 +54,10 @@ pub struct DeployedState {
     pub is_whole: bool,
     /// The Engine's API version, if known.
     pub api: Option<Api>,
-    pub services: BTreeMap<String, RunningService>,
-    pub networks: BTreeMap<String, RunningNetwork>,
-    pub secrets: BTreeMap<String, RunningObject>,
-    pub configs: BTreeMap<String, RunningObject>,
+    pub services: Shared<BTreeMap<String, Shared<RunningService>>>,
+    pub networks: Shared<BTreeMap<String, RunningNetwork>>,
+    pub secrets: Shared<BTreeMap<String, RunningObject>>,
+    pub configs: Shared<BTreeMap<String, RunningObject>>,
     /// The lists to which access was denied.
     pub unseen: Unseen,
     /// The names and the generated text of a real swarm.
@@ -192,7 +193,8 @@ impl DeployedState {
     /// stored as a hash. A secret from a driver has none.
     pub fn of_specs(name: &str, specs: &Specs, is_known: &dyn Fn(&Data) -> bool) -> Self {
         let service = |spec: &ServiceSpec| {
-            (spec.name.clone(), RunningService { spec: spec.clone(), ..RunningService::default() })
+            let service = RunningService { spec: spec.clone(), ..RunningService::default() };
+            (spec.name.clone(), service.into())
         };
         let network = |spec: &NetworkSpec| {
             (spec.name.clone(), RunningNetwork { spec: spec.clone(), ..RunningNetwork::default() })
@@ -268,14 +270,19 @@ impl DeployedState {
             name: snapshot.source.clone(),
             is_whole: true,
             api: api(&snapshot.info),
-            services,
+            services: services.into_iter().map(|(name, it)| (name, it.into())).collect(),
             secrets,
-            configs,
+            configs: configs.into(),
             networks: networks.into_iter().map(|it| (it.spec.name.clone(), it)).collect(),
             unseen,
             pieces: Arc::new(SwarmPieces::of_snapshot(snapshot)),
             facts: SpecFacts::default(),
         }
+    }
+
+    /// Returns the service with this full name.
+    pub fn service(&self, name: &str) -> Option<&RunningService> {
+        self.services.get(name).map(|it| &**it)
     }
 
     /// Returns the services of a stack.
@@ -285,7 +292,7 @@ impl DeployedState {
     ) -> impl Iterator<Item = (&'a str, &'a RunningService)> {
         let own =
             self.services.iter().filter(move |(_, it)| belongs_to_stack(&it.spec.labels, stack));
-        own.map(|(name, it)| (name.as_str(), it))
+        own.map(|(name, it)| (name.as_str(), &**it))
     }
 
     /// Returns the state after `docker stack rm`. Volumes are not part of it.

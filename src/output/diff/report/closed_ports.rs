@@ -12,7 +12,7 @@ impl ReviewedComparison<'_> {
     pub(super) fn closed_ports(&self, change: &Change) -> Option<String> {
         let is_applied = change.object == Object::Service
             && !matches!(change.outcome, Outcome::None | Outcome::Ignored | Outcome::Fails);
-        let old = &self.diff.running.services.get(&change.name).filter(|_| is_applied)?.spec;
+        let old = &self.diff.running.service(&change.name).filter(|_| is_applied)?.spec;
         // A port that only the deploy knows might be the old one.
         if change
             .fields

@@ -21,7 +21,7 @@ impl ReviewedComparison<'_> {
 
     /// Whether the swarm shows that no task of a service works, so that its callers have nothing to lose.
     pub(super) fn is_down_already(&self, change: &Change) -> bool {
-        let running = self.diff.running.services.get(&change.name);
+        let running = self.diff.running.service(&change.name);
         running.is_some_and(|it| it.tasks.is_some() && it.is_down())
     }
 

@@ -535,8 +535,7 @@ fn restarts_without_change(reviewed: &ReviewedComparison) -> Option<&'static str
         );
     }
 
-    let mut running =
-        diff.specs.services.values().filter_map(|it| diff.running.services.get(&it.name));
+    let mut running = diff.specs.services.values().filter_map(|it| diff.running.service(&it.name));
     let lacks_digest = running.any(|old| {
         !old.id.is_empty() && !old.spec.task_template.container_spec.image.contains('@')
     });

@@ -24,7 +24,8 @@ pub(super) fn down<'a>(service: &'a RunningService, swarm: &'a DeployedState) ->
     let mut reached = vec![service];
     let mut next = 0;
     while let Some(&caller) = reached.get(next) {
-        let callees = swarm.services.values().filter(|it| calls(&caller.spec, &it.spec));
+        let callees =
+            swarm.services.values().map(|it| &**it).filter(|it| calls(&caller.spec, &it.spec));
         reached.extend(callees.filter(|it| seen.insert(&it.spec.name)));
         next += 1;
     }

@@ -24,7 +24,7 @@ impl WatchEvidence {
         let undone =
             self.progress.iter().filter(|it| matches!(self.undo(it), Some(Undo::Run { .. })));
         let undone: Vec<_> =
-            undone.filter_map(|it| self.state.running.services.get(&it.service)).collect();
+            undone.filter_map(|it| self.state.running.service(&it.service)).collect();
         if undone.is_empty() {
             return Vec::new();
         }
@@ -37,7 +37,7 @@ impl WatchEvidence {
         undone: &[&'a RunningService],
     ) -> Option<ChangedCaller<'a>> {
         let details = self.details.get(&progress.service)?;
-        let caller = self.state.running.services.get(&progress.service)?;
+        let caller = self.state.running.service(&progress.service)?;
         let keeps_new_version = self.is_deployed(progress, details)
             && self.is_changed(progress)
             && !details.is_one_shot

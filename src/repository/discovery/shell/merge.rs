@@ -187,10 +187,7 @@ pub(super) fn differing_variables<'a>(
     one: &'a ShellState,
     other: &'a ShellState,
 ) -> impl Iterator<Item = &'a str> {
-    let changed =
-        one.variables.unordered().filter(|(name, value)| other.variables.get(name) != Some(value));
-    let added = other.variables.unordered().filter(|(name, _)| one.variables.get(name).is_none());
-    changed.chain(added).map(|(name, _)| name)
+    one.variables.differing_names(&other.variables)
 }
 
 /// Makes `state` stand for `other` too.

@@ -43,6 +43,10 @@ fn entries(shard: &Shard) -> impl Iterator<Item = (&Rc<str>, &Rc<str>)> {
     shard.iter().flat_map(|it| it.iter())
 }
 
+fn value_in<'a>(shard: &'a Shard, name: &str) -> Option<&'a Rc<str>> {
+    shard.as_ref()?.get(name)
+}
+
 /// Sums over all entries. Tables with different totals are different.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Totals {
@@ -70,7 +74,7 @@ impl Totals {
 
 impl VariableTable {
     pub(in crate::repository::discovery) fn get(&self, name: &str) -> Option<&str> {
-        self.0.shards[shard_of(name)].as_ref()?.get(name).map(|it| &**it)
+        value_in(&self.0.shards[shard_of(name)], name).map(|it| &**it)
     }
 
     pub(in crate::repository::discovery) fn insert(&mut self, name: &str, value: &str) {
@@ -155,6 +159,18 @@ impl VariableTable {
     /// Like [`Self::iter`], without the cost of sorting.
     pub(super) fn unordered(&self) -> impl Iterator<Item = (&str, &str)> {
         self.0.shards.iter().flat_map(entries).map(|(name, value)| (&**name, &**value))
+    }
+
+    /// Returns the names that have another value in `other`, or that only one of the tables has, in no order.
+    pub(super) fn differing_names<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a str> {
+        let shards = self.0.shards.iter().zip(&other.0.shards);
+        let unshared = shards
+            .filter(|(own, other)| own.as_ref().map(Rc::as_ptr) != other.as_ref().map(Rc::as_ptr));
+        unshared.flat_map(|(own, other)| {
+            let changed = entries(own).filter(|(name, value)| value_in(other, name) != Some(value));
+            let added = entries(other).filter(|(name, _)| value_in(own, name).is_none());
+            changed.chain(added).map(|(name, _)| &**name)
+        })
     }
 
     pub(super) fn len(&self) -> usize {

@@ -37,7 +37,7 @@ pub(super) fn check(
     let Some(reader) = Server::of(new, &files) else { return };
 
     // A release that has never started has left the dump of the one before it.
-    let running = diff.running.services.get(&change.name);
+    let running = diff.running.service(&change.name);
     let last_working = running.and_then(before_failed_release);
     let changes_image =
         change.fields.iter().any(|it| it.path == "TaskTemplate.ContainerSpec.Image");

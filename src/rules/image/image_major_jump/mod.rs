@@ -129,7 +129,7 @@ fn check_minio_drive(
     };
     let Some(new) = deployment.spec(service) else { return };
 
-    let running = diff.running.services.get(&change.name);
+    let running = diff.running.service(&change.name);
     let predecessors = running.map_or_else(|| removed_services(diff), |it| vec![&it.spec]);
     let drive = predecessors.into_iter().filter(|old| gets_same_data(old, new)).find_map(|old| {
         let container = &old.task_template.container_spec;
@@ -177,7 +177,7 @@ fn check_change(
 
     let image_change =
         change.fields.iter().find(|it| it.path == "TaskTemplate.ContainerSpec.Image");
-    let running = diff.running.services.get(&change.name);
+    let running = diff.running.service(&change.name);
     // Find the specs that may have written the data. After a failed upgrade, it still belongs to the version before the
     // current one.
     let writer = running.map(data_writer);

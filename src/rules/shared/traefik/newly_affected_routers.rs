@@ -44,7 +44,7 @@ fn is_further(fault: &TraefikFault, entry_point: &str, diff: &Diff, stack: &Stac
     let labels = written(stack.service(&fault.service)?);
     let label = labels.iter().find(|it| it.value.place.span == fault.at.place.span)?;
 
-    let old = diff.running.services.get(&spec.name).map(|it| &it.spec);
+    let old = diff.running.service(&spec.name).map(|it| &it.spec);
     // A router that is only renamed leaves the number as it is.
     if old.is_some_and(|old| users([old], entry_point).len() >= users([spec], entry_point).len()) {
         return Some(false);

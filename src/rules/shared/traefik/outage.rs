@@ -201,7 +201,7 @@ impl RouteChange {
         };
 
         let spec = diff.specs.services.get(&service.name.value);
-        let old = spec.and_then(|it| diff.running.services.get(&it.name)).map(|it| &it.spec.labels);
+        let old = spec.and_then(|it| diff.running.service(&it.name)).map(|it| &it.spec.labels);
         let edited = written(service).iter().filter(|it| {
             is_label(&it.name)
                 && old.and_then(|old| old.get(&it.name.value)) != Some(&it.value.value)

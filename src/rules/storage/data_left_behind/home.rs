@@ -39,7 +39,7 @@ impl<'a> DataHomes<'a> {
         service: &'a Named<Service>,
         deployment: &'a StackOnCluster<'a>,
     ) -> Option<Self> {
-        let running = deployment.cluster.running.as_ref()?.services.get(&old.name)?;
+        let running = deployment.cluster.running.as_ref()?.service(&old.name)?;
         let homes = running.versions().last_nodes();
         let can_move = match &new.mode {
             Mode::Replicated(it) => it.replicas != Some(0),

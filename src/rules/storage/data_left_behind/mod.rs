@@ -163,7 +163,7 @@ fn predecessor<'a>(change: &Change, diff: &Diff<'a>) -> Option<&'a ServiceSpec> 
         Remark::RenamedFrom { old, .. } => Some(old),
         _ => None,
     });
-    diff.running.services.get(renamed.unwrap_or(&change.name)).map(|it| &it.spec)
+    diff.running.service(renamed.unwrap_or(&change.name)).map(|it| &it.spec)
 }
 
 /// Returns the service that has left this stack, and whose place the `new` one probably takes.

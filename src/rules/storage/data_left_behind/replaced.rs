@@ -74,7 +74,7 @@ pub(super) fn check(
     } else {
         format!("if {} has moved here, it", backticked(&old.name))
     };
-    let running = diff.running.services.get(&old.name);
+    let running = diff.running.service(&old.name);
     for loss in losses {
         // Going back to earlier storage is no empty start. If the current storage was never used, nothing is lost
         // at all.
