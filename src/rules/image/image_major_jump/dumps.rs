@@ -4,11 +4,12 @@ use swarm_plan_core::image::dump::DumpFailure;
 use swarm_plan_core::image::{self, RecognizedImage};
 use swarm_plan_core::plan::diff::{Change, Diff};
 use swarm_plan_core::shell::CommandLine;
+use swarm_plan_core::stack::field::has_unknown;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::models::mounted_texts::{self, MountedText};
 use crate::models::mounts::{file_extension, path_contains};
-use crate::models::services::resolved_image_text;
+use crate::models::services::{command_line, resolved_image_text};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
@@ -17,6 +18,12 @@ use crate::rules::shared::data::{before_failed_release, storage};
 
 /// The directory in which the images keep their dumps.
 const DATA: &str = "/data";
+
+/// The setting that loads a config file.
+const INCLUDE: &str = "include";
+
+/// The longest chain of config files that is read.
+const MAX_INCLUDE_DEPTH: usize = 2;
 
 pub(super) fn check(
     change: &Change,
@@ -54,6 +61,7 @@ pub(super) fn check(
     let has_never_worked = running.is_some_and(|it| it.versions().has_never_worked());
     let is_certain = failure == DumpFailure::Certain
         && !has_never_worked
+        && !has_unknown(command_line(service))
         && [&reader, &writer].iter().all(|it| it.is_fully_known);
     let verb = if is_certain { "will" } else { "might" };
     let message = format!(
@@ -101,27 +109,24 @@ impl<'a> Server<'a> {
         let items: Vec<_> =
             container.command.iter().chain(&container.args).map(String::as_str).collect();
         let words = server_arguments(&items)?;
-        let config = words.first().filter(|it| file_extension(it) == Some("conf"));
-        let file = config.and_then(|path| files.iter().find(|it| it.mount_target == *path));
-
-        let lines = file.iter().flat_map(|it| it.text.lines());
-        let mut settings: Vec<Vec<String>> = lines
-            .map(|line| {
-                line.split_whitespace().map(|it| it.trim_matches(['"', '\'']).to_owned()).collect()
-            })
-            .collect();
+        let mut options: Vec<Vec<String>> = Vec::new();
         for word in &words {
-            match (word.strip_prefix("--"), settings.last_mut()) {
+            match (word.strip_prefix("--"), options.last_mut()) {
                 (Some(option), _) => {
-                    settings.push(option.split_whitespace().map(str::to_owned).collect())
+                    options.push(option.split_whitespace().map(str::to_owned).collect())
                 }
-                (None, Some(setting)) if Some(word) != config => setting.push(word.clone()),
-                (None, _) => {}
+                (None, Some(option)) => option.push(word.clone()),
+                // An argument before the options is the config file, whatever its name.
+                (None, None) => options.push(vec![INCLUDE.to_owned(), word.clone()]),
             }
         }
+        let has_config = options.iter().any(|it| included_path(it).is_some());
+        let has_unknown_word = items.iter().any(|it| it.contains(['$', '`']));
+        let settings = with_included_files(options, files, MAX_INCLUDE_DEPTH);
 
         let has_extra_flags = container.env.iter().any(|it| it.starts_with("VALKEY_EXTRA_FLAGS="));
-        let is_fully_known = config.is_none() && !has_extra_flags && !image.is_copy();
+        let is_fully_known =
+            !has_config && !has_unknown_word && !has_extra_flags && !image.is_copy();
         Some(Self { image, storage: storage(mount), settings, is_fully_known })
     }
 
@@ -174,6 +179,35 @@ impl<'a> Server<'a> {
             release => format!("{} {release}", self.image.title()),
         }
     }
+}
+
+/// Returns the path that a `setting` includes, if it is an `include`.
+fn included_path(setting: &[String]) -> Option<&String> {
+    setting.get(1).filter(|_| setting[0] == INCLUDE)
+}
+
+/// Replaces each `include` of one of the `files` with the settings in that file, through `depth` levels.
+fn with_included_files(
+    settings: Vec<Vec<String>>,
+    files: &[MountedText],
+    depth: usize,
+) -> Vec<Vec<String>> {
+    let words_of = |line: &str| -> Vec<String> {
+        line.split_whitespace().map(|it| it.trim_matches(['"', '\'']).to_owned()).collect()
+    };
+
+    let mut all = Vec::new();
+    for setting in settings {
+        let path = included_path(&setting).filter(|_| depth > 0);
+        match files.iter().find(|it| Some(&it.mount_target) == path) {
+            Some(file) => {
+                let included = file.text.lines().map(words_of).collect();
+                all.extend(with_included_files(included, files, depth - 1));
+            }
+            None => all.push(setting),
+        }
+    }
+    all
 }
 
 /// Returns the arguments of the server, or `None` if the command line runs something else, such as a Sentinel.

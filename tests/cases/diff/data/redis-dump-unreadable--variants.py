@@ -36,3 +36,11 @@ for old, new in (("redis:7.2", "valkey/valkey:9"), ("redis:7.4.7", "redis:7.4.2"
 for command in ("--save, ''", "sh, -c, 'exec redis-server --save \"\"'", "redis-server, /etc/redis.conf"):
     change("redis:7.4", "redis:7.2", command).exits(0).says("queue will restart").lacks(RULE)
 change("redis:7.4", "valkey/valkey:9", "--maxmemory, 1gb", "[data:", "[other:").says("queue").lacks(RULE)
+
+# A config file can have any name, and an argument that is not known can turn persistence off.
+for command in ("redis-server, /settings", "redis-server, --include, /settings"):
+    shutil.rmtree(".git")
+    stack = STACK.replace("IMAGE", "redis:7.4").replace("COMMAND", command).replace("/etc/redis.conf", "/settings")
+    diff_of(stack, "redis:7.4", "redis:7.2").exits(0).says("queue will restart").lacks(RULE)
+for command in ("redis-server, /run/secrets/settings", "--include, /other", "redis-server, '${ARGS}'", "sh, -c, 'redis-server $$ARGS'"):
+    change("redis:7.4", "redis:7.2", command).exits(0).says("might not start")
