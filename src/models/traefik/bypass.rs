@@ -32,7 +32,8 @@ pub(super) fn check<'a>(
     let rivals = higher.into_iter().filter_map(|it| Some((it, first_route(it, view)?)));
     let rivals = rivals.filter(|(_, it)| (it.tls == Presence::Yes) == (route.tls == Presence::Yes));
     let (winner, taken) = rivals.max_by_key(|(it, _)| it.rank())?;
-    if !is_open(&taken) || !has_same_server(winner, guarded) {
+    if !is_open(&taken) || has_unread_middleware(winner, view) || !has_same_server(winner, guarded)
+    {
         return None;
     }
 
@@ -63,6 +64,13 @@ fn is_open(route: &Route) -> bool {
         && route.filter == Presence::No
         && !route.is_redirection
         && !route.may_lead_away
+}
+
+/// Whether a router has a plugin or a middleware that was not found. Either can protect it, whatever its name.
+fn has_unread_middleware(router: &Router, view: &ProxyView) -> bool {
+    let parts = view.parts(router.definition);
+    parts.unknown.iter().any(|it| it.section == TraefikSection::Middlewares)
+        || parts.middlewares().any(|it| it.is("plugin"))
 }
 
 /// Whether two routers certainly listen on one entry point that doesn't only redirect.

@@ -38,3 +38,6 @@ assert not messages(label="site.middlewares: staff")
 assert not messages(label='admin.tls: "true"')
 assert not messages(" || Host(`www.shop.example.org`)", " && PathPrefix(`/admin/status`)"), "a narrower open route is intended"
 assert not messages("&& PathPrefix(`/admin`)", "&& Path(`/a`)", "admin.middlewares: staff", "admin.middlewares: secure")
+for unread in ("chain@file", "members@swarm"):
+    assert not messages(label=f"site.middlewares: {unread}"), unread
+assert messages("secure.redirectscheme.scheme: https", 'small.compress: "true"', label="site.middlewares: small")
