@@ -55,9 +55,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::plural::format_count;
-use swarm_plan_core::source::ValueLocation;
+use swarm_plan_core::source::{Span, ValueLocation};
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 use swarm_plan_core::stack::{Stack, VariableUse};
+use swarm_plan_core::yaml::{Node, Value};
 
 use crate::models::message_format::{backticked, backticked_sorted_list};
 use crate::models::subject::FindingSubject;
@@ -307,12 +308,11 @@ fn forgotten(name: &str, other: &str, stack: &Stack, context: &mut RuleContext) 
 
 /// Reports a variable that no step of a hosted job sets. The job does set the `similar` one, which nothing uses.
 fn never_set(lost: &LostVariable, similar: Option<&str>, stack: &Stack, context: &mut RuleContext) {
-    // An anchor that this stack doesn't use has no effect, unless it requires the variable.
+    // Docker rejects a required variable even in a value that has no effect.
     let matters = |used: &&VariableUse| {
-        let is_in_extension = used.path.first().is_some_and(|it| it.starts_with("x-"));
         used.name == lost.name
             && !used.has_default
-            && (used.is_required || !is_in_extension)
+            && (used.is_required || has_effect(used, stack))
             && !is_meant_for_container(used, stack, context)
     };
     let Some(used) = decisive_use(stack.variables.iter().filter(matters)) else { return };
@@ -322,14 +322,14 @@ fn never_set(lost: &LostVariable, similar: Option<&str>, stack: &Stack, context:
     }
 
     let set = "set it under `env` in the job or in the step that deploys";
-    let help = match similar {
-        Some(similar) => format!(
+    let or_default = if may_be_secret(used, context) { "" } else { ", or write a default" };
+    let mut help = Help::from(format!("{set}{or_default}"));
+    if let Some(similar) = similar {
+        help = help.or(format!(
             "use the same name in both places; the job sets {}, which nothing uses",
             backticked(similar)
-        ),
-        None if may_be_secret(used, context) => set.to_owned(),
-        None => format!("{set}, or write a default"),
-    };
+        ));
+    }
     let effect = if used.is_required { "reject the file" } else { "use an empty string" };
     let message = format!("the job that deploys does not set variable {}", backticked(&lost.name));
     context
@@ -342,4 +342,43 @@ fn never_set(lost: &LostVariable, similar: Option<&str>, stack: &Stack, context:
             location(lost)
         ))
         .help(help);
+}
+
+/// The keys of a service that `docker stack deploy` ignores, and whose values often have variables.
+const IGNORED_KEYS: [&str; 3] = ["build", "container_name", "restart"];
+
+/// Whether the value that has a variable certainly gets into the swarm. An unused anchor doesn't, and neither does a
+/// value that a later file replaces.
+fn has_effect(used: &VariableUse, stack: &Stack) -> bool {
+    let path: Vec<&str> = used.path.iter().map(String::as_str).collect();
+    match path[..] {
+        [section, ..] if section.starts_with("x-") => false,
+        ["services", _, key, ..] if key.starts_with("x-") || IGNORED_KEYS.contains(&key) => false,
+        ["services", name, "environment", ..] => {
+            let mut variables = stack.service(name).into_iter().flat_map(|it| &it.environment);
+            variables.any(|it| it.place.span == used.place.span)
+        }
+        _ => {
+            // Lists and labels are merged by their content, so any later one might replace the value.
+            let end = path.iter().position(|it| matches!(*it, "[]" | "labels"));
+            let length = end.map_or(path.len(), |at| at + usize::from(path[at] == "labels"));
+            let mut files = stack.files.iter().rev();
+            let last = files.find_map(|it| node_at(&it.document.root, &path[..length]));
+            last.is_none_or(|it| has_value_at(it, used.place.span))
+        }
+    }
+}
+
+/// Returns the node that these `keys` lead to.
+fn node_at<'a>(root: &'a Node, keys: &[&str]) -> Option<&'a Node> {
+    keys.iter().try_fold(root, |node, key| node.get(key))
+}
+
+/// Whether a tree has the scalar that is written at `span`.
+fn has_value_at(node: &Node, span: Span) -> bool {
+    match &node.value {
+        Value::List(items) => items.iter().any(|it| has_value_at(it, span)),
+        Value::Map(map) => map.entries.iter().any(|it| has_value_at(&it.node, span)),
+        _ => node.span() == span,
+    }
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 
-use crate::models::message_format::closest_spelling;
+use crate::models::message_format::edit_distance_within;
 use crate::repository::discovery::completing::stack_inputs::is_always_set;
 use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
 use crate::repository::discovery::reading::marks::used;
@@ -71,15 +71,22 @@ fn never_set<'a>(
     Some(of_stack.iter().filter(is_missing).map(lost).collect())
 }
 
-/// Returns the candidate that is spelled nearly like `name`, or that only adds or drops words, as `POLL` does for
-/// `POLL_SECONDS`.
+/// Returns the candidate that differs from `name` in one letter, or that only lacks one of its words, as `POLL` does
+/// for `POLL_SECONDS`.
+///
+/// A candidate is any word before a `=` in a script, which can be a secret. So one that adds a word is never returned.
 fn similar_name<'a>(name: &str, candidates: &[&'a str]) -> Option<&'a str> {
-    let own: BTreeSet<_> = name.split('_').collect();
-    let shares_words = |candidate: &&str| {
-        let words: BTreeSet<_> = candidate.split('_').collect();
-        words.is_subset(&own) || own.is_subset(&words)
+    let name = name.to_ascii_uppercase();
+    let words: Vec<_> = name.split('_').collect();
+    let without_word = |at: usize| [&words[..at], &words[at + 1..]].concat().join("_");
+    let shorter: Vec<_> = (0..words.len()).map(without_word).collect();
+
+    let is_misspelled = |candidate: &&str| {
+        candidate.len().abs_diff(name.len()) <= 1
+            && name.len() > 2
+            && edit_distance_within(&name, &candidate.to_ascii_uppercase(), 1).is_some()
     };
-    let candidates = candidates.iter().copied();
-    closest_spelling(name, candidates.clone())
-        .or_else(|| candidates.filter(shares_words).min_by_key(|it| it.len().abs_diff(name.len())))
+    let lacks_word = |candidate: &&str| shorter.contains(&candidate.to_ascii_uppercase());
+    let mut candidates = candidates.iter().copied();
+    candidates.clone().find(is_misspelled).or_else(|| candidates.find(lacks_word))
 }
