@@ -104,8 +104,8 @@ impl<'a> BuiltStart<'a> {
         let (program, arguments) = command.words.split_first()?;
 
         let file = if INTERPRETERS.contains(&command.program()) {
-            let mut operands = arguments.iter().map(|it| it.text.as_str());
-            operands.find(|it| has_program_extension(it) && !it.starts_with('-'))?
+            let arguments: Vec<_> = arguments.iter().map(|it| it.text.as_str()).collect();
+            interpreted_file(&arguments)?
         } else if PACKAGE_RUNNERS.contains(&command.program()) {
             let has_option = arguments.iter().any(|it| it.text.starts_with('-'));
             (!has_option).then_some("package.json")?
@@ -118,6 +118,21 @@ impl<'a> BuiltStart<'a> {
     fn code_lines(&self) -> impl Iterator<Item = &'a str> {
         self.texts.iter().flat_map(|it| it.lines()).filter(|it| !it.trim_start().starts_with('#'))
     }
+}
+
+/// Returns the file that an interpreter with these `arguments` runs, which is its first operand.
+fn interpreted_file<'w>(arguments: &[&'w str]) -> Option<&'w str> {
+    // Deno and Bun have the subcommand `run`.
+    let is_operand = |word: &&str| !word.starts_with('-') && *word != "run";
+    let at = arguments.iter().position(is_operand)?;
+    let may_take_value = |word: &&str| {
+        word.starts_with('-') && !word.contains('=') && !matches!(*word, "-jar" | "-u")
+    };
+
+    // If the word is the value of an option, the program is a later one.
+    let may_be_value = arguments[..at].last().is_some_and(may_take_value)
+        && arguments[at + 1..].iter().any(is_operand);
+    Some(arguments[at]).filter(|it| has_program_extension(it) && !may_be_value)
 }
 
 fn has_plain_base(dockerfile: &ImageConfig) -> bool {

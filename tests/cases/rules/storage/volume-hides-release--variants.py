@@ -26,6 +26,9 @@ assert is_reported(START + NODE, "state:/srv/api", "state:/srv")
 assert is_reported(START, "    build", "    command: node worker.js\n    build")
 
 assert not is_reported(START + NODE, "state:/srv/api", "state:/srv/api/uploads")
+for command in ("node bin/www --config data/settings.js", "node --config data/settings.js bin/www"):
+    assert not is_reported(f"{START}CMD {command}\n", "state:/srv/api", "state:/srv/api/data"), command
+assert is_reported(START + "CMD java -Xmx1g -jar api.jar serve\n")
 assert not is_reported(START + NODE, "state:/srv/api", "/opt/api:/srv/api")
 assert not is_reported(START + NODE, "state: {}", "state: {external: true}")
 assert not is_reported(START + NODE, "state: {}", "state: {name: 'api-${TAG:-1}'}")
