@@ -51,7 +51,9 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::{cron_label, ending_word, is_restarted_server};
 
 use crate::models::execution::{command_words, commands};
-use crate::models::services::{backticked_name, command_line, may_be_job, resolved_image_text};
+use crate::models::services::{
+    backticked_name, command_line, known_replica_count, may_be_job, resolved_image_text,
+};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::finding::Help;
@@ -116,7 +118,7 @@ fn certbot_run(service: &Service) -> Option<Text> {
             .is_some_and(|it| image_repository_name(it).starts_with("certbot/"));
     let is_last = line.commands.last().is_some_and(|it| it.program() == "certbot");
     let waits = line.commands.iter().any(|it| it.program() == "sleep");
-    if !(is_entrypoint || is_last) || waits {
+    if !(is_entrypoint || is_last) || waits || known_replica_count(service) == Some(0) {
         return None;
     }
     command_words(service).into_iter().find(|it| matches!(it.as_str(), "certonly" | "renew"))

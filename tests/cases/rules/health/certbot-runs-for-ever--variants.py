@@ -9,3 +9,4 @@ assert "restart_policy.delay" in finding["help"] and not finding.get("fix"), fin
 assert not findings_of(RULE, STACK + "    deploy: {restart_policy: {delay: 12h}}\n")
 assert not findings_of(RULE, STACK + "    deploy: {restart_policy: {condition: none}}\n")
 assert not findings_of(RULE, STACK, "command: renew", "entrypoint: [sh, -c, 'while :; do sleep 12h; certbot renew; done']")
+assert not findings_of(RULE, STACK + "    deploy: {replicas: 0}\n")
