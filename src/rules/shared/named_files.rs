@@ -77,16 +77,26 @@ pub(crate) fn missing_files<'a>(
     let may_be_there = |path: &str| {
         let has_mount_below =
             mounts.all.iter().any(|it| it.target.starts_with(&format!("{path}/")));
+        // In most images, `/var/run` is a link to `/run`.
+        let is_under_var_run =
+            path.starts_with("/run/") && may_exist(service, &format!("/var{path}"));
         // A command that names the path might create the file.
         may_exist(service, path)
+            || is_under_var_run
             || has_mount_below
             || command_line(service).any(|it| it.contains(path))
     };
 
     let mut missing: Vec<MissingFile> = Vec::new();
+    let is_properties = [&file.path, &file.mount_target]
+        .into_iter()
+        .any(|it| file_extension(it) == Some("properties"));
     for (line, code) in without_comments(file.text) {
+        if is_properties && code.trim_start().starts_with('!') {
+            continue;
+        }
         let paths = code.match_indices(start).filter_map(|(at, _)| literal_path(code, at));
-        for path in paths.filter(|_| !code.to_ascii_lowercase().contains("optional")) {
+        for path in paths.filter(|_| !is_optional(code)) {
             if missing.iter().all(|it| it.path != path) && !may_be_there(path) {
                 missing.push(MissingFile { path, line });
             }
@@ -96,6 +106,13 @@ pub(crate) fn missing_files<'a>(
         }
     }
     missing
+}
+
+/// Whether a line says that its file may be absent, as `include_if_exists` and `!include_try` do.
+fn is_optional(line: &str) -> bool {
+    let line = line.to_ascii_lowercase();
+    let mut words = line.split(|it: char| !it.is_ascii_alphabetic());
+    line.contains("optional") || words.any(|it| it == "try" || it.ends_with("exists"))
 }
 
 fn is_script(file: &MountedText, service: &Service) -> bool {

@@ -37,8 +37,13 @@ for text in (
     "key: /run/secrets/smtp_${STAGE}",
     "key: ${KEY_FILE:-/run/secrets/smtp}",
     "include: /run/secrets/*.conf",
+    "include_if_exists = /run/secrets/smtp",
+    "!include_try /run/secrets/smtp",
     "import: optional:file:/run/secrets/smtp",
 ):
     assert not is_reported(text), text
 assert not is_reported(MISSING, "secrets: [mail]", "secrets: [{source: mail, target: smtp}]")
 assert not is_reported(MISSING, "\nconfigs:", "\n  other:\n    image: example/alerts:2.1\n    configs: [settings]\nconfigs:")
+assert not is_reported(MISSING, "secrets: [mail]", "secrets: [{source: mail, target: /var/run/secrets/smtp}]")
+assert is_reported("!include /run/secrets/smtp")
+assert not is_reported("! old: /run/secrets/smtp", "/etc/alerts.yml", "/etc/alerts.properties")
