@@ -9,6 +9,10 @@ pub(crate) struct JoinedFiles {
     pub(crate) texts: Vec<Vec<String>>,
     /// Whether the deploy prints a line break between the parts.
     pub(crate) adds_line_breaks: bool,
+    /// Whether the deploy can also change the text, as with `cat a.yml b.yml | grep -v '^---'`.
+    pub(crate) is_edited: bool,
+    /// The paths of the parts that start with a byte order mark.
+    pub(crate) with_byte_order_mark: Vec<String>,
 }
 
 impl JoinedFiles {
@@ -17,7 +21,13 @@ impl JoinedFiles {
     pub(crate) fn among(&self, index_of: impl Fn(&str) -> Option<usize>) -> Vec<JoinedText> {
         let text = |paths: &Vec<String>| {
             let files = paths.iter().map(|it| index_of(it)).collect::<Option<_>>()?;
-            Some(JoinedText { files, adds_line_breaks: self.adds_line_breaks })
+            let marked = self.with_byte_order_mark.iter().filter_map(|it| index_of(it));
+            Some(JoinedText {
+                files,
+                adds_line_breaks: self.adds_line_breaks,
+                is_edited: self.is_edited,
+                with_byte_order_mark: marked.collect(),
+            })
         };
         self.texts.iter().filter_map(text).collect()
     }

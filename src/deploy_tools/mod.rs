@@ -173,6 +173,8 @@ pub(crate) struct DeployMethod {
     pub(crate) logins: Vec<DockerLogin>,
     /// The stack files that reach Docker as one text.
     pub(crate) joined_files: JoinedFiles,
+    /// Whether Docker gets its first file as `<(…)`, with the paths as they are written.
+    pub(crate) reads_descriptor: bool,
     /// The Compose command that prints the stack.
     pub(crate) pipeline: Option<compose::ComposePipeline>,
     /// Whether the output of `docker stack config` is deployed, so that variables are replaced twice.
@@ -327,6 +329,7 @@ impl DeployMethod {
             && self.refused.commands.is_empty()
             && !self.interpolates_twice
             && !self.waits_for_tasks
+            && !self.reads_descriptor
             && self.working_dir.is_none()
             && self.compose_use == ComposeUse::No;
         if self.tool() == Tool::Docker && self.removal.is_none() && is_plain {
@@ -407,6 +410,7 @@ impl StackLoader for ToolLoader {
             !is_stated || !matches!(it.cause, VariableLoss::NeverSet { .. })
         });
         stack.tool.interpolates_twice = self.method.interpolates_twice;
+        stack.tool.reads_descriptor = self.method.reads_descriptor;
         stack.tool.waits_for_tasks = self.method.waits_for_tasks;
         stack.tool.resolving_container = behavior.has_own_paths.then(|| self.method.tool().name());
         stack.tool.compose_use = self.method.compose_use;

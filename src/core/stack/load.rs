@@ -91,6 +91,7 @@ pub fn load_documents(
 
 /// Returns a stack that has its environment, but no files yet.
 fn empty_stack(input: &Input) -> Stack {
+    let texts = input.environment.joined_texts();
     Stack {
         working_dir: input.working_dir.to_string_lossy().into_owned(),
         release: input.environment.release(),
@@ -100,6 +101,7 @@ fn empty_stack(input: &Input) -> Stack {
         script: input.environment.script(),
         unknown: input.environment.unknown().clone(),
         env_placeholders: input.environment.env_placeholders().clone(),
+        joined_files: texts.iter().map(|it| joined::sources_at(&it.files, input.files)).collect(),
         ..Stack::default()
     }
 }

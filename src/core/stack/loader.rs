@@ -22,6 +22,8 @@ pub struct ToolEffects {
     pub is_rewritten: bool,
     /// Whether the output of `docker stack config` is deployed, so that variables are replaced twice.
     pub interpolates_twice: bool,
+    /// Whether Docker gets its first file as `<(…)`, so that relative paths start in `/dev/fd`.
+    pub reads_descriptor: bool,
     /// Whether Compose merged the files instead of Docker.
     pub is_merged: bool,
     /// Whether the tool can attach services to networks that the files do not name.

@@ -154,6 +154,8 @@ pub struct Stack {
     /// The effects of the deploy tool.
     #[doc(hidden)]
     pub tool: loader::ToolEffects,
+    /// The parts of each text that the deploy joins from several files.
+    joined_files: Vec<Vec<SourceId>>,
     /// The directory against which relative paths are resolved.
     pub working_dir: String,
     /// Each service's index in `services`, by name. Built on the first lookup, after which
@@ -187,6 +189,16 @@ impl File {
 }
 
 impl Stack {
+    /// Returns the other files that reach Docker in one text with this `file`.
+    #[doc(hidden)]
+    pub fn files_joined_with(&self, file: SourceId) -> impl Iterator<Item = &File> {
+        let shares_text = move |other: &&File| {
+            let mut texts = self.joined_files.iter();
+            other.source != file && texts.any(|it| it.contains(&file) && it.contains(&other.source))
+        };
+        self.files.iter().filter(shares_text)
+    }
+
     /// Removes the problems that an unknown value may resolve.
     pub(crate) fn without_given(&self, mut problems: Vec<Problem>) -> Vec<Problem> {
         if self.unknown_value_spans.is_empty() {

@@ -11,6 +11,7 @@ mod amounts;
 pub(super) mod causes;
 mod client;
 mod created;
+mod descriptor;
 mod durations;
 mod expected;
 mod files;

@@ -5,7 +5,7 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Group::{Compose, References, Swarm, Variables, Yaml};
 use crate::rules::framework::rule::{Absence, Check, Group, Grouping, Mark, Rule, RuleImpact};
-use crate::rules::refusals::{check, created};
+use crate::rules::refusals::{check, created, descriptor};
 
 pub(crate) const COMMAND_SYNTAX: Rule =
     refusal("command-syntax", Compose, "command cannot be split into words");
@@ -41,8 +41,10 @@ pub(crate) const ENV_FILE_FORMAT: Rule =
     refusal("env-file-format", References, "line of an env file cannot be read");
 pub(crate) const ENV_FILE_LONG_FORM: Rule =
     refusal("env-file-long-form", Compose, "`env_file` is a mapping");
-pub(crate) const ENV_FILE_MISSING: Rule =
-    refusal("env-file-missing", References, "`env_file` cannot be read").with_one_cause();
+pub(crate) const ENV_FILE_MISSING: Rule = Rule {
+    check: Check::Several(&[Check::Problem(check), Check::Stack(descriptor::check_env_files)]),
+    ..refusal("env-file-missing", References, "`env_file` cannot be read").with_one_cause()
+};
 pub(crate) const EXTERNAL_NETWORK_SCOPE: Rule = Rule {
     check: Check::Several(&[
         Check::Problem(check),
@@ -102,9 +104,11 @@ pub(crate) const MISSING_EXTERNAL_SECRET: Rule =
     refusal("missing-external-secret", References, "external secret does not exist")
         .reading_scripts()
         .suggesting_spelling();
-pub(crate) const MISSING_FILE: Rule =
-    refusal("missing-file", References, "file of a secret or config cannot be read")
-        .with_one_cause();
+pub(crate) const MISSING_FILE: Rule = Rule {
+    check: Check::Several(&[Check::Problem(check), Check::Stack(descriptor::check_objects)]),
+    ..refusal("missing-file", References, "file of a secret or config cannot be read")
+        .with_one_cause()
+};
 pub(crate) const MISSING_KEY: Rule = refusal("missing-key", Compose, "required key is missing");
 pub(crate) const MOUNT_OPTION_MISMATCH: Rule =
     refusal("mount-option-mismatch", Compose, "mount has options of a different type of mount");

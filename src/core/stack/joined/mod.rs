@@ -24,6 +24,10 @@ pub struct JoinedText {
     pub files: Vec<usize>,
     /// Whether the deploy puts a line break between them. Otherwise, a last line without one runs into the next file.
     pub adds_line_breaks: bool,
+    /// Whether the deploy can also change the text. That might repair any mistake in how the parts fit together.
+    pub is_edited: bool,
+    /// The indexes of the files that start with a byte order mark, which their sources lack.
+    pub with_byte_order_mark: Vec<usize>,
 }
 
 /// Parses the `files` of a stack as its deploy passes them to Docker, and returns a document for each.
@@ -34,8 +38,16 @@ pub fn parse_files(
 ) -> Vec<(SourceId, Document)> {
     let mut joined = BTreeMap::new();
     for text in environment.joined_texts() {
-        let parts: Vec<_> = text.files.iter().filter_map(|it| files.get(*it).copied()).collect();
-        for (file, document) in parse_joined(sources, &parts, text.adds_line_breaks, environment) {
+        let parts = sources_at(&text.files, files);
+        let documents = if text.is_edited {
+            parse_edited(sources, &parts, environment)
+        } else {
+            let mut documents = parse_joined(sources, &parts, text.adds_line_breaks, environment);
+            let marked = sources_at(&text.with_byte_order_mark, files);
+            report_byte_order_marks(&mut documents, &marked, sources);
+            documents
+        };
+        for (file, document) in documents {
             match joined.entry(file) {
                 Entry::Vacant(entry) => _ = entry.insert(document),
                 // A file with anchors can be a part of several texts.
@@ -54,6 +66,73 @@ pub fn parse_files(
         (file, joined.remove(&file).unwrap_or_else(alone))
     };
     files.iter().map(parse).collect()
+}
+
+/// Returns the `files` at these `indexes`.
+pub(super) fn sources_at(indexes: &[usize], files: &[SourceId]) -> Vec<SourceId> {
+    indexes.iter().filter_map(|it| files.get(*it).copied()).collect()
+}
+
+/// Like [`parse_joined`], but assumes that the deploy removes whatever keeps the `files` from being one document.
+fn parse_edited(
+    sources: &Sources,
+    files: &[SourceId],
+    environment: &Environment,
+) -> Vec<(SourceId, Document)> {
+    let mut joined = Concatenation::of(sources, files, &|_| true);
+    joined.blank_outer_markers();
+    let whole = parse_for_deploy(SourceId::default(), &joined.text, environment);
+
+    let mut documents = joined.divide(whole);
+    for (file, document) in &mut documents {
+        document.duplicates.retain(|it| it.first.source == *file);
+        if document.duplicates.is_empty() {
+            document.duplicates_answer = None;
+        }
+    }
+    documents
+}
+
+/// Adds an error to each of the `marked` files whose byte order mark starts a later line of the joined text. Docker
+/// skips a mark only at the very start.
+fn report_byte_order_marks(
+    documents: &mut [(SourceId, Document)],
+    marked: &[SourceId],
+    sources: &Sources,
+) {
+    if marked.is_empty() {
+        return;
+    }
+
+    let mut before = String::new();
+    for (file, document) in documents {
+        let text = &sources.get(*file).text;
+        if marked.contains(file) && before.ends_with('\n') {
+            document.errors.insert(0, inner_byte_order_mark(*file, text, &before));
+        }
+        before.push_str(text);
+    }
+}
+
+/// Returns the error for a `file` whose byte order mark follows the text `before`.
+fn inner_byte_order_mark(file: SourceId, text: &str, before: &str) -> yaml::Error {
+    let as_read = yaml::parse(SourceId::default(), &format!("{before}\u{feff}{text}"));
+    let key = text.split(':').next().unwrap_or_default();
+    let docker = match as_read.errors.first() {
+        Some(error) => error.docker.clone(),
+        None => format!("(root) Additional property \u{feff}{key} is not allowed"),
+    };
+    yaml::Error {
+        span: Span::new(file, 0, text.chars().next().map_or(0, char::len_utf8)),
+        message: "the file starts with a byte order mark, which the deploy puts in the middle of the joined text"
+            .to_owned(),
+        repeats_value: false,
+        docker,
+        help: Some("save the file as UTF-8 without BOM".to_owned()),
+        related: None,
+        repair: None,
+        may_be_text: false,
+    }
 }
 
 /// Parses `files` as one text, and returns the share of each.

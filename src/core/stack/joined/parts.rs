@@ -33,6 +33,29 @@ impl Concatenation {
         Self { text, parts }
     }
 
+    /// Replaces the `---` and `...` before and after the content of each file with spaces, which keeps all offsets.
+    pub(super) fn blank_outer_markers(&mut self) {
+        for (_, bytes) in &self.parts {
+            let mut lines = Vec::new();
+            let mut start = bytes.start;
+            for line in self.text[bytes.clone()].split_inclusive('\n') {
+                lines.push((start, line.split('#').next().unwrap_or_default().trim_end()));
+                start += line.len();
+            }
+
+            let is_outside = |(_, code): &&(usize, &str)| matches!(*code, "" | "---" | "...");
+            let outer = lines
+                .iter()
+                .take_while(is_outside)
+                .chain(lines.iter().rev().take_while(is_outside));
+            let markers: Vec<_> = outer.map(|(at, code)| *at..at + code.len()).collect();
+            for marker in markers {
+                let spaces = " ".repeat(marker.len());
+                self.text.replace_range(marker, &spaces);
+            }
+        }
+    }
+
     /// Returns the files whose last line is continued by the next file.
     pub(super) fn unterminated_files(&self) -> Vec<SourceId> {
         let runs_on = |bytes: &Range<usize>| {

@@ -245,3 +245,8 @@ pub(crate) fn is_own_program(program: &str) -> bool {
         || program == "awk"
         || ProgramAction::of(program) == ProgramAction::Interprets
 }
+
+/// Whether a program only tests a condition, and prints nothing.
+pub(crate) fn is_test(program: &str) -> bool {
+    matches!(program, "[" | "[[" | "test")
+}

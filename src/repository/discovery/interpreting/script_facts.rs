@@ -183,6 +183,15 @@ pub(crate) struct GeneratedFile {
     pub(crate) is_in_copied_folder: bool,
 }
 
+/// A write to a file that a later command appends to.
+pub(crate) struct EarlierWrite<'f> {
+    pub(crate) content: &'f ProgramOutput,
+    /// Whether every path to the later command passes it.
+    pub(crate) is_certain: bool,
+    /// Whether both commands are in the same branches.
+    pub(crate) has_same_conditions: bool,
+}
+
 /// A point in a run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct RunMoment {
@@ -196,13 +205,16 @@ pub(crate) struct RunMoment {
 impl RunMoment {
     /// Returns the number of earlier deploys, if a run can pass this point and then reach `deploy`.
     pub(crate) fn before(&self, deploy: &DeployCommand) -> Option<usize> {
-        let taken = &deploy.run_state.branches;
+        let is_earlier = self.run == deploy.run && self.position <= deploy.position;
+        (is_earlier && !self.excludes(&deploy.run_state.branches)).then_some(self.position)
+    }
+
+    /// Whether it is in another alternative of a condition than a path that has `taken` these branches.
+    fn excludes(&self, taken: &[Rc<ConditionBranch>]) -> bool {
         let differs = |own: &Rc<ConditionBranch>| {
             taken.iter().any(|it| it.condition == own.condition && it.arm != own.arm)
         };
-        let is_earlier = self.run == deploy.run && self.position <= deploy.position;
-
-        (is_earlier && !self.branches.iter().any(differs)).then_some(self.position)
+        self.branches.iter().any(differs)
     }
 }
 
@@ -515,11 +527,21 @@ impl ScriptFacts {
         }
     }
 
-    /// Returns what was last written to the file at `path`, if no condition or deploy lies between that and `state`.
-    pub(crate) fn just_written(&self, state: &ShellState, path: &str) -> Option<&ProgramOutput> {
+    /// Returns the last write to the file at `path` that can precede `state`, if no deploy lies between them.
+    pub(crate) fn just_written(&self, state: &ShellState, path: &str) -> Option<EarlierWrite<'_>> {
         let file = state.source(path);
-        let last = self.made.iter().rfind(|it| it.file == file)?;
-        (last.moment.as_ref()? == &self.moment(state)).then_some(&last.from)
+        let now = self.moment(state);
+        let can_precede = |made: &&GeneratedFile| {
+            made.file == file && !made.moment.as_ref().is_some_and(|it| it.excludes(&now.branches))
+        };
+        let last = self.made.iter().rfind(can_precede)?;
+        let then = last.moment.as_ref()?;
+
+        (then.run == now.run && then.position == now.position).then(|| EarlierWrite {
+            content: &last.from,
+            is_certain: then.branches.iter().all(|it| now.branches.contains(it)),
+            has_same_conditions: then.branches == now.branches,
+        })
     }
 
     /// Records that the run starts a `program` that is no script of the repository, or an action of GitHub.

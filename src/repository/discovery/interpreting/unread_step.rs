@@ -19,9 +19,7 @@ pub(crate) struct UnreadStep {
 /// A filter that is not understood could change anything, which makes errors in the file uncertain.
 pub(crate) fn is_understood(words: &[String]) -> bool {
     let Some((program, arguments)) = words.split_first() else { return true };
-    // The arguments that look like editing commands. Paths such as `./stack.yml` pass this test too.
-    let mut scripts =
-        arguments.iter().filter(|it| !it.starts_with('-') && it.contains(['/', ' ', '|']));
+    let mut scripts = editing_scripts(arguments);
 
     match ProgramAction::of(program) {
         // `envsubst` and Ansible's `template` fill in variables and marks. `base64` and `ssh` are taken to pass the
@@ -34,16 +32,9 @@ pub(crate) fn is_understood(words: &[String]) -> bool {
         ProgramAction::Reads => {
             !matches!(program.as_str(), "cut" | "jq" | "rg" | "echo" | "printf")
         }
-        // A `sed` with at least one script, each of which replaces just a word or a mark. This arm is needed for
-        // `s/{{DOMAIN}}/x/` in a CI file. There, the whole pattern has become an unknown value, which the last arm
-        // rejects.
-        ProgramAction::Edits
-            if program == "sed"
-                && scripts.clone().next().is_some()
-                && scripts.clone().all(|it| replaces_marks(it)) =>
-        {
-            true
-        }
+        // This arm is needed for `s/{{DOMAIN}}/x/` in a CI file. There, the whole pattern has become an unknown value,
+        // which the last arm rejects.
+        ProgramAction::Edits if only_replaces_marks(words) => true,
         _ => {
             // Otherwise, it must be `sed` or `perl` with at least one substitution, and no pattern that we can't read.
             // `substitutions` ignores other commands, such as `/debug/d`, so each script is tested too: it must start
@@ -55,6 +46,18 @@ pub(crate) fn is_understood(words: &[String]) -> bool {
                 })
         }
     }
+}
+
+/// Whether the command `words` is a `sed` with at least one script, each of which replaces just a word or a mark.
+pub(crate) fn only_replaces_marks(words: &[String]) -> bool {
+    let Some((program, arguments)) = words.split_first() else { return false };
+    let mut scripts = editing_scripts(arguments).peekable();
+    program == "sed" && scripts.peek().is_some() && scripts.all(|it| replaces_marks(it))
+}
+
+/// Returns the arguments that look like editing commands. Paths such as `./stack.yml` pass this test too.
+fn editing_scripts(arguments: &[String]) -> impl Iterator<Item = &String> {
+    arguments.iter().filter(|it| !it.starts_with('-') && it.contains(['/', ' ', '|']))
 }
 
 /// Whether a script of `sed` has only `s` commands whose pattern is a word or a mark. In a pipeline, a mark such as

@@ -5,9 +5,11 @@ use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::limit::{Cuts, Limit};
+use swarm_plan_core::source::{SourceId, utf8_mark};
 use swarm_plan_core::stack::environment::DeployTimeVariables;
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 use swarm_plan_core::stack::unknown::{Doubt, PartialStack};
+use swarm_plan_core::yaml;
 
 use crate::deploy_tools::joined_files::JoinedFiles;
 use crate::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
@@ -37,7 +39,7 @@ use crate::repository::discovery::resolving::optional_files;
 use crate::repository::discovery::resolving::unread_steps::UnreadSteps;
 use crate::repository::discovery::shell::{
     AddedText, ExportedEnvironment, OutputProcessing, ProgramOutput, RenderCommand, ScriptPath,
-    bind_selection, is_shell_identifier,
+    bind_selection, is_shell_identifier, keeps_lines,
 };
 use crate::repository::disk::discover::kind_of;
 
@@ -85,11 +87,15 @@ struct Reading {
     adds_line_breaks: bool,
     /// Whether a part of such a text was not found.
     lacks_joined_part: bool,
+    /// Whether the script makes small changes to such a text while it joins the parts.
+    has_edited_part: bool,
+    /// Whether a file might follow other text, without being known to be joined to it.
+    may_hide_join: bool,
 }
 
 impl Reading {
     /// Groups the files that reach Docker as one text.
-    fn joined_files(&self) -> JoinedFiles {
+    fn joined_texts(&self) -> Vec<Vec<String>> {
         let mut texts: Vec<Vec<String>> = Vec::new();
         for (index, file) in self.files.iter().enumerate() {
             match texts.last_mut().filter(|_| self.continuations.contains(&index)) {
@@ -99,7 +105,7 @@ impl Reading {
         }
         texts.iter_mut().for_each(remove_repeated);
         texts.retain(|it| it.len() > 1);
-        JoinedFiles { texts, adds_line_breaks: self.adds_line_breaks }
+        texts
     }
 }
 
@@ -623,6 +629,8 @@ impl Resolver<'_, '_> {
             reading.processing.then(&output.processing);
             reading.is_printed = true;
             reading.adds_line_breaks |= output.added_text == AddedText::LineBreaks;
+            reading.has_edited_part |= output.added_text == AddedText::Edits;
+            reading.may_hide_join |= output.may_hide_join();
             for rendering in &output.renderings {
                 let added = first..reading.files.len();
                 reading.renderings.extend(added.map(|index| (index, Rc::clone(rendering))));
@@ -889,14 +897,19 @@ impl Resolver<'_, '_> {
             if reading.processing.compose.is_some() { &none } else { &reading.processing };
         facts.unknown.steps = steps.before(deploy, &reading.files, processing);
         // The missing part can have anchors, or any other lines that the rest needs.
-        if reading.lacks_joined_part && facts.unknown.steps.is_empty() {
+        let may_lack_part =
+            reading.lacks_joined_part || (reading.may_hide_join && self.lacks_anchor(reading));
+        if may_lack_part && facts.unknown.steps.is_empty() {
             facts.unknown.steps.push("cat".to_owned());
         }
         facts.saved_as.clone_from(&reading.processing.saved_as);
         facts.routes.push(self.route(reading));
 
         facts.method = reading.processing.apply(&deploy.method, &self.facts.edits);
-        facts.method.joined_files = reading.joined_files();
+        facts.method.joined_files = self.joined_files(reading, &facts.unknown.steps);
+        // An earlier program can make the paths absolute.
+        facts.method.reads_descriptor &=
+            !reading.processing.resolves_paths() && !self.may_be_edited(reading);
         let own_directory = reading.files.first().map_or("", |it| path::folder(it));
         // Shared anchors are often in another directory, which says nothing about the paths in the stack.
         if facts.method.working_dir.is_none() && !reading.continuations.is_empty() {
@@ -913,6 +926,52 @@ impl Resolver<'_, '_> {
         let swarm = deploy.method.swarm.as_ref();
         facts.method.swarm = swarm.map(|it| bind_selection(it, &reading.values).into());
         facts
+    }
+
+    /// Returns the files of a reading that reach Docker as one text. `steps` are the unread programs that get them.
+    fn joined_files(&self, reading: &Reading, steps: &[String]) -> JoinedFiles {
+        let mut texts = reading.joined_texts();
+        if texts.is_empty() {
+            return JoinedFiles::default();
+        }
+
+        let is_edited = reading.has_edited_part || !steps.is_empty() || self.may_be_edited(reading);
+        // A program such as `yq` can merge whole stack files, which is closer to several `-c` than to one text.
+        let is_whole = |file: &String| {
+            self.world.stack_files.get(file).is_some_and(|it| it.has_services)
+                && !has_unknown_alias(&self.world.stack_text(file))
+        };
+        texts.retain(|parts| !is_edited || !parts.iter().all(is_whole));
+
+        let has_mark = |file: &&String| {
+            self.world.tree.bytes(file).is_some_and(|it| !utf8_mark(&it).is_empty())
+        };
+        let with_byte_order_mark = texts.iter().flatten().filter(has_mark).cloned().collect();
+        JoinedFiles {
+            texts,
+            adds_line_breaks: reading.adds_line_breaks,
+            is_edited,
+            with_byte_order_mark,
+        }
+    }
+
+    /// Whether a filter, or an edit of a saved copy, can change more than the variables in the files of a reading.
+    fn may_be_edited(&self, reading: &Reading) -> bool {
+        let OutputProcessing { filters, saved_as, .. } = &reading.processing;
+        let is_saved = |file: &ScriptPath| saved_as.iter().any(|it| it == path::name(&file.path));
+        !filters.iter().all(|it| keeps_lines(it))
+            || self.facts.edits.iter().any(|it| is_saved(&it.file))
+    }
+
+    /// Whether the files of a reading use an anchor that none of them defines before, or that is in a separate file.
+    fn lacks_anchor(&self, reading: &Reading) -> bool {
+        let texts = reading.joined_texts();
+        let is_alone = |file: &&String| !texts.iter().flatten().any(|it| it == *file);
+        let single_files = reading.files.iter().filter(is_alone).map(std::slice::from_ref);
+        texts.iter().map(Vec::as_slice).chain(single_files).any(|parts| {
+            let contents: Vec<_> = parts.iter().map(|it| self.world.stack_text(it)).collect();
+            has_unknown_alias(&contents.join("\n"))
+        })
     }
 
     /// Returns the way to the command, with the values that select the files of a reading.
@@ -1025,6 +1084,12 @@ fn likely_path(source: &ScriptPath, written: &str) -> String {
 fn has_other_sources(made: &GeneratedFile, target: &str) -> bool {
     let sources = &made.from.sources;
     !sources.is_empty() && sources.iter().all(|it| likely_path(it, &it.path) != target)
+}
+
+/// Whether a YAML text has an alias without an anchor.
+fn has_unknown_alias(text: &str) -> bool {
+    let errors = || yaml::parse(SourceId::default(), text).errors;
+    text.contains('*') && errors().iter().any(|it| it.docker().contains("unknown anchor"))
 }
 
 /// Keeps only the first occurrence of each path.

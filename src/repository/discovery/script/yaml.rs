@@ -454,7 +454,10 @@ impl<'r, 't> Reader<'r, 't> {
         // The path can be in a variable.
         let may_write_missing_file =
             || self.mentions_missing && text.contains(['>', '|']) && text.contains('$');
-        may_handle_stack_file || may_write_missing_file()
+        // A file with only anchors is no stack file, but a later step can append one to its copy.
+        let may_start_joined_file =
+            || text.contains("cat ") && text.contains('>') && path::mentions_yaml(text);
+        may_handle_stack_file || may_write_missing_file() || may_start_joined_file()
     }
 
     /// Whether a command names the copy of a stack file, or ends in the directory of one.

@@ -7,17 +7,21 @@ use crate::repository::discovery::shell::output::{AddedText, ProgramOutput};
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::ShellState;
 
+/// The options of `cat` that drop at most repeated empty lines.
+const HARMLESS_OPTIONS: [&str; 4] = ["--", "-s", "--squeeze-blank", "-u"];
+
 impl ShellInterpreter<'_, '_> {
-    /// Returns what `cat` prints for its arguments, if they are several files and no options.
+    /// Returns what `cat` prints for its arguments, if they are several files, and no option changes their lines.
     pub(super) fn concatenated(
         &self,
         state: &ShellState,
         words: &[String],
     ) -> Option<ProgramOutput> {
-        if words.iter().any(|it| it.starts_with('-') && it != "-") {
+        let words = words.iter().filter(|it| !HARMLESS_OPTIONS.contains(&it.as_str()));
+        if words.clone().any(|it| it.starts_with('-') && it != "-") {
             return None;
         }
-        let operands: Vec<_> = words.iter().flat_map(|it| self.yaml_files_of(state, it)).collect();
+        let operands: Vec<_> = words.flat_map(|it| self.yaml_files_of(state, it)).collect();
         if operands.len() < 2 {
             return None;
         }
@@ -40,9 +44,10 @@ impl ShellInterpreter<'_, '_> {
         }
     }
 
-    /// Expands a pattern such as `parts/*.yml` in the order of a shell. Any other word stands for itself.
+    /// Expands a pattern such as `parts/*` in the order of a shell, if it matches YAML files. Any other word stands for
+    /// itself.
     fn yaml_files_of(&self, state: &ShellState, word: &str) -> Vec<String> {
-        let is_pattern = has_glob(word) && path::mentions_yaml(word) && placeholder::is_known(word);
+        let is_pattern = has_glob(word) && placeholder::is_known(word);
         let found = if is_pattern {
             self.repository_files.find_without_namesakes(&state.folders, word)
         } else {
@@ -50,26 +55,49 @@ impl ShellInterpreter<'_, '_> {
         };
 
         let mut files: Vec<_> = found.iter().map(|it| path::rooted(&it.path)).collect();
+        // A shell's `*` doesn't match the dot that starts a name.
+        files.retain(|it| !path::name(it).starts_with('.') || path::name(word).starts_with('.'));
         files.sort();
-        if files.is_empty() { vec![word.to_owned()] } else { files }
+        if files.iter().any(|it| path::mentions_yaml(it)) { files } else { vec![word.to_owned()] }
     }
 
     /// Returns the content of a `file` that gets the `printed` output. With `>>`, that follows the YAML files which
     /// were written to it before.
     pub(super) fn content_after_write(
-        &self,
+        &mut self,
         state: &ShellState,
         file: &str,
         printed: ProgramOutput,
     ) -> ProgramOutput {
-        let is_appended = self.facts.opened_for_appending.contains(file)
-            && printed.text_besides_sources() != AddedText::Content;
-        let has_yaml =
-            |content: &&ProgramOutput| content.sources.iter().any(|it| path::is_yaml(&it.path));
-        let earlier = is_appended.then(|| self.facts.just_written(state, file)).flatten();
-        let Some(mut content) = earlier.filter(has_yaml).cloned() else { return printed };
+        if !self.facts.opened_for_appending.contains(file) {
+            return printed;
+        }
 
+        let has_yaml =
+            |content: &ProgramOutput| content.sources.iter().any(|it| path::is_yaml(&it.path));
+        let can_join = printed.text_besides_sources() != AddedText::Content;
+        let earlier = can_join.then(|| self.facts.just_written(state, file)).flatten();
+        let Some(earlier) = earlier.filter(|it| has_yaml(it.content)) else {
+            return ProgramOutput { has_unread_start: has_yaml(&printed), ..printed };
+        };
+
+        let mut content = earlier.content.clone();
         content.add(printed);
+        // The conditions can be related, so that no run has all of the parts.
+        if !earlier.has_same_conditions {
+            content.added_text = content.added_text.max(AddedText::Edits);
+        }
+        if !earlier.is_certain {
+            self.facts.unread_step(state, ">>", file);
+        }
         content
+    }
+}
+
+/// Records that the `states` after `a || b` have no joined text, if both commands print files. `a` has left
+/// `source_count` sources.
+pub(super) fn separate_fallback(states: &mut [ShellState], source_count: usize) {
+    for state in states.iter_mut().filter(|it| it.output.continuations.contains(&source_count)) {
+        state.output.added_text = AddedText::Content;
     }
 }

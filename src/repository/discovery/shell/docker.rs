@@ -191,6 +191,8 @@ impl ShellInterpreter<'_, '_> {
         if paths[0] == "-" {
             method.working_dir = self.directory_of_pipe(state);
         }
+        method.reads_descriptor = !self.place.is_document
+            && matches!(placeholder::parts(paths[0])[..], [StringPart::Stream(_)]);
 
         // An unknown word that is neither a file nor the name can contain any flag. Without one, the flags that are
         // absent have Docker's defaults.

@@ -3,7 +3,7 @@
 use crate::repository::discovery::base::path::{self, is_yaml};
 use crate::repository::discovery::base::placeholder;
 use crate::repository::discovery::interpreting::programs::{
-    ProgramAction, asks_to_write, is_own_program, only_reads,
+    ProgramAction, asks_to_write, is_own_program, is_test, only_reads,
 };
 use crate::repository::discovery::interpreting::unread_step::is_understood;
 use crate::repository::discovery::reading::marks::used;
@@ -297,8 +297,8 @@ fn split_edit<'w>(
 
 /// Returns the arguments that look like files, without the `targets` that the program writes.
 fn input_files<'w>(program: &str, words: &'w [String], targets: &[String]) -> Vec<&'w String> {
-    // An address is not a file of the repository.
-    if matches!(program, "curl" | "wget") {
+    // An address is not a file of the repository, and a test doesn't print its file.
+    if matches!(program, "curl" | "wget") || is_test(program) {
         return Vec::new();
     }
 

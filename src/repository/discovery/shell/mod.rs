@@ -46,7 +46,7 @@ pub(super) use docker::{deploy_flags, options};
 pub(super) use exported::{ExportedEnvironment, RenderCommand};
 pub(super) use filter::{EditorArguments, SedSubstitution, substitutions};
 pub(super) use option_loops::{OptionLoops, run_with_all_options};
-pub(super) use output::{AddedText, ProgramOutput, ScriptPath};
+pub(super) use output::{AddedText, ProgramOutput, ScriptPath, keeps_lines};
 pub(super) use processing::{FileEdit, OutputProcessing};
 pub(super) use run::ShellInterpreter;
 pub(super) use run_state::{CiRunner, RunState};

@@ -3,7 +3,9 @@
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
-use crate::repository::discovery::interpreting::programs::ProgramAction;
+use crate::repository::discovery::base::path::is_yaml;
+use crate::repository::discovery::interpreting::programs::{ProgramAction, is_test};
+use crate::repository::discovery::interpreting::unread_step::only_replaces_marks;
 use crate::repository::discovery::shell::exported::RenderCommand;
 use crate::repository::discovery::shell::processing::OutputProcessing;
 use crate::repository::discovery::shell::state::CopyOnWrite;
@@ -30,6 +32,8 @@ pub(crate) struct ProgramOutput {
     pub(in crate::repository::discovery) continuations: Vec<usize>,
     /// What other commands have printed around the sources.
     pub(in crate::repository::discovery) added_text: AddedText,
+    /// Whether it was appended to a file whose earlier content is not known.
+    pub(in crate::repository::discovery) has_unread_start: bool,
 }
 
 /// The text that an output has besides its source files.
@@ -39,8 +43,30 @@ pub(crate) enum AddedText {
     Nothing,
     /// Empty lines and comments, which only separate the files.
     LineBreaks,
+    /// Small changes, such as a `version` or a replaced word. The files keep their anchors, but their exact text is
+    /// not known.
+    Edits,
     /// Anything else, so that the files alone don't show what Docker gets.
     Content,
+}
+
+impl AddedText {
+    /// Classifies the text of an `echo` or a `printf`, in which `\n` can stand for a line break.
+    fn of_literal(text: &str) -> Self {
+        let of_line = |line: &str| match line.trim() {
+            "" => Self::LineBreaks,
+            comment if comment.starts_with('#') => Self::LineBreaks,
+            _ if line.starts_with("version:") => Self::Edits,
+            _ => Self::Content,
+        };
+        let lines = text.split("\\n").flat_map(str::lines);
+        lines.map(of_line).fold(Self::LineBreaks, Self::max)
+    }
+}
+
+/// Whether the command `words` changes at most the variables in a text.
+pub(in crate::repository::discovery) fn keeps_lines(words: &[String]) -> bool {
+    words.first().is_none_or(|it| ProgramAction::of(it) == ProgramAction::Renders || is_test(it))
 }
 
 /// A path as a script writes it, with the working directories that it may be relative to.
@@ -80,17 +106,27 @@ impl ProgramOutput {
             && [index, index + 1].iter().any(|it| self.continuations.contains(it))
     }
 
+    /// Whether a source might follow other text, without being known to be joined to it.
+    pub(in crate::repository::discovery) fn may_hide_join(&self) -> bool {
+        let has_separate_sources = self.sources.len() > self.continuations.len() + 1;
+        let has_other_text = self.has_unread_start || self.added_text == AddedText::Content;
+        (has_separate_sources || has_other_text) && !self.processing.resolves_paths()
+    }
+
     /// Returns what the output has besides the lines of its sources.
     pub(super) fn text_besides_sources(&self) -> AddedText {
-        let is_filler = |line: &str| line.trim().is_empty() || line.trim().starts_with('#');
-        let renders = |program: &String| ProgramAction::of(program) == ProgramAction::Renders;
-        let mut programs = self.processing.filters.iter().filter_map(|it| it.first());
-        match &self.text {
-            _ if self.processing.resolves_paths() || !programs.all(renders) => AddedText::Content,
-            Some(text) if text.lines().all(is_filler) => AddedText::LineBreaks,
-            Some(_) => AddedText::Content,
-            None => self.added_text,
+        if self.processing.resolves_paths() {
+            return AddedText::Content;
         }
+
+        let has_only_yaml = self.sources.iter().all(|it| is_yaml(&it.path));
+        let of_filter = |words: &Vec<String>| match words {
+            _ if keeps_lines(words) => AddedText::Nothing,
+            _ if has_only_yaml && only_replaces_marks(words) => AddedText::Edits,
+            _ => AddedText::Content,
+        };
+        let of_text = self.text.as_deref().map_or(self.added_text, AddedText::of_literal);
+        self.processing.filters.iter().map(of_filter).fold(of_text, AddedText::max)
     }
 
     /// Appends the output of a later command, whose text continues this one.
@@ -121,6 +157,7 @@ impl ProgramOutput {
         };
         self.continuations.extend(more.continuations.iter().map(|it| it + self.sources.len()));
         self.added_text = self.added_text.max(more.added_text);
+        self.has_unread_start |= more.has_unread_start;
         self.sources.extend(more.sources);
         self.env_files.extend(more.env_files);
         self.others |= more.others;
@@ -189,4 +226,5 @@ const NO_OUTPUT: &ProgramOutput = &ProgramOutput {
     },
     continuations: Vec::new(),
     added_text: AddedText::Nothing,
+    has_unread_start: false,
 };

@@ -13,6 +13,7 @@ use crate::repository::discovery::interpreting::unread_step::is_understood;
 use crate::repository::discovery::reading::file_matching::{DiscoveryFiles, has_glob};
 use crate::repository::discovery::script::budget::{COMMAND, FOR_ALL_PATHS, FOR_ONE_PATH};
 use crate::repository::discovery::shell::RunState;
+use crate::repository::discovery::shell::concatenation::separate_fallback;
 use crate::repository::discovery::shell::condition::asks_for_stack;
 use crate::repository::discovery::shell::merge::{distinct, distinct_arms, merged};
 use crate::repository::discovery::shell::output::{ProgramOutput, StandardStream};
@@ -468,7 +469,13 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
             // The condition is a list of commands too, and can itself be a deploy.
             let taken =
                 if condition.is_empty() { taken } else { self.run_commands(taken, condition) };
-            end_states_by_arm.push(self.run_commands(taken, body));
+            let source_count = taken.first().map_or(0, |it| it.output.sources.len());
+            let mut end_states = self.run_commands(taken, body);
+            // The `b` of `a || b` is an arm without a condition.
+            if condition.is_empty() {
+                separate_fallback(&mut end_states, source_count);
+            }
+            end_states_by_arm.push(end_states);
 
             remaining = not_taken;
             if remaining.is_empty() {

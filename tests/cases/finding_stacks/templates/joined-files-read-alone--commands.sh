@@ -14,8 +14,18 @@ envsubst < stack.yml | cat common.yml - | docker stack deploy -c - shop
 cat common.yml <(echo) stack.yml | docker stack deploy -c - shop
 { cat common.yml; echo; cat stack.yml; } | docker stack deploy -c - shop
 for file in common.yml stack.yml; do cat "$file"; echo; done | docker stack deploy -c - shop
+{ cat common.yml; printf '\n'; cat stack.yml; } | docker stack deploy -c - shop
+{ echo 'version: "3.8"'; cat common.yml stack.yml; } | docker stack deploy -c - shop
+{ cat common.yml; sed "s/TAG/$1/" stack.yml; } | docker stack deploy -c - shop
+cat common.yml > all.yml; sed "s/TAG/$1/" stack.yml >> all.yml; docker stack deploy -c all.yml shop
+cat -s -- common.yml stack.yml | docker stack deploy -c - shop
 cat common.yml stack.yml > all.yml; docker stack deploy -c all.yml shop
 cat common.yml > all.yml; echo >> all.yml; cat stack.yml >> all.yml; docker stack deploy -c all.yml shop
 cat common.yml stack.yml | docker stack config -c - | docker stack deploy -c - shop
 ssh manager 'cd /srv/shop && cat common.yml stack.yml | docker stack deploy -c - shop'
 END
+
+mkdir parts
+mv common.yml stack.yml parts
+deploys_with 'cat parts/* | docker stack deploy -c - shop'
+run check --format json; checked parts/common.yml parts/stack.yml; holds 'not errors and not warnings'
