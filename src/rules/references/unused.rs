@@ -36,7 +36,10 @@ pub(super) fn report<'a>(
     let mentions = possible_uses(object, stack, context);
     for (name, is_external) in declared {
         let is_used = used.iter().any(|it| it.value == name.value);
-        if !is_used && !mentions.iter().any(|it| is_in(it, &name.value)) {
+        // Stacks that join a common file each use only some of its declarations.
+        let may_serve_others =
+            stack.unknown.is_reused && stack.files_joined_with(name.span().source).next().is_some();
+        if !is_used && !may_serve_others && !mentions.iter().any(|it| is_in(it, &name.value)) {
             report_one(object, name, is_external, stack, context);
         }
     }

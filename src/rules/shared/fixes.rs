@@ -48,6 +48,11 @@ pub(crate) fn declare(
     if name.is_empty() || !name.chars().all(is_allowed) {
         return None;
     }
+    // One text can't have the section twice.
+    let mut joined = context.stack().into_iter().flat_map(|it| it.files_joined_with(source));
+    if joined.any(|it| it.document.root.get(section).is_some()) {
+        return None;
+    }
     context.top(source)?.insert(&[section, name], value)
 }
 

@@ -60,10 +60,19 @@ fn check(problem: &Problem, context: &mut RuleContext) {
         return;
     }
 
+    // In a file that is read alone, a `---` before all content starts the first document.
+    let before = &context.sources().get(problem.span.source).text[..problem.span.start()];
+    let starts_joined_file =
+        before.lines().map(str::trim).all(|it| it.is_empty() || it.starts_with('#'));
+    let help = if starts_joined_file {
+        "remove the `---`, because the deploy joins this file to an earlier one"
+    } else {
+        "move the second document to another file, and pass both: `-c one.yml -c two.yml`"
+    };
     context
         .report(
             problem,
             "Docker ignores everything after this `---`, because it reads only the first document",
         )
-        .help("move the second document to another file, and pass both: `-c one.yml -c two.yml`");
+        .help(help);
 }
