@@ -1,5 +1,6 @@
 //! Judges a prepared deploy: compares it with what runs, runs the rules, and places its tasks.
 
+use rustc_hash::FxHashSet;
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::plan::diff::Diff;
@@ -191,7 +192,8 @@ impl PreparedDeploy<'_> {
         let plan = if is_brief {
             simulation.brief_plan()
         } else {
-            simulation.plan_with(None, assumptions, &|_| {})
+            let own: FxHashSet<_> = in_swarm.member().names().collect();
+            simulation.shared_plan(assumptions, |it| it.key.is_none() || own.contains(it.name))
         };
         // The JSON of `diff` also says what happens to the services that already run.
         let running: Vec<_> =

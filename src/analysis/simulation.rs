@@ -9,7 +9,7 @@ use self_cell::self_cell;
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::failure_effect::FailureModel;
 use swarm_plan_core::plan::{
-    self, Assumptions, DeployedStacks, FrozenValue, Plan, Policy, Progress, Survive, WhatIf,
+    self, Assumptions, DeployedStacks, FrozenPlan, Plan, Policy, Progress, Survive, WhatIf,
 };
 use swarm_plan_core::rollout::{DeadEnd, DeadEndKind};
 use swarm_plan_core::scheduler::{self, PlacementSearch, Schedule, TaskDisposition};
@@ -63,8 +63,6 @@ self_cell!(
         dependent: Schedule,
     }
 );
-
-type FrozenPlan<'a> = FrozenValue<'a, Plan<'a>>;
 
 self_cell!(
     struct OwnedPlan {
@@ -260,7 +258,7 @@ impl Simulation {
                 plan::brief(&request, &input.stacks(), input.search()).freeze()
             })
         };
-        self.brief.get_or_init(plan).with_dependent(|_, plan| plan())
+        self.brief.get_or_init(plan).with_dependent(|_, plan| plan.thaw())
     }
 
     /// The links between the services of its whole `plan`.
@@ -286,7 +284,7 @@ impl Simulation {
 
     /// The whole plan, with the usual times.
     pub(super) fn plan(&self) -> Plan<'_> {
-        self.plan_with(None, Assumptions::default(), &|_| {})
+        self.shared_plan(Assumptions::default(), |_| true)
     }
 
     /// Returns a plan that also has the remedies for tasks that find no node, so that a finding can suggest one that
@@ -314,7 +312,7 @@ impl Simulation {
         Some(
             self.remedies[shortage as usize]
                 .get_or_init(build_plan)
-                .with_dependent(|_, plan| plan()),
+                .with_dependent(|_, plan| plan.thaw()),
         )
     }
 
@@ -333,27 +331,34 @@ impl Simulation {
     /// The whole plan, with the times and the failure that the user names.
     pub(super) fn plan_with<'a>(
         &'a self,
-        what_if: Option<&'a WhatIf>,
+        what_if: &'a WhatIf,
         assumptions: Assumptions,
         watch: &dyn Fn(Progress),
     ) -> Plan<'a> {
-        if what_if.is_none() {
-            let cache =
-                if assumptions == Assumptions::default() { &self.full } else { &self.timed };
-            let plan = || {
-                OwnedPlan::new(Arc::clone(&self.input), |input| {
-                    input.plan(NO_FAILURE, assumptions, watch).freeze()
-                })
-            };
+        self.input.plan(what_if, assumptions, watch)
+    }
 
-            // The cache keeps only the plan for the first times that were asked for.
-            let plan = cache.get_or_init(plan).with_dependent(|_, plan| plan());
-            if plan.assumptions == assumptions {
-                return plan;
-            }
+    /// The whole plan with these times, which the stacks share. It may lack the updates that are not `wanted`.
+    pub(super) fn shared_plan(
+        &self,
+        assumptions: Assumptions,
+        wanted: impl Fn(&plan::Service) -> bool,
+    ) -> Plan<'_> {
+        let cache = if assumptions == Assumptions::default() { &self.full } else { &self.timed };
+        let plan = || {
+            OwnedPlan::new(Arc::clone(&self.input), |input| {
+                input.plan(NO_FAILURE, assumptions, &|_| {}).freeze()
+            })
+        };
+
+        // The cache keeps only the plan for the first times that were asked for.
+        let plan =
+            cache.get_or_init(plan).with_dependent(|_, plan| plan.thaw_with_updates_of(wanted));
+        if plan.assumptions == assumptions {
+            plan
+        } else {
+            self.plan_with(NO_FAILURE, assumptions, &|_| {})
         }
-
-        self.input.plan(what_if.unwrap_or(NO_FAILURE), assumptions, watch)
     }
 
     /// The swarm after all deploys. If possible, it has room for the `upcoming` services of a later deploy.

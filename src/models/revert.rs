@@ -168,7 +168,7 @@ impl Reverts {
         let is_broken = |service: &RunningService| service.is_down() || has_failed_update(service);
         let working = histories
             .iter()
-            .filter(|(name, _)| !diff.running.service(*name).is_some_and(is_broken));
+            .filter(|(name, _)| !diff.running.service(name).is_some_and(is_broken));
         let barred = working.filter_map(|(name, history)| {
             Some((Namespace(diff.name).strip(name).to_owned(), NoRevert::of(history)?))
         });

@@ -97,7 +97,7 @@ fn removal<'a>(diff: &'a Diff) -> Option<Step<'a>> {
     let names: Vec<&str> = pruned.map(|it| it.name.as_str()).collect();
 
     // `docker service rm` returns while the tasks still stop.
-    let specs = names.iter().filter_map(|it| diff.running.service(*it)).map(|it| &it.spec);
+    let specs = names.iter().filter_map(|it| diff.running.service(it)).map(|it| &it.spec);
     let with_heir =
         specs.filter(|old| diff.specs.services.values().any(|new| share_storage(old, new)));
     let wait = with_heir.map(seconds_to_stop).max();

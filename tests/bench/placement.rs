@@ -100,7 +100,7 @@ fn cluster(nodes: usize) -> Cluster {
     };
     let nodes = (0..nodes).map(node).collect();
     let mut cluster = Cluster::of_nodes(nodes);
-    cluster.tasks = Some(Vec::new());
+    cluster.tasks = Some(Vec::new().into());
     cluster
 }
 

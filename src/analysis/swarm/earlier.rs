@@ -292,9 +292,6 @@ impl PreparedDeploy<'_> {
         // No other stack shares these nodes, and there is no earlier simulation to reuse.
         let alone = StackInSwarm::of(SwarmMember::of(self, sources), &swarm_before, None, false);
         let simulation = alone.simulation();
-        simulation
-            .excess()
-            .is_none()
-            .then(|| work(&simulation.plan_with(None, assumptions, &|_| {})))
+        simulation.excess().is_none().then(|| work(&simulation.shared_plan(assumptions, |_| true)))
     }
 }

@@ -281,7 +281,7 @@ impl SwarmModel {
         let PlanQuestion { has_selected, what_if, assumptions, asks_for_room } = question;
         let names = shown.iter().flat_map(|at| self.entries[*at].member.names()).collect();
         let rows = |simulation: &'a Simulation| {
-            let mut plan = simulation.plan_with(Some(what_if), assumptions, watch);
+            let mut plan = simulation.plan_with(what_if, assumptions, watch);
             let after_loss =
                 if asks_for_room { simulation.after_loss(&plan, &names) } else { None };
             let mut failures = simulation.failure_model(&plan).clone();

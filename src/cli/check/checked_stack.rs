@@ -130,7 +130,7 @@ pub(super) struct OpenQuestions {
     pub(super) is_guessed: bool,
     /// Whether a step that was not read might change its files.
     pub(super) may_be_rendered: bool,
-    /// Whether the files that Git ignores count as unknown.
+    /// Whether the files that Git ignores count as unknown, and Docker looks for files in the repository.
     pub(super) may_have_ignored_files: bool,
 }
 
@@ -146,7 +146,8 @@ impl OpenQuestions {
         Self {
             is_guessed: deploy.is_guessed(),
             may_be_rendered: !has_command && deploy.source.rendering.rewritten_by.is_none(),
-            may_have_ignored_files: deploy.source.unknown.files.repository.is_some(),
+            may_have_ignored_files: deploy.source.unknown.files.repository.is_some()
+                && !deploy.source.method.reads_descriptor,
         }
     }
 }

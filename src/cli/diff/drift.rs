@@ -102,21 +102,20 @@ impl SwarmOverview {
         let undeclared = undeclared(&pairs).stacks;
         let deployed: BTreeSet<_> = stacks(&self.running).into_keys().map(str::to_owned).collect();
         let mut has_differences = false;
-        for StackPair { old, new, .. } in pairs {
-            let Some(mut deploy) = new else { continue };
+        for mut pair in pairs {
+            let Some(deploy) = &mut pair.new else { continue };
             let StackDescription { name, files, .. } = deploy.about();
             // The deploy may have had variables that are not set here.
             deploy.options.is_deployed_elsewhere = true;
             if !deployed.contains(&name) {
                 self.troubles
                     .push((name, format!("is not deployed ({})", join_abbreviated(&files))));
-                let pair = StackPair::new(old, Some(deploy));
                 change.stacks.extend(self.first_deploy(pair, detail, comparer)?);
                 continue;
             }
 
             let mut differences = DriftedKeys::default();
-            let pair = StackPair::new(old, Some(deploy.clone()));
+            let deploy = deploy.clone();
             // A swarm has the values of its last deploy, so the report needs no caveat about assumed ones.
             let mut stack = comparer.compare(pair, false, &mut |reviewed, stack| {
                 differences = self.inspect(reviewed);

@@ -203,7 +203,10 @@ fn against_swarm(
     // `diff --live` without a stack describes the whole swarm, even if the repository has only one stack.
     let is_overview = args.compares_whole_swarm() && args.is_for_people();
     let one = deploys.len() == 1 && !is_overview;
-    let pair = |new| StackPair::new(old.clone(), Some(new));
+    // The stacks share the parsed inventory.
+    let workspace = Workspace::disk();
+    let pair =
+        |new| StackPair { workspace: workspace.clone(), ..StackPair::new(old.clone(), Some(new)) };
     Ok(Sides {
         pairs: deploys.into_iter().map(pair).collect(),
         one,
@@ -247,9 +250,10 @@ fn read_swarm_as_old_side(
         let snapshot = Snapshot::read(&deploy::read_text(path)?).map_err(|reason| {
             Error::usage(format!("{} is not a snapshot: {reason}", path_for_display(path)))
         })?;
+        let workspace = Workspace::disk();
         for deploy in deploys {
             if args.stack.nodes.is_none() {
-                deploy.keep_inventory(&deploy::Workspace::disk());
+                deploy.keep_inventory(&workspace);
             }
             deploy.swarm.nodes = Some(args.stack.nodes.as_ref().unwrap_or(path).clone());
         }

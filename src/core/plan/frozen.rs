@@ -3,11 +3,32 @@
 use std::rc::Rc;
 
 use crate::cluster::TaskState;
-use crate::plan::{Plan, Update};
+use crate::plan::{Plan, Service, Update};
 use crate::rollout::{DeadEnd, Left, RolloutSummary, Stuck};
 
 /// Returns a new copy of a value on each call.
-pub type FrozenValue<'a, T> = Box<dyn Fn() -> T + Send + Sync + 'a>;
+type FrozenValue<'a, T> = Box<dyn Fn() -> T + Send + Sync + 'a>;
+
+/// A plan in a form that is `Send` and `Sync`.
+pub struct FrozenPlan<'a> {
+    without_updates: FrozenValue<'a, Plan<'a>>,
+    /// Each with the index of its service. They are most of a large plan.
+    updates: Vec<(usize, FrozenValue<'static, Update>)>,
+}
+
+impl<'a> FrozenPlan<'a> {
+    /// Returns a copy of the plan.
+    pub fn thaw(&self) -> Plan<'a> {
+        self.thaw_with_updates_of(|_| true)
+    }
+
+    /// Returns a copy that has only the updates of the services that are `wanted`.
+    pub fn thaw_with_updates_of(&self, wanted: impl Fn(&Service) -> bool) -> Plan<'a> {
+        let plan = (self.without_updates)();
+        let updates = self.updates.iter().filter(|(service, _)| wanted(&plan.services[*service]));
+        Plan { updates: updates.map(|(_, update)| update()).collect(), ..plan }
+    }
+}
 
 /// Freezes a struct. The fields before the semicolon are cloned, and each other is frozen by its function.
 macro_rules! freeze {
@@ -21,13 +42,15 @@ macro_rules! freeze {
 impl<'a> Plan<'a> {
     /// Turns the plan into a form that is `Send` and `Sync`.
     #[doc(hidden)]
-    pub fn freeze(self) -> FrozenValue<'a, Self> {
-        freeze!(self, Self {
+    pub fn freeze(mut self) -> FrozenPlan<'a> {
+        let updates = self.updates.drain(..).map(|it| (it.service, update(it))).collect();
+        let without_updates: FrozenValue<_> = freeze!(self, Self {
             stack, cluster, facts, services, loads, pending, order, order_waits, order_remedies,
             quorum, failures, failures_left_out, what_if, addresses, capacities, jobs, assumptions,
             breaches, is_abridged;
             updates: each(update)
-        })
+        });
+        FrozenPlan { without_updates, updates }
     }
 }
 

@@ -86,7 +86,7 @@ pub use deploy::replaces_all_tasks;
 pub use explain_placement::{Spread, Why};
 pub use failure::{DisplacedTask, Failure, Hit, Lost, Outcome};
 pub use fix::{Fix, Remedy};
-pub use frozen::FrozenValue;
+pub use frozen::FrozenPlan;
 pub use job::Job;
 pub use load::{Load, Share};
 pub use one_shot::OneShot;

@@ -66,26 +66,42 @@ pub(super) fn place<'a>(
     options: &Options,
     conditions: TaskConditions,
 ) -> PlacedServices<'a> {
-    place_on(None, wanted, cluster, options, conditions)
+    let (wanted, existing) = accepted_specs(wanted, cluster, conditions);
+    let first = conditions.trial.schedule(&wanted, cluster, options);
+    settle(&wanted, existing, &first, cluster, options, conditions)
 }
 
-/// Like [`place`], but faster if given the precomputed empty cluster. Ties between nodes are then
-/// not counted.
-pub(super) fn place_on<'a>(
-    empty: Option<&EmptyCluster>,
+/// Like [`place`], for a `deploy` in which the `changed` specs replace those of the same name. It takes less time, and
+/// doesn't count ties between nodes. The `empty` cluster can have other nodes than the deploy.
+pub(super) fn place_variant<'a>(
+    deploy: &DeployInput<'a>,
+    changed: &[&'a ServiceSpec],
+    empty: &EmptyCluster<'a>,
+) -> PlacedServices<'a> {
+    let DeployInput { options, conditions, .. } = *deploy;
+    let (changed, compared) = accepted_specs(changed, empty.cluster, conditions);
+    let changed_spec_for =
+        |spec: &ServiceSpec| changed.iter().copied().find(|it| it.name == spec.name);
+    let wanted: Vec<_> =
+        deploy.wanted.iter().map(|it| changed_spec_for(it).unwrap_or(it)).collect();
+    let mut existing = deploy.existing.clone();
+    existing.extend(compared);
+
+    let first = empty.replay(&wanted, options, conditions.trial).finish();
+    settle(&wanted, existing, &first, empty.cluster, options, conditions)
+}
+
+/// Follows a deploy from its `first` schedule to its end.
+fn settle<'a>(
     wanted: &[&'a ServiceSpec],
+    existing: ExistingServices,
+    first: &Schedule,
     cluster: &'a Cluster,
     options: &Options,
     conditions: TaskConditions,
 ) -> PlacedServices<'a> {
-    let (wanted, existing) = accepted_specs(wanted, cluster, conditions);
-    let first = match empty {
-        Some(it) => it.replay(&wanted, options, conditions.trial).finish(),
-        None => conditions.trial.schedule(&wanted, cluster, options),
-    };
-
-    let deploy = DeployInput { wanted: &wanted, existing: &existing, cluster, options, conditions };
-    let (services, timeline) = final_tasks(&specs_by_name(&wanted, cluster), &deploy, &first);
+    let deploy = DeployInput { wanted, existing: &existing, cluster, options, conditions };
+    let (services, timeline) = final_tasks(&specs_by_name(wanted, cluster), &deploy, first);
     let old = timeline.as_ref().map(|it| stalled_specs(it, &existing)).unwrap_or_default();
     let settled = settled_cluster(&services, cluster, &old);
     PlacedServices { services, settled, existing, timeline, random_timelines: Vec::new() }

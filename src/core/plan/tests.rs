@@ -59,7 +59,7 @@ fn work_grows_linearly_with_services() {
     let works = |services| {
         let first = specs(services, "web:1", 10_000_000);
         let second = specs(services, "web:2", 10_000_000);
-        let empty = Cluster { tasks: Some(Vec::new()), ..nodes() };
+        let empty = Cluster { tasks: Some(Vec::new().into()), ..nodes() };
         let running = after_deploys(&DeployedStacks::one(&first), &first, empty, &[], None);
         (work(&first, &nodes(), 0), work(&second, &running, 0))
     };

@@ -184,13 +184,7 @@ impl UpdateFixes<'_, '_> {
     ) -> Option<u64> {
         let name = self.service.name;
         let empty = cluster.map_or_else(|| self.empty.clone(), |it| self.empty.with_nodes_of(it));
-        let changed_spec_for =
-            |spec: &ServiceSpec| changed_specs.iter().copied().find(|it| it.name == spec.name);
-        let wanted: Vec<&ServiceSpec> =
-            self.deploy.wanted.iter().map(|it| changed_spec_for(it).unwrap_or(it)).collect();
-        let DeployInput { options, conditions, .. } = *self.deploy;
-
-        let placed = place::place_on(Some(&empty), &wanted, empty.cluster, options, conditions);
+        let placed = place::place_variant(self.deploy, changed_specs, &empty);
         // A change is no remedy if tasks of the service stay pending with it.
         if placed.waiting(name) > 0 {
             return None;
@@ -204,8 +198,9 @@ impl UpdateFixes<'_, '_> {
 
         // The deploy does not update the service, so its next update decides.
         let specs = placed.specs();
-        let schedule = empty.with_tasks_of(&placed.settled).schedule(&specs, options);
-        let next = update_simulation::with_next_image(wanted.iter().find(|it| it.name == name)?);
+        let schedule = empty.with_tasks_of(&placed.settled).schedule(&specs, self.deploy.options);
+        let mut wanted = changed_specs.iter().chain(self.deploy.wanted);
+        let next = update_simulation::with_next_image(wanted.find(|it| it.name == name)?);
         let timeline =
             update_simulation::simulate_next_update(&placed.settled, &schedule, self.deploy, &next);
         let course = timeline.course(name)?;

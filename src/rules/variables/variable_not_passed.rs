@@ -106,7 +106,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
             VariableLoss::SudoRs => at_risk.push((lost, used)),
             VariableLoss::Forgotten => forgotten(&lost.name, &location(lost), stack, context),
             VariableLoss::NeverSet { similar } => {
-                never_set(lost, similar.as_deref(), stack, context)
+                never_set(lost, similar.as_deref(), stack, context);
             }
             VariableLoss::NotLoaded { .. } | VariableLoss::OnlyInWrittenDotenv => {}
         }

@@ -72,7 +72,7 @@ fn plugins(dice: &mut Dice) -> Vec<Plugin> {
 pub fn cluster(dice: &mut Dice) -> Cluster {
     let nodes = nodes(dice);
     let mut cluster = Cluster::of_nodes(nodes);
-    (cluster.services, cluster.tasks) = (Some(vec![]), Some(vec![]));
+    (cluster.services, cluster.tasks) = (Some(vec![].into()), Some(vec![].into()));
     cluster
 }
 

@@ -66,7 +66,7 @@ fn running(service_tasks: Vec<(&ServiceSpec, &[scheduler::Task])>, cluster: &Clu
     }
     let (services, tasks) = (Some(services), Some(tasks));
     let mut after = Cluster::of_nodes(cluster.nodes.clone());
-    (after.services, after.tasks) = (services, tasks);
+    (after.services, after.tasks) = (services.map(Into::into), tasks.map(Into::into));
     after
 }
 

@@ -70,9 +70,7 @@ pub(super) fn volumes(context: &DiffContext) -> Vec<KeptVolume> {
     let (removed_or_updated, untouched): (Vec<_>, Vec<_>) =
         of_stack.partition(|it| prune || context.keys.contains_key(it.name.as_str()));
 
-    let others = running.services.values().map(|it| &it.spec);
-    let others = others.filter(|it| !belongs_to_stack(&it.labels, name));
-    let after_deploy = specs.services.values().chain(untouched).chain(others);
+    let after_deploy = specs.services.values().chain(untouched);
     let still_used: FxHashSet<&str> = after_deploy.flat_map(named).collect();
 
     // Each unused volume, with the first service that mounted it.
@@ -80,6 +78,14 @@ pub(super) fn volumes(context: &DiffContext) -> Vec<KeptVolume> {
     for service in removed_or_updated {
         for volume in named(service).filter(|volume| !still_used.contains(volume)) {
             kept.entry(volume).or_insert(&service.name);
+        }
+    }
+
+    // Searching the whole swarm comes last, because few deploys give up a volume.
+    if !kept.is_empty() {
+        let others = running.services.values().map(|it| &it.spec);
+        for volume in others.filter(|it| !belongs_to_stack(&it.labels, name)).flat_map(named) {
+            kept.remove(volume);
         }
     }
 

@@ -113,7 +113,7 @@ impl<'a> Server<'a> {
         for word in &words {
             match (word.strip_prefix("--"), options.last_mut()) {
                 (Some(option), _) => {
-                    options.push(option.split_whitespace().map(str::to_owned).collect())
+                    options.push(option.split_whitespace().map(str::to_owned).collect());
                 }
                 (None, Some(option)) => option.push(word.clone()),
                 // An argument before the options is the config file, whatever its name.
