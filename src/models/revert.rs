@@ -166,9 +166,8 @@ impl Reverts {
 
         // Running the last good job again is how some teams roll back.
         let is_broken = |service: &RunningService| service.is_down() || has_failed_update(service);
-        let working = histories
-            .iter()
-            .filter(|(name, _)| !diff.running.service(name).is_some_and(is_broken));
+        let working =
+            histories.iter().filter(|(name, _)| !diff.running.service(name).is_some_and(is_broken));
         let barred = working.filter_map(|(name, history)| {
             Some((Namespace(diff.name).strip(name).to_owned(), NoRevert::of(history)?))
         });

@@ -362,6 +362,7 @@ fn tables_about_images_have_a_date() {
         "build.rs",
         "base.rs",
         "drives.rs",
+        "layout.rs",
         "unauthenticated.rs",
         "program.rs",
         "quirks.rs",

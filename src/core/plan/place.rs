@@ -79,13 +79,13 @@ pub(super) fn place_variant<'a>(
     empty: &EmptyCluster<'a>,
 ) -> PlacedServices<'a> {
     let DeployInput { options, conditions, .. } = *deploy;
-    let (changed, compared) = accepted_specs(changed, empty.cluster, conditions);
+    let mut existing = deploy.existing.clone();
+    existing.extend(deploy::existing_services(changed, empty.cluster, conditions.facts));
+
     let changed_spec_for =
         |spec: &ServiceSpec| changed.iter().copied().find(|it| it.name == spec.name);
-    let wanted: Vec<_> =
-        deploy.wanted.iter().map(|it| changed_spec_for(it).unwrap_or(it)).collect();
-    let mut existing = deploy.existing.clone();
-    existing.extend(compared);
+    let wanted = deploy.wanted.iter().map(|it| changed_spec_for(it).unwrap_or(it));
+    let wanted: Vec<_> = wanted.map(|it| accepted_spec(it, &existing, empty.cluster)).collect();
 
     let first = empty.replay(&wanted, options, conditions.trial).finish();
     settle(&wanted, existing, &first, empty.cluster, options, conditions)
@@ -156,12 +156,18 @@ pub(super) fn accepted_specs<'a>(
     conditions: TaskConditions,
 ) -> (Vec<&'a ServiceSpec>, ExistingServices) {
     let existing = deploy::existing_services(wanted, cluster, conditions.facts);
-    let kept = |spec: &&'a ServiceSpec| {
-        let is_refused = existing.get(&spec.name).is_some_and(|service| service.refused.is_some());
-        let running = if is_refused { cluster.service(&spec.name) } else { None };
-        running.map_or(*spec, |service| &service.value.spec)
-    };
-    (wanted.iter().map(kept).collect(), existing)
+    (wanted.iter().map(|it| accepted_spec(it, &existing, cluster)).collect(), existing)
+}
+
+/// Returns the `wanted` spec, or the running one if Swarm rejects the update.
+fn accepted_spec<'a>(
+    wanted: &'a ServiceSpec,
+    existing: &ExistingServices,
+    cluster: &'a Cluster,
+) -> &'a ServiceSpec {
+    let is_refused = existing.get(&wanted.name).is_some_and(|service| service.refused.is_some());
+    let running = if is_refused { cluster.service(&wanted.name) } else { None };
+    running.map_or(wanted, |service| &service.value.spec)
 }
 
 /// Computes the tasks that each service has once the deploy has ended. Also returns the rollout, if one was
