@@ -1,5 +1,5 @@
 # swarm-plan, with Git for comparing revisions. Usage: docker run --rm -v "$PWD:/work:ro" swarm-plan check
-FROM rust:1.95-alpine AS build
+FROM rust:1.100-alpine AS build
 RUN apk add --no-cache musl-dev
 WORKDIR /source
 COPY . .

@@ -9,6 +9,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs, io};
 
+// This dependency only enables features, as `Cargo.toml` explains.
+use syn as _;
+
 fn main() -> io::Result<()> {
     watch(Path::new("src/build.rs"));
 

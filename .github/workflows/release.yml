@@ -10,7 +10,7 @@ on:
 permissions: {}
 defaults: {run: {shell: bash}}
 env:
-  RUSTUP_TOOLCHAIN: "1.95"
+  RUSTUP_TOOLCHAIN: "1.100"
 jobs:
   gate:
     uses: ./.github/workflows/gate.yml

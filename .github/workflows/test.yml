@@ -8,7 +8,7 @@ on:
 permissions: {}
 defaults: {run: {shell: bash}}
 env:
-  RUSTUP_TOOLCHAIN: "1.95"
+  RUSTUP_TOOLCHAIN: "1.100"
 concurrency:
   group: test-${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: true

@@ -19,7 +19,7 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
         by_file.entry(path).or_default().push(finding);
     }
 
-    let mut writer = Writer::new_with_indent(&mut *out, b' ', 2);
+    let mut writer = Writer::new_with_indent(&mut *out, ' ', 2);
     xml::declaration(&mut writer)?;
 
     let root = writer.create_element("checkstyle").with_attribute(("version", "4.3"));

@@ -43,7 +43,7 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
     let stacks = report.masked_stacks();
     let suites = suites(report, &stacks);
     let count = |it: fn(&Suite) -> usize| suites.values().map(it).sum::<usize>().to_string();
-    let mut writer = Writer::new_with_indent(&mut *out, b' ', 2);
+    let mut writer = Writer::new_with_indent(&mut *out, ' ', 2);
     xml::declaration(&mut writer)?;
 
     let root = writer.create_element("testsuites").with_attributes([

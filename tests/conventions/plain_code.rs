@@ -89,7 +89,7 @@ impl Visit<'_> for FaultFinder {
         let is_over_it = closure.inputs.iter().any(binds_it);
         let was_in_one = self.is_in_closure_over_it;
         if is_over_it && was_in_one {
-            self.faults.push((closure.or1_token.span.start().line, NESTED));
+            self.faults.push((closure.inputs_begin.span.start().line, NESTED));
         }
         self.is_in_closure_over_it |= is_over_it;
         visit::visit_expr_closure(self, closure);
