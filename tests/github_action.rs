@@ -239,7 +239,7 @@ fn reports_a_read_only_token_in_the_job_summary() {
     job.github.lock().unwrap().is_read_only = true;
     fs::write(job.path("stack.yml"), format!("{STACK}# Reviewed.\n")).unwrap();
     job.run();
-    assert!(job.comments().is_empty());
+    assert_eq!(job.comments(), [] as [String; 0]);
     let summary = fs::read_to_string(job.path(".git/summary.md")).unwrap();
     assert!(summary.contains("no changes"), "{summary}");
     assert!(summary.contains("could not write its comment: GitHub answered 403"), "{summary}");
@@ -449,7 +449,7 @@ fn pull_request_target_is_refused_unless_the_pull_request_is_checked_out() {
     let (code, output) = job.compare(".", &event);
     assert!(code == 2 && output.contains("the pull request was not checked"), "{output}");
     job.run_with(&event);
-    assert!(job.comments().is_empty());
+    assert_eq!(job.comments(), [] as [String; 0]);
     for checkout in
         ["git checkout -q docs", "git checkout -q --detach base; git merge -q -m merge docs"]
     {
@@ -769,7 +769,7 @@ fn other_actions_are_pinned_to_commits() {
         .lines()
         .filter_map(|it| it.split_once("uses: ")?.1.split(['@', ' ']).nth(1))
         .collect();
-    assert!(!used.is_empty());
+    assert_ne!(used, [] as [&str; 0]);
     for revision in used {
         assert!(
             revision.len() == 40 && revision.bytes().all(|it| it.is_ascii_hexdigit()),

@@ -96,10 +96,13 @@ fn levels_comments_and_selection_apply() {
     let silenced = STACK.replace("deploy:", "deploy:  # swarm-plan: ignore[own] it is small");
     assert_eq!(places(&milder, NEEDS_LIMITS, STACK, &[]), ["stack.yml:6 info"]);
     assert_eq!(places(&off, NEEDS_LIMITS, STACK, &["--select", "own"]), ["stack.yml:6 error"]);
-    assert!(places(&off, NEEDS_LIMITS, STACK, &[]).is_empty());
-    assert!(places(SETTINGS, NEEDS_LIMITS, STACK, &["--ignore", "own"]).is_empty());
-    assert!(places(SETTINGS, NEEDS_LIMITS, STACK, &["--select", "unknown-key"]).is_empty());
-    assert!(places(SETTINGS, NEEDS_LIMITS, &silenced, &[]).is_empty());
+    assert_eq!(places(&off, NEEDS_LIMITS, STACK, &[]), [] as [String; 0]);
+    assert_eq!(places(SETTINGS, NEEDS_LIMITS, STACK, &["--ignore", "own"]), [] as [String; 0]);
+    assert_eq!(
+        places(SETTINGS, NEEDS_LIMITS, STACK, &["--select", "unknown-key"]),
+        [] as [String; 0]
+    );
+    assert_eq!(places(SETTINGS, NEEDS_LIMITS, &silenced, &[]), [] as [String; 0]);
 }
 
 #[test]

@@ -52,7 +52,7 @@ fn a_block_includes_a_list_with_the_same_indentation() {
 #[test]
 fn ignore_file_applies_only_before_the_first_key() {
     assert_eq!(lines("# x\n# swarm-plan: ignore-file[image-missing]\na: 1\n"), [1, 2, 3, 4]);
-    assert!(lines("a: 1\n# swarm-plan: ignore-file[image-missing]\nb: 1\n").is_empty());
+    assert_eq!(lines("a: 1\n# swarm-plan: ignore-file[image-missing]\nb: 1\n"), [] as [usize; 0]);
 }
 
 #[test]

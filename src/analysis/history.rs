@@ -69,7 +69,7 @@ pub(super) fn search(
     let services = asked_services(prepared, diff, scope);
     let asked = context.request.cluster.zip(context.history).filter(|_| !services.is_empty());
     let mut histories =
-        asked.map(|(swarm, history)| history.running_commits(swarm, &services)).unwrap_or_default();
+        asked.map_or_default(|(swarm, history)| history.running_commits(swarm, &services));
     let edited =
         diff.changes().filter(|it| is_edited_service(it)).filter_map(|it| it.key.as_deref());
     let reverts = Reverts::new(edited, &histories, diff, &prepared.stack);
@@ -107,7 +107,7 @@ fn asked_services<'d>(
             is_plain_release: revert.is_none()
                 && !edits_setting
                 && candidates(change, diff).is_empty(),
-            restored: revert.as_ref().map(Revert::restored).unwrap_or_default(),
+            restored: revert.as_ref().map_or_default(Revert::restored),
             may_revert_commit: recent_update(running, &prepared.stack).is_some() && edits_setting,
         })
     });

@@ -118,7 +118,7 @@ pub(crate) fn judge_change<'a>(
     observer: ChangeObserver,
 ) -> DeployAnalysis<'a> {
     let trial = start([(prepared, sources)], scope).pop();
-    trial.map(|it| it.finish(Some(observer))).unwrap_or_default()
+    trial.map_or_default(|it| it.finish(Some(observer)))
 }
 
 /// Like [`judge`] for several deploys. Each rule runs for all of them before the next starts, to keep

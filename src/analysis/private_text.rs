@@ -78,7 +78,7 @@ fn add_files(private: &mut PrivateText, stack: &Stack, sources: &Sources, contex
     used.retain(|it| environment.contains_key(*it));
 
     let origins = context.variable_origins.filter(|_| !used.is_empty());
-    let public = origins.map(|it| it.public_variables(private.origin())).unwrap_or_default();
+    let public = origins.map_or_default(|it| it.public_variables(private.origin()));
     for name in used {
         if environment.get(name) != public.get(name) {
             private.add_outside_variable(name, &environment[name]);

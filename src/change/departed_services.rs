@@ -52,7 +52,7 @@ impl DepartedServices {
     pub(super) fn services(&self) -> &[RunningService] {
         self.services.get_or_init(|| {
             let kept = self.kept.clone().or_else(|| services_today(&self.old, &self.today.0));
-            kept.map(|it| load_departed_services(&self.old, &self.files.0, &it)).unwrap_or_default()
+            kept.map_or_default(|it| load_departed_services(&self.old, &self.files.0, &it))
         })
     }
 }

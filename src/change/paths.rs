@@ -156,7 +156,7 @@ impl ChangedPaths {
             departed: Vec::new(),
         };
         self.contexts = vec![context; deploys.len()];
-        self.reach.as_ref().map(|it| it.changes_to_unfollowed_deploys(project)).unwrap_or_default()
+        self.reach.as_ref().map_or_default(|it| it.changes_to_unfollowed_deploys(project))
     }
 
     /// Returns the changed files that might affect the chosen stack with this index.

@@ -371,7 +371,7 @@ pub(super) fn with_quoted_commas(pieces: &[PathBuf]) -> Vec<PathBuf> {
             field.push(',');
             field.push_str(&next.to_string_lossy());
         }
-        files.push(field.strip_suffix('"').unwrap_or(&field).replace("\"\"", "\"").into());
+        files.push(field.trim_suffix('"').replace("\"\"", "\"").into());
     }
     files
 }

@@ -67,9 +67,7 @@ fn spelling_hint(path: &Path, error: &io::Error) -> String {
     if error.kind() != io::ErrorKind::NotFound {
         return String::new();
     }
-    corrected_path(path)
-        .map(|it| format!("; did you mean `{}`?", path_for_display(&it)))
-        .unwrap_or_default()
+    corrected_path(path).map_or_default(|it| format!("; did you mean `{}`?", path_for_display(&it)))
 }
 
 /// Corrects a typo in the first part of `path` that does not exist, as in `stak.yml` or `stcks/shop.yml`.

@@ -149,7 +149,7 @@ fn check(
     let mut all = Vec::new();
     for file in files {
         let absolute = std::path::absolute(&file)?;
-        let mut levels = settings.as_ref().map(|it| it.levels(&[absolute])).unwrap_or_default();
+        let mut levels = settings.as_ref().map_or_default(|it| it.levels(&[absolute]));
         if let Some(preset) = args.preset {
             levels.preset = preset.into();
         }

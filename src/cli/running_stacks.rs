@@ -32,7 +32,7 @@ pub(super) fn deploys(
     let exporter = Exporter::new(&snapshot);
     let deploys = exported(&exporter, |it| name.is_none_or(|name| name == it), projects)?;
     if deploys.is_empty() {
-        let name = name.map(|it| format!(" `{it}`")).unwrap_or_default();
+        let name = name.map_or_default(|it| format!(" `{it}`"));
         let source = &snapshot.source;
         return Err(Error::usage(format!(
             "no stack files found, and {source} shows no stack{name}"

@@ -147,7 +147,7 @@ fn fitted(text: &str) -> String {
 pub(super) fn report_bug(panic: &PanicHookInfo) {
     let version = version::text();
     let repository = env!("CARGO_PKG_REPOSITORY");
-    let place = panic.location().map(ToString::to_string).unwrap_or_default();
+    let place = panic.location().map_or_default(ToString::to_string);
     let words = panic.payload().downcast_ref::<&'static str>().copied().unwrap_or_default();
     let what = format!("{place}\n{words}");
     let what = what.lines().map(escape_control_chars).collect::<Vec<_>>().join("\n  ");

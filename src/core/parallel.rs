@@ -81,6 +81,6 @@ mod tests {
             in_parallel(work.clone(), |it| it * 2),
             work.iter().map(|it| it * 2).collect::<Vec<_>>()
         );
-        assert!(in_parallel(Vec::<u32>::new(), |it| it).is_empty());
+        assert_eq!(in_parallel(Vec::<u32>::new(), |it| it), [] as [u32; 0]);
     }
 }

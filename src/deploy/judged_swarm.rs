@@ -211,7 +211,7 @@ impl SwarmDeploys {
             return Ok(None);
         };
         let mut located = Arc::clone(&read.cluster);
-        let inventory = located.nodes.first().map(|it| it.name.span().source).unwrap_or_default();
+        let inventory = located.nodes.first().map_or_default(|it| it.name.span().source);
         for added in known.nodes.iter().skip(located.nodes.len()) {
             Arc::make_mut(&mut located).nodes.push(at_start_of(inventory, added));
         }

@@ -14,7 +14,7 @@ pub(super) fn check(files: &[SourceId], sources: &Sources) -> Result<(), InputEr
         let file = sources.get(id);
         if let Some(error) = yaml::exceeded_limit(id, &file.text) {
             let input = path_for_display(&relativize_path((&file.name).into()));
-            let help = error.help.map(|it| format!("; {it}")).unwrap_or_default();
+            let help = error.help.map_or_default(|it| format!("; {it}"));
             return Err(InputError::Invalid { input, details: error.message + &help });
         }
     }

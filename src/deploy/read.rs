@@ -137,7 +137,7 @@ impl StackDeploy {
 
     /// The objects that exist in a swarm when this deploy starts.
     pub(super) fn existing_in(&self, cluster: Option<&Cluster>) -> Existing {
-        let mut existing = cluster.map(Cluster::existing).unwrap_or_default();
+        let mut existing = cluster.map_or_default(Cluster::existing);
         self.swarm.created_earlier.add_to(&mut existing);
         self.add_scripted_objects(&mut existing);
         if cluster.and_then(|it| it.running.as_ref()).is_some_and(|it| may_hide_objects(&it.name)) {

@@ -325,9 +325,7 @@ impl VariableOrigins for DeployInputs {
             ..Workspace::of(Arc::clone(&self.disk.0))
         };
         // If the files cannot be read without the shell, nothing is proved.
-        of_deploy(&deploy, &self.name, &workspace)
-            .map(|(variables, _)| variables)
-            .unwrap_or_default()
+        of_deploy(&deploy, &self.name, &workspace).map_or_default(|(variables, _)| variables)
     }
 }
 

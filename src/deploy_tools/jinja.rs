@@ -111,5 +111,5 @@ fn tags(text: &str) -> Vec<Tag<'_>> {
 fn keyword(text: &str) -> Option<&str> {
     let inside = text.strip_prefix("{%")?.trim_start_matches(['-', '+']).trim_start();
     let word = inside.split(|it: char| !it.is_ascii_lowercase()).next()?;
-    KEYWORDS.contains(&word.strip_prefix("end").unwrap_or(word)).then_some(word)
+    KEYWORDS.contains(&word.trim_prefix("end")).then_some(word)
 }

@@ -45,7 +45,7 @@ impl RefusedCommand {
 
         // An assignment or a wrapper before the command can have a password.
         let before = &written[..subcommand.start];
-        let start = before.strip_suffix("docker ").unwrap_or(before).len();
+        let start = before.trim_suffix("docker ").len();
         excerpt.push_str(&" ".repeat(written[..start].chars().count()));
         let offset = excerpt.len();
         excerpt.extend([&written[start..marked.end], "\n"]);

@@ -169,7 +169,7 @@ impl Rendered {
 fn evaluate(expression: &str, values: &Node) -> Option<Node> {
     let node = |value| Some(Node { value, ..Node::default() });
     for quote in ['"', '`'] {
-        if let Some(text) = expression.strip_prefix(quote).and_then(|it| it.strip_suffix(quote)) {
+        if let Some(text) = expression.strip_circumfix(quote, quote) {
             return if text.contains([quote, '\\']) {
                 None
             } else {

@@ -108,10 +108,7 @@ impl LineStarts {
     }
 
     pub(super) fn position(&self, text: &str, offset: usize) -> Position {
-        let mut offset = offset.min(text.len());
-        while !text.is_char_boundary(offset) {
-            offset -= 1;
-        }
+        let offset = text.floor_char_boundary(offset);
         let line = self.line_of(offset);
         let start = self.starts.get(line).copied().unwrap_or_default();
         let before = text.get(start..offset).unwrap_or_default();
@@ -163,7 +160,7 @@ pub(super) fn uri_of(path: &Path) -> Uri {
         return Uri(path.into_owned());
     }
     let path = if cfg!(windows) { format!("/{}", path.replace('\\', "/")) } else { path.into() };
-    let path = if cfg!(windows) { path.strip_prefix("///").unwrap_or(&path) } else { &path };
+    let path = if cfg!(windows) { path.trim_prefix("///") } else { &path };
     Uri(format!("file://{}", utf8_percent_encode(path, ESCAPED_IN_PATH)))
 }
 

@@ -46,7 +46,7 @@ impl StacksAroundFile {
             |job| RelatedStacks::around(job, &server.projects, &server.environment, &files);
         let own: Vec<_> =
             jobs.iter().filter_map(|it| related(it).deploys.get(&it.key).cloned()).collect();
-        let all = jobs.first().map(related).unwrap_or_default();
+        let all = jobs.first().map_or_default(related);
 
         let others = all.deploys.iter().filter(|(key, _)| jobs.iter().all(|it| it.key != **key));
         let others = others.map(|(_, deploy)| deploy);

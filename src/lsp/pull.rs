@@ -89,5 +89,5 @@ pub(super) fn text(server: &mut Server, params: &DocumentDiagnosticParams) -> Va
 /// Handles `workspace/textDocumentContent`, which returns a rule's page.
 pub(super) fn page(_: &mut Server, params: &TextDocumentContentParams) -> Value {
     let entry = diagnostics::rule_of(&params.uri).and_then(rules::lookup);
-    json!({ "text": entry.map(Rule::readable_page).unwrap_or_default() })
+    json!({ "text": entry.map_or_default(Rule::readable_page) })
 }

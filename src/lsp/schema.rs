@@ -102,6 +102,6 @@ mod tests {
         assert!(level.iter().any(|it| enum_values(it).contains(&"off")));
         assert!(description(nodes(), &path("nodes/w1/zone")).is_some());
         assert!(description(settings(), &path("stacks/0/files")).is_some());
-        assert!(at(settings(), &path("bogus/0")).is_empty());
+        assert_eq!(at(settings(), &path("bogus/0")), [] as [&serde_json::Value; 0]);
     }
 }

@@ -19,7 +19,7 @@ use crate::models::running_commit::{
 };
 
 /// How long an update can be undone. Later, the team has probably come to rely on it.
-pub(crate) const RECENT: Duration = Duration::from_secs(24 * 60 * 60);
+pub(crate) const RECENT: Duration = Duration::from_hours(24);
 
 /// The settings of a service that a deploy returns to their values before its last update, or before a recent commit.
 /// They are named by their paths in the API, such as `Labels[team]`.

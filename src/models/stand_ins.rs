@@ -77,7 +77,7 @@ impl StandIns {
             }
         }
 
-        let keys = versions.first().map(|it| written_keys(stack, it)).unwrap_or_default();
+        let keys = versions.first().map_or_default(|it| written_keys(stack, it));
         let services = keys.into_iter().flat_map(|(key, written)| {
             let full_names = (format!("{stack_name}_{key}"), format!("{stack_name}_{written}"));
             [(key.to_owned(), written), full_names]
@@ -190,7 +190,7 @@ pub(crate) fn shown_mark(mark: &str) -> String {
         return "{% … %}".to_owned();
     }
     for (open, close) in DELIMITERS {
-        if let Some(expression) = mark.strip_prefix(open).and_then(|it| it.strip_suffix(close)) {
+        if let Some(expression) = mark.strip_circumfix(open, close) {
             return match variable_of(expression) {
                 Some(variable) if variable == expression.trim() => mark.to_owned(),
                 variable => format!("{open} {} {close}", variable.unwrap_or("…")),

@@ -42,8 +42,8 @@ pub(super) fn lines(
         let line = source.line_of(span.start());
         let range = source.line_range(line);
         // Cut the span off at the end of its first line, on character boundaries.
-        let start = floor(&source.text, span.start().clamp(range.start, range.end));
-        let end = floor(&source.text, span.end().clamp(start, range.end));
+        let start = source.text.floor_char_boundary(span.start().clamp(range.start, range.end));
+        let end = source.text.floor_char_boundary(span.end().clamp(start, range.end));
         LineSpan { index: *index, line, range: start..end }
     });
     let mut line_spans: Vec<_> = line_spans.collect();
@@ -150,13 +150,6 @@ fn push(text: &mut String, c: char) -> usize {
     escape::push(text, c);
     let length = text.len() - before;
     if length == c.len_utf8() { c.width().unwrap_or(0) } else { length }
-}
-
-fn floor(text: &str, mut at: usize) -> usize {
-    while !text.is_char_boundary(at) {
-        at -= 1;
-    }
-    at
 }
 
 #[cfg(test)]

@@ -112,7 +112,7 @@ pub(crate) use watch::{WatchEnd, WatchView};
 pub(crate) fn from_folder<'a>(folder: &Path, name: &'a str) -> Cow<'a, str> {
     let below = folder.to_str().filter(|it| !it.is_empty());
     let below = below.and_then(|it| name.strip_prefix(it)?.strip_prefix('/'));
-    let name = below.unwrap_or(name.strip_prefix("./").unwrap_or(name));
+    let name = below.unwrap_or(name.trim_prefix("./"));
     if cfg!(windows) { Cow::Owned(name.replace('\\', "/")) } else { Cow::Borrowed(name) }
 }
 

@@ -17,7 +17,7 @@ pub(super) fn host_port_move(moved: &HostPortMove, predicate: &str) -> String {
 
 /// Returns a clause such as `0 of 2 tasks run: no suitable node`.
 pub(crate) fn missing_tasks(running: u64, desired: u64, error: Option<&str>) -> String {
-    let reason = error.map(|it| format!(": {it}")).unwrap_or_default();
+    let reason = error.map_or_default(|it| format!(": {it}"));
     if desired == 0 {
         return format!("no task runs{reason}");
     }

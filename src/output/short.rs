@@ -13,8 +13,7 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
         for finding in stack.diagnostics {
             let labels = finding
                 .only_in()
-                .map(|it| format!("; in {}", escape_control_chars(&it)))
-                .unwrap_or_default();
+                .map_or_default(|it| format!("; in {}", escape_control_chars(&it)));
             let name = escape_control_chars(&stack.sources.get(finding.span.source).name);
             let (line, column) = place(stack.sources, finding.span, finding.span.start());
 

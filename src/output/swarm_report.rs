@@ -123,8 +123,7 @@ impl<T> Swarms<T> {
         let are_several = self.are_several();
         let noun = self.noun();
         self.0.iter().filter_map(move |SwarmSection { name, file, content, .. }| {
-            let source =
-                file.as_ref().map(|it| format!(", deployed from {it}")).unwrap_or_default();
+            let source = file.as_ref().map_or_default(|it| format!(", deployed from {it}"));
             let heading = are_several.then(|| format!("{noun} that runs {name}{source}"));
             Some((heading, content.as_ref()?))
         })

@@ -193,9 +193,7 @@ fn review(
         stale_calls: change.stale_calls.clone(),
         swarm: inputs.deploy.swarm_selection().cloned().unwrap_or_default(),
         label: Some(inputs.deploy.label()),
-        variables: old_variables
-            .map(|it| inputs.changed_variables(&prepared.stack, it))
-            .unwrap_or_default(),
+        variables: old_variables.map_or_default(|it| inputs.changed_variables(&prepared.stack, it)),
         // The variables that can restart services besides the edits. A swarm has their values, so only a comparison
         // with old files needs them.
         release_variables: if has_effect && old.stack().is_some() {

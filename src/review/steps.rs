@@ -156,7 +156,7 @@ fn for_terminal(
             // `docker service rm` returns while the tasks still stop. If a service of the deploy uses the same storage,
             // `wait` has the seconds that they need.
             Step::Remove { names, wait } => {
-                let wait = wait.map(|it| format!(" && sleep {it}")).unwrap_or_default();
+                let wait = wait.map_or_default(|it| format!(" && sleep {it}"));
                 lines
                     .push(format!("{}{wait}{separator}", remove_part(deploy, names, guessed_name)));
             }

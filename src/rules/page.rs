@@ -11,7 +11,7 @@ impl Rule {
             RulePageSource::Section(file) => return section(file, self.id),
         };
         let header = file.lines().map_while(|line| line.strip_prefix("//!"));
-        let lines: Vec<_> = header.map(|line| line.strip_prefix(' ').unwrap_or(line)).collect();
+        let lines: Vec<_> = header.map(|line| line.trim_prefix(' ')).collect();
         lines.join("\n") + "\n"
     }
 

@@ -225,8 +225,8 @@ fn uses_the_nearest_settings_file_within_the_repository() {
         ("repository/a/stack.yml", WARNED),
         ("loud.toml", "fail-on = \"warning\"\n[rules]\nkey-ignored = \"warning\"\n"),
     ]);
-    assert!(findings(dir.path(), &["a/b/stack.yml"]).is_empty());
-    assert!(findings(&dir.path().join("a/b"), &["stack.yml"]).is_empty());
+    assert_eq!(findings(dir.path(), &["a/b/stack.yml"]), []);
+    assert_eq!(findings(&dir.path().join("a/b"), &["stack.yml"]), []);
     assert_eq!(findings(dir.path(), &["repository/a/stack.yml"]).len(), 1);
 
     let file = "a/b/stack.yml";
@@ -246,7 +246,7 @@ fn override_patterns_are_relative_to_the_settings_file() {
         ("prod/stack.yml", WARNED),
     ]);
     assert_eq!(findings(dir.path(), &[]), [pair("prod/stack.yml", "key-ignored")]);
-    assert!(findings(&dir.path().join("lab/x"), &["stack.yml"]).is_empty());
+    assert_eq!(findings(&dir.path().join("lab/x"), &["stack.yml"]), []);
 }
 
 #[test]

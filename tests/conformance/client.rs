@@ -107,7 +107,7 @@ impl ClientOutput {
         let ignored = rest[..rest.len() - error.len()].to_owned();
         // Remove the newline after an error, or the stack trace after a crash.
         let crash = error.split_once("\n[signal ").or_else(|| error.split_once("\n\ngoroutine "));
-        let error = crash.map_or(error.strip_suffix('\n').unwrap_or(error), |it| it.0);
+        let error = crash.map_or(error.trim_suffix('\n'), |it| it.0);
         Self {
             is_ok: output.status.success(),
             stdout: text(output.stdout),

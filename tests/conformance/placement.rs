@@ -158,7 +158,7 @@ fn refusals(specs: &[ServiceSpec]) -> BTreeMap<String, String> {
             // The Engine adds this prefix to errors without a code. The recording has the manager's
             // message.
             let words = refusal.to_string();
-            let words = words.strip_prefix("rpc error: code = Unknown desc = ").unwrap_or(&words);
+            let words = words.trim_prefix("rpc error: code = Unknown desc = ");
             refused.insert(spec.name.clone(), words.to_owned());
         }
     }

@@ -56,7 +56,7 @@ fn summary(course: &RolloutSummary) -> Value {
         *images.entry(image.to_string()).or_default() += 1;
     }
     let update = course.update.clone().unwrap_or_default();
-    let task = update.task.map(|_| "<task>").unwrap_or_default();
+    let task = update.task.map_or_default(|_| "<task>");
     json!({
         "end_running": course.end_running,
         "final_images": images,
@@ -77,13 +77,13 @@ fn summary(course: &RolloutSummary) -> Value {
 fn line(timeline: &Timeline, event: &Event) -> Option<String> {
     let service = event.service.map(|it| timeline.services[it as usize].service.clone());
     let service = service.unwrap_or_default();
-    let task = event.task.map(|it| timeline.name(it)).unwrap_or_default();
+    let task = event.task.map_or_default(|it| timeline.name(it));
     let word = |it: TaskState| it.as_str().to_uppercase();
     let what = match &event.what {
         RolloutEventKind::Step(step) => format!("step {service} {step}"),
         RolloutEventKind::Refused(words) => format!("rejected {service} {words}"),
         RolloutEventKind::Update(status) => {
-            let task = status.task.map(|_| "<task>").unwrap_or_default();
+            let task = status.task.map_or_default(|_| "<task>");
             format!("update_status {service} {} ({}{task})", status.state, status.message)
         }
         RolloutEventKind::Created(desired) => {

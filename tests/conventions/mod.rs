@@ -114,7 +114,7 @@ fn steps_of_discovery_use_only_steps_before_them() {
 fn one_module_decides_whether_a_finding_is_new() {
     let mut deciding = files("src");
     deciding.retain(|file| read(file).contains(".age = "));
-    assert!(!deciding.is_empty());
+    assert_ne!(deciding.len(), 0);
     for file in deciding {
         assert!(file.starts_with(root().join("src/change/age")), "{} sets an age", file.display());
     }
@@ -177,7 +177,7 @@ fn no_commands_import_each_other() {
     let name = |path: &Path| {
         let path = path.strip_prefix(&folder).unwrap().with_extension("");
         let path = path.to_string_lossy().replace('/', "::");
-        path.strip_suffix("::mod").unwrap_or(&path).to_owned()
+        path.trim_suffix("::mod").to_owned()
     };
     let texts: BTreeMap<String, String> = files("src/cli")
         .iter()
@@ -198,7 +198,7 @@ fn no_commands_import_each_other() {
             for item in items.split(',').map(str::trim) {
                 let mut full = format!("{head}{item}");
                 while !full.is_empty() && !texts.contains_key(&full) {
-                    full = full.rsplit_once("::").map(|it| it.0.to_owned()).unwrap_or_default();
+                    full = full.rsplit_once("::").map_or_default(|it| it.0.to_owned());
                 }
                 found.insert(if full.is_empty() { "mod".to_owned() } else { full });
             }
@@ -375,7 +375,7 @@ fn tables_about_images_have_a_date() {
         "upgrade.rs",
     ]);
     let others: Vec<_> = others.map(|it| root().join("src/core/image").join(it)).collect();
-    let half_a_year = Duration::from_secs(180 * 24 * 3600);
+    let half_a_year = Duration::from_hours(4320);
     let oldest = Day::at(SystemTime::UNIX_EPOCH.elapsed().unwrap().saturating_sub(half_a_year));
     for file in files("src") {
         let text = read(&file).replace("checked = \"", "Checked on ");

@@ -91,16 +91,16 @@ fn a_config_gets_another_name_when_its_content_changes() {
         let (_, rest) = case.files[0].1.split_once("name: ").expect("a name");
         rest.split([',', '}', '\n']).next().unwrap_or_default().to_owned()
     };
-    assert!(case.fix(Safety::Safe).applied.is_empty());
+    assert_eq!(case.fix(Safety::Safe).applied, [] as [swarm_plan::testing::Applied; 0]);
     case = case.fixed(&case.fix(Safety::Unsafe));
     let first = name(&case);
     // The suffix is the start of the SHA-256 hash of `one`.
     assert_eq!(first, "site.7692c3ad3540");
-    assert!(case.fix(Safety::Unsafe).applied.is_empty());
+    assert_eq!(case.fix(Safety::Unsafe).applied, [] as [swarm_plan::testing::Applied; 0]);
     case.put("site.conf", b"two".to_vec());
     case = case.fixed(&case.fix(Safety::Unsafe));
     assert_eq!(name(&case), "site.3fc4ccfe7458");
-    assert!(case.fix(Safety::Unsafe).applied.is_empty());
+    assert_eq!(case.fix(Safety::Unsafe).applied, [] as [swarm_plan::testing::Applied; 0]);
     case.put("site.conf", b"one".to_vec());
     case = case.fixed(&case.fix(Safety::Unsafe));
     assert_eq!(name(&case), first);

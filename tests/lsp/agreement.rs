@@ -71,7 +71,10 @@ fn uses_an_inventory_next_to_the_stack() {
     let whole =
         json!({ "start": { "line": 0, "character": 0 }, "end": { "line": 9, "character": 0 } });
     let params = json!({ "textDocument": { "uri": uri }, "range": whole });
-    assert!(!client.ask("textDocument/inlayHint", params).as_array().unwrap().is_empty());
+    assert_ne!(
+        client.ask("textDocument/inlayHint", params).as_array().unwrap().as_slice().len(),
+        0
+    );
     let (plan, code) = printed(folder.path(), &["plan", "stack.yml"]);
     assert!(plan.contains("cannot run") && code == Some(1), "{plan}");
 

@@ -546,7 +546,7 @@ fn services_that_run_are_part_of_the_plan() {
     let cache = with(&plan["services"], "name", "other_cache");
     assert!(cache["key"].is_null());
     assert_eq!(cache["placed"], 2);
-    assert!(!list(&plan["leaving"]).is_empty());
+    assert_ne!(list(&plan["leaving"]).len(), 0);
 }
 
 #[test]

@@ -295,7 +295,7 @@ fn services_restart_if_their_digest_is_added_moved_or_removed() {
     stack.push(&stack.public, "moved:1", &[]);
     stack.public.delete(&format!("{}/deleted", stack.name), &deleted);
     stack.set_public("added", "same:1");
-    assert!(restarted(&stack.deploy(CHANGED, &[])).is_empty());
+    assert_eq!(restarted(&stack.deploy(CHANGED, &[])), [] as [&str; 0]);
     assert_eq!(stack.select(Service::has_platforms), ["added"]);
     assert_eq!(stack.deploy(NEVER, &[])["summary"]["changes"], false);
     assert_eq!(stack.pinned().len(), 5);
@@ -324,7 +324,7 @@ fn a_missing_tag_a_missing_login_or_a_foreign_platform_leaves_a_service_down() {
     stack.set_public("new-platform", "web:foreign");
     stack.set_private("new-private", "private:1");
     stack.deploy(ALWAYS, &[]);
-    assert!(stack.select(|it| it.task_in("running").is_some()).is_empty());
+    assert_eq!(stack.select(|it| it.task_in("running").is_some()), [] as [&str; 0]);
     assert_eq!(stack.pinned(), ["new-platform", "platform"]);
 }
 

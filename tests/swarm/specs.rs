@@ -55,9 +55,7 @@ fn compare(
         (Value::Number(a), Value::Number(b)) if a.as_f64() == b.as_f64() => {}
         // Our specs have a placeholder for the id of a secret or config, and the name of a network.
         (Value::String(name), Value::String(id))
-            if names
-                .get(id)
-                .is_some_and(|it| name.strip_prefix("id-of-").unwrap_or(name) == it) => {}
+            if names.get(id).is_some_and(|it| name.trim_prefix("id-of-") == it) => {}
         _ if is_empty(sent) && is_filled_in(path, arrived) => {}
         _ => found.push(format!("{path}: sent {sent}, arrived {arrived}")),
     }

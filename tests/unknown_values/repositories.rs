@@ -27,14 +27,14 @@ fn variables_are_unknown_unless_the_user_says_otherwise() {
     let text = "services:\n  web:\n    image: ${IMAGE}\n    user: ${OWNER?}\n    networks: [back]\n    \
                 deploy: {replicas: '${COPIES}'}\nnetworks:\n  back: {name: '${PROJECT}_back'}\n";
     let repository = tracked(&[DEPLOY, ("stack.yml", text)]);
-    assert!(repository.errors().is_empty());
+    assert_eq!(repository.errors(), [] as [String; 0]);
     assert!(!repository.rules("check", "warning").contains(&"unset-variable".to_owned()));
-    assert!(repository.rules("check stack.yml", "error").is_empty());
+    assert_eq!(repository.rules("check stack.yml", "error"), [] as [String; 0]);
     for args in ["check --strict", "check -c stack.yml"] {
         assert!(repository.rules(args, "error").contains(&"variable-type".to_owned()), "{args}");
     }
     repository.run("init");
-    assert!(repository.errors().is_empty());
+    assert_eq!(repository.errors(), [] as [String; 0]);
     let settings = fs::read_to_string(repository.path().join("swarm-plan.toml")).unwrap();
     assert!(
         settings.contains(r#"# given = ["COPIES", "IMAGE", "OWNER", "PROJECT"]"#),
@@ -70,7 +70,7 @@ fn an_undeclared_network_fails_unless_another_file_may_declare_it() {
     repository.write("db/stack.yml", stack("networks:\n  back:\n"));
     assert_eq!(repository.errors(), ["undefined-network"]);
     repository.write("stack.base.yml", stack("networks:\n  back:\n"));
-    assert!(repository.errors().is_empty());
+    assert_eq!(repository.errors(), [] as [String; 0]);
     assert!(!repository.rules("check", "warning").contains(&"undefined-network".to_owned()));
     assert!(repository.list("check", "not_checked").iter().any(|it| it["kind"] == "partial-stack"));
     repository.write(DEPLOY.0, DEPLOY.1);
@@ -83,7 +83,7 @@ fn anchors_may_come_from_another_file() {
     let repository = tracked(&[("stack.yml", &text)]);
     assert_eq!(repository.errors(), ["yaml-syntax"]);
     repository.write("anchors.yml", "x-logging: &logging\n  driver: local\n");
-    assert!(repository.errors().is_empty());
+    assert_eq!(repository.errors(), [] as [String; 0]);
 }
 
 #[test]
@@ -120,7 +120,7 @@ fn a_guessed_name_is_never_too_long() {
     let path = format!("{}/stack.yml", "a".repeat(62));
     let nodes = ("nodes.yml", NODES);
     let repository = tracked(&[(&path, &stack("")), nodes, ("README.md", "")]);
-    assert!(repository.errors().is_empty());
+    assert_eq!(repository.errors(), [] as [String; 0]);
     let identity = ["-c", "user.name=test", "-c", "user.email=test@example.org"];
     git(repository.path(), &[&identity[..], &["commit", "-qm", "first", "README.md"]].concat());
     for args in ["plan", "diff --git HEAD"] {
@@ -133,7 +133,7 @@ fn a_guessed_name_is_never_too_long() {
 fn a_host_path_is_not_stated_to_be_local() {
     let text = stack("    volumes: ['/mnt/shop/uploads:/uploads']\n");
     let repository = tracked(&[DEPLOY, ("stack.yml", &text), ("nodes.yml", NODES)]);
-    assert!(repository.errors().is_empty());
+    assert_eq!(repository.errors(), [] as [String; 0]);
     let report = repository.run("plan --show failures").out;
     assert!(report.contains("unless the nodes share it"), "{report}");
 }
@@ -188,7 +188,7 @@ fn a_deployed_file_is_checked_whatever_it_contains() {
         let script = ("deploy.sh", "docker stack deploy -c prod/web.yml shop\n");
         let repository = tracked(&[script, ("prod/web.yml", text), ("lab/web.yml", &stack(""))]);
         assert_eq!(repository.stacks(), ["prod/web.yml"]);
-        assert!(!repository.errors().is_empty());
+        assert_ne!(repository.errors(), [] as [String; 0]);
     }
 }
 
@@ -232,11 +232,11 @@ fn a_placeholder_does_not_excuse_other_mistakes() {
 #[test]
 fn a_template_may_have_variables_in_its_keys() {
     let text = stack("    deploy: {mode: global}\nconfigs:\n  ${menu}:\n    external: true\n");
-    assert!(tracked(&[("stack.tpl.yml", &text)]).errors().is_empty());
+    assert_eq!(tracked(&[("stack.tpl.yml", &text)]).errors(), [] as [String; 0]);
     let repository = tracked(&[("docker-compose.yml", &text)]);
     assert_eq!(repository.errors(), ["invalid-name"]);
     repository.write("main.tf", "locals {\n  shop = templatefile(\"docker-compose.yml\", {})\n}\n");
-    assert!(repository.errors().is_empty());
+    assert_eq!(repository.errors(), [] as [String; 0]);
 }
 
 #[test]
@@ -245,12 +245,12 @@ fn files_may_exist_where_the_stack_file_is_copied() {
     let play = "- copy:\n    src: files/stack.yml\n    dest: /srv/shop/main.yml\n\
                 - docker_stack:\n    name: shop\n    compose: [/srv/shop/main.yml]\n";
     let role = [("roles/shop/files/stack.yml", text.as_str()), ("roles/shop/tasks/main.yml", play)];
-    assert!(tracked(&role).errors().is_empty());
+    assert_eq!(tracked(&role).errors(), [] as [String; 0]);
 
     let script = |files: &str| format!("scp -r {files} m1:\nssh m1 {}", DEPLOY.1);
     let repository = tracked(&[("stack.yml", &text), ("conf/other.yml", "a: 1\n")]);
     repository.write("deploy.sh", script("stack.yml"));
-    assert!(repository.errors().is_empty());
+    assert_eq!(repository.errors(), [] as [String; 0]);
     repository.write("deploy.sh", script("stack.yml conf"));
     assert_eq!(repository.errors(), ["missing-file"]);
 }
@@ -287,7 +287,7 @@ fn diff_refuses_no_stack_that_another_file_may_complete() {
         stack("    networks: [back, front]\n    pull_policy: always\n    deploy: {mode: global}\n");
     let other = "services: {db: {image: 'example/db:1'}}\nnetworks: {back: {}, front: {}}\n";
     let repository = tracked(&[("stack.yml", &own), ("compose.networks.yml", other)]);
-    assert!(repository.errors().is_empty());
+    assert_eq!(repository.errors(), [] as [String; 0]);
     let warnings = repository.rules("check", "warning");
     assert!(!warnings.contains(&"undefined-network".to_owned()));
     repository.write("stack.yml", own.replace("web:1.4", "web:1.5"));

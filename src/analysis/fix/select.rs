@@ -75,7 +75,7 @@ impl FixCandidate {
     }
 
     pub(super) fn into_applied(self) -> Applied {
-        let source = self.edits.first().map(|it| it.span.source).unwrap_or_default();
+        let source = self.edits.first().map_or_default(|it| it.span.source);
         let rule = self.rule();
         Applied::new(rule, self.title, self.safety, source)
     }

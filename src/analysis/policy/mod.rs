@@ -249,7 +249,7 @@ fn accepted_views<'a>(
     environment: &Environment,
 ) -> Vec<(&'a Named<Service>, PolicyView)> {
     let document = yaml::parse(SourceId::default(), &stack::show(stack));
-    let mut configs = document.root.get("services").map(to_json).unwrap_or_default();
+    let mut configs = document.root.get("services").map_or_default(to_json);
 
     let problems = stack.problems.iter().chain(&stack.incomplete);
     let refusals = problems.filter(|it| it.refusal.is_some() && !it.lacks_variable);

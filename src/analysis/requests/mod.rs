@@ -123,7 +123,7 @@ fn running_proxies<'a>(prepared: &'a PreparedDeploy) -> Cow<'a, RunningProxies> 
         return Cow::Borrowed(proxies);
     }
     let snapshot = context.running().filter(|it| it.is_real_swarm());
-    Cow::Owned(snapshot.map(|it| RunningProxies::of_swarm(it, &|_| None)).unwrap_or_default())
+    Cow::Owned(snapshot.map_or_default(|it| RunningProxies::of_swarm(it, &|_| None)))
 }
 
 /// Returns, by the full name of a service, the proxy that resolves the addresses of its tasks only when it starts.

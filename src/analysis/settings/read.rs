@@ -133,7 +133,7 @@ impl Reader {
         self.deploys.lists_all_stacks =
             table.get("discover").and_then(|it| self.boolean(it)) == Some(false);
         self.deploys.placeholders =
-            table.get("placeholders").map(|it| self.placeholders(it)).unwrap_or_default();
+            table.get("placeholders").map_or_default(|it| self.placeholders(it));
         self.deploys.images = table.get("images").and_then(|it| self.boolean(it));
         self.deploys.baseline =
             table.get("baseline").and_then(|it| self.text(it)).map(|it| it.value);
@@ -144,12 +144,12 @@ impl Reader {
             nodes: table.get("nodes").and_then(|it| self.text(it)),
             docker: self.deploys.client.map(DockerClient::release),
             object_names: table.get("object-names").and_then(|it| self.object_names(it)),
-            include: table.get("include").map(|it| self.globs(it)).unwrap_or_default(),
-            exclude: table.get("exclude").map(|it| self.globs(it)).unwrap_or_default(),
-            given: table.get("given").map(|it| self.texts(it)).unwrap_or_default(),
-            rules: table.get("rules").map(|it| self.rules(it)).unwrap_or_default(),
+            include: table.get("include").map_or_default(|it| self.globs(it)),
+            exclude: table.get("exclude").map_or_default(|it| self.globs(it)),
+            given: table.get("given").map_or_default(|it| self.texts(it)),
+            rules: table.get("rules").map_or_default(|it| self.rules(it)),
             stacks: self.tables(table, "stacks", Self::stack),
-            plan: table.get("plan").map(|it| self.policy(it)).unwrap_or_default(),
+            plan: table.get("plan").map_or_default(|it| self.policy(it)),
             overrides: self.tables(table, "overrides", Self::override_),
         }
     }
@@ -284,7 +284,7 @@ impl Reader {
         );
 
         let name = table.get("name").and_then(|it| self.text(it));
-        let files = table.get("files").map(|it| self.texts(it)).unwrap_or_default();
+        let files = table.get("files").map_or_default(|it| self.texts(it));
         // A `name` of the wrong type has already been reported.
         if name.is_none() && table.get("name").is_none() {
             self.mistake(span.clone(), "the stack has no `name`", None);
@@ -293,7 +293,7 @@ impl Reader {
             self.mistake(span, "the stack has no `files`", None);
         }
 
-        let env_files = table.get("env-files").map(|it| self.texts(it)).unwrap_or_default();
+        let env_files = table.get("env-files").map_or_default(|it| self.texts(it));
         let name = name.unwrap_or_default();
         let deploy = self.stack_deploy(table);
         self.deploys.stacks.push(deploy);
@@ -346,7 +346,7 @@ impl Reader {
             variables.extend(self.text(value).map(|it| (name.get_ref().to_string(), it.value)));
         }
         let resolve_image = table.get("resolve-image").and_then(|it| self.resolve_image(it));
-        let given_files = table.get("given-files").map(|it| self.texts(it)).unwrap_or_default();
+        let given_files = table.get("given-files").map_or_default(|it| self.texts(it));
 
         StackDeploySettings {
             tool: table.get("deployed-with").and_then(|it| self.tool(it)),
@@ -367,7 +367,7 @@ impl Reader {
         let Some(table) = self.table(value) else { return Policy::default() };
         self.known_keys(table, &["survive", "min-available"]);
 
-        let survive = table.get("survive").map(|it| self.texts(it)).unwrap_or_default();
+        let survive = table.get("survive").map_or_default(|it| self.texts(it));
         let mut policy = Policy { survive, ..Policy::default() };
 
         let counts = table.get("min-available").and_then(|it| self.table(it));
@@ -389,8 +389,8 @@ impl Reader {
             self.mistake(span, "the override has no `files`", None);
         }
         Override {
-            files: table.get("files").map(|it| self.globs(it)).unwrap_or_default(),
-            rules: table.get("rules").map(|it| self.rules(it)).unwrap_or_default(),
+            files: table.get("files").map_or_default(|it| self.globs(it)),
+            rules: table.get("rules").map_or_default(|it| self.rules(it)),
         }
     }
 

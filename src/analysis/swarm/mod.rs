@@ -378,7 +378,7 @@ impl StackInSwarm {
         };
         entries[index].member = Arc::new(member);
 
-        let running_links = known.map(|it| it.swarm.running_links.clone()).unwrap_or_default();
+        let running_links = known.map_or_default(|it| it.swarm.running_links.clone());
         Self::new(&SwarmModel::build(entries, before, Some([index].into()), running_links), index)
     }
 

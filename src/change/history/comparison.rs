@@ -158,8 +158,7 @@ fn compare_object(
     let service = change.key.as_ref().and_then(|it| prepared.stack.service(it));
     CommitComparison {
         committed_values: service
-            .map(|it| committed_values(it, &prepared.stack, inputs, sources))
-            .unwrap_or_default(),
+            .map_or_default(|it| committed_values(it, &prepared.stack, inputs, sources)),
         spec: service.and_then(|it| diff.specs.services.get(&it.name.value)).cloned(),
         other_fields: fields_in_git,
         image: match image {
@@ -220,7 +219,7 @@ fn is_from_outside_git(
 ) -> bool {
     let stack = &prepared.stack;
     let is_ignored = |path: &Path| inputs.tree().is_ignored(path);
-    let field = field.strip_prefix("TaskTemplate.ContainerSpec.").unwrap_or(field);
+    let field = field.trim_prefix("TaskTemplate.ContainerSpec.");
 
     if field.starts_with("Env") {
         let service = change.key.as_ref().and_then(|it| stack.service(it));

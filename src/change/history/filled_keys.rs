@@ -42,7 +42,7 @@ pub(super) fn explained_paths<'a>(
             };
             written.iter().map(twin).collect()
         };
-        let values = removed.keys().filter_map(|it| it.strip_prefix(before)?.strip_suffix(after));
+        let values = removed.keys().filter_map(|it| it.strip_circumfix(before, after));
         let mut values = values.filter(|it| unknown.may_equal(part, it));
         if let Some(running) = values.find_map(running_twins) {
             explained.extend(written.iter().chain(&running).map(|it| it.path.as_str()));

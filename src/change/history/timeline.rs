@@ -66,7 +66,7 @@ impl BaseBranch {
 
     fn steps(&self) -> &[CommitChanges] {
         let list = |tip| history::steps_to(&self.commits.root, tip);
-        self.steps.get_or_init(|| self.base.commit().map(list).unwrap_or_default())
+        self.steps.get_or_init(|| self.base.commit().map_or_default(list))
     }
 }
 

@@ -85,7 +85,7 @@ impl Draft {
 
     /// Returns the absolute paths under a key of the entry.
     pub(super) fn paths(&self, key: &str) -> Vec<PathBuf> {
-        let written = self.value(key).map(texts).unwrap_or_default();
+        let written = self.value(key).map_or_default(texts);
         written.iter().map(|it| normalize_path(&self.document.folder().join(it))).collect()
     }
 
@@ -126,7 +126,7 @@ impl Draft {
 
     /// Like [`Self::add_key`] for a list. If the entry has that list, it gains the `items` that it lacks.
     pub(super) fn extend_key(&mut self, key: &str, mut items: Vec<String>, assumption: &str) {
-        let known = self.value(key).map(texts).unwrap_or_default();
+        let known = self.value(key).map_or_default(texts);
         items.retain(|it| !known.contains(&it.as_str()));
         if items.is_empty() {
             return;
@@ -184,7 +184,7 @@ impl Draft {
 /// Whether an entry has this name and these files once its `*` stands for `matched`.
 fn describes(entry: &dyn TableLike, name: &str, files: &[String], matched: &str) -> bool {
     let filled = |key| {
-        let written = entry.get(key).and_then(Item::as_value).map(texts).unwrap_or_default();
+        let written = entry.get(key).and_then(Item::as_value).map_or_default(texts);
         written.into_iter().map(|it| it.replace(WILDCARD, matched))
     };
     let normalized = |path: &str| normalize_path(&Path::new("/settings").join(path));
@@ -199,7 +199,7 @@ fn keys_of_pattern(
     files: &[String],
 ) -> Option<Vec<(String, Value)>> {
     let (before, after) = entry.get("name")?.as_str()?.split_once(WILDCARD)?;
-    let matched = name.strip_prefix(before)?.strip_suffix(after)?;
+    let matched = name.strip_circumfix(before, after)?;
     let filled = |(key, item): (&str, &Item)| {
         let value = item.clone().into_value().ok()?;
         let mut paths = texts(&value).into_iter().map(|it| it.replace(WILDCARD, matched));

@@ -229,8 +229,7 @@ fn advice(
     let settings =
         OpenProjects::with_settings(&draft.document.text(), folder, global)?.settings(folder)?;
     let entries: Vec<_> = settings.iter().flat_map(|it| SettingsEntry::all(it)).collect();
-    let removal =
-        entries.get(draft.index).map(|it| it.remove_command().to_string()).unwrap_or_default();
+    let removal = entries.get(draft.index).map_or_default(|it| it.remove_command().to_string());
 
     let keeps =
         |key| format!("The entry keeps its own `{key}`. To change that, run `{removal}` first.");

@@ -223,9 +223,7 @@ impl FixApplier {
             |findings: &mut [Finding]| remove_unwanted_fixes(findings, old_findings, least);
         let choice = FixChoice {
             files: &files,
-            given: &compared
-                .map(|it| findings_about_change(it, least, &inputs))
-                .unwrap_or_default(),
+            given: &compared.map_or_default(|it| findings_about_change(it, least, &inputs)),
             further: Some(FurtherFixes {
                 max_safety: self.max_safety,
                 remove_unwanted: &remove_unwanted,

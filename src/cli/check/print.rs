@@ -211,7 +211,7 @@ impl<'a> CheckPrinter<'a> {
 fn relative_to_root(folder: &Path) -> String {
     let root = root_of(folder, &Disk);
     let below = folder.strip_prefix(&root).map(|it| it.to_string_lossy().replace('\\', "/"));
-    below.ok().filter(|it| !it.is_empty()).map(|it| it + "/").unwrap_or_default()
+    below.ok().filter(|it| !it.is_empty()).map_or_default(|it| it + "/")
 }
 
 /// Returns the directories next to the checked files in which `--fix` or the editor has saved a password.

@@ -104,7 +104,7 @@ impl PushCommand {
 
         let names = ask_git(root, &["for-each-ref", "--format=%(refname)"]).unwrap_or_default();
         let matching = names.lines().filter_map(|name| {
-            let stem = name.strip_prefix(prefix)?.strip_suffix(suffix)?;
+            let stem = name.strip_circumfix(prefix, suffix)?;
             Some(self.reference(name, &destination.replace('*', stem)))
         });
         matching.collect()

@@ -76,7 +76,7 @@ pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, 
             writeln!(terminal.out(), "{commit}")?;
         }
         (None, description) => {
-            let reason = checkout.failure.take().map(|it| format!(": {it}")).unwrap_or_default();
+            let reason = checkout.failure.take().map_or_default(|it| format!(": {it}"));
             let message = format!("cannot find {description}{reason}");
             terminal::complain(&message);
             if let Some(directory) = &args.gate {

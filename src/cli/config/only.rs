@@ -96,7 +96,7 @@ fn key<'a>(name: &str, stack: &'a Stack, stack_name: &str) -> Result<&'a str, Er
     }
 
     let near = rules::near(name, stack.services.iter().map(|it| it.name.value.as_str()));
-    let help = near.map(|it| format!("; did you mean `{it}`?")).unwrap_or_default();
+    let help = near.map_or_default(|it| format!("; did you mean `{it}`?"));
     Err(Error::usage(format!("the stack has no service `{name}`{help}")))
 }
 

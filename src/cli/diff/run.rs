@@ -92,7 +92,7 @@ pub(super) fn compare_all(
     let _phase = Phase::start("comparing");
     let mut change = ComparedChange {
         gaps: rest.gaps,
-        old_side: pairs.first().map(|it| it.old.name()).unwrap_or_default(),
+        old_side: pairs.first().map_or_default(|it| it.old.name()),
         shape: if one { JsonShape::OneStack } else { JsonShape::Several },
         is_of_whole_swarm: args.compares_whole_swarm(),
         ..ComparedChange::default()

@@ -77,15 +77,14 @@ fn manager_steps(manager: &HookManager, hook: &CommitHook) -> String {
     let directory = shown(hook.root.join(&manager.directory));
     let place =
         if matches!(&*directory, "" | ".") { String::new() } else { format!(" in {directory}") };
-    let caveat = manager.caveat.map(|it| format!(" {it}")).unwrap_or_default();
+    let caveat = manager.caveat.map_or_default(|it| format!(" {it}"));
     format!("{edit}\nThen run `{}`{place}.{caveat}", manager.install_command)
 }
 
 fn steps_for_new(path: &str) -> String {
     let folder = Path::new(path).parent().filter(|it| !it.as_os_str().is_empty() && !it.is_dir());
-    let preparation = folder
-        .map(|it| format!("Run `mkdir -p {}`. ", argument(&it.to_string_lossy())))
-        .unwrap_or_default();
+    let preparation =
+        folder.map_or_default(|it| format!("Run `mkdir -p {}`. ", argument(&it.to_string_lossy())));
     format!("{preparation}Add this to the new file {path}:\n\n{}\n{}", script(), activation(path))
 }
 

@@ -96,7 +96,7 @@ fn node_names(cluster: &Cluster) -> impl Iterator<Item = &str> {
 }
 
 fn did_you_mean<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> String {
-    rules::near(name, known).map(|it| format!("; did you mean `{it}`?")).unwrap_or_default()
+    rules::near(name, known).map_or_default(|it| format!("; did you mean `{it}`?"))
 }
 
 /// Fails if a `survive` entry of the settings is not a keyword, a node or a zone.

@@ -99,7 +99,7 @@ impl SettingsDocument {
         mut items: Vec<String>,
         comment: &str,
     ) -> Vec<String> {
-        let known = self.toml.get(key).and_then(Item::as_value).map(texts).unwrap_or_default();
+        let known = self.toml.get(key).and_then(Item::as_value).map_or_default(texts);
         items.retain(|it| !known.contains(&it.as_str()));
         if items.is_empty() {
             return items;

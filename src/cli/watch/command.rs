@@ -106,7 +106,7 @@ fn option<'w>(words: &mut impl Iterator<Item = &'w str>) -> Option<(&'w str, Opt
     if let Some((name, value)) = word.split_at_checked(2)
         && GLOBAL_OPTIONS_WITH_VALUE.contains(&name)
     {
-        return Some((name, Some(value.strip_prefix('=').unwrap_or(value))));
+        return Some((name, Some(value.trim_prefix('='))));
     }
     Some(word.split_once('=').map_or((word, None), |(name, value)| (name, Some(value))))
 }

@@ -43,7 +43,7 @@ pub(super) fn run(
     // `declared` is `None` if the stack files are not known, and otherwise gives the expected duration of each update.
     let before = manager.services()?;
     let declared = deploy.declared_state()?;
-    let expected = declared.as_ref().map(DeclaredState::expected_durations).unwrap_or_default();
+    let expected = declared.as_ref().map_or_default(DeclaredState::expected_durations);
     manager.private_text = declared.as_ref().and_then(DeclaredState::private_text);
 
     if !command::run(&args.command, args.format == ListFormat::Json)? {

@@ -149,7 +149,7 @@ fn current_rows(image: &str) -> impl Iterator<Item = &'static Row> {
 pub(crate) fn plain_variable(image: &str, file_variable: &str) -> Option<String> {
     current_rows(image).find_map(|row| match row.file.split_once('*') {
         Some((start, end)) => {
-            let rest = file_variable.strip_prefix(start)?.strip_suffix(end)?;
+            let rest = file_variable.strip_circumfix(start, end)?;
             Some(format!("{}{rest}", row.variable.trim_end_matches('*')))
         }
         None => (row.file == file_variable).then(|| row.variable.to_owned()),

@@ -68,10 +68,10 @@ fn without_registry(name: &str) -> &str {
     let rest = &name[slash + 1..];
     match &name[..slash] {
         "docker.io" | "index.docker.io" | "registry-1.docker.io" | "mirror.gcr.io" => {
-            rest.strip_prefix("library/").unwrap_or(rest)
+            rest.trim_prefix("library/")
         }
         "public.ecr.aws" => match rest.strip_prefix("docker/") {
-            Some(rest) => rest.strip_prefix("library/").unwrap_or(rest),
+            Some(rest) => rest.trim_prefix("library/"),
             None => name,
         },
         "library" => rest,

@@ -523,6 +523,6 @@ impl Program {
 /// Whether a tag certainly names a version before `release`. The tag `2` follows 2.11, so it is not before it.
 pub(super) fn is_before(tag: Option<&str>, release: &str) -> bool {
     let mut pairs =
-        tag.map(parse_tag_version).unwrap_or_default().into_iter().zip(parse_tag_version(release));
+        tag.map_or_default(parse_tag_version).into_iter().zip(parse_tag_version(release));
     pairs.find(|(own, first)| own != first).is_some_and(|(own, first)| own < first)
 }

@@ -41,7 +41,7 @@ pub fn sqlite_path<'a>(
     // A variable such as `DATABASE_URL=sqlite:///data/db.sqlite3` can move the file. A further `:` means another
     // kind of URL, and a `$` an unknown value.
     let configured_file = settings.iter().find_map(|(name, value)| {
-        let path = value.strip_prefix("sqlite://").unwrap_or(value);
+        let path = value.trim_prefix("sqlite://");
         (name.ends_with("_URL") && !path.is_empty() && !path.contains([':', '$'])).then_some(path)
     });
 
@@ -59,7 +59,7 @@ pub fn sqlite_path<'a>(
 /// program. They differ in most facts, but not in the kind of the database.
 fn namesake(image: &str) -> Option<&'static str> {
     fn end(name: &str) -> Option<&str> {
-        name.strip_suffix("/server").unwrap_or(name).rsplit('/').next()
+        name.trim_suffix("/server").rsplit('/').next()
     }
     static BY_END: LazyLock<FxHashMap<Option<&str>, &str>> = LazyLock::new(|| {
         let mut index = FxHashMap::default();

@@ -54,8 +54,8 @@ pub(super) fn crashed(old: &[&ServiceSpec], service: &str, timeline: &Timeline) 
     let end = timeline.outcome(service).map(|(_, status)| status).or(course.update.as_ref());
 
     Crash {
-        state: end.map(|it| it.state).unwrap_or_default(),
-        message: end.map(|it| timeline.sentence(it).into()).unwrap_or_default(),
+        state: end.map_or_default(|it| it.state),
+        message: end.map_or_default(|it| timeline.sentence(it).into()),
         min_running: course.min_running,
         old_running: course.last.iter().filter(is_old).count() as u64,
     }

@@ -109,7 +109,7 @@ impl DeployInput<'_> {
 
     /// Returns how the planned rollout breaks ties. Its services share one source of random numbers.
     pub(super) fn planned_ties(&self) -> TieBreaker {
-        self.conditions.trial.steps.first().map(|(_, ties)| ties.clone()).unwrap_or_default()
+        self.conditions.trial.steps.first().map_or_default(|(_, ties)| ties.clone())
     }
 
     /// Delays the steps of `scenario`, which deploy `specs`, so that they have the planned order.

@@ -147,7 +147,7 @@ fn add_route(route: &RouteLinks, names: &DnsNames, links: &mut [Links]) {
 }
 
 fn without_tasks(host: &str) -> &str {
-    host.strip_prefix("tasks.").unwrap_or(host)
+    host.trim_prefix("tasks.")
 }
 
 /// Returns the hosts that the stack file of a service names, or else the service names in its variables and arguments.

@@ -102,7 +102,7 @@ fn settle<'a>(
 ) -> PlacedServices<'a> {
     let deploy = DeployInput { wanted, existing: &existing, cluster, options, conditions };
     let (services, timeline) = final_tasks(&specs_by_name(wanted, cluster), &deploy, first);
-    let old = timeline.as_ref().map(|it| stalled_specs(it, &existing)).unwrap_or_default();
+    let old = timeline.as_ref().map_or_default(|it| stalled_specs(it, &existing));
     let settled = settled_cluster(&services, cluster, &old);
     PlacedServices { services, settled, existing, timeline, random_timelines: Vec::new() }
 }

@@ -157,7 +157,7 @@ fn mount(mount: &mut Mount) {
 
 /// Copies the new platforms. They are derived from the image, and changing them replaces no task.
 fn copy_platforms(placement: &mut Placement, wanted: Option<&Placement>) {
-    placement.platforms = wanted.map(|it| it.platforms.clone()).unwrap_or_default();
+    placement.platforms = wanted.map_or_default(|it| it.platforms.clone());
 }
 
 /// Replaces network IDs with the names from the new spec. The Engine stores only IDs, so

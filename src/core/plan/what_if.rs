@@ -76,7 +76,7 @@ fn has_value(node: &Node, key: &str, value: &str) -> bool {
         "host" => node.host.as_deref(),
         _ => None,
     };
-    let label = node.labels.get(key.strip_prefix("node.labels.").unwrap_or(key));
+    let label = node.labels.get(key.trim_prefix("node.labels."));
     let engine_label = node.engine_labels.get(key);
 
     field.into_iter().chain(label).chain(engine_label).any(|it| it == value)

@@ -185,7 +185,7 @@ impl Timeline {
 
     /// Returns the message of an update status, including the name of the task that caused it.
     pub fn sentence(&self, status: &Status) -> Sentence {
-        let task = status.task.map(|it| self.name(it)).unwrap_or_default();
+        let task = status.task.map_or_default(|it| self.name(it));
         format!("{}{task}", status.message).into()
     }
 }

@@ -70,7 +70,7 @@ impl<'a> Demand<'a> {
         Self {
             nano_cpus: reserved.map_or(0, |it| it.nano_cpus),
             memory_bytes: reserved.map_or(0, |it| it.memory_bytes),
-            generic: reserved.map(generic).unwrap_or_default(),
+            generic: reserved.map_or_default(generic),
             volume_drivers: volume_drivers(task),
             network_drivers: network_drivers(spec, networks),
             // The default driver and `none` need no plugin on the node.

@@ -74,7 +74,7 @@ fn replicated(spec: &ServiceSpec, old: &[ExistingTask], replicas: u64, room: u64
     let wanted = usize::try_from(replicas).unwrap_or(usize::MAX);
     if slots.len() > wanted {
         for number in surplus(&slots, old, wanted) {
-            work.surplus.extend(slots.remove(&number).map(|it| it.live).unwrap_or_default());
+            work.surplus.extend(slots.remove(&number).map_or_default(|it| it.live));
         }
     }
 

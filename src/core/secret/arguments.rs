@@ -52,7 +52,7 @@ fn by_option(
 
     if let Some((name, value)) = name.split_once('=') {
         // Java's `-Dname=value` sets the property `name`.
-        let name = if dashes == 1 { name.strip_prefix('D').unwrap_or(name) } else { name };
+        let name = if dashes == 1 { name.trim_prefix('D') } else { name };
         if !names_secret(program, name, value) {
             with_value(name, word, text.len() - value.len(), hits);
         }

@@ -43,8 +43,8 @@ fn in_redis_users(text: &str) -> Vec<Range<usize>> {
             continue;
         }
 
-        let start = (at.saturating_sub(MAX_LENGTH)..at).find(|it| text.is_char_boundary(*it));
-        let user = words(text, start.unwrap_or(at))
+        let start = text.ceil_char_boundary(at.saturating_sub(MAX_LENGTH));
+        let user = words(text, start)
             .take_while(|it| it.start < at)
             .filter(|it| matches!(&text[it.clone()], "user" | "--user" | "setuser" | "SETUSER"));
         if user.last().is_some_and(|user| words(text, user.end).any(|it| is_rule(&text[it]))) {

@@ -146,7 +146,7 @@ fn ipsec(line: &str) -> Place {
 
 /// Matches a line of `userlist.txt`: `"name" "password"`.
 fn pgbouncer(line: &str) -> Place {
-    let rest = line.strip_prefix('"')?.strip_suffix('"')?;
+    let rest = line.strip_circumfix('"', '"')?;
     let (name, word) = rest.split_once("\" \"")?;
     let start = name.len() + 4;
     (!word.contains('"') && looks_random(word)).then(|| ("password", start..start + word.len()))

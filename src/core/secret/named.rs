@@ -265,7 +265,7 @@ fn user_and_password(
     };
     let Some((user, rest)) = value.split_once(separator) else { return };
     // `LIVEKIT_KEYS` has a space after the colon.
-    let rest = rest.strip_prefix(' ').unwrap_or(rest);
+    let rest = rest.trim_prefix(' ');
     let word = if separator == ':' { rest.split(':').next().unwrap_or_default() } else { rest };
 
     if may_be_user(user) && may_be_password(word) {

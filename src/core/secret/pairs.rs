@@ -111,7 +111,7 @@ fn pair(text: &str, piece: Range<usize>) -> Option<(&str, Range<usize>)> {
 
 /// Whether a value of the connection string `text` is quoted as ODBC does, and is no placeholder such as `{password}`.
 fn is_in_odbc_braces(value: &str, text: &str) -> bool {
-    let Some(inner) = value.strip_prefix('{').and_then(|it| it.strip_suffix('}')) else {
+    let Some(inner) = value.strip_circumfix('{', '}') else {
         return false;
     };
     let is_name = inner.chars().all(|it| it.is_ascii_alphabetic() || "_.".contains(it));

@@ -43,9 +43,8 @@ fn is_constant(value: &str) -> bool {
 ///
 /// Such a value, like `<your-password>`, is meant to be replaced, so it is no leak.
 fn is_wrapped(value: &str) -> bool {
-    let inside = |open: &str, close: &str| {
-        value.strip_prefix(open).and_then(|it| it.strip_suffix(close)).filter(|it| !it.is_empty())
-    };
+    let inside =
+        |open: &str, close: &str| value.strip_circumfix(open, close).filter(|it| !it.is_empty());
     let is_upper_snake_case = |it: &str| {
         it.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit() || byte == b'_')
     };

@@ -68,7 +68,7 @@ const MARKS: &[Mark] = &[
 /// Whether the value is fetched from elsewhere.
 pub(super) fn is_reference(value: &str) -> bool {
     // A script that writes a configuration file leaves quotes around the value.
-    let quoted = value.strip_suffix("\\n").unwrap_or(value);
+    let quoted = value.trim_suffix("\\n");
     let value = quoted.trim_matches(['"', '\'']);
 
     let has = |mark: &Mark| match mark {
@@ -148,7 +148,7 @@ fn is_tagged(value: &str) -> bool {
 /// variables, as in `$word psql` or `$user:$word`.
 fn starts_with_variable(value: &str) -> bool {
     // A script that writes another script escapes its variables.
-    let value = value.strip_prefix('\\').unwrap_or(value);
+    let value = value.trim_prefix('\\');
     let first = value.split([' ', ';', '"']).next().unwrap_or_default();
     is_variable(value) || first.split([':', '/', '@', '-', '.']).all(is_variable)
 }
@@ -156,7 +156,7 @@ fn starts_with_variable(value: &str) -> bool {
 /// Whether the value is a shell variable.
 fn is_variable(value: &str) -> bool {
     let Some(rest) = value.strip_prefix('$') else { return false };
-    let name = rest.strip_prefix('{').and_then(|it| it.strip_suffix('}')).unwrap_or(rest);
+    let name = rest.strip_circumfix('{', '}').unwrap_or(rest);
     let braced = name.len() < rest.len();
     // An argument of a script or a function: `$1`, `${1:?}`, `$@`.
     let is_argument =

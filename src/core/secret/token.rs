@@ -368,9 +368,7 @@ fn has_key_data(text: &str) -> bool {
 
 /// Extends the range of a PEM header through the key's `-----END …-----` line.
 fn to_end_of_key(text: &str, range: Range<usize>) -> Range<usize> {
-    let limit = text.len().min(range.end + LONGEST_KEY);
-    let limit = (range.end..=limit).rev().find(|it| text.is_char_boundary(*it));
-    let rest = &text[range.end..limit.unwrap_or(range.end)];
+    let rest = &text[range.end..text.floor_char_boundary(range.end + LONGEST_KEY)];
     let last = rest.find("-----END").map(|at| {
         let line = &rest[at + 8..];
         at + 8 + line.find("-----").map_or(0, |it| it + 5)

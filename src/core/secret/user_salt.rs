@@ -99,8 +99,7 @@ fn toml_records(text: &str) -> Vec<Range<usize>> {
     for line in text.split_inclusive('\n') {
         let start = end;
         end += line.len();
-        if let Some(header) = line.trim_end().strip_prefix('[').and_then(|it| it.strip_suffix(']'))
-        {
+        if let Some(header) = line.trim_end().strip_circumfix('[', ']') {
             let collection = header.strip_prefix('[').or_else(|| header.rsplit('.').nth(1));
             is_in_record = collection.is_some_and(|it| is_one_of(it, COLLECTIONS));
         }

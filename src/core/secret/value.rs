@@ -181,9 +181,9 @@ fn is_duration(value: &str) -> bool {
 
     // Read pairs of a number and a unit. ISO 8601 starts with `P`, and has a `T` before the time.
     let lower = value.to_ascii_lowercase();
-    let mut rest = lower.strip_prefix('p').unwrap_or(&lower);
+    let mut rest = lower.trim_prefix('p');
     while !rest.is_empty() {
-        rest = rest.strip_prefix('t').unwrap_or(rest);
+        rest = rest.trim_prefix('t');
         let digits = rest.bytes().take_while(|it| it.is_ascii_digit() || *it == b'.').count();
         let after = rest[digits..].trim_start();
         let unit = after.bytes().take_while(u8::is_ascii_alphabetic).count();
@@ -224,7 +224,7 @@ fn is_description(value: &str) -> bool {
 
 /// Whether the value is a key written as a list of bytes, such as a Zigbee network key.
 fn is_key_of_numbers(value: &str) -> bool {
-    let inside = value.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
+    let inside = value.strip_circumfix('[', ']');
     let is_byte = |it: &str| it.trim().parse::<u8>().is_ok();
     inside.is_some_and(|it| it.split(',').count() >= 16 && it.split(',').all(is_byte))
 }

@@ -148,7 +148,7 @@ impl<'w> DeployArguments<'w> {
                 return Some((name, None));
             }
             if rest.starts_with('=') || WITH_VALUE.iter().any(|(it, _)| it == name) {
-                return Some((name, Some(rest.strip_prefix('=').unwrap_or(rest))));
+                return Some((name, Some(rest.trim_prefix('='))));
             }
             self.options.push((name, "true"));
         }

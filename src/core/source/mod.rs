@@ -250,11 +250,7 @@ impl Source {
     /// Returns the position of a byte offset. An offset past the end or inside a character is
     /// rounded down.
     pub fn position(&self, offset: usize, columns: Columns) -> Position {
-        let mut offset = offset.min(self.text.len());
-        while !self.text.is_char_boundary(offset) {
-            offset -= 1;
-        }
-
+        let offset = self.text.floor_char_boundary(offset);
         let line = self.line_of(offset);
         let before = &self.text[self.lines.start(&self.text, line).unwrap_or(offset)..offset];
         let column = match columns {

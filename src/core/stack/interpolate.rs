@@ -230,7 +230,7 @@ impl<'a> Interpolation<'a> {
                 let fact = StackProblemDetails::Cast {
                     wanted: word(cast),
                     empty: value.is_empty(),
-                    variable: cause.map(|it| it.name.clone()).unwrap_or_default(),
+                    variable: cause.map_or_default(|it| it.name.clone()),
                     reason,
                 };
                 self.push(fact, place, path);

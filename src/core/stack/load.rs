@@ -155,7 +155,7 @@ fn decode_files(
 ) -> Vec<FileSections> {
     let release = stack.release;
     let versions: Vec<_> = files.iter().map(|it| version::of(&it.document.root)).collect();
-    stack.version = versions.first().map(|it| it.text.clone()).unwrap_or_default();
+    stack.version = versions.first().map_or_default(|it| it.text.clone());
 
     let mut sections = Vec::new();
     for (file_index, file) in files.iter_mut().enumerate() {

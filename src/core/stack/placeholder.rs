@@ -146,7 +146,7 @@ pub(super) fn without_renewal(text: &str) -> String {
 /// Whether `text` consists of these pieces in order, with anything between them.
 fn matches(pieces: &[&str], text: &str) -> bool {
     let [first, middle @ .., last] = pieces else { return pieces == [text] };
-    let inner = text.strip_prefix(first).and_then(|it| it.strip_suffix(last));
+    let inner = text.strip_circumfix(first, last);
     let after = |rest: &str, piece: &&str| rest.find(piece).map(|at| at + piece.len());
     inner.is_some_and(|inner| {
         middle.iter().try_fold(inner, |rest, piece| Some(&rest[after(rest, piece)?..])).is_some()

@@ -354,7 +354,7 @@ pub(crate) fn has_host(setting: &str, host: &str) -> bool {
     setting.match_indices(host).any(|(at, _)| {
         let before = &setting[..at];
         // `tasks.db` is the name for the single tasks of `db`.
-        let before = before.strip_suffix("tasks.").unwrap_or(before);
+        let before = before.trim_suffix("tasks.");
         let after = &setting[at + host.len()..];
         let has_port =
             after.strip_prefix(':').is_some_and(|it| it.starts_with(|c: char| c.is_ascii_digit()));

@@ -16,7 +16,7 @@ pub const KNOWN: &str = "AUDIT_CONTROL AUDIT_READ AUDIT_WRITE BLOCK_SUSPEND BPF 
 /// Whether `name` is a known capability, in any spelling that Docker accepts.
 pub fn is_known(name: &str) -> bool {
     let full = normalize(name);
-    let name = full.strip_prefix("CAP_").unwrap_or(&full);
+    let name = full.trim_prefix("CAP_");
     KNOWN.split_whitespace().any(|it| it == name)
 }
 
@@ -37,7 +37,7 @@ pub fn normalize(name: &str) -> String {
     let name: String = name.trim().chars().map(upper).collect();
     match name.as_str() {
         ALL | RESET => name,
-        other => format!("CAP_{}", other.strip_prefix("CAP_").unwrap_or(other)),
+        other => format!("CAP_{}", other.trim_prefix("CAP_")),
     }
 }
 

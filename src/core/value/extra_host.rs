@@ -25,7 +25,7 @@ pub fn from_item(item: &str) -> Option<ExtraHost> {
 /// Splits at the first colon, and removes one pair of brackets from the address.
 fn from_pair(pair: &str) -> ExtraHost {
     let (name, address) = pair.split_once(':').unwrap_or((pair, ""));
-    let inside = address.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
+    let inside = address.strip_circumfix('[', ']');
     let address = inside.filter(|it| !it.is_empty()).unwrap_or(address);
     ExtraHost { name: name.to_owned(), address: address.to_owned() }
 }

@@ -41,7 +41,7 @@ pub const KNOWN: &[&str] = &[
 /// Whether the Engine accepts `signal`. An empty string selects the image's stop signal.
 pub fn is_known(signal: &str) -> bool {
     let upper = signal.to_uppercase();
-    let name = upper.strip_prefix("SIG").unwrap_or(&upper);
+    let name = upper.trim_prefix("SIG");
     let is_number = name.parse::<u32>().is_ok_and(|it| it > 0);
     let is_name = KNOWN.iter().any(|it| it.strip_prefix("SIG") == Some(name));
     name.is_empty() || is_number || is_name || name.starts_with("RTM")

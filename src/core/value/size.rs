@@ -33,7 +33,7 @@ pub enum Reason {
 /// `i64::MIN`.
 pub fn read(text: &str) -> Result<i64, ValueParseError<Reason>> {
     let amount = text.trim_end_matches(|c| !matches!(c, '0'..='9' | '.' | ' '));
-    let number = amount.strip_suffix(' ').unwrap_or(amount);
+    let number = amount.trim_suffix(' ');
     let unit = &text[amount.len()..];
     // Docker's message keeps the case of a suffix that is longer than every unit.
     let suffix = if unit.len() > 3 { unit.to_owned() } else { lower_text(unit) };

@@ -253,10 +253,7 @@ pub(super) fn first_unreadable(text: &str) -> Option<(usize, usize)> {
     let at = first_forbidden(text.as_bytes())?;
     let mut block = 0;
     loop {
-        let mut next = (block + BLOCK_SIZE).min(text.len());
-        while !text.is_char_boundary(next) {
-            next -= 1;
-        }
+        let next = text.floor_char_boundary(block + BLOCK_SIZE);
         if next > at {
             return Some((block, at));
         }

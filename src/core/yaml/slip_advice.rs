@@ -52,7 +52,7 @@ impl TypingSlip {
 fn describe(kind: SlipKind, written: &str) -> (String, String) {
     let is_word =
         |it: &&str| it.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-.".contains(&byte));
-    let entry = written.strip_prefix("- ").unwrap_or(written);
+    let entry = written.trim_prefix("- ");
     let key = entry.split(':').next().filter(is_word);
 
     let help = match (kind, key) {

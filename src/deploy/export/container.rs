@@ -221,7 +221,7 @@ fn short_mount(kind: &str, source: &str, mount: &Mount) -> Option<String> {
 }
 
 fn capabilities(names: &[String]) -> Item {
-    Item::List(names.iter().map(|it| literal(it.strip_prefix("CAP_").unwrap_or(it))).collect())
+    Item::List(names.iter().map(|it| literal(it.trim_prefix("CAP_"))).collect())
 }
 
 fn ulimit(limit: &Ulimit) -> (String, Item) {

@@ -251,7 +251,7 @@ impl Draft {
                 append_comment(line, 2, &mut text);
             }
             let printed = section("services", Item::Map(vec![entry.clone()]));
-            text.push_str(printed.strip_prefix("services:\n").unwrap_or(&printed));
+            text.push_str(printed.trim_prefix("services:\n"));
         }
 
         for (name, item) in &self.objects {

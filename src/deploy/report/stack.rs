@@ -117,7 +117,7 @@ impl StackReport {
             silenced: std::mem::take(&mut analysis.report.silenced),
             unnamed_impacts: std::mem::take(&mut analysis.report.unnamed_impacts),
             not_checked,
-            dead_workers: inputs.cluster.as_deref().map(dead_workers).unwrap_or_default(),
+            dead_workers: inputs.cluster.as_deref().map_or_default(dead_workers),
             unread_routing: traefik::unread_parts(stack),
             // Invalid YAML can hide services, so the list is then unknown.
             services: (!has_syntax_error).then(|| services.collect()),

@@ -122,7 +122,7 @@ fn identity(key: &str, item: &Node) -> Option<String> {
             "secrets" | "configs" => field("target").or_else(|| field("source")),
             "env_file" => field("path"),
             "ports" if field("protocol").is_none_or(|it| it == "tcp") => {
-                let address = field("host_ip").map(|it| it + ":").unwrap_or_default();
+                let address = field("host_ip").map_or_default(|it| it + ":");
                 Some(format!("{address}{}:{}", field("published")?, field("target")?))
             }
             _ => None,

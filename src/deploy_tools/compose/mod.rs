@@ -128,7 +128,7 @@ fn read_project(
     input: &Input,
 ) -> ComposeProject {
     // Messages name the added files in the same style as the first file, so their paths start with its directory.
-    let first = input.files.first().map(|it| sources.get(*it).name.clone()).unwrap_or_default();
+    let first = input.files.first().map_or_default(|it| sources.get(*it).name.clone());
     let start = Path::new(&first).parent().unwrap_or(Path::new(""));
     let shown = |path: &Path| {
         let path = start.join(project::relative(path, input.working_dir));

@@ -55,7 +55,7 @@ fn parse_nested(mut text: &str, depth: usize) -> Option<Vec<InterpolationPart<'_
         } else if name.is_empty() {
             // Both `$$` and a lone `$` stand for a dollar sign.
             parts.push(InterpolationPart::Text("$"));
-            text = after.strip_prefix('$').unwrap_or(after);
+            text = after.trim_prefix('$');
         } else {
             let variable =
                 VariableReference { name, is_braced: false, operator: "", argument: Vec::new() };
@@ -137,7 +137,7 @@ pub(in crate::deploy_tools) fn names<'t>(parts: &[InterpolationPart<'t>]) -> Vec
 
 /// Like [`names`], for a text.
 pub(in crate::deploy_tools) fn names_in(text: &str) -> Vec<&str> {
-    parse(text).map(|it| names(&it)).unwrap_or_default()
+    parse(text).map_or_default(|it| names(&it))
 }
 
 /// Returns a text whose value is `value`.

@@ -71,7 +71,7 @@ fn is_missing(inner: &str, environment: &Environment) -> bool {
 fn simplify_expression(inner: &str, environment: &Environment, depth: usize) -> String {
     let end = inner.find(|it: char| !it.is_ascii_alphanumeric() && it != '_');
     let (name, rest) = inner.split_at(end.unwrap_or(inner.len()));
-    let operator = rest.strip_prefix(':').unwrap_or(rest);
+    let operator = rest.trim_prefix(':');
     let has_value = match environment.get(name) {
         Some(value) => !value.is_empty() || !rest.starts_with(':'),
         None => environment.given().names.contains(name),

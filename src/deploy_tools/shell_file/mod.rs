@@ -217,7 +217,7 @@ fn without_comment(line: &str) -> &str {
 
 /// Returns a text without the quotes around all of it.
 fn unquoted(text: &str) -> &str {
-    ['"', '\''].into_iter().find_map(|it| text.strip_prefix(it)?.strip_suffix(it)).unwrap_or(text)
+    ['"', '\''].into_iter().find_map(|it| text.strip_circumfix(it, it)).unwrap_or(text)
 }
 
 /// Reads a file that no script runs, such as that of `--env-file`. Each value is the one that a shell gives it

@@ -72,7 +72,7 @@ fn is_plain_dollar(expansion: &str, after: &str, is_quoted: bool) -> bool {
 fn reference(expansion: &str) -> Option<String> {
     let inner = match expansion.strip_prefix('$')? {
         name if is_shell_identifier(name) => name,
-        braced => braced.strip_prefix('{')?.strip_suffix('}')?,
+        braced => braced.strip_circumfix('{', '}')?,
     };
 
     let (name, argument) =

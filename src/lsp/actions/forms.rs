@@ -185,7 +185,7 @@ fn port_form(node: &Node) -> Option<(&'static str, Form)> {
     }
 
     let target = get("target")?;
-    let published = get("published").map(|it| format!("{it}:")).unwrap_or_default();
+    let published = get("published").map_or_default(|it| format!("{it}:"));
     let protocol = get("protocol").filter(|it| it != "tcp").map(|it| format!("/{it}"));
     let text = format!("\"{published}{target}{}\"", protocol.unwrap_or_default());
     Some((SHORT, Form::Short(text)))

@@ -100,8 +100,7 @@ pub(in crate::lsp) fn finish(server: &mut Server, response: &Response) {
         // Helix cuts a message off after one line, so the file comes first, without the directories above its folder.
         let start = file
             .and_then(|it| it.file_name())
-            .map(|name| format!("{FOLDER}/{} has the password; ", name.display()))
-            .unwrap_or_default();
+            .map_or_default(|name| format!("{FOLDER}/{} has the password; ", name.display()));
         let message =
             json!({ "type": WARNING, "message": format!("swarm-plan: {start}{instruction}") });
         if let Err(error) = server.notify("window/showMessage", message) {

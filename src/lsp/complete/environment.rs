@@ -151,7 +151,7 @@ fn reachable_hosts(
     // After a comma, that includes the earlier hosts of a list.
     let host_start = value.rfind(['@', '/', ',']).map_or(0, |it| it + 1);
     let caller = context.place.path.get(1);
-    let caller_networks = context.service().map(networks).unwrap_or_default();
+    let caller_networks = context.service().map_or_default(networks);
     let services = context.trees.iter().filter_map(|it| it.document.root.get("services")?.as_map());
 
     let mut found: Vec<CompletionCandidate> = Vec::new();

@@ -210,7 +210,7 @@ fn in_stack(
         settings_variables: &settings_variables,
         folder: server.projects.folder_of(path),
         images: &images,
-        found_here: snapshot.as_ref().map(|it| it.rules_at(path, line)).unwrap_or_default(),
+        found_here: snapshot.as_ref().map_or_default(|it| it.rules_at(path, line)),
     });
     Some((place, found))
 }

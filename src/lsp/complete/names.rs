@@ -96,8 +96,7 @@ fn undeclared(
         "volumes" => found.push(("data".to_owned(), "also declares it", plain())),
         "secrets" => {
             // Name them after the first two passwords that the image can read from a file.
-            let variables =
-                context.image().map(image::file_variables).unwrap_or_default().into_iter();
+            let variables = context.image().map_or_default(image::file_variables).into_iter();
             let words =
                 variables.map(|(name, _)| name.to_lowercase()).filter(|it| it.contains("password"));
             let what = "also declares it; create it with `docker secret create`";

@@ -30,7 +30,7 @@ pub(super) fn at(
         if let Some(alias) = anchor.uses.iter().find(|it| holds(**it, offset)) {
             let line = tree.text[..anchor.span.start()].matches('\n').count() + 1;
             let content = content_bytes(tree, anchor).and_then(|it| masked(server, tree, it));
-            let content = content.map(|it| code_block(&it)).unwrap_or_default();
+            let content = content.map_or_default(|it| code_block(&it));
             return Some((
                 format!("**alias** for the anchor `{name}` in line {line}{content}"),
                 *alias,

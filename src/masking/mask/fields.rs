@@ -42,7 +42,7 @@ impl Mask {
     fn hashes_in(&self, path: &str, text: &str) -> Vec<Range<usize>> {
         let private =
             self.private.as_ref().filter(|_| !path.ends_with(".Image") && !is_free_text(path));
-        private.map(|it| it.rule.hashes_in(text)).unwrap_or_default()
+        private.map_or_default(|it| it.rule.hashes_in(text))
     }
 
     /// Like [`Self::field`], for a value as a stack file has it. Each hidden character becomes a star, so that the caller can

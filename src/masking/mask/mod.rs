@@ -105,7 +105,7 @@ impl Mask {
     }
 
     fn parts(&self, text: &str, kind: TextKind) -> String {
-        let private = self.private.as_ref().map(|it| it.quoted_in(text, kind)).unwrap_or_default();
+        let private = self.private.as_ref().map_or_default(|it| it.quoted_in(text, kind));
         self.with_masks(text, self.secrets_in(text, kind), private, Reader::Person)
     }
 

@@ -289,7 +289,7 @@ mod tests {
 
     fn found(text: &str, expect: ExpectedValue) -> String {
         let all = addresses(text, expect).into_iter().map(|address| {
-            let port = address.port.map(|port| format!(":{port}")).unwrap_or_default();
+            let port = address.port.map_or_default(|port| format!(":{port}"));
             format!("{}{port}{}", &text[address.host], if address.is_guess { "?" } else { "" })
         });
         all.collect::<Vec<_>>().join(" ")

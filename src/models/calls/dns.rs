@@ -270,7 +270,7 @@ pub(super) struct DnsQuery<'h> {
 impl<'h> DnsQuery<'h> {
     /// Parses a host in lower case. It can end with the name of one of the caller's networks.
     pub(super) fn parse(host: &'h str, networks: &[JoinedNetwork]) -> Self {
-        let host = host.strip_suffix('.').unwrap_or(host);
+        let host = host.trim_suffix('.');
         let mut names = networks.iter().filter_map(|it| it.name.as_deref());
         let name = names.find_map(|it| host.strip_suffix(it)?.strip_suffix('.'));
         let name = name.filter(|it| *it != "tasks");

@@ -111,7 +111,7 @@ impl Listeners {
         let replaces_default =
             listeners.read_settings(service, stack) || files.iter().any(replaces_default_site);
         // A setting replaces only the first of several default ports.
-        let defaults = image.as_ref().map(default_ports).unwrap_or_default();
+        let defaults = image.as_ref().map_or_default(default_ports);
         for (index, port) in defaults.into_iter().enumerate().skip(replaces_default.into()) {
             let place = service_report_location(service);
             let source = ListenerSource::Default;

@@ -83,7 +83,7 @@ pub(super) fn of_service(service: &Service, cuts: &Cuts) -> Vec<PortUse> {
 
 /// Returns the TCP ports to which the swarm's Traefik sends the requests for a service.
 pub(crate) fn routed_ports(service: &Named<Service>, stack: &Stack) -> Vec<PortUse> {
-    labels_of(service, stack).map(|it| in_labels(it, service)).unwrap_or_default()
+    labels_of(service, stack).map_or_default(|it| in_labels(it, service))
 }
 
 /// Like [`routed_ports`], for a service that need not be in a routing table.
@@ -128,7 +128,7 @@ fn of_published_ports(service: &Service) -> impl Iterator<Item = PortUse> {
         (!may_be_udp).then(|| PortUse {
             port: target.value,
             kind: UseKind::Published,
-            name: published.map(|it| it.value.to_string()).unwrap_or_default(),
+            name: published.map_or_default(|it| it.value.to_string()),
             place: target.place,
         })
     })

@@ -146,7 +146,7 @@ impl<'a> ContainerFiles<'a> {
             let Some(directory) = pending.pop_first() else { break };
             let Some(mount) = self.mounts.holder(&directory) else { continue };
             let source = mount.source_of(&directory);
-            let names = source.map(|it| self.disk.file_names(Path::new(&it))).unwrap_or_default();
+            let names = source.map_or_default(|it| self.disk.file_names(Path::new(&it)));
 
             // Something else must fill a mount that has no routes.
             let may_have_routes = names.iter().any(|it| has_known_ending(it) || it.ends_with('/'));

@@ -454,7 +454,7 @@ impl Decoder {
                 format!("update Traefik to {} or newer, or remove the option", shown(added_in)),
             ),
             (_, None) => {
-                let last = key.releases.last().map(|&[_, last]| shown(last)).unwrap_or_default();
+                let last = key.releases.last().map_or_default(|&[_, last]| shown(last));
                 (
                     format!("Traefik has the option {path} only up to version {last}"),
                     "remove the option; Traefik's migration guide names its replacement".to_owned(),

@@ -140,8 +140,7 @@ fn port_help(
     entry: &ProviderEntry,
     stack: &Stack,
 ) -> Help {
-    let ports =
-        stack.service(&entry.service).map(|it| declared_ports(it, stack)).unwrap_or_default();
+    let ports = stack.service(&entry.service).map_or_default(|it| declared_ports(it, stack));
 
     // Traefik needs the label even if no router sends requests to the tasks.
     let is_unused = name.is_none() && !entry.labels.leads_to_tasks();

@@ -140,7 +140,7 @@ impl TraefikObject<'_> {
     /// Returns the alternatives of a router's rule. Empty if it has none that can be parsed.
     pub(crate) fn requests(self) -> Vec<RequestPattern> {
         let rule = self.node.child("rule").and_then(|it| parse(it.written()).ok());
-        rule.map(|it| RequestPattern::of(&it, &|_, _| false)).unwrap_or_default()
+        rule.map_or_default(|it| RequestPattern::of(&it, &|_, _| false))
     }
 
     /// Like [`Self::requests`], without the alternatives that no request to `proxy` matches.
@@ -153,7 +153,7 @@ impl TraefikObject<'_> {
                 .check_matcher(&MatcherCall { name, values: vec![value.to_owned()] })
                 .is_some_and(|it| it.effect == NO_MATCH)
         };
-        parse(rule.written()).map(|it| RequestPattern::of(&it, &misses)).unwrap_or_default()
+        parse(rule.written()).map_or_default(|it| RequestPattern::of(&it, &misses))
     }
 }
 
@@ -207,7 +207,7 @@ impl<'a> Judge<'a> {
         at: &'a TraefikLocation,
         proxy: Option<&TraefikProxy>,
     ) -> Self {
-        let version = proxy.map(|it| it.version).unwrap_or_default();
+        let version = proxy.map_or_default(|it| it.version);
         Self { router, at, syntax: syntax(Some(router), proxy), version }
     }
 
@@ -226,7 +226,7 @@ impl<'a> Judge<'a> {
 
     /// Starts the fault of a matcher that the router cannot use.
     fn no_such_matcher(&self, name: &str) -> TraefikFault {
-        let version = self.syntax.map(|it| format!(" {it}")).unwrap_or_default();
+        let version = self.syntax.map_or_default(|it| format!(" {it}"));
         let scope =
             if self.router.protocol == TraefikProtocol::Tcp { " for TCP routers" } else { "" };
         self.disables(format!("Traefik{version} has no matcher {}{scope}", backticked(name)))

@@ -29,7 +29,7 @@ impl Polling {
             Some(2) => "providers.docker.swarmModeRefreshSeconds",
             _ => "providers.swarm.refreshSeconds",
         };
-        let fast_option = proxy.map(|it| it.form).unwrap_or_default().option(path, "1");
+        let fast_option = proxy.map_or_default(|it| it.form).option(path, "1");
         Self { proxy: name, refresh: proxy.and_then(TraefikProxy::refresh), fast_option }
     }
 }

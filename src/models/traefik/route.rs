@@ -249,7 +249,7 @@ impl ProxyView {
         stack_name: &str,
     ) -> Vec<Route> {
         let object = router.object;
-        let entry_points = self.proxy().map(|it| it.entry_points_of(object)).unwrap_or_default();
+        let entry_points = self.proxy().map_or_default(|it| it.entry_points_of(object));
         let route = |requests| self.route(router, parts, &entry_points, requests, stack_name);
 
         // UDP routers have no rule.

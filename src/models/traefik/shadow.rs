@@ -49,11 +49,7 @@ impl<'a> Router<'a> {
             entry,
             rule,
             requests: object.requests(),
-            entry_points: object
-                .node
-                .child("entrypoints")
-                .map(TraefikNode::items)
-                .unwrap_or_default(),
+            entry_points: object.node.child("entrypoints").map_or_default(TraefikNode::items),
             // Traefik treats a priority of 0 as unset.
             priority: priority.filter(|it| *it != 0),
         })

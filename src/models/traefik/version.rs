@@ -29,14 +29,13 @@ impl ReleaseRange {
     pub(super) fn of(image: &str, day: Option<Day>) -> Self {
         // In `v2.${MINOR}`, the start is known.
         let start = image::tag(image).and_then(|it| it.split_once(".$")).map(|(start, _)| start);
-        let start =
-            start.filter(|it| !it.contains('$')).map(image::parse_tag_version).unwrap_or_default();
+        let start = start.filter(|it| !it.contains('$')).map_or_default(image::parse_tag_version);
         if !start.is_empty() {
             return Self { low: release(&start, 0), high: release(&start, LAST) };
         }
 
         let tag = image::tag(image).filter(|it| !it.contains('$'));
-        let mut numbers = tag.map(image::parse_tag_version).unwrap_or_default();
+        let mut numbers = tag.map_or_default(image::parse_tag_version);
         if numbers.is_empty() {
             numbers.extend(image::recognize_image(image).and_then(|it| it.as_of(day).newest()));
         }

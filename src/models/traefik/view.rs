@@ -320,7 +320,7 @@ impl ProxyView {
     }
 
     fn version(&self) -> ReleaseRange {
-        self.proxy().map(|it| it.version).unwrap_or_default()
+        self.proxy().map_or_default(|it| it.version)
     }
 
     fn add(&mut self, member: &LabeledService, stack: &Stack) {

@@ -385,7 +385,7 @@ impl<'a> StepBuilder<'_, 'a> {
             n: at + 1,
             kind: step.stage.word(),
             done: words::reach(diff.reach(step.stage)),
-            halt: halt.map(|it| words::halt(diff, it)).unwrap_or_default(),
+            halt: halt.map_or_default(|it| words::halt(diff, it)),
             changes: step.changes.iter().map(|it| self.change(it)).collect(),
         }
     }

@@ -66,7 +66,7 @@ impl ReviewedComparison<'_> {
         };
 
         // The impact comes first, because the end of a long lens is cut off.
-        Some(impact.map(|it| it + "; ").unwrap_or_default() + &text)
+        Some(impact.map_or_default(|it| it + "; ") + &text)
     }
 
     fn service_fails(&self, change: &Change) -> bool {
@@ -129,8 +129,8 @@ fn line(
     let what = what(change);
     let time = downtime.or_else(|| duration(plan?, change));
     let why = why(change);
-    let time = time.map(|it| format!(", {it}")).unwrap_or_default();
-    format!("{what}{time}{}", why.map(|it| format!(": {}", shown(&it))).unwrap_or_default())
+    let time = time.map_or_default(|it| format!(", {it}"));
+    format!("{what}{time}{}", why.map_or_default(|it| format!(": {}", shown(&it))))
 }
 
 /// Returns a summary such as `will stay pending: no node has disk=ssd`, if tasks cannot be placed.

@@ -131,7 +131,7 @@ pub static ENTRIES: LazyLock<Vec<Entry>> = LazyLock::new(|| {
     let mut entries = Vec::new();
     for text in FILES {
         // Parsing cannot fail in practice: the files are embedded, and a test reads each one.
-        entries.extend(toml::from_str::<Table>(text).map(|it| it.error).unwrap_or_default());
+        entries.extend(toml::from_str::<Table>(text).map_or_default(|it| it.error));
     }
     for it in &mut entries {
         it.patterns =

@@ -230,7 +230,7 @@ pub(super) fn fill(text: &str, words: &Captures) -> String {
 /// Removes an unbalanced trailing quote, which belongs to the surrounding message.
 pub(super) fn unquoted(part: &str) -> &str {
     let is_odd = part.matches('"').count() % 2 == 1;
-    if is_odd { part.strip_suffix('"').unwrap_or(part) } else { part }
+    if is_odd { part.trim_suffix('"') } else { part }
 }
 
 /// Splits `text` at its first `{name}` into the prefix, the name and the suffix.

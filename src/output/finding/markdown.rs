@@ -23,7 +23,7 @@ impl FindingBlock {
     pub(in crate::output) fn markdown_details(&self, links: WebLinks) -> Vec<String> {
         let locations =
             self.list_locations(|it| links.to(&it.path, it.line, code(&it.to_string())));
-        let rule = self.rule.map(code).unwrap_or_default();
+        let rule = self.rule.map_or_default(code);
         let origin = format!("{locations}{} {rule}", escape_markdown(&self.context()));
 
         let mut parts = vec![origin.trim().to_owned()];

@@ -146,7 +146,7 @@ pub(super) fn markdown_list(not_checked: &NotChecked) -> String {
 
 /// Returns the section for an HTML page.
 pub(super) fn html(not_checked: &NotChecked) -> String {
-    html_list(not_checked).map(|list| html_footer(&list)).unwrap_or_default()
+    html_list(not_checked).map_or_default(|list| html_footer(&list))
 }
 
 /// Like [`html`], but the list is hidden until the reader opens it.

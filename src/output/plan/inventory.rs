@@ -67,11 +67,10 @@ fn table(cluster: &Cluster) -> ColumnTable {
     for node in cluster.nodes.iter().take(MOST) {
         let role = if node.role.value == Role::Manager { "manager" } else { "worker" };
         let mut cells = vec![node.name.value.clone(), role.to_owned(), availability(node)];
-        let zone = node.zone.as_ref().map(|it| it.value.clone()).unwrap_or_default();
+        let zone = node.zone.as_ref().map_or_default(|it| it.value.clone());
         cells.extend(has_zones.then_some(zone));
-        cells.push(node.nano_cpus.as_ref().map(|it| format_cpus(it.value)).unwrap_or_default());
-        cells
-            .push(node.memory_bytes.as_ref().map(|it| format_memory(it.value)).unwrap_or_default());
+        cells.push(node.nano_cpus.as_ref().map_or_default(|it| format_cpus(it.value)));
+        cells.push(node.memory_bytes.as_ref().map_or_default(|it| format_memory(it.value)));
         let labels = node.labels.iter().map(|(name, value)| label(name, value));
         cells.push(join_at_most(&labels.collect::<Vec<_>>(), LABELS, "and"));
         table.rows.push(cells.into_iter().map(TableCell::from).collect());

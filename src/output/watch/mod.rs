@@ -255,7 +255,7 @@ impl WatchView {
 
     /// Returns a phrase such as ` on w2`, or an empty string if the node's name is unknown.
     fn on_node(&self, id: &str) -> String {
-        self.nodes.get(id).map(|it| format!(" on {it}")).unwrap_or_default()
+        self.nodes.get(id).map_or_default(|it| format!(" on {it}"))
     }
 
     /// Describes the state of a service, such as `2/3 tasks replaced`, with the cause of a failure.
@@ -266,10 +266,9 @@ impl WatchView {
             progress.cause.is_none() && details.is_some_and(ProgressDetails::is_manual_rollback);
         let tasks = format!("{}/{} tasks", progress.done, progress.tasks);
         let cause = progress.cause.as_ref().map(|it| self.cause(it));
-        let cause_suffix = cause.as_ref().map(|it| format!(": {it}")).unwrap_or_default();
+        let cause_suffix = cause.as_ref().map_or_default(|it| format!(": {it}"));
         let task = progress.cause.as_ref().map_or("a task", |it| it.task.as_str());
-        let error =
-            progress.cause.as_ref().map(|it| without_secrets(&it.error)).unwrap_or_default();
+        let error = progress.cause.as_ref().map_or_default(|it| without_secrets(&it.error));
 
         match progress.state {
             State::Starting | State::Converged => format!("{tasks} {activity}"),

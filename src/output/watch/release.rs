@@ -72,11 +72,7 @@ impl WatchEvidence {
         let states = shown.map(|progress| LastState {
             service: &progress.service,
             state: progress.state,
-            images: self
-                .details
-                .get(&progress.service)
-                .map(|it| it.images.clone())
-                .unwrap_or_default(),
+            images: self.details.get(&progress.service).map_or_default(|it| it.images.clone()),
             undo: match self.undo(progress).or_else(|| undo_as_caller(progress)) {
                 Some(Undo::Run { command, .. }) => Some(command.into()),
                 _ => None,

@@ -169,8 +169,7 @@ impl WatchVerdict<'_> {
         for (label, progress) in failed.iter().map(|it| ("", *it)).chain(busy).chain(done) {
             let service = &progress.service;
             let details = evidence.details.get(service);
-            let version =
-                details.and_then(versions).map(|it| format!("; {it}")).unwrap_or_default();
+            let version = details.and_then(versions).map_or_default(|it| format!("; {it}"));
             let mut text = format!("{label}{}{version}", self.view.describe(progress, details));
 
             if let Some(error) = long_error(progress) {

@@ -64,7 +64,7 @@ pub(super) enum EngineErrorKind {
     #[error(
         "its swarm state is `{state}`{}; check the Docker daemon's log there, or choose another \
          manager with `--host` or `--context`",
-        cause.as_ref().map(|it| format!(" ({it})")).unwrap_or_default()
+        cause.as_ref().map_or_default(|it| format!(" ({it})"))
     )]
     NotActive { state: String, cause: Option<String> },
     #[error("its swarm is locked; run `docker swarm unlock` there first")]

@@ -393,7 +393,7 @@ pub(crate) fn why_unknown(root: &Path, name: &str) -> String {
         format!("{start}; only `origin` has that branch, so use `origin/{name}`")
     } else if !is_shallow(root) {
         let similar = if is_relative { None } else { similar_branch(root, name) };
-        start + &similar.map(|it| format!("; did you mean `{it}`?")).unwrap_or_default()
+        start + &similar.map_or_default(|it| format!("; did you mean `{it}`?"))
     } else if is_relative || is_hash {
         format!("{start} in this shallow clone; {UNSHALLOW}")
     } else {

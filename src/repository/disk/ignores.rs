@@ -47,10 +47,10 @@ pub(super) fn is_ignored_by(path: &Path, content: &dyn Fn(&Path) -> Option<Vec<u
 /// `directory`, which is in a repository.
 pub(super) fn retain_ignored(directory: &Path, paths: &mut Vec<String>) {
     let cache = Cache::default();
-    let top = absolute(directory).map(|it| normalize_path(&it)).unwrap_or_default();
+    let top = absolute(directory).map_or_default(|it| normalize_path(&it));
     paths.retain(|path| {
         let path = top.join(path);
-        let lists = path.parent().map(|it| cache.lists(it)).unwrap_or_default();
+        let lists = path.parent().map_or_default(|it| cache.lists(it));
         let mut matches = lists.git.iter().map(|it| it.matched_path_or_any_parents(&path, false));
         matches.find_map(|it| verdict(&it)).unwrap_or(false)
     });
@@ -60,7 +60,7 @@ pub(super) fn retain_ignored(directory: &Path, paths: &mut Vec<String>) {
 ///
 /// Both sides of a comparison use the same lists. Otherwise, a hidden deploy script would look deleted.
 pub(crate) fn remove_hidden(directory: &Path, paths: &mut Vec<String>) {
-    let top = absolute(directory).map(|it| normalize_path(&it)).unwrap_or_default();
+    let top = absolute(directory).map_or_default(|it| normalize_path(&it));
     let has_list = top.ancestors().any(|it| it.join(".ignore").exists())
         || paths.iter().any(|it| it.ends_with("/.ignore"));
     if !has_list {
@@ -70,7 +70,7 @@ pub(crate) fn remove_hidden(directory: &Path, paths: &mut Vec<String>) {
     let cache = Cache::default();
     let is_hidden = |entry: &str, is_directory: bool| {
         let path = top.join(entry);
-        let lists = path.parent().map(|it| cache.lists(it)).unwrap_or_default();
+        let lists = path.parent().map_or_default(|it| cache.lists(it));
         lists.own.iter().find_map(|it| verdict(&it.matched(&path, is_directory))).unwrap_or(false)
     };
     paths.retain(|path| {
@@ -124,7 +124,7 @@ pub(super) struct IgnoreLists {
 impl IgnoreLists {
     /// Returns the lists that an absolute directory inherits.
     pub(super) fn above(directory: &Path) -> Arc<Self> {
-        directory.parent().map(|it| Cache::default().lists(it)).unwrap_or_default()
+        directory.parent().map_or_default(|it| Cache::default().lists(it))
     }
 
     /// Returns the lists of an absolute subdirectory. A name is looked up there only if it `may_exist`.
@@ -164,7 +164,7 @@ impl Cache {
             return lists.clone();
         }
 
-        let inherited = directory.parent().map(|it| self.lists(it)).unwrap_or_default();
+        let inherited = directory.parent().map_or_default(|it| self.lists(it));
         let lists = Arc::new(inherited.enter(directory, |_| true));
         self.0.write().unwrap_or_else(PoisonError::into_inner).insert(key.into(), lists.clone());
         lists

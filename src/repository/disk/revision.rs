@@ -482,7 +482,7 @@ impl Revision {
         self.objects.has_lacked.store(true, Ordering::Relaxed);
         let tree = self.commit().map_or("the index".to_owned(), |hash| format!("{hash:.8}"));
         let failure = self.objects.failure();
-        let reason = failure.as_ref().map(|it| format!(": {it}")).unwrap_or_default();
+        let reason = failure.as_ref().map_or_default(|it| format!(": {it}"));
 
         // Git calls the remote of a partial clone its "promisor remote".
         let may_be_partial_clone =

@@ -23,7 +23,7 @@ const MAX_IN_SEQUENCE: usize = 128;
 /// each entry that could not be read. Skips untracked files that `.gitignore` matches, symbolic links,
 /// Git's own files, and names that are not UTF-8.
 pub fn files(folder: &Path) -> (Vec<String>, Vec<String>) {
-    let top = absolute(folder).map(|it| normalize_path(&it)).unwrap_or_default();
+    let top = absolute(folder).map_or_default(|it| normalize_path(&it));
     let mut pending =
         vec![Directory { prefix: String::new(), inherited: IgnoreLists::above(&top) }];
     let walk = Walk { start: folder, global: ignores::global_list(&top), top };

@@ -163,7 +163,7 @@ pub(crate) fn new_name(change: &Change, diff: &Diff, names: &ObjectNames) -> Str
     let word = change.object.word();
     let variable_name = VariableName::of(change, names);
     if let Some((variable, number)) = variable_name.as_ref().and_then(VariableName::counter) {
-        let now = number.map(|it| format!(", which is now {it},")).unwrap_or_default();
+        let now = number.map_or_default(|it| format!(", which is now {it},"));
         return format!("raise {}{now} to give the {word} a new name", backticked(variable));
     }
 

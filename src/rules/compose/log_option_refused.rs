@@ -399,7 +399,7 @@ fn is_size(value: &str) -> bool {
     let value = value.to_ascii_lowercase();
     let number = value.strip_suffix("ib").or_else(|| value.strip_suffix('b')).unwrap_or(&value);
     let number = number.strip_suffix(['k', 'm', 'g', 't', 'p']).unwrap_or(number);
-    number.strip_suffix(' ').unwrap_or(number).parse::<f64>().is_ok_and(|it| it >= 0.0)
+    number.trim_suffix(' ').parse::<f64>().is_ok_and(|it| it >= 0.0)
 }
 
 /// Reports missing logging options, such as `gelf-address` for the driver `gelf`, or `mode: non-blocking` next to

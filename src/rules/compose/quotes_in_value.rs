@@ -124,7 +124,7 @@ fn without_quotes<'a>(path: &[&'a str], text: &'a str) -> Option<(&'a str, Strin
 
 /// Removes the quotes from the default in `${NAME:-"value"}`.
 fn default(value: &str) -> Option<String> {
-    let (name, value) = value.strip_prefix("${")?.strip_suffix('}')?.split_once(":-")?;
+    let (name, value) = value.strip_circumfix("${", '}')?.split_once(":-")?;
     if name.contains('}') {
         return None;
     }
@@ -135,7 +135,7 @@ fn default(value: &str) -> Option<String> {
 /// JSON or other quotes.
 pub(in crate::rules) fn inside(value: &str) -> Option<&str> {
     let quote = value.chars().next().filter(|it| matches!(it, '"' | '\''))?;
-    let inside = value.strip_prefix(quote)?.strip_suffix(quote)?;
+    let inside = value.strip_circumfix(quote, quote)?;
     (!inside.contains(['"', '\'']) && !inside.starts_with(['{', '['])).then_some(inside)
 }
 

@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for capability in service.cap_add.iter().chain(&service.cap_drop) {
         let normalized = normalize(&capability.value);
-        let name = normalized.strip_prefix("CAP_").unwrap_or(&normalized);
+        let name = normalized.trim_prefix("CAP_");
         if FieldValue::of(capability).is_unknown()
             || KNOWN.split_whitespace().any(|known| known == name)
         {

@@ -64,7 +64,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     }
 
     let upper = signal.value.to_uppercase();
-    let name = upper.strip_prefix("SIG").unwrap_or(&upper);
+    let name = upper.trim_prefix("SIG");
     // Compare without the `SIG` prefix, which would make all names look similar.
     let meant = closest_spelling(name, KNOWN.iter().filter_map(|it| it.strip_prefix("SIG")));
     let meant = meant.map(|it| format!("SIG{it}"));

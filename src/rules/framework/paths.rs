@@ -107,7 +107,7 @@ impl<'a> SpanPaths<'a> {
         let (path, marked) = if let Some(file) = file {
             let part = self.part(file, span, service);
             // A span that is in no key or value gets the empty path, 0, and no text.
-            part.map(|it| (it.path, it.marked(span, &self.texts))).unwrap_or_default()
+            part.map_or_default(|it| (it.path, it.marked(span, &self.texts)))
         } else {
             // An env file can hold secrets, so `IdentityPrivacy::Value` keeps the hash of the text out of reports.
             let marked = MarkedText {

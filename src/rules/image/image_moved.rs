@@ -100,7 +100,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 fn check_withdrawn(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(written) = &service.image else { return };
     let name = written.value.split([':', '@']).next().unwrap_or_default();
-    let name = name.strip_prefix("docker.io/").unwrap_or(name);
+    let name = name.trim_prefix("docker.io/");
     let Some((_, fork)) = WITHDRAWN.iter().find(|(withdrawn, _)| *withdrawn == name) else {
         return;
     };

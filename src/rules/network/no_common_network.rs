@@ -119,7 +119,7 @@ fn report(
 /// last, because the services of other stacks can reach whatever is on it.
 fn help(service: &Named<Service>, call: &ServiceCall, target: &CallTarget, stack: &Stack) -> Help {
     let called = stack.service(&target.service.service).filter(|_| !target.is_in_other_stack);
-    let choices = called.map(|it| networks_with_name(it, call, target)).unwrap_or_default();
+    let choices = called.map_or_default(|it| networks_with_name(it, call, target));
     let Some(called) = called.filter(|_| !choices.is_empty()) else {
         return help_without_network(service, call, target, stack);
     };

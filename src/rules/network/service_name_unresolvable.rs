@@ -126,7 +126,7 @@ fn server(options: &Labels) -> Option<(&str, &Text)> {
 
 /// Whether a service has this name or this alias.
 fn is_service(name: &str, stack: &Stack) -> bool {
-    let name = name.strip_prefix("tasks.").unwrap_or(name);
+    let name = name.trim_prefix("tasks.");
     let has_alias = |service: &Named<Service>| {
         let aliases = service.networks.iter().filter_map(|it| it.value.as_ref());
         aliases.flat_map(|it| &it.aliases).any(|it| it.value == name)

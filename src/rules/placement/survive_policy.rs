@@ -123,8 +123,7 @@ fn report(
 
             let planned = &plan.services[moved.service];
             let need = dependent
-                .map(|it| format!(", which {} needs,", backticked(&it.name.value)))
-                .unwrap_or_default();
+                .map_or_default(|it| format!(", which {} needs,", backticked(&it.name.value)));
             let message = format!(
                 "if {} fails, a task of {}{need} {why}",
                 describe_lost_nodes(plan, failure),

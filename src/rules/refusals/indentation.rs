@@ -164,7 +164,7 @@ impl<'a> OverindentedEntries<'a> {
 
     /// Whether the file would have a value at `path` with the right indentation.
     fn provides(&self, path: &[&str]) -> bool {
-        let home = self.neighbor.up().map(|it| path_of(&it)).unwrap_or_default();
+        let home = self.neighbor.up().map_or_default(|it| path_of(&it));
         let Some([key, inner @ ..]) = path.strip_prefix(&home[..]) else { return false };
         let entry = self.entries.iter().find(|it| it.key.text == *key);
         entry.is_some_and(|it| inner.iter().try_fold(&it.node, |node, key| node.get(key)).is_some())

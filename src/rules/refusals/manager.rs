@@ -307,7 +307,7 @@ fn describe_constraint(text: &str, reason: &Reason) -> FindingWording {
 
 /// Removes one pair of matching quotes around `text`, if there is one.
 fn unquoted(text: &str) -> &str {
-    let inside = |quote: char| text.strip_prefix(quote)?.strip_suffix(quote);
+    let inside = |quote: char| text.strip_circumfix(quote, quote);
     inside('"').or_else(|| inside('\'')).unwrap_or(text)
 }
 
@@ -329,7 +329,7 @@ fn meant(text: &str) -> Option<String> {
         None => (key, "=="),
     };
 
-    let value = rest.strip_prefix('=').unwrap_or(rest).trim();
+    let value = rest.trim_prefix('=').trim();
     let value = unquoted(value);
     let meant = format!("{} {operator} {}", key.trim(), value.trim());
     (!text.contains('$') && constraint::read(&meant).is_ok()).then_some(meant)

@@ -41,7 +41,7 @@ fn aliases(text: &str, key: Span, line_end: usize) -> Option<(Range<usize>, &str
     let value = rest.strip_prefix(':')?.split(" #").next()?.trim();
     let start = key.end() + rest.find(value)?;
 
-    let list = value.strip_prefix('[').and_then(|it| it.strip_suffix(']')).unwrap_or(value).trim();
+    let list = value.strip_circumfix('[', ']').unwrap_or(value).trim();
     let is_alias = |it: &str| it.trim().starts_with('*') && !it.contains([' ', '{', '#']);
     let known = list.split(',').map(str::trim).all(is_alias);
     known.then_some((start..start + value.len(), list))

@@ -41,7 +41,7 @@ pub(super) fn range_help(span: Span, context: &RuleContext) -> String {
     }
     let Some(target) = value("target") else { return EACH_PORT.to_owned() };
 
-    let published = value("published").map(|it| format!("{it}:")).unwrap_or_default();
+    let published = value("published").map_or_default(|it| format!("{it}:"));
     let protocol = value("protocol").filter(|it| *it != "tcp").map(|it| format!("/{it}"));
     let short = format!("{published}{target}{}", protocol.unwrap_or_default());
     if uneven(&short).is_some() {

@@ -44,7 +44,7 @@ pub(super) fn describe(
     // A home is a place where the key is valid, such as `deploy` for `replicas`. Only the user can choose among
     // several.
     let site = context.readonly_entry_at(span);
-    let homes = site.as_ref().map(KeyHome::likeliest).unwrap_or_default();
+    let homes = site.as_ref().map_or_default(KeyHome::likeliest);
     if let Some(site) = site.as_ref().filter(|_| !homes.is_empty()) {
         let fix = match &homes[..] {
             [home] => {
@@ -87,7 +87,7 @@ fn move_to(home: &KeyHome, key: &str, site: &YamlCursor) -> String {
         format!("merge {key} into the existing {place}{form}")
     } else if home.is_misspelled() && is_outermost {
         let parent = site.up().and_then(|it| it.key()).map(|it| backticked(&it.text));
-        let step = parent.map(|it| format!(", and move it out of {it}")).unwrap_or_default();
+        let step = parent.map_or_default(|it| format!(", and move it out of {it}"));
         format!("replace {key} with {place}{form}{step}")
     } else if home.is_misspelled() {
         format!("replace {key} with {place}{form}")

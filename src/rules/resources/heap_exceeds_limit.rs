@@ -156,7 +156,7 @@ fn in_words<'a>(words: impl Iterator<Item = &'a str>) -> Option<i64> {
         };
 
         let rest = &word[option.len()..];
-        let value = rest.strip_prefix('=').unwrap_or(rest);
+        let value = rest.trim_prefix('=');
         let value = if value.is_empty() { words.peek()? } else { value };
         if let Some(size) = size(value, *unit) {
             return Some(size);

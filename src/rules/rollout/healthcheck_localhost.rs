@@ -113,7 +113,7 @@ fn next_server_on_hostname(service: &Named<Service>, stack: &Stack) -> Option<As
         Some(dockerfile) => dockerfile.base.as_deref(),
         None => services::resolved_image_text(service).map(|it| it.value.as_str()),
     };
-    let base = base.map(image::image_repository_name).unwrap_or_default();
+    let base = base.map_or_default(image::image_repository_name);
     let is_plain = base.contains("distroless")
         || matches!(program_name(base), "alpine" | "bun" | "debian" | "node" | "ubuntu");
     Some(if is_plain { Assumption::Likely } else { Assumption::Possible })

@@ -103,7 +103,7 @@ fn has_nothing_else(value: &str, password: &str) -> bool {
     let after = after.split(" #").next().unwrap_or_default();
     let [before, after] = [before, after].map(|it| it.trim().trim_matches(['"', '\'']));
 
-    let variable = before.strip_prefix("${").and_then(|it| it.strip_suffix('-'));
+    let variable = before.strip_circumfix("${", '-');
     match variable {
         Some(variable) => is_name(variable.trim_end_matches(':')) && after == "}",
         None => before.is_empty() && after.is_empty(),
@@ -119,7 +119,7 @@ fn line_of_env_file<'a>(exposure: &Exposure, context: &RuleContext<'a>) -> Optio
 
     let value = text[line_start + start.len() + 1..].lines().next()?;
     let name = start.trim_start_matches(['#', ' ', '\t']);
-    let name = name.strip_prefix("export ").unwrap_or(name).trim();
+    let name = name.trim_prefix("export ").trim();
     is_name(name).then_some(Setting { name, value })
 }
 

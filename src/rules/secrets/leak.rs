@@ -264,7 +264,7 @@ fn message(exposure: &Exposure, holder: Option<&Holder>) -> String {
         LeakKind::UrlPassword | LeakKind::ConnectionString => "password",
         _ => "secret",
     };
-    let which = token_type(leak).map(|it| format!("{it}, ")).unwrap_or_default();
+    let which = token_type(leak).map_or_default(|it| format!("{it}, "));
 
     let characters = if leak.length == 1 { "character" } else { "characters" };
     let is_token = matches!(leak.kind, LeakKind::Token { .. });

@@ -82,7 +82,7 @@ impl PasswordNames {
     /// Returns what the secret is named after.
     fn subject(&self, exposure: &Exposure) -> String {
         let name = natural_name(exposure, self.holder.as_ref());
-        name.strip_suffix("_FILE").unwrap_or(&name).to_owned()
+        name.trim_suffix("_FILE").to_owned()
     }
 
     /// Returns the password as its service has it, if there is one such service.

@@ -64,7 +64,7 @@ const PASSWORDS: &[&str] = &["PASS", "PASSWD", "PASSWORD"];
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for variable in service.environment.iter().filter(|it| it.env_file.is_none()) {
         let name = variable.name.value.as_str();
-        let without_file_suffix = name.strip_suffix("_FILE").unwrap_or(name);
+        let without_file_suffix = name.trim_suffix("_FILE");
         // A variable with `PASS` in its own name is meant to get a password, whatever it ends with.
         let holds_name = NAMES.iter().any(|it| without_file_suffix.ends_with(it))
             && !without_file_suffix.contains("PASS");

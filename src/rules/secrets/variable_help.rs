@@ -190,7 +190,7 @@ fn name_the_file(service: Option<&Named<Service>>, name: &str, secret: &str) -> 
     let image = service.map_or("", |it| text(it.image.as_ref()));
     let value = backticked_snippet(&secret_reference(image, name, secret));
     let reader = service.and_then(|it| file_reader(it, name));
-    let steps = reader.as_ref().map(secret_steps).unwrap_or_default();
+    let steps = reader.as_ref().map_or_default(secret_steps);
     let set = format!("set {} to {value}; it takes a file", backticked(name));
     let kind = secret_reference(image, name, "");
     use_secret(secret, steps.iter().cloned().chain([set])).of_kind_with_steps(kind, steps)

@@ -69,7 +69,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for capability in &service.cap_add {
         let name = capability.value.to_ascii_uppercase();
-        let name = name.strip_prefix("CAP_").unwrap_or(&name);
+        let name = name.trim_prefix("CAP_");
         if let Some((_, what)) = CAPABILITIES.iter().find(|(dangerous, _)| *dangerous == name) {
             let service = backticked_name(service);
             let finding = context

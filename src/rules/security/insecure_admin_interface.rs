@@ -295,7 +295,7 @@ fn check_options(service: &Named<Service>, stack: &Stack, context: &mut RuleCont
 /// Returns the steps that put the dashboard of Traefik behind a login.
 fn dashboard_help(service: &Named<Service>, stack: &Stack, context: &RuleContext) -> Help {
     let proxy = proxy_of(service, stack);
-    let form = proxy.as_ref().map(|it| it.form).unwrap_or_default();
+    let form = proxy.as_ref().map_or_default(|it| it.form);
     let switch = format!(
         "replace {} with {}",
         form.name("api.insecure"),
@@ -385,7 +385,7 @@ pub(crate) fn admin_ports(service: &Named<Service>, stack: &Stack) -> Vec<u32> {
     let apis =
         APIS.iter().filter(|(name, _)| has_variable(name)).flat_map(|(_, ports)| *ports).copied();
     let of_options = effective_startup_options(service, stack).into_iter().filter_map(
-        |(option, _)| match option.strip_suffix("=true").unwrap_or(&option) {
+        |(option, _)| match option.trim_suffix("=true") {
             "api.insecure" => Some(TRAEFIK),
             name => Some(opening(service, name)?.port),
         },

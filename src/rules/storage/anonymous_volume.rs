@@ -169,7 +169,7 @@ fn report_drive(mount: &Mount, drive: &str, context: &mut RuleContext) {
 
 /// Whether a directory of a service is known to hold data.
 fn holds_data(service: &Service, target: &str) -> bool {
-    let paths = recognized_image(service).map(|it| data_paths(service, &it)).unwrap_or_default();
+    let paths = recognized_image(service).map_or_default(|it| data_paths(service, &it));
     is_data_directory(target, &paths)
 }
 

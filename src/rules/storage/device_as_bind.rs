@@ -104,7 +104,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
 
 /// Returns the help for a service that needs the device with this `path` on its node.
 pub(crate) fn help(path: &str) -> Help {
-    let name = path.strip_prefix("/dev/").unwrap_or(path);
+    let name = path.trim_prefix("/dev/");
     if name.starts_with("nvidia") {
         return Help::in_steps("reserve the GPU instead", RESERVE_GPU);
     }

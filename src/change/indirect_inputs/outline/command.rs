@@ -44,7 +44,7 @@ impl ParsedCommand {
         let from_dollar = &value[dollar..];
         let substitution_end = quote::step(from_dollar);
         let script = from_dollar.get("$(".len()..substitution_end).unwrap_or_default();
-        let script = script.strip_suffix(')').unwrap_or(script);
+        let script = script.trim_suffix(')');
 
         let mut commands = Vec::new();
         for command in &parse(script).commands {
@@ -188,5 +188,5 @@ pub(super) fn simple(command: &ShellCommand) -> Option<&SimpleCommand> {
 }
 
 pub(super) fn unquoted(word: &str) -> &str {
-    ['"', '\''].into_iter().find_map(|it| word.strip_prefix(it)?.strip_suffix(it)).unwrap_or(word)
+    ['"', '\''].into_iter().find_map(|it| word.strip_circumfix(it, it)).unwrap_or(word)
 }

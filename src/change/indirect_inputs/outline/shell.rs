@@ -384,7 +384,7 @@ fn ignores_failure(branch: &[ShellCommand]) -> bool {
 
 /// Returns the script in `$(…)` or `<(…)`.
 fn substituted_script(word: &str) -> Option<&str> {
-    word.strip_prefix(['$', '<'])?.strip_prefix('(')?.strip_suffix(')')
+    word.strip_prefix(['$', '<'])?.strip_circumfix('(', ')')
 }
 
 fn has_several_words(text: &str) -> bool {

@@ -186,7 +186,7 @@ impl ScriptOutline {
     fn add_action(&mut self, action: &str, step: &Node, scope: &StatementScope) {
         // The `script` of an action is code, which `add_node` adds command by command.
         let inputs = step.get("with").filter(|it| it.get("script").is_none());
-        let inputs = inputs.map(node_text).unwrap_or_default();
+        let inputs = inputs.map_or_default(node_text);
         if let Some(id) = step.get("id").and_then(Node::as_text) {
             self.add_assignment(&format!("steps.{id}"), format!("({inputs})"), scope);
         }

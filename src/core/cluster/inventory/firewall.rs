@@ -46,7 +46,7 @@ fn allow(reader: &mut InventoryReader, node: &Node) -> Allow {
 fn ports(reader: &mut InventoryReader, node: &Node) -> Vec<Ports> {
     let text = plain(&node.value);
     let lower = text.to_ascii_lowercase();
-    let written = lower.strip_suffix("/tcp+udp").unwrap_or(&lower);
+    let written = lower.trim_suffix("/tcp+udp");
     match Ports::read(written) {
         Some(Ports::Of(_, range)) if !written.contains('/') => {
             vec![Ports::Of(Transport::Tcp, range.clone()), Ports::Of(Transport::Udp, range)]

@@ -34,7 +34,7 @@ pub(super) fn wrong_format(
 
 /// Whether a line is a heading such as `[managers]` or `[all:vars]`.
 fn is_group(line: &str) -> bool {
-    let name = line.strip_prefix('[').and_then(|it| it.strip_suffix(']')).unwrap_or_default();
+    let name = line.strip_circumfix('[', ']').unwrap_or_default();
     !name.is_empty() && name.chars().all(|it| it.is_alphanumeric() || "_-:".contains(it))
 }
 

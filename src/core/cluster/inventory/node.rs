@@ -292,7 +292,7 @@ fn driver(reader: &mut InventoryReader, node: &yaml::Node) -> Csi {
     let record = reader.record("csi", node, &CSI);
     let topology = reader.labels("topology", record.get("topology"));
     Csi {
-        plugin: reader.text(record, "plugin").map(|it| it.value).unwrap_or_default(),
+        plugin: reader.text(record, "plugin").map_or_default(|it| it.value),
         topology: plain(topology),
     }
 }

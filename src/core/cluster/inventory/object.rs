@@ -68,7 +68,7 @@ pub(super) fn volumes(reader: &mut InventoryReader, node: Option<&Node>) -> Vec<
 /// `sharing` how many tasks can read or write, and `topology` from where it is accessible.
 fn volume(reader: &mut InventoryReader, name: &str, node: &Node) -> Volume {
     let record = reader.record(name, node, &VOLUME);
-    let text = |field: Option<Spanned<String>>| field.map(|text| text.value).unwrap_or_default();
+    let text = |field: Option<Spanned<String>>| field.map_or_default(|text| text.value);
     let availability =
         reader.word(record, "availability", &Availability::WORDS, |word| match word {
             "active" => Some(VolumeAvailability::Active),
@@ -98,8 +98,8 @@ fn volume(reader: &mut InventoryReader, name: &str, node: &Node) -> Volume {
         topology: places.iter().map(place).collect(),
         driver: text(reader.text(record, "driver")),
         group: text(reader.text(record, "group")),
-        availability: availability.map(|it| it.value).unwrap_or_default(),
+        availability: availability.map_or_default(|it| it.value),
         multi_node: multi_node.is_some_and(|it| it.value),
-        sharing: sharing.map(|it| it.value).unwrap_or_default(),
+        sharing: sharing.map_or_default(|it| it.value),
     }
 }

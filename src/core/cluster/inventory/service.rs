@@ -150,7 +150,7 @@ fn port(reader: &mut InventoryReader, node: &Node) -> PortConfig {
 
     let mut word = |key, known: &[&'static str]| {
         let read = |word: &str| known.contains(&word).then(|| word.to_owned());
-        reader.word(record, key, known, read).map(|it| it.value).unwrap_or_default()
+        reader.word(record, key, known, read).map_or_default(|it| it.value)
     };
     PortConfig {
         name: String::new(),

@@ -119,7 +119,7 @@ fn task(node: &Node, ids: &FxHashMap<&str, &str>, nodes: &FxHashMap<&str, usize>
     let on = node.get("NodeID").filter(|field| field.as_text().is_some_and(|id| !id.is_empty()))?;
 
     let state = |word: &str| TaskState::read(word).unwrap_or(TaskState::New);
-    let status = node.get("Status").map(|it| text(it, "State")).unwrap_or_default();
+    let status = node.get("Status").map_or_default(|it| text(it, "State"));
     let slot = match node.get("Slot").map(|it| &it.value) {
         Some(Value::Int(it)) => u64::try_from(*it).ok().filter(|it| *it > 0),
         _ => None,

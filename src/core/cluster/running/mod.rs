@@ -468,7 +468,7 @@ fn network(value: &Value) -> Option<RunningNetwork> {
 /// Reads a secret or config with its name. `content` reads the content from its spec.
 fn object(value: &Value, content: fn(&Value) -> Content) -> Option<(String, RunningObject)> {
     let spec = value.get("Spec")?;
-    let labels = spec.get("Labels").map(without_nulls).unwrap_or_default();
+    let labels = spec.get("Labels").map_or_default(without_nulls);
     let object = RunningObject {
         id: text(value, "ID"),
         labels: serde_json::from_value(labels).unwrap_or_default(),

@@ -133,7 +133,7 @@ pub(super) fn taken_by_variable(
         .as_deref()
         .filter(|it| !it.unknown_values.names.is_empty())?;
     let holds = |stack: &Stack, key: &str, port: &VariablePort| {
-        let ports = stack.service(key).map(|it| VariablePort::all(it, stack)).unwrap_or_default();
+        let ports = stack.service(key).map_or_default(|it| VariablePort::all(it, stack));
         ports.iter().any(|it| it.conflicts_with(port))
     };
 

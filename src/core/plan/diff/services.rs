@@ -272,7 +272,7 @@ pub(super) fn effect_of(it: &Difference) -> Effect {
 
 fn constraints(spec: &ServiceSpec) -> Vec<String> {
     let placement = spec.task_template.placement.as_ref();
-    placement.map(|it| it.constraints.clone()).unwrap_or_default()
+    placement.map_or_default(|it| it.constraints.clone())
 }
 
 fn restart_note(it: &Difference) -> Option<FieldNote> {

@@ -120,7 +120,7 @@ fn host_line(host: &str, node: &Node) -> Option<String> {
     match &node.value {
         Value::Null => None,
         Value::Text(address) => {
-            let inner = address.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
+            let inner = address.strip_circumfix('[', ']');
             let address = inner.filter(|it| !it.is_empty()).unwrap_or(address);
             Some(format!("{host}:{address}"))
         }

@@ -197,7 +197,7 @@ fn variables_of_stack(stack: &Stack) -> FxHashSet<&str> {
 fn variable_at(text: &str, offset: usize) -> &str {
     let line = text[..offset].rsplit('\n').next().unwrap_or_default();
     let name = line.split('=').next().unwrap_or_default().trim();
-    name.strip_prefix("export ").unwrap_or(name).trim_start()
+    name.trim_prefix("export ").trim_start()
 }
 
 /// Returns the variables of the deploy that the `environment` of a service takes.

@@ -385,7 +385,7 @@ impl<'a> Walk<'a> {
 
     /// Searches a `command` or `entrypoint` that is one string.
     fn command_line(&mut self, command: &str, origin: Origin) {
-        let program = self.entrypoint.map(|it| format!("{it} ")).unwrap_or_default();
+        let program = self.entrypoint.map_or_default(|it| format!("{it} "));
         let line = program.clone() + &secret::with_joined_lines(command);
         let mut leaks = secret::find(&Text { name: None, value: &line, context: Context::Command });
         for Leak { range, .. } in &mut leaks {

@@ -147,7 +147,7 @@ fn is_address(exposure: &Exposure, value: &str, stack: &Stack) -> bool {
         None if name.to_ascii_lowercase().ends_with("proxy_pass") => value,
         _ => return false,
     };
-    stack.service(host.strip_prefix("tasks.").unwrap_or(host)).is_some()
+    stack.service(host.trim_prefix("tasks.")).is_some()
 }
 
 /// Whether an alias gives the value to a service as an argument, or in a variable such as `DB_PASSWORD`.

@@ -44,7 +44,7 @@ impl<'a> Pattern<'a> {
         let [first, middle @ .., last] = &pieces[..] else {
             return (self.text == running).then(Vec::new);
         };
-        let inner = running.strip_prefix(first)?.strip_suffix(last)?;
+        let inner = running.strip_circumfix(first, last)?;
 
         // Each known piece between two variables is somewhere between its earliest and its latest position.
         let mut earliest = Vec::new();

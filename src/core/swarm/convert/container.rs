@@ -33,8 +33,8 @@ impl SpecConverter<'_> {
         ContainerSpec {
             image: owned(service.image.as_ref()),
             labels,
-            command: service.entrypoint.as_deref().map(plain).unwrap_or_default(),
-            args: service.command.as_deref().map(plain).unwrap_or_default(),
+            command: service.entrypoint.as_deref().map_or_default(plain),
+            args: service.command.as_deref().map_or_default(plain),
             hostname: owned(service.hostname.as_ref()),
             env: environment(service),
             dir: owned(service.working_dir.as_ref()),

@@ -117,10 +117,9 @@ impl SpecConverter<'_> {
         let driver_config = match (text(volume.driver.as_ref()), volume.driver_opts.as_ref()) {
             _ if is_true(&volume.external) => return VolumeOptions::default(),
             ("", None) => None,
-            (name, options) => Some(VolumeDriver {
-                name: name.to_owned(),
-                options: options.map(map).unwrap_or_default(),
-            }),
+            (name, options) => {
+                Some(VolumeDriver { name: name.to_owned(), options: options.map_or_default(map) })
+            }
         };
         let labels = self.namespace_label(map(&volume.labels));
         VolumeOptions { labels, driver_config, ..VolumeOptions::default() }

@@ -102,7 +102,7 @@ impl SpecConverter<'_> {
         let fact = StackProblemDetails::ExternalMissing {
             object: Object::Network,
             name: name.to_owned(),
-            known: all.map(|it| it.keys().cloned().collect()).unwrap_or_default(),
+            known: all.map_or_default(|it| it.keys().cloned().collect()),
             scope: (!scope.is_empty()).then_some(scope),
         };
         self.problems.push(Problem::new(fact, place).refused(self.stack.release, Step::Networks));
@@ -154,7 +154,7 @@ impl SpecConverter<'_> {
         NetworkAttachment {
             target,
             aliases: aliases.map(|it| it.value.clone()).collect(),
-            driver_opts: settings.map(|it| map(&it.driver_opts)).unwrap_or_default(),
+            driver_opts: settings.map_or_default(|it| map(&it.driver_opts)),
         }
     }
 }

@@ -39,7 +39,7 @@ impl SpecConverter<'_> {
         container_spec.privileges = Some(privileges);
 
         let deploy = service.deploy.as_ref();
-        let labels = deploy.map(|it| map(&it.labels)).unwrap_or_default();
+        let labels = deploy.map_or_default(|it| map(&it.labels));
         let mut labels = self.namespace_label(labels);
         labels.insert(IMAGE_LABEL.to_owned(), owned(service.image.as_ref()));
 

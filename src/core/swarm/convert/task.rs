@@ -100,7 +100,7 @@ pub(super) fn placement(service: &Service) -> Placement {
 pub(super) fn log_driver(service: &Service) -> Option<Driver> {
     service.logging.as_ref().map(|it| Driver {
         name: owned(it.driver.as_ref()),
-        options: it.options.as_ref().map(map).unwrap_or_default(),
+        options: it.options.as_ref().map_or_default(map),
     })
 }
 

@@ -62,7 +62,7 @@ impl<'a> Withdrawal<'a> {
 
     /// Returns a known value as JSON, and an unknown one as its text.
     fn value<T: Clone + Into<Value>>(&self, value: Option<&Spanned<T>>) -> Value {
-        let known = || value.map(|it| it.value.clone().into()).unwrap_or_default();
+        let known = || value.map_or_default(|it| it.value.clone().into());
         self.unknown(at(value)).map_or_else(known, Value::from)
     }
 

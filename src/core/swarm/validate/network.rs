@@ -150,7 +150,7 @@ mod tests {
 
     #[test]
     fn range_and_gateway_must_be_in_the_subnet() {
-        assert!(messages("10.1.0.0/16", "10.1.2.0/24", "10.1.0.1").is_empty());
+        assert_eq!(messages("10.1.0.0/16", "10.1.2.0/24", "10.1.0.1"), [] as [String; 0]);
         assert_eq!(
             messages("10.1.0.0/16", "10.2.0.0/24", "x"),
             [

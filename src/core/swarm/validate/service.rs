@@ -177,7 +177,10 @@ mod tests {
             ports("", json!([port("ingress", "", 80), port("host", "TCP", 80)])),
             [format!("{second}: {INVALID} {twice}")]
         );
-        assert!(ports("vip", json!([port("", "udp", 80), port("", "tcp", 80)])).is_empty());
+        assert_eq!(
+            ports("vip", json!([port("", "udp", 80), port("", "tcp", 80)])),
+            [] as [String; 0]
+        );
         assert_eq!(
             ports("VIP", json!([])),
             ["EndpointSpec.Mode: invalid resolution mode: \"VIP\""]
@@ -192,7 +195,7 @@ mod tests {
             messages(&json!({ "ContainerSpec": container }), &json!({}))
         };
         let runtime = json!([{ "ConfigID": "id", "ConfigName": "c", "Runtime": {} }]);
-        assert!(spec(json!({ "Config": "id" }), runtime).is_empty());
+        assert_eq!(spec(json!({ "Config": "id" }), runtime), [] as [String; 0]);
         let privileges = "TaskTemplate.ContainerSpec.Privileges.CredentialSpec";
         assert_eq!(
             spec(json!({ "File": "f", "Registry": "r" }), json!([])),

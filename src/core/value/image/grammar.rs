@@ -14,7 +14,7 @@ pub(super) fn is_host(text: &str) -> bool {
         consists_of(label, |c| c.is_ascii_alphanumeric() || c == '-')
             && label.trim_matches('-') == label
     };
-    match host.strip_prefix('[').and_then(|it| it.strip_suffix(']')) {
+    match host.strip_circumfix('[', ']') {
         Some(address) => consists_of(address, |c| c.is_ascii_hexdigit() || c == ':'),
         None => host.split('.').all(is_label),
     }

@@ -42,7 +42,7 @@ impl<'a> DollarScanner<'a> {
         }
         let name_end = start + length;
         let after = self.rest(name_end);
-        let operator = after.strip_prefix(':').unwrap_or(after).starts_with(['-', '?']);
+        let operator = after.trim_prefix(':').starts_with(['-', '?']);
         let end = if operator { self.next_brace(name_end) } else { name_end };
         Some((start..end, name_end))
     }

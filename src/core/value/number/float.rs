@@ -87,7 +87,7 @@ fn assemble(mantissa: u64, lost: bool, exponent: i64) -> f64 {
     // Two extra bits hold `lost`, so that lost digits break a tie but never create one.
     let exact = u128::from(mantissa) << 2 | u128::from(lost);
     let exponent = exponent - 2;
-    let length = i64::from(u128::BITS - exact.leading_zeros());
+    let length = i64::from(exact.bit_width());
     // An `f64` keeps 53 bits, and none below 2^-1074.
     let lowest = (exponent + length - 53).max(-1074);
     let shift = lowest - exponent;

@@ -153,7 +153,7 @@ mod tests {
         let expected =
             [(3..21, vec![(".Node.Hostname", 5..19)]), (22..58, vec![(".Task.Slot", 39..49)])];
         assert_eq!(actual, expected);
-        assert!(placeholders("no {placeholder} }}").is_empty());
+        assert_eq!(placeholders("no {placeholder} }}"), []);
     }
 
     #[test]

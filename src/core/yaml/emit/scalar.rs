@@ -72,7 +72,7 @@ fn block(value: &str, indent: usize, out: &mut String) {
     }
 
     // The caller writes the last line break.
-    let text = value.strip_suffix('\n').unwrap_or(value);
+    let text = value.trim_suffix('\n');
     if !value.starts_with(BREAKS) {
         out.push('\n');
     }

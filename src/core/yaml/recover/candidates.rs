@@ -125,7 +125,7 @@ fn unclosed_delimiter_repairs(
         // A character such as the `>` of `command: >` is only an error within brackets.
         GoYamlProblem::CannotStart => {
             let bracket = line.above().next().and_then(|it| unclosed_bracket(&it));
-            bracket.map(|it| close_bracket(text, it, line)).unwrap_or_default()
+            bracket.map_or_default(|it| close_bracket(text, it, line))
         }
         _ => Vec::new(),
     };

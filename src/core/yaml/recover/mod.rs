@@ -160,7 +160,7 @@ impl<'s> SyntaxRecovery<'s> {
         // reported.
         if self.passed.is_none_or(|it| place > it) {
             self.passed = Some(place);
-            let edits = repair.map(|it| corrections(it, patch)).unwrap_or_default();
+            let edits = repair.map_or_default(|it| corrections(it, patch));
             self.faults.push(RecoveredError { edits, ..original_fault(failure, cause, patch) });
         }
 

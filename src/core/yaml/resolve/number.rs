@@ -89,7 +89,7 @@ fn float(text: &str) -> Option<Value> {
 /// Parses a float that starts with a dot. Single underscores between digits are ignored.
 pub(super) fn point_float(text: &str) -> Option<f64> {
     let mut before = b'.';
-    for byte in text.bytes().chain([b'!']) {
+    for byte in text.bytes().chain(*b"!") {
         let fits = match byte {
             b'_' => before.is_ascii_digit(),
             b'0'..=b'9' => true,

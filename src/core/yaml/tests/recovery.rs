@@ -25,7 +25,7 @@ fn first(text: &str) -> (usize, usize, String, String) {
     let before = &text[..error.span.start()];
     let line = before.matches('\n').count() + 1;
     let column = error.span.start() - before.rfind('\n').map_or(0, |it| it + 1) + 1;
-    (line, column, error.message().to_string(), error.help().map(String::from).unwrap_or_default())
+    (line, column, error.message().to_string(), error.help().map_or_default(String::from))
 }
 
 #[test]

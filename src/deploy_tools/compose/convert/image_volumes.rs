@@ -46,7 +46,7 @@ impl ComposeConverter<'_, '_> {
         let mounts = tree::items(service.get("volumes")).iter();
         let targets: Vec<String> = mounts.map(|it| self.mount_target(it)).collect();
 
-        let (base, declared) = built.map(|it| (it.base, it.volumes)).unwrap_or_default();
+        let (base, declared) = built.map_or_default(|it| (it.base, it.volumes));
         let name = base.unwrap_or_else(|| self.value(Some(image)));
         let mut paths: Vec<_> = declared
             .iter()
@@ -120,8 +120,7 @@ impl ComposeConverter<'_, '_> {
 
     /// Returns the present words of the string, the items or the values under a key.
     fn words(&self, service: &Node, key: &str) -> Vec<String> {
-        let values =
-            service.get(key).map(tree::entries).unwrap_or_default().iter().map(|it| &it.node);
+        let values = service.get(key).map_or_default(tree::entries).iter().map(|it| &it.node);
         let all = tree::items(service.get(key)).iter().chain(values);
         let line = all.map(|it| self.value(Some(it))).collect::<Vec<_>>().join(" ");
         line.split_whitespace().map(str::to_owned).collect()

@@ -179,8 +179,7 @@ impl ComposeConverter<'_, '_> {
     ///
     /// Many steps remove the keys that they translate, so a step that reads such a key must come earlier.
     fn translate(&mut self, root: &mut Node) -> Result<(), InvalidProject> {
-        let mut services =
-            tree::get_mut(root, &["services"]).map(std::mem::take).unwrap_or_default();
+        let mut services = tree::get_mut(root, &["services"]).map_or_default(std::mem::take);
         // These are the services whose completion another one waits for, with `service_completed_successfully`.
         let awaited = self.awaited(&services);
         // These are the aliases that `links: [db:database]` gives to other services.

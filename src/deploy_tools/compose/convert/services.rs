@@ -76,8 +76,7 @@ impl ComposeConverter<'_, '_> {
     ) -> Result<Vec<String>, InvalidProject> {
         // An error about the whole project points at the start of the file.
         let start = root.span().part(0, 0);
-        let mut services =
-            tree::get_mut(root, &["services"]).map(std::mem::take).unwrap_or_default();
+        let mut services = tree::get_mut(root, &["services"]).map_or_default(std::mem::take);
 
         let mut left_out = self.remove_inactive(&mut services)?;
         self.check_dependencies(&services)?;

@@ -242,7 +242,7 @@ impl Reader<'_> {
     }
 
     fn services(&self, document: usize) -> &[Entry] {
-        self.root(document).get("services").map(tree::entries).unwrap_or_default()
+        self.root(document).get("services").map_or_default(tree::entries)
     }
 
     /// Follows the `extends` of each service of a file.

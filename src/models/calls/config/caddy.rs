@@ -44,8 +44,7 @@ struct Reader<'a> {
 impl<'a> Reader<'a> {
     /// Reads a directive within these `blocks`, of which the outermost comes first.
     fn directive(&mut self, words: &[&'a str], blocks: &[&[&'a str]]) {
-        let snippet =
-            blocks.first().and_then(|it| it.first()?.strip_prefix('(')?.strip_suffix(')'));
+        let snippet = blocks.first().and_then(|it| it.first()?.strip_circumfix('(', ')'));
 
         match words {
             [name @ ("forward_auth" | "php_fastcgi" | "reverse_proxy"), addresses @ ..] => {
@@ -102,5 +101,5 @@ impl<'a> Reader<'a> {
 /// Returns the index in `{args[0]}`, or in its older form `{args.0}`, if that is a whole address.
 fn argument(address: &str) -> Option<usize> {
     let address = address.split_once("://").map_or(address, |(_, rest)| rest);
-    address.strip_prefix("{args")?.strip_suffix('}')?.trim_matches(['[', ']', '.']).parse().ok()
+    address.strip_circumfix("{args", '}')?.trim_matches(['[', ']', '.']).parse().ok()
 }

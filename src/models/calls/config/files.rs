@@ -84,7 +84,7 @@ fn find_config_files(
     let grafana_directories = [".yaml", ".yml"].map(|ending| (data_sources.as_str(), ending));
     for (directory, ending) in grafana_directories.into_iter().chain(OF_NGINX) {
         let source = mounts.holder(directory).and_then(|it| it.source_of(directory));
-        let files = source.map(|it| list_directory(&it)).unwrap_or_default();
+        let files = source.map_or_default(|it| list_directory(&it));
         for name in files.iter().filter(|it| it.ends_with(ending) && !it.starts_with('.')) {
             add_if_config(&format!("{directory}/{name}"));
         }

@@ -52,7 +52,7 @@ fn formatted(field: &FieldChangeJson) -> Vec<EditLine> {
     // into words.
     if let Some((_, rest)) = new.as_ref().and_then(|it| it.split_once(RENEWED)) {
         let variable = rest.split('}').next().unwrap_or_default();
-        let subject = item.map(|it| format!("{it} has ")).unwrap_or_default();
+        let subject = item.map_or_default(|it| format!("{it} has "));
         let text = format!("{subject}new content, under a new value of {variable}");
         return vec![without_prefix.line(Mark::Changed, &text)];
     }
@@ -129,7 +129,7 @@ pub(super) fn without_digest(image: &str) -> &str {
 fn whole_item(item: &str, value: &Value, text: &str) -> String {
     if value.get("Type").is_some() && value.get("Target").is_some() {
         let source = value["Source"].as_str().filter(|it| !it.is_empty());
-        let source = source.map(|it| short_path(it) + ":").unwrap_or_default();
+        let source = source.map_or_default(|it| short_path(it) + ":");
         let mode = if value["ReadOnly"] == true { ":ro" } else { "" };
         return format!("{source}{item}{mode}");
     }

@@ -461,8 +461,7 @@ impl ComparedStack {
         // Docker does not undo what it has applied before an error, so warn about a half-deployed stack. That needs
         // running services, and a deploy that stops among the services or removes something. A new network alone,
         // before an error at a secret, gets no note.
-        let applied_before_error =
-            diff.halt.map(|it| words::changed_before(diff, it)).unwrap_or_default();
+        let applied_before_error = diff.halt.map_or_default(|it| words::changed_before(diff, it));
         let is_partial = diff.reach(Stage::Services) == Reach::Part
             || diff.changes().any(|it| it.outcome == Outcome::Delete);
         if is_partial && !applied_before_error.is_empty() && !diff.running.services.is_empty() {

@@ -139,7 +139,7 @@ pub(super) fn of_new_service(service: &Setting, mask: &Mask) -> Vec<EditLine> {
     let edits =
         KEYS_OF_NEW_SERVICE.iter().flat_map(|key| settings::edits(key, None, service.at(key)));
     let is_default = |edit: &SettingEdit| {
-        let text = edit.new.map(Setting::texts).unwrap_or_default();
+        let text = edit.new.map_or_default(Setting::texts);
         matches!(
             (edit.key.as_str(), &text[..]),
             ("deploy.mode", ["replicated"]) | ("deploy.replicas", ["1"])
@@ -331,7 +331,7 @@ fn with_variables_restored(text: &str, starred: &str, name: &str, mask: &Mask) -
 fn with_shell_variables(command: &str, starred: &str) -> String {
     let is_reference = |text: &str| {
         let name = text.trim_matches(['\\', '"']).strip_prefix("$$").unwrap_or_default();
-        let name = name.strip_prefix('{').and_then(|it| it.strip_suffix('}')).unwrap_or(name);
+        let name = name.strip_circumfix('{', '}').unwrap_or(name);
         name.contains('_') && name.chars().all(|it| it.is_ascii_uppercase() || it == '_')
     };
     if command.chars().count() != starred.chars().count() {

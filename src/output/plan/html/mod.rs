@@ -93,7 +93,7 @@ pub(super) fn write(
 
     let mut gaps = String::new();
     for SwarmSummary { planned, .. } in swarms.contents() {
-        let list = planned.not_checked.map(not_checked::html).unwrap_or_default();
+        let list = planned.not_checked.map_or_default(not_checked::html);
         gaps.extend(["<div class=\"gaps\">", &list, "</div>"]);
     }
 

@@ -151,7 +151,7 @@ pub(super) fn update<'p>(planned: &SwarmPlan<'p>, update: &'p plan::Update) -> U
         what: step.what,
         running: step.running,
     };
-    let state = update.course.update.as_ref().map(|it| it.state).unwrap_or_default();
+    let state = update.course.update.as_ref().map_or_default(|it| it.state);
 
     UpdateJson {
         service: plan.services[update.service].name,

@@ -294,7 +294,7 @@ fn actions(
         // Name the services that get replacements on other nodes, with the number of tasks to wait for.
         let moving = awaited().filter(|it| while_drained(it) > it.at_once);
         let moved = task_counts_clause(swarm, moving.map(|it| (it.shown_name, it.drained)));
-        let moved = moved.map(|it| format!(", and {it}")).unwrap_or_default();
+        let moved = moved.map_or_default(|it| format!(", and {it}"));
         actions.push(MaintenanceAction::Wait(format!(
             "Wait until `{tasks}` shows no running task{moved}."
         )));

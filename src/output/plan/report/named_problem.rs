@@ -54,5 +54,5 @@ fn assumption_of(finding: &ReportedFinding) -> String {
         Assumption::Default { name, .. } => Some(format!("that the deploy does not set {name}")),
         _ => None,
     });
-    assumed.map(|it| format!(", assuming {it}")).unwrap_or_default()
+    assumed.map_or_default(|it| format!(", assuming {it}"))
 }

@@ -62,7 +62,7 @@ impl<'a> ServiceTable<'a> {
 
     /// Returns how the method of a row differs from the usual one.
     fn differences(&self, row: &ServiceRow) -> Vec<String> {
-        row.forecast.as_ref().map(|it| it.differences(self.usual_method)).unwrap_or_default()
+        row.forecast.as_ref().map_or_default(|it| it.differences(self.usual_method))
     }
 
     pub(in crate::output::plan) fn rows(&self) -> impl Iterator<Item = &ServiceRow<'a>> {

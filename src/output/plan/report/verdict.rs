@@ -124,7 +124,7 @@ fn outcome(planned: &SwarmPlan) -> String {
     let start = failure_clause(planned, &findings).unwrap_or_else(|| count_findings(&findings));
     let problem = simulated.into_iter().next().map(|(_, text)| text);
     let rest = problem.or_else(|| result_despite_findings(planned, &findings));
-    let rest = rest.map(|it| format!("; {it}")).unwrap_or_default();
+    let rest = rest.map_or_default(|it| format!("; {it}"));
     format!("{start}{rest}{}", down_nodes_clause(planned.plan))
 }
 
@@ -185,7 +185,7 @@ fn result_despite_findings<'a>(
             None => uncertain_start(planned, &risks),
         };
         // Lost data is worse than a task that doesn't start, so it comes first.
-        data_risk.map(|it| it + "; ").unwrap_or_default() + &start
+        data_risk.map_or_default(|it| it + "; ") + &start
     } else if let Some(error) = other_findings.iter().find(|it| it.severity == Severity::Error) {
         // This error keeps no task from running, as with a closed port, so the promise stands and the error follows.
         format!("{result}, but {}", planned.message_with_service(error))

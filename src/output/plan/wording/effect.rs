@@ -90,7 +90,7 @@ impl<'a> FailureText<'a> {
             );
 
         let worst = results.next().unwrap_or_else(|| "not all tasks will recover".to_owned());
-        let second = results.next().map(|it| format!(", and {it}")).unwrap_or_default();
+        let second = results.next().map_or_default(|it| format!(", and {it}"));
         format!("{worst} if {event}{second}")
     }
 

@@ -48,7 +48,7 @@ pub(in crate::output::plan) fn hit(plan: &Plan, failure: &Failure, hit: &Hit) ->
     let running = |tasks: usize| format!("{tasks} of {} will run", format_count(before, "task"));
     let reduced = format!("will have {at_once} of {}", format_count(before, "task"));
     let duration_suffix =
-        hit.back_after.map(|it| format!(" for about {}", format_duration(it))).unwrap_or_default();
+        hit.back_after.map_or_default(|it| format!(" for about {}", format_duration(it)));
     let moves = failure.moves_of(hit.service);
     let gets_empty_volume = moves.iter().any(|it| plan.starts_with_empty_volume(it));
 
@@ -138,7 +138,7 @@ impl BreachText {
     fn of(plan: &Plan, breach: &Breach) -> Self {
         let name = |failure: usize| plan.failures.get(failure).map(|it| lost_short(plan, &it.lost));
         let duration = |lasts: Option<u64>| {
-            lasts.map(|it| format!(", for about {}", format_duration(it))).unwrap_or_default()
+            lasts.map_or_default(|it| format!(", for about {}", format_duration(it)))
         };
         let rule = |service: usize, wanted: u64| {
             format!("min-available {} = {wanted}", plan.shown_name(service))

@@ -61,5 +61,5 @@ pub(super) fn nodes(plan: &Plan, nodes: &[u32]) -> String {
 /// Capitalizes the first letter.
 pub(in crate::output) fn capitalized(text: &str) -> String {
     let mut chars = text.chars();
-    chars.next().map(|it| it.to_uppercase().chain(chars).collect()).unwrap_or_default()
+    chars.next().map_or_default(|it| it.to_uppercase().chain(chars).collect())
 }

@@ -57,7 +57,7 @@ fn variable_left_at_default<'a>(planned: &SwarmPlan<'a>) -> Option<&'a str> {
 pub(in crate::output::plan) fn down_nodes_clause(plan: &Plan) -> String {
     // Without a quorum, the problem itself names the managers.
     let nodes = lost_nodes(plan).filter(|_| plan.quorum.is_kept());
-    nodes.map(|it| format!("; {it}")).unwrap_or_default()
+    nodes.map_or_default(|it| format!("; {it}"))
 }
 
 /// Returns a clause for each problem of a plan, the fatal ones first. The headline quotes the first.
@@ -401,8 +401,7 @@ fn clause(planned: &SwarmPlan, cause: Cause, problems: &[Problem]) -> String {
         Cause::NotSurvived => plan
             .what_if
             .as_ref()
-            .map(|it| FailureText::new(planned, it).lasting_damage())
-            .unwrap_or_default(),
+            .map_or_default(|it| FailureText::new(planned, it).lasting_damage()),
         Cause::OrderMatters => {
             "whether all tasks can run depends on the random order of the deploy".to_owned()
         }
@@ -427,7 +426,7 @@ fn not_running(plan: &Plan, index: usize) -> String {
     let service = &plan.services[index];
     let Some(Down { running, tasks, error }) = &service.down else { return String::new() };
     let verb = if *tasks == 1 { "runs" } else { "run" };
-    let why = error.as_ref().map(|it| format!(" ({it})")).unwrap_or_default();
+    let why = error.as_ref().map_or_default(|it| format!(" ({it})"));
     format!(
         "{running} of {} of {} {verb} now{why}",
         format_count(*tasks, "task"),
@@ -438,7 +437,7 @@ fn not_running(plan: &Plan, index: usize) -> String {
 /// Explains that the deploy continues an unfinished update. `tasks` is the number it replaces, or
 /// `None` if unknown.
 pub(in crate::output) fn resumes(service: Option<&str>, tasks: Option<usize>) -> String {
-    let of = service.map(|it| format!(" of {it}")).unwrap_or_default();
+    let of = service.map_or_default(|it| format!(" of {it}"));
     let tasks = tasks.map_or_else(|| "all tasks".to_owned(), |it| format_count(it, "task"));
     format!(
         "The last update{of} did not finish. This deploy will continue it and replace {tasks} of the old \

@@ -36,7 +36,7 @@ pub(crate) fn decisions(tree: &Tree, project: &Project, facts: &[DeployFacts]) {
 /// Logs the deploy commands and scripts that discovery could not follow to a stack.
 fn unfollowed_commands(tree: &Tree, project: &Project) {
     for part in &project.given_up {
-        let line = part.line.map(|line| format!(":{line}")).unwrap_or_default();
+        let line = part.line.map_or_default(|line| format!(":{line}"));
         let reason = Gap::from(part.clone()).reason().unwrap_or_default();
         debug!("discovery cannot follow {}{line}: {reason}", shown(tree, &part.path));
     }

@@ -57,7 +57,7 @@ impl StackDeclarations {
                 own.push(Scope { root: tree.root.clone(), configuration, is_top });
             }
         }
-        let current = later.map(|it| it.current.clone()).unwrap_or_default();
+        let current = later.map_or_default(|it| it.current.clone());
         Ok(Self { own, later: later.map(|it| it.own.clone()), current })
     }
 
@@ -307,7 +307,7 @@ fn pattern_of(entry: &StackDefinition) -> Option<&String> {
 /// Returns the part of `file` that the `*` of a pattern matches. As in a shell, it matches no `/` and no hidden name.
 fn matched<'f>(pattern: &str, file: &'f str) -> Option<&'f str> {
     let (before, after) = pattern.split_once(WILDCARD)?;
-    let text = file.strip_prefix(before)?.strip_suffix(after)?;
+    let text = file.strip_circumfix(before, after)?;
     (!text.is_empty() && !text.starts_with('.') && !text.contains('/')).then_some(text)
 }
 

@@ -19,7 +19,7 @@ const EXAMPLES: [&str; 6] = ["example", "sample", "template", "dist", "tmpl", "t
 /// `example.env`.
 pub(crate) fn with_examples<'t>(tree: &'t Tree) -> BTreeSet<&'t str> {
     let is_example = |name: &str| {
-        let ending = name.strip_prefix('.').unwrap_or(name).strip_prefix("env.");
+        let ending = name.trim_prefix('.').strip_prefix("env.");
         ending.or_else(|| name.strip_suffix(".env")).is_some_and(|it| EXAMPLES.contains(&it))
     };
     let examples = tree.files.iter().filter(|it| is_example(path::name(it)));

@@ -288,8 +288,11 @@ mod tests {
 
     #[test]
     fn a_script_is_followed_again_only_if_its_inputs_change() {
-        assert!(after_writing("notes.txt", "").0.is_empty());
-        assert!(after_writing("c.yml", "services:\n  web:\n    image: nginx\n").0.is_empty());
+        assert_eq!(after_writing("notes.txt", "").0, [] as [String; 0]);
+        assert_eq!(
+            after_writing("c.yml", "services:\n  web:\n    image: nginx\n").0,
+            [] as [String; 0]
+        );
         assert_eq!(after_writing("apps/wiki.txt", "wiki\n").0, ["all.sh"]);
         assert_eq!(after_writing("new.sh", "docker stack deploy -c a.yml new\n").0, ["new.sh"]);
 

@@ -30,7 +30,7 @@ const PROPERTIES: [Property; 8] = [
     |_, facts| facts.routes.iter().find_map(DeployRoute::destination).into_iter().collect(),
     |_, facts| telling_words(facts.entry.iter().flat_map(|it| &it.deploy.nodes)),
     run_words,
-    |_, facts| facts.routes.first().map(DeployRoute::choices).unwrap_or_default(),
+    |_, facts| facts.routes.first().map_or_default(DeployRoute::choices),
     |stack, _| stack.files.last().map(|it| path::name(it).to_owned()).into_iter().collect(),
     |stack, _| match &stack.from {
         Origin::Deployed { path, line } | Origin::Settings { path, line } => {

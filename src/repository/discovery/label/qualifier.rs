@@ -98,7 +98,7 @@ fn distinguishing_names(stack: &StackDefinition, facts: &DeployFacts) -> [Vec<St
         facts.routes.iter().find_map(DeployRoute::destination).into_iter().collect(),
         telling_words(facts.entry.iter().flat_map(|it| &it.deploy.nodes)),
         run_words(stack, facts),
-        facts.routes.first().map(DeployRoute::choices).unwrap_or_default(),
+        facts.routes.first().map_or_default(DeployRoute::choices),
     ]
 }
 

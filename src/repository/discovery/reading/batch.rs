@@ -221,7 +221,7 @@ impl Translator {
     /// Translates the variable after `sign`, and returns it with the text that follows it.
     fn variable<'t>(&mut self, sign: char, text: &'t str) -> Option<(String, &'t str)> {
         if sign == '%' && text.starts_with(|it: char| it.is_ascii_digit() || "%~*".contains(it)) {
-            return parameter(text.strip_prefix('%').unwrap_or(text));
+            return parameter(text.trim_prefix('%'));
         }
 
         let end = text.bytes().take(MAX_NAME).position(|it| char::from(it) == sign)?;

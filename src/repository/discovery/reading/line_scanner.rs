@@ -82,7 +82,7 @@ fn lines(text: &str) -> impl Iterator<Item = &str> {
     ends.map(move |end| {
         let line = &text[start..end];
         start = end + 1;
-        line.strip_suffix('\r').unwrap_or(line)
+        line.trim_suffix('\r')
     })
 }
 

@@ -238,7 +238,7 @@ impl Search<'_> {
     /// Adds a step for each filler and each file that the unexpanded `inputs` can name.
     fn add_all(&mut self, fillers: &[Filler], inputs: &[&String], output: Option<&String>) {
         for filler in fillers.iter().take(MAX_VALUES) {
-            let outputs = output.map(|it| self.paths(it)).unwrap_or_default();
+            let outputs = output.map_or_default(|it| self.paths(it));
             for word in inputs.iter().take(MAX_VALUES) {
                 // In a loop, both paths have a value for each turn.
                 let mut outputs = outputs.iter().cycle().cloned();

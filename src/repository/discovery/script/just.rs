@@ -284,7 +284,7 @@ impl<'s> Scope<'s> {
 
     fn term(&self, term: &str, depth: usize) -> String {
         let literal = ['"', '\''].into_iter().find_map(|quote| {
-            term.strip_prefix(quote)?.strip_suffix(quote).filter(|it| !it.contains([quote, '\\']))
+            term.strip_circumfix(quote, quote).filter(|it| !it.contains([quote, '\\']))
         });
 
         let value = if let Some(text) = literal.or(self.parameters.get(term).map(String::as_str)) {

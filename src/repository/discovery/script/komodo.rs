@@ -203,6 +203,6 @@ fn variable(line: &str) -> Option<(&str, &str)> {
 
     let (name, value) = line.split_once(['=', ':'])?;
     let value = value.trim();
-    let unquoted = ['"', '\''].into_iter().find_map(|it| value.strip_prefix(it)?.strip_suffix(it));
+    let unquoted = ['"', '\''].into_iter().find_map(|it| value.strip_circumfix(it, it));
     Some((name.trim(), unquoted.unwrap_or(value)))
 }

@@ -91,7 +91,7 @@ impl CommandScope {
             "host" if has(&["script", "command"]) => {
                 let [user, port] = ["username", "port"].map(|it| map.get(it).map(input_text));
                 let address = ssh_address::join(user.as_deref(), &value, port.as_deref());
-                self.state.run_state.ssh_address = Some(address).filter(|_| !has(&["proxy_host"]));
+                self.state.run_state.ssh_address = (!has(&["proxy_host"])).then_some(address);
                 self.state.run_state.host = Some(value);
                 let passed = map.get("envs").and_then(Node::as_text).unwrap_or_default();
                 self.forget_values_except(passed);

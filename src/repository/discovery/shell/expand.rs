@@ -156,7 +156,7 @@ impl ShellInterpreter<'_, '_> {
                 // A process substitution, as in `-c <(envsubst < stack.yml)`.
                 '<' | '>' if rest.starts_with('(') => {
                     let (script, after) = rest[1..].split_at(quote::bracket(&rest[1..]));
-                    let script = script.strip_suffix(')').unwrap_or(script);
+                    let script = script.trim_suffix(')');
                     out.push(&self.process_substitution(state, script));
                     rest = after;
                 }
@@ -423,7 +423,7 @@ impl ShellInterpreter<'_, '_> {
         self.captures += 1;
         let states = self.nested(vec![inner], script);
         self.captures -= 1;
-        states.into_iter().next().map(|mut it| it.output.take()).unwrap_or_default()
+        states.into_iter().next().map_or_default(|mut it| it.output.take())
     }
 }
 

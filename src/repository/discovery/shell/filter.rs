@@ -73,7 +73,7 @@ fn grep(program: &str, letters: &str, patterns: &[&str], text: &str) -> Option<S
 fn yq(mut arguments: Vec<&str>, text: &str) -> Option<String> {
     arguments.retain(|it| !matches!(*it, "e" | "eval"));
     let [script] = arguments[..] else { return None };
-    let key = script.trim().strip_prefix("del(.")?.strip_suffix(')')?;
+    let key = script.trim().strip_circumfix("del(.", ')')?;
     let is_scalar = matches!(key, "name" | "version");
     is_scalar.then(|| keep_lines(text, |_, line| line.split(':').next() != Some(key)))
 }

@@ -175,7 +175,7 @@ pub(super) struct StandardStream(Option<Rc<ProgramOutput>>);
 impl StandardStream {
     /// Returns the content, and leaves the stream empty.
     pub(super) fn take(&mut self) -> ProgramOutput {
-        self.0.take().map(Rc::unwrap_or_clone).unwrap_or_default()
+        self.0.take().map_or_default(Rc::unwrap_or_clone)
     }
 
     /// Returns the approximate number of bytes.

@@ -464,7 +464,7 @@ impl ShellInterpreter<'_, '_> {
         let after: Vec<ShellState> =
             ways.into_iter().flat_map(|it| self.program(it, command)).collect();
         state.resume(&after);
-        state.output = after.into_iter().next().map(|it| it.output).unwrap_or_default();
+        state.output = after.into_iter().next().map_or_default(|it| it.output);
         vec![state]
     }
 
@@ -501,7 +501,7 @@ impl ShellInterpreter<'_, '_> {
         // The script's variables do not outlive it. Effects such as `docker stack rm` do, and so does the output of its
         // first path.
         state.resume(&after);
-        state.output = after.into_iter().next().map(|it| it.output).unwrap_or_default();
+        state.output = after.into_iter().next().map_or_default(|it| it.output);
         vec![state]
     }
 }

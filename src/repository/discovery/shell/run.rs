@@ -302,7 +302,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
                 // as `docker stack rm`, which `resume` takes over.
                 let after = self.run_commands(vec![state.clone()], body);
                 state.resume(&after);
-                let output = after.into_iter().next().map(|it| it.output).unwrap_or_default();
+                let output = after.into_iter().next().map_or_default(|it| it.output);
                 vec![ShellState { output, ..state }]
             }
             ShellCommand::Redirected(inner, redirects) => {

@@ -137,7 +137,7 @@ impl YamlCursor<'_> {
         let old_key = self.key()?.span;
         let entry = YamlFragment::Map(vec![(key.to_owned(), value)]);
         let text = if self.is_in_flow() {
-            entry.flow().strip_prefix('{')?.strip_suffix('}')?.to_owned()
+            entry.flow().strip_circumfix('{', '}')?.to_owned()
         } else {
             let lines = self.lines(&entry, self.key_column(old_key.start())?);
             lines.join(layout::line_break(self.text)).trim_start().to_owned()
@@ -163,7 +163,7 @@ impl YamlCursor<'_> {
                     last_entry.map(|it| written(&it.node).end().max(it.key.span.end()));
                 // The entry goes between the braces that are already there, so it drops its own.
                 let text = entry.flow();
-                let text = text.strip_prefix('{')?.strip_suffix('}')?;
+                let text = text.strip_circumfix('{', '}')?;
                 Some(self.insert_in_flow(node, last_entry, text).adding(node.span(), key))
             }
             Value::Map(_) => {

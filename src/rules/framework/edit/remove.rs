@@ -40,7 +40,7 @@ impl YamlCursor<'_> {
     }
 
     pub(super) fn container_span(&self) -> Span {
-        self.container().map(swarm_plan_core::yaml::Node::span).unwrap_or_default()
+        self.container().map_or_default(swarm_plan_core::yaml::Node::span)
     }
 
     /// Returns the offset at which the entry's key or the item starts.

@@ -198,8 +198,7 @@ pub(super) fn of_traefik_files<'a>(
 ) -> Vec<AddressFilter<'a>> {
     traefik_routing_table(stack)
         .view_from(&proxy.name)
-        .map(|view| of_traefik(view, |it| it.entry.is_none()))
-        .unwrap_or_default()
+        .map_or_default(|view| of_traefik(view, |it| it.entry.is_none()))
 }
 
 /// Returns the `remote_ip` matchers in the labels of a stack.

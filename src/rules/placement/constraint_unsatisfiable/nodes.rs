@@ -258,9 +258,8 @@ fn advice(
 ) -> Help {
     let constraint = culprit.parsed.constraint;
     if let Some(node) = culprit.unavailable.first() {
-        let activation = activation(service, deployment, context)
-            .map(|it| format!(" with `{it}`"))
-            .unwrap_or_default();
+        let activation =
+            activation(service, deployment, context).map_or_default(|it| format!(" with `{it}`"));
         let help = Help::from(format!("make {} available again{activation}", backticked(node)));
         // A service with local data would start empty on another node. It therefore gets a warning about that, instead
         // of the alternative to change its constraint.

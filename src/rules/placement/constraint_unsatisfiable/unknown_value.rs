@@ -33,7 +33,7 @@ pub(super) fn check(
             label_command(&context.swarm_selection(), &[(label.to_owned(), "VALUE".to_owned())]);
         // If the service has local data, say that the label belongs on the node with that data.
         let node = Workload::of(service, deployment.stack).node_with_data();
-        let node = node.map(|it| format!(" for {it}")).unwrap_or_default();
+        let node = node.map_or_default(|it| format!(" for {it}"));
         context
             .draft()
             .downgrade_if(may_be_global(service), Severity::Warning)

@@ -177,7 +177,7 @@ fn inherits_check_of_confluent(service: &Named<Service>, stack: &Stack) -> bool 
             .is_some_and(|it| it.is_complete() || it.healthcheck.is_some());
     let Some(image) = known_or_base(service, stack) else { return false };
 
-    let release = image.tag.map(parse_tag_version).unwrap_or_default();
+    let release = image.tag.map_or_default(parse_tag_version);
     !is_off
         && image.program().is(Role::KafkaConnect)
         && (release.is_empty() || release[..] >= [5, 3][..])

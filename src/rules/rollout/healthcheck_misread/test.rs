@@ -89,7 +89,7 @@ fn check_line(test: &Text, context: &mut RuleContext) {
             .report(test, format!("the shell tries to run {} as a command", backticked(kind)))
             .help(format!("remove {}; a string always runs in a shell", backticked(kind)))
             .fix(Patch::risky(patch, format!("remove {}", backticked(kind))));
-    } else if let Some(list) = line.strip_prefix('[').and_then(|it| it.strip_suffix(']'))
+    } else if let Some(list) = line.strip_circumfix('[', ']')
         && is_kind(list.split(',').next().unwrap_or_default().trim_matches(['"', '\'']))
     {
         // The value is a list in quotes, such as `'["CMD", "true"]'`. Dropping them is enough only if the source

@@ -67,7 +67,7 @@ pub(super) fn check_number(text: &str) -> Result<(), String> {
         return check_sum([real, imaginary]);
     }
 
-    let is_float = read_float(text.strip_suffix('i').unwrap_or(text)).is_ok();
+    let is_float = read_float(text.trim_suffix('i')).is_ok();
     if is_integer(text) || (is_float && text.contains(['.', 'e', 'E', 'p', 'P', 'i'])) {
         return Ok(());
     }

@@ -212,7 +212,7 @@ impl<'a> YamlEditor<'a> {
     fn rewrite_entry(&mut self, old: &Entry, new: &Node, lines: &Lines) {
         let head = old.key.span.end()..old.node.span().start().min(self.next_line(lines.start));
         let anchor = self.document.anchors.iter().find(|it| head.contains(&it.span.start()));
-        let name = anchor.map(|it| format!(" &{}", it.name)).unwrap_or_default();
+        let name = anchor.map_or_default(|it| format!(" &{}", it.name));
 
         let text =
             self.emitter.entry(&old.key.text, &name, new, old.key.span.start() - lines.start);

@@ -173,7 +173,7 @@ fn local_patterns(include: &Node) -> Vec<String> {
         let (project, name) = address.rsplit_once('/')?;
         project.trim_end_matches('}').ends_with("CI_PROJECT_PATH").then_some(name)
     };
-    own_component()
-        .map(|it| vec![format!("templates/{it}.yml"), format!("templates/{it}/template.yml")])
-        .unwrap_or_default()
+    own_component().map_or_default(|it| {
+        vec![format!("templates/{it}.yml"), format!("templates/{it}/template.yml")]
+    })
 }

@@ -142,7 +142,7 @@ fn with_children(
     if let Parent::Possible(root) = parent {
         overrides.add_parent(root);
     }
-    let globals = files.root.get("variables").map(|it| builder.resolved(it, 0)).unwrap_or_default();
+    let globals = files.root.get("variables").map_or_default(|it| builder.resolved(it, 0));
     let mut jobs: Vec<Job> =
         definitions.iter().map(|it| it.job(&globals, &overrides, budget)).collect();
 
@@ -269,7 +269,7 @@ impl<'a> Builder<'a> {
                 let start = self.extended(keys.next().unwrap_or_default(), depth);
                 let found = keys.try_fold(&start, |node, key| node.get(key));
                 self.is_incomplete |= found.is_none();
-                return found.map(|it| self.resolved(it, depth + 1)).unwrap_or_default();
+                return found.map_or_default(|it| self.resolved(it, depth + 1));
             }
             Value::List(items) => {
                 Value::List(items.iter().map(|it| self.resolved(it, depth)).collect())

@@ -387,7 +387,7 @@ fn script_of_substitution(expansion: &str) -> Option<&str> {
     match expansion.strip_prefix("$(") {
         // `$((…))` is arithmetic.
         Some(rest) => rest.strip_suffix(')').filter(|it| !it.starts_with('(')),
-        None => expansion.strip_prefix('`')?.strip_suffix('`'),
+        None => expansion.strip_circumfix('`', '`'),
     }
 }
 

@@ -255,7 +255,7 @@ fn substitute(word: &str, from: &str, to: &str) -> String {
     let Some((start, end)) = from.split_once('%') else {
         return if word == from { to.to_owned() } else { word.to_owned() };
     };
-    let stem = word.strip_prefix(start).and_then(|it| it.strip_suffix(end));
+    let stem = word.strip_circumfix(start, end);
     stem.map_or(word.to_owned(), |it| to.replacen('%', it, 1))
 }
 

@@ -211,7 +211,7 @@ impl<'s, 't> MakeScope<'s, 't> {
             let others = self.rules.iter().filter(|(pattern, _)| *pattern != target);
             let patterns = others.filter_map(|(pattern, rules)| {
                 let (start, end) = pattern.split_once('%')?;
-                Some((target.strip_prefix(start)?.strip_suffix(end)?, rules))
+                Some((target.strip_circumfix(start, end)?, rules))
             });
             if let Some((text, more)) = patterns.min_by_key(|(stem, _)| stem.len()) {
                 rules.extend(more);
