@@ -73,6 +73,8 @@ jobs:
       - run: pipx run --spec 'twine>=6.1,<7' twine check --strict dist/*.whl
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --no-self-update
       - run: cargo package --workspace --locked --no-verify
+      - uses: actions/setup-node@v7
+        with: {node-version: 26, package-manager-cache: false}
       - name: One extension for each platform, with its program, and one without
         working-directory: editors/vscode
         run: npm run package -- ../../dist/npm-swarm-plan-{linux,darwin,win32}-*.tgz
@@ -128,6 +130,8 @@ jobs:
     steps:
       - uses: actions/download-artifact@v8
         with: {path: dist, merge-multiple: true}
+      - uses: actions/setup-node@v7
+        with: {node-version: 26, package-manager-cache: false}
       - name: Publish the programs, and then the package that depends on them
         run: |
           for package in dist/npm-swarm-plan-[a-z]*.tgz dist/npm-swarm-plan-[0-9]*.tgz; do
@@ -135,7 +139,7 @@ jobs:
             if [ -n "$(npm view "$name" version 2> /dev/null)" ]; then
               echo "$name is already published"
             else
-              npx --yes npm@11 publish --access public "./$package"
+              npm publish --access public "./$package"
             fi
           done
 
@@ -149,6 +153,8 @@ jobs:
         with: {persist-credentials: false}
       - uses: actions/download-artifact@v8
         with: {name: vscode, path: editors/vscode}
+      - uses: actions/setup-node@v7
+        with: {node-version: 26, package-manager-cache: false}
       - id: package
         working-directory: editors/vscode
         run: npm ci --no-audit --no-fund

@@ -9,11 +9,12 @@ const published = process.env.SWARM_PLAN_PUBLISHED === "true" || /^published = t
 
 const { metafile } = await build({
   entryPoints: ["src/extension.ts"],
-  outfile: "dist/extension.js",
+  outfile: "dist/extension.cjs",
   bundle: true,
   minify: true,
   metafile: true,
   platform: "node",
+  // The bundle runs in the Node.js of VS Code, so this target, @types/node and @types/vscode must match `engines.vscode`.
   target: "node20",
   external: ["vscode"],
   define: { PUBLISHED: String(published) },

@@ -3,12 +3,12 @@
 import * as path from "node:path";
 import { Uri, commands, window, workspace } from "vscode";
 import type { ExtensionContext } from "vscode";
-import { Panels } from "./panel";
-import { Server } from "./server";
-import { diffArguments, planArguments } from "./stack";
-import type { Other } from "./stack";
-import { subject } from "./workspace";
-import type { Subject } from "./workspace";
+import { Panels } from "./panel.ts";
+import { Server } from "./server.ts";
+import { diffArguments, planArguments } from "./stack.ts";
+import type { Other } from "./stack.ts";
+import { subject } from "./workspace.ts";
+import type { Subject } from "./workspace.ts";
 
 let server: Server | undefined;
 

@@ -4,9 +4,9 @@ import { randomBytes } from "node:crypto";
 import * as path from "node:path";
 import { ColorThemeKind, ViewColumn, commands, window, workspace } from "vscode";
 import type { Disposable, WebviewPanel } from "vscode";
-import { nonce, page } from "./page";
-import { readRefusal } from "./refusal";
-import * as run from "./run";
+import { nonce, page } from "./page.ts";
+import { readRefusal } from "./refusal.ts";
+import * as run from "./run.ts";
 
 /** The title of a report and the command that generates it. */
 export interface Order {

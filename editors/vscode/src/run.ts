@@ -3,8 +3,8 @@
 import { execFile } from "node:child_process";
 import { accessSync, constants, mkdirSync, statSync } from "node:fs";
 import { homedir } from "node:os";
-import type { Way } from "./install";
-import type { Machine } from "./program";
+import type { Way } from "./install.ts";
+import type { Machine } from "./program.ts";
 
 /** The timeout for a command, in milliseconds. */
 const PATIENCE = 120_000;

@@ -4,14 +4,14 @@ import * as path from "node:path";
 import { ConfigurationTarget, ProgressLocation, StatusBarAlignment, ThemeColor, window, workspace } from "vscode";
 import type { Disposable, ExtensionContext, LogOutputChannel, StatusBarItem } from "vscode";
 import { LanguageClient, RevealOutputChannelOn, State } from "vscode-languageclient/node";
-import { ways } from "./install";
-import type { Way } from "./install";
-import { Notice } from "./notice";
-import type { Remedy } from "./notice";
-import * as program from "./program";
-import * as run from "./run";
-import { SETTINGS, serverArguments } from "./stack";
-import { configured } from "./workspace";
+import { ways } from "./install.ts";
+import type { Way } from "./install.ts";
+import { Notice } from "./notice.ts";
+import type { Remedy } from "./notice.ts";
+import * as program from "./program.ts";
+import * as run from "./run.ts";
+import { SETTINGS, serverArguments } from "./stack.ts";
+import { configured } from "./workspace.ts";
 
 /** Whether the program can be downloaded from npm and PyPI. `build.mjs` sets it. */
 declare const PUBLISHED: boolean;

@@ -3,7 +3,7 @@
 import { homedir } from "node:os";
 import * as path from "node:path";
 import { Uri, window, workspace } from "vscode";
-import type { Request } from "./stack";
+import type { Request } from "./stack.ts";
 
 /** Returns a VS Code path setting as an absolute path. Relative paths start at the workspace folder. */
 export function configured(key: "nodes" | "settings", uri: Uri | undefined): string | undefined {

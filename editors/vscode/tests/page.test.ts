@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { nonce, page } from "../src/page";
+import { nonce, page } from "../src/page.ts";
 
 const html = (text: string) => `<!doctype html>
 <html><head><meta charset="utf-8">

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { find, missing } from "../src/program";
-import type { Machine } from "../src/program";
+import { find, missing } from "../src/program.ts";
+import type { Machine } from "../src/program.ts";
 
 /** The path of the binary that is bundled with the extension. */
 const OWN = "/ext/bin/swarm-plan";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readRefusal } from "../src/refusal";
+import { readRefusal } from "../src/refusal.ts";
 
 test("a list of findings becomes one sentence with the first", () => {
   const stderr = [

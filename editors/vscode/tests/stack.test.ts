@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { diffArguments, planArguments, serverArguments } from "../src/stack";
-import type { Other, Request } from "../src/stack";
+import { diffArguments, planArguments, serverArguments } from "../src/stack.ts";
+import type { Other, Request } from "../src/stack.ts";
 
 const options = (request: Request) => planArguments(request).slice(1, -2);
 
