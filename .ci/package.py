@@ -116,7 +116,7 @@ def launcher(out, about, pages, texts):
         "keywords": about["keywords"],
         "bin": {"swarm-plan": "run.js"},
         "man": list(pages),
-        "engines": {"node": ">=18"},
+        "engines": {"node": ">=26"},
         "optionalDependencies": {it: about["version"] for it in platforms},
     }
     npm(out, about, "swarm-plan", fields, [("run.js", (ROOT / ".npm/run.js").read_bytes(), True)], pages | texts)
