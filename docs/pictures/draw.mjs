@@ -7,13 +7,12 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 
 const [program, tools, ...names] = process.argv.slice(2);
 const load = createRequire(join(tools, "package.json"));
 const { chromium } = load("playwright-core");
-const here = dirname(fileURLToPath(import.meta.url));
+const here = import.meta.dirname;
 const work = mkdtempSync(join(tmpdir(), "swarm-plan-pictures-"));
 
 /** Copies a directory of fixtures, and returns the path of the copy. */

@@ -12,12 +12,11 @@ import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSy
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
 
 const [program, tools] = process.argv.slice(2).map((it) => resolve(it));
 const load = createRequire(join(tools, "package.json"));
 const { chromium } = load("playwright-core");
-const stories = join(dirname(fileURLToPath(import.meta.url)), "../../fixtures/plan");
+const stories = join(import.meta.dirname, "../../fixtures/plan");
 const names = readdirSync(stories, { withFileTypes: true }).filter((it) => it.isDirectory()).map((it) => it.name);
 const work = mkdtempSync(join(tmpdir(), "swarm-plan-pages-"));
 
@@ -916,7 +915,7 @@ async function drawn(markdown, story) {
     assert.ok(!svg.includes("Syntax error"), `${story}: ${picture}`);
     if (picture.startsWith("gantt")) assert.match(svg, />00:00</, story);
     const nodes = [...picture.matchAll(/^\s+(N\d+)\[/gm)].map((it) => it[1]);
-    for (const node of nodes) assert.ok(svg.includes(`flowchart-${node}-`), `${story}: ${node} is not drawn\n${picture}`);
+    for (const node of nodes) assert.ok(svg.includes(`data-id="${node}"`), `${story}: ${node} is not drawn\n${picture}`);
   }
   return pictures.length;
 }

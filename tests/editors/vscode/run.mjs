@@ -12,12 +12,11 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symli
 import { createRequire } from "node:module";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
-import { dirname, join, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join, resolve } from "node:path";
 
 const [tools, packages, pictures] = process.argv.slice(2).map((it) => resolve(it));
 const { chromium } = createRequire(join(tools, "package.json"))("playwright-core");
-const here = dirname(fileURLToPath(import.meta.url));
+const here = import.meta.dirname;
 const work = mkdtempSync(join(tmpdir(), "swarm-plan-vscode-"));
 const shop = join(work, "shop");
 const stack = join(shop, "stack.yml");
