@@ -243,7 +243,7 @@ if [ -n "${GATE_ALL:-}" ]; then
     # Cargo verifies the program against the packaged core, and caches that like a published crate. A copy
     # from an earlier run has the same version, so Cargo would use it instead of the current code.
     rm -rf "${CARGO_HOME:-$HOME/.cargo}"/registry/{cache,src}/-*/swarm-plan-core-* \
-        "$CARGO_TARGET_DIR"/debug/.fingerprint/swarm-plan-core-*
+        "$CARGO_TARGET_DIR"/debug/build/swarm-plan-core
     timed "cargo package, verified" cargo package --workspace --locked --allow-dirty
     main_job "the package for crates.io" "$CARGO_TARGET_DIR/debug/swarm-plan"
 fi
