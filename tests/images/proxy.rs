@@ -11,7 +11,7 @@ use crate::images::client::{CHECK, READ, certificates, public, server_config};
 use crate::images::project_with;
 use crate::images::server::{Response, Server};
 
-/// A proxy that connects every tunnel to one registry, whatever host is requested.
+/// A proxy that passes every connection on to one registry, whatever host is requested.
 struct Proxy {
     url: String,
     /// The head of each request.
@@ -29,8 +29,12 @@ impl Proxy {
                 let lines = BufReader::new(&client).lines().map_while(Result::ok);
                 let head: Vec<String> = lines.take_while(|it| !it.is_empty()).collect();
                 log.lock().unwrap().push(head.join("\n"));
-                let registry = TcpStream::connect(&target).unwrap();
-                client.write_all(b"HTTP/1.1 200 OK\r\n\r\n").unwrap();
+                let mut registry = TcpStream::connect(&target).unwrap();
+                if head[0].starts_with("CONNECT ") {
+                    client.write_all(b"HTTP/1.1 200 OK\r\n\r\n").unwrap();
+                } else {
+                    write!(registry, "{}\r\n\r\n", head.join("\r\n")).unwrap();
+                }
                 for (from, to) in [(&client, &registry), (&registry, &client)] {
                     let (mut from, mut to) = (from.try_clone().unwrap(), to.try_clone().unwrap());
                     thread::spawn(move || {

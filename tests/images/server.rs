@@ -88,6 +88,12 @@ fn accept(stream: TcpStream, tls: Option<Arc<ServerConfig>>, handler: &Handler) 
     }
 }
 
+/// Returns the path in the target of a request. Plain HTTP through a proxy has a whole URL there.
+fn path_of(target: &str) -> &str {
+    let without_scheme = target.trim_prefix("http://");
+    without_scheme.find('/').map_or(target, |slash| &without_scheme[slash..])
+}
+
 /// Answers the requests of one connection until it ends.
 fn serve(stream: impl Read + Write, handler: &Handler) -> Option<()> {
     let mut stream = BufReader::new(stream);
@@ -99,7 +105,7 @@ fn serve(stream: impl Read + Write, handler: &Handler) -> Option<()> {
         let headers = head.iter().filter_map(|it| it.split_once(": "));
         let mut request = Request {
             method: words.next()?,
-            path: words.next()?,
+            path: path_of(&words.next()?).to_owned(),
             headers: headers.map(|(name, value)| (name.to_lowercase(), value.to_owned())).collect(),
             body: String::new(),
         };
