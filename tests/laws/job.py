@@ -138,6 +138,12 @@ def warned() -> set[str]:
     return new_findings("diff HEAD~1 --new --fail-on warning --format json -s shop") - NEEDS_GIT
 
 
+def findings_of_files() -> list[Json]:
+    """What `check` says about the work tree, without a swarm or an earlier version."""
+    findings: list[Json] = attempt("check --format json -s shop").report["findings"]
+    return findings
+
+
 def passes_job() -> bool:
     return all(attempt(f"{step} -s shop").code == 0 for step in JOB)
 
@@ -165,6 +171,8 @@ def violations(change: agree.Change) -> list[str] | None:
     # A job that fails without the change proves nothing.
     if not start_manager(stacks) or not passes_job():
         return None
+    # The JSON of a command that fails also has these, although they are not the reason.
+    old_rules = {it["rule"] for it in findings_of_files()}
 
     agree.write_tree(Path.cwd(), change.after, change.before)
     commit()
@@ -174,11 +182,12 @@ def violations(change: agree.Change) -> list[str] | None:
     if passes_job():
         return [f"the job passes, despite {', '.join(sorted(rules))}"]
 
-    if not start_manager(stacks):
+    # The mock would also run what a real manager refuses.
+    if any(it["stops"] == "deploy" for it in findings_of_files()) or not start_manager(stacks):
         return []
     agree.write_tree(Path.cwd(), change.before, change.after)
     commit()
-    blocking = new_findings(f"{JOB[1]} --format json -s shop") & rules
+    blocking = new_findings(f"{JOB[1]} --format json -s shop") & (rules - old_rules)
     return [f"the job stops the repair for {rule}" for rule in sorted(blocking - warned_without_history())]
 
 
