@@ -28,7 +28,7 @@ use crate::rules;
 use crate::rules::framework::age::{Age, WhyExisting, WhyNew};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, FindingOrigin};
-use crate::rules::framework::rule::{Check, FailureScope, Group};
+use crate::rules::framework::rule::{Check, FailureScope, Group, RuleImpact};
 
 /// The objects that a deploy creates in a running swarm, and the fields that it edits.
 pub(super) struct SwarmEdits<'a> {
@@ -96,7 +96,10 @@ impl<'a> SwarmEdits<'a> {
             }
         }
 
-        if self.edits_location_of(finding) || self.moves_host_port_of(finding) {
+        if self.edits_location_of(finding)
+            || self.moves_host_port_of(finding)
+            || self.edits_health_check_of(finding)
+        {
             Age::New(WhyNew::AtEditedSetting)
         } else {
             Age::Existing(WhyExisting::NotAtEditedSetting)
@@ -125,6 +128,22 @@ impl<'a> SwarmEdits<'a> {
         rules::definition(finding.rule).group == Group::Inventory
             && new.endpoint_spec.iter().flat_map(|it| &it.ports).any(|it| !it.is_ingress())
             && constraints(&old.spec) != constraints(new)
+    }
+
+    /// Whether a finding about tasks that get killed concerns a service whose health check changes. The exports have no
+    /// Dockerfile, so they cannot show which check of the image takes the place of a removed one.
+    fn edits_health_check_of(&self, finding: &Finding) -> bool {
+        let rule = rules::definition(finding.rule);
+        let of_service = self
+            .diff
+            .changes()
+            .filter(|it| it.object == diff::Object::Service && it.key == finding.service);
+        let mut fields = of_service.flat_map(|it| &it.fields);
+        rule.group == Group::Rollout
+            && rule.impact == RuleImpact::StopsTasks
+            && fields.any(|it| {
+                it.name.starts_with("healthcheck") && it.outcome != diff::Outcome::Unknown
+            })
     }
 
     fn edits_location_of(&self, finding: &Finding) -> bool {
