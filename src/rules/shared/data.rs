@@ -78,6 +78,15 @@ fn lasting(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
         .filter(|it| !it.read_only && !it.source.is_empty())
 }
 
+/// Whether the next task finds the files of a mount. It doesn't in memory, or in a volume that is named after the task.
+pub(crate) fn reaches_next_task(mount: &Mount) -> bool {
+    let driver = mount.volume_options.as_ref().and_then(|it| it.driver_config.as_ref());
+    let file_system = driver.and_then(|it| it.options.get("type"));
+    let is_in_memory = file_system.is_some_and(|it| matches!(it.as_str(), "ramfs" | "tmpfs"));
+    let is_per_task = [".Task.ID", ".Task.Name"].iter().any(|it| mount.source.contains(it));
+    !mount.source.is_empty() && !is_in_memory && !is_per_task
+}
+
 /// Returns the directory or the volume that holds the files of a mount.
 pub(crate) fn storage(mount: &Mount) -> &str {
     host_directory(mount).unwrap_or(&mount.source).trim_end_matches('/')

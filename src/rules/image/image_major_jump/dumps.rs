@@ -1,11 +1,12 @@
 //! A release of Redis or Valkey gets a dump in a format that it cannot read.
 
 use swarm_plan_core::image::dump::DumpFailure;
+use swarm_plan_core::image::layout::absolute;
 use swarm_plan_core::image::{self, RecognizedImage};
 use swarm_plan_core::plan::diff::{Change, Diff};
 use swarm_plan_core::shell::CommandLine;
 use swarm_plan_core::stack::field::has_unknown;
-use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::models::mounted_texts::{self, MountedText};
 use crate::models::mounts::{file_extension, path_contains};
@@ -14,7 +15,7 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::image::image_major_jump::removed_services;
-use crate::rules::shared::data::{before_failed_release, storage};
+use crate::rules::shared::data::{before_failed_release, reaches_next_task, storage};
 
 /// The directory in which the images keep their dumps.
 const DATA: &str = "/data";
@@ -62,7 +63,7 @@ pub(super) fn check(
     let is_certain = failure == DumpFailure::Certain
         && !has_never_worked
         && !has_unknown(command_line(service))
-        && [&reader, &writer].iter().all(|it| it.is_fully_known);
+        && [&reader, &writer].iter().all(|it| it.is_fully_known && it.has_tasks);
     let verb = if is_certain { "will" } else { "might" };
     let message = format!(
         "{} {verb} not start, because it cannot read the dump of {}",
@@ -91,6 +92,8 @@ struct Server<'a> {
     settings: Vec<Vec<String>>,
     /// False if a config file, a variable or a private image might change its persistence.
     is_fully_known: bool,
+    /// False if it has no replicas, so that it reads or writes a dump only after someone scales it up.
+    has_tasks: bool,
 }
 
 impl<'a> Server<'a> {
@@ -99,9 +102,8 @@ impl<'a> Server<'a> {
         let container = &spec.task_template.container_spec;
         let image = image::recognize_image(&container.image)?;
         let is_only_digest = image.tag.is_none() && container.image.contains('@');
-        let mounts = container.mounts.iter().filter(|it| !it.source.is_empty());
-        let mount =
-            mounts.filter(|it| path_contains(&it.target, DATA)).max_by_key(|it| it.target.len())?;
+        let mounts = container.mounts.iter().filter(|it| path_contains(&it.target, DATA));
+        let mount = mounts.max_by_key(|it| it.target.len()).filter(|it| reaches_next_task(it))?;
         if is_only_digest || container.image.contains('$') || mount.read_only {
             return None;
         }
@@ -127,26 +129,27 @@ impl<'a> Server<'a> {
         let has_extra_flags = container.env.iter().any(|it| it.starts_with("VALKEY_EXTRA_FLAGS="));
         let is_fully_known =
             !has_config && !has_unknown_word && !has_extra_flags && !image.is_copy();
-        Some(Self { image, storage: storage(mount), settings, is_fully_known })
+        let has_tasks = !matches!(&spec.mode, Mode::Replicated(it) if it.replicas == Some(0));
+        let server = Self { image, storage: storage(mount), settings, is_fully_known, has_tasks };
+
+        let working_dir = if container.dir.is_empty() { DATA } else { container.dir.as_str() };
+        let directory = absolute(server.value("dir").unwrap_or("."), Some(working_dir))?;
+        (directory == DATA).then_some(server)
     }
 
     /// Says whether it fails on the files that an earlier version has written.
     fn failure(&self, writer: &Self) -> Option<DumpFailure> {
         let has_same_place = self.storage == writer.storage
-            && self.value("dbfilename") == writer.value("dbfilename")
-            && [self, writer]
-                .iter()
-                .all(|it| matches!(it.value("dir"), None | Some(DATA | "." | "./" | "/data/")));
+            && self.value("dbfilename") == writer.value("dbfilename");
         // With `appendonly`, it loads only that log, which starts with a dump unless the writer turns that off.
-        let finds_dump = if self.value("appendonly") == Some("yes") {
-            writer.value("appendonly") == Some("yes")
-                && writer.value("aof-use-rdb-preamble") != Some("no")
+        let finds_dump = if self.has_value("appendonly", "yes") {
+            writer.has_value("appendonly", "yes") && !writer.has_value("aof-use-rdb-preamble", "no")
         } else {
             writer
                 .value("save")
                 .is_none_or(|it| !it.trim_matches(['"', '\'']).is_empty() && !it.contains('$'))
         };
-        let checks_format = self.value("rdb-version-check") != Some("relaxed");
+        let checks_format = !self.has_value("rdb-version-check", "relaxed");
         if !(has_same_place && finds_dump && checks_format) {
             return None;
         }
@@ -159,11 +162,18 @@ impl<'a> Server<'a> {
         )
     }
 
-    /// Returns the first argument of a setting, which is empty if it has none.
+    /// Returns the first argument of a setting, which is empty if it has none. The server ignores the case of names.
     fn value(&self, name: &str) -> Option<&str> {
-        let setting =
-            self.settings.iter().rfind(|words| words.first().is_some_and(|it| it == name))?;
+        let setting = self
+            .settings
+            .iter()
+            .rfind(|words| words.first().is_some_and(|it| it.eq_ignore_ascii_case(name)))?;
         Some(setting.get(1).map_or("", String::as_str))
+    }
+
+    /// Whether a setting has this `keyword`, in any case.
+    fn has_value(&self, name: &str, keyword: &str) -> bool {
+        self.value(name).is_some_and(|it| it.eq_ignore_ascii_case(keyword))
     }
 
     /// Returns the version in its tag, such as `7.4`, or else `latest`.
@@ -183,7 +193,7 @@ impl<'a> Server<'a> {
 
 /// Returns the path that a `setting` includes, if it is an `include`.
 fn included_path(setting: &[String]) -> Option<&String> {
-    setting.get(1).filter(|_| setting[0] == INCLUDE)
+    setting.get(1).filter(|_| setting[0].eq_ignore_ascii_case(INCLUDE))
 }
 
 /// Replaces each `include` of one of the `files` with the settings in that file, through `depth` levels.

@@ -57,7 +57,8 @@
 //! - MySQL can't skip 5.7, 8.0, 8.4 or 9.7.
 //! - Redis and Valkey can't read a dump in a newer format, which came with Redis 7.0, 7.2, 7.4, 8.6 and 8.8, and with
 //!   Valkey 9. Valkey reads the dumps of Redis up to 7.2, and Redis those of Valkey up to 8. If a tag such as `7` can
-//!   also mean a release that works, this is a warning. A server with persistence turned off isn't reported.
+//!   also mean a release that works, or if the service has no replicas, this is a warning. A server isn't reported if
+//!   its persistence is turned off, or if its dump doesn't reach the next task, as in a `tmpfs` volume.
 //! - MinIO and its fork can't read a single drive in the format from before October 2022.
 //!
 //! This rule needs an earlier version to compare with. It runs in `diff`, the hook and the editor, and in `check`
