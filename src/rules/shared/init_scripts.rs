@@ -3,8 +3,8 @@
 use swarm_plan_core::image::{Kind, recognize_image};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::models::mounts::file_extension;
-use crate::rules::shared::data::gets_same_data;
+use crate::models::mounts::{file_extension, path_contains};
+use crate::rules::shared::data::{DataDirectory, gets_same_data, reaches_next_task};
 
 /// The directory of such scripts in the images of PostgreSQL, MySQL, MariaDB, MongoDB and others.
 pub(crate) const INIT_DIRECTORY: &str = "/docker-entrypoint-initdb.d";
@@ -27,5 +27,22 @@ pub(crate) fn skips_init_scripts(old: &ServiceSpec, new: &ServiceSpec) -> bool {
     let may_run_them = container.env.iter().any(|it| it.contains("ALWAYS_RUN"))
         || !container.command.is_empty()
         || container.args.iter().any(|it| it.contains(INIT_DIRECTORY));
-    is_database && !may_run_them && gets_same_data(old, new)
+    is_database && !may_run_them && gets_same_data(old, new) && !starts_empty(new)
+}
+
+/// Whether each task gets an empty data directory in spite of a mount. For example, Docker puts an anonymous volume at
+/// the `VOLUME` of an image, even if the service mounts a directory above it.
+fn starts_empty(spec: &ServiceSpec) -> bool {
+    let Some(DataDirectory { path, mount: Some(mount) }) = DataDirectory::of(spec) else {
+        return false;
+    };
+    let image = recognize_image(&spec.task_template.container_spec.image);
+    let image_volume = image.and_then(|image| {
+        let usual = image.data()?;
+        image.program().data.iter().any(|it| it.path == usual && !it.is_plain).then_some(usual)
+    });
+
+    let is_covered =
+        image_volume.is_some_and(|it| path_contains(it, path) && !path_contains(it, &mount.target));
+    is_covered || !reaches_next_task(mount)
 }
