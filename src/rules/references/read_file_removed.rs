@@ -59,8 +59,9 @@
 //!
 //! ## Details
 //!
-//! Scripts and comments are skipped. So is a change of the image, because the new one might have the file, unless the
-//! path is under `/run/secrets`. `secret-file-path-mismatch` reports such a path if only one service has the config.
+//! Scripts and comments are skipped. So is a file that the Dockerfile copies into the image, or that its start script
+//! names. An image that changes, or whose name has an unknown variable, might have any file outside `/run/secrets`.
+//! `secret-file-path-mismatch` reports a path in that directory if only one service has the config.
 //!
 //! ## Source
 //!
@@ -73,7 +74,7 @@ use swarm_plan_core::swarm::spec::ContainerSpec;
 
 use crate::models::files::may_exist;
 use crate::models::message_format::{backticked, backticked_path};
-use crate::models::services::backticked_name;
+use crate::models::services::{backticked_name, resolved_image_text};
 use crate::models::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
@@ -102,8 +103,9 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let Some(service) = change.key.as_ref().and_then(|it| stack.service(it)) else { continue };
         let Some(old) = diff.running.service(&change.name) else { continue };
 
-        let keeps_image =
-            !change.fields.iter().any(|it| it.path == "TaskTemplate.ContainerSpec.Image");
+        // A tag such as `${TAG}` can mean another image in each deploy.
+        let keeps_image = resolved_image_text(service).is_some()
+            && !change.fields.iter().any(|it| it.path == "TaskTemplate.ContainerSpec.Image");
         for path in file_targets(&old.spec.task_template.container_spec) {
             let may_be_in_image = !path.starts_with(SECRETS)
                 && (!keeps_image || IN_IMAGES.iter().any(|it| path.ends_with(it)));

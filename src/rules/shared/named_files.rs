@@ -2,6 +2,8 @@
 
 use std::path::Path;
 
+use swarm_plan_core::image::facts::ImageConfig;
+use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::calls::config::mounts::ContainerMounts;
@@ -24,7 +26,11 @@ const NO_SETTINGS: [&str; 18] = [
 const LINE_COMMENTS: [&str; 5] = ["#", ";", "//", "-- ", "%"];
 
 /// The marks around a comment that can have several lines.
-const BLOCK_COMMENTS: [(&str, &str); 3] = [("<!--", "-->"), ("/*", "*/"), ("{#", "#}")];
+const BLOCK_COMMENTS: [(&str, &str); 4] =
+    [("<!--", "-->"), ("{{/*", "*/"), ("/*", "*/"), ("{#", "#}")];
+
+/// Parts of the conditions by which a shell script without `#!` is recognized.
+const SHELL_TESTS: [&str; 7] = ["; then", "\nfi\n", "[ -e ", "[ -f ", "[ -r ", "[ -s ", "test -f "];
 
 /// Parts of a template that can leave out lines.
 const CONDITIONS: [&str; 5] = ["{{ if", "{{if", "{{- if", "{% if", "{%- if"];
@@ -70,7 +76,7 @@ pub(crate) fn is_shared(file: &MountedText, stack: &Stack) -> bool {
 pub(crate) fn missing_files<'a>(
     start: &str,
     file: &MountedText<'a>,
-    service: &Service,
+    service: &Named<Service>,
     stack: &Stack,
 ) -> Vec<MissingFile<'a>> {
     let mounts = ContainerMounts::of(service, stack);
@@ -85,6 +91,7 @@ pub(crate) fn missing_files<'a>(
             || is_under_var_run
             || has_mount_below
             || command_line(service).any(|it| it.contains(path))
+            || stack.images.dockerfile(service).is_some_and(|it| may_provide(it, path))
     };
 
     let mut missing: Vec<MissingFile> = Vec::new();
@@ -108,6 +115,13 @@ pub(crate) fn missing_files<'a>(
     missing
 }
 
+/// Whether a Dockerfile copies a file to a `path`, or starts with a command or a script that might create it.
+fn may_provide(dockerfile: &ImageConfig, path: &str) -> bool {
+    let items = dockerfile.entrypoint.iter().chain(&dockerfile.command);
+    dockerfile.layout.has_copy_at(path)
+        || items.chain(dockerfile.start_scripts.values()).any(|it| it.contains(path))
+}
+
 /// Whether a line says that its file may be absent, as `include_if_exists` and `!include_try` do.
 fn is_optional(line: &str) -> bool {
     let line = line.to_ascii_lowercase();
@@ -119,6 +133,7 @@ fn is_script(file: &MountedText, service: &Service) -> bool {
     let mut extensions =
         [&file.path, &file.mount_target].into_iter().filter_map(|it| file_extension(it));
     file.text.starts_with("#!")
+        || SHELL_TESTS.iter().any(|it| file.text.contains(it))
         || extensions.any(|it| NO_SETTINGS.contains(&it))
         || runs_file(service, &file.mount_target)
 }
@@ -130,6 +145,8 @@ fn is_for_other_containers(text: &str) -> bool {
 
 /// Returns the lines of a text with their one-based numbers, each up to its first comment.
 fn without_comments(text: &str) -> impl Iterator<Item = (usize, &str)> {
+    // Without an end, the mark is no comment, as in Caddy's `reverse_proxy /* app:80`.
+    let blocks: Vec<_> = BLOCK_COMMENTS.into_iter().filter(|(_, end)| text.contains(end)).collect();
     let mut open_block: Option<&str> = None;
     (1..).zip(text.lines()).map(move |(number, mut line)| {
         if let Some(end) = open_block {
@@ -137,11 +154,12 @@ fn without_comments(text: &str) -> impl Iterator<Item = (usize, &str)> {
             (line, open_block) = (rest, None);
         }
 
-        let mut code = line;
+        // Later in a line, `--` without a space is more likely to start an option.
+        let mut code = if line.trim_start().starts_with("--") { "" } else { line };
         for mark in LINE_COMMENTS {
             code = &code[..comment_start(code, mark).unwrap_or(code.len())];
         }
-        for (mark, end) in BLOCK_COMMENTS {
+        for &(mark, end) in &blocks {
             if let Some(at) = comment_start(code, mark) {
                 open_block = (!line[at..].contains(end)).then_some(end);
                 code = &code[..at];

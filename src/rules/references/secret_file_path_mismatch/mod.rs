@@ -40,7 +40,8 @@
 //! known to read.
 //!
 //! In a config or a bind-mounted file of the repository, the rule warns about literal paths under
-//! `/run/secrets`. It skips scripts, comments, and files that several services share.
+//! `/run/secrets`. It skips scripts, comments, and files that several services share. It also
+//! skips a path that the Dockerfile copies into the image, or that its start script names.
 //!
 //! Some programs start without their secret. If a variable such as `API_KEY_FILE` names a missing
 //! file, `diff` and `plan` therefore predict failing tasks only for an image that is known to read it.

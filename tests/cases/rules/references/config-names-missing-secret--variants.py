@@ -47,3 +47,8 @@ assert not is_reported(MISSING, "\nconfigs:", "\n  other:\n    image: example/al
 assert not is_reported(MISSING, "secrets: [mail]", "secrets: [{source: mail, target: /var/run/secrets/smtp}]")
 assert is_reported("!include /run/secrets/smtp")
 assert not is_reported("! old: /run/secrets/smtp", "/etc/alerts.yml", "/etc/alerts.properties")
+
+put("Dockerfile", "FROM alpine:3.22\nCOPY smtp.txt /run/secrets/smtp\n")
+assert not is_reported(MISSING, "    secrets: [mail]", "    build: .")
+put("Dockerfile", "FROM alpine:3.22\nCOPY . /app\n")
+assert is_reported(MISSING, "    secrets: [mail]", "    build: .")
