@@ -341,14 +341,14 @@ fn content_of_file(path: &str) -> Content {
     }
 }
 
-/// Returns nothing for a text that shows the names in all its lines.
+/// Returns nothing for a text that shows the names in all its words. Each word counts, because
+/// `export $(echo TAG=1 $SETTINGS)` makes a variable of each.
 fn content_of_text(text: &str) -> Vec<Content> {
-    let shows_name = |line: &str| {
-        let start = line.trim().trim_start_matches("export ").split('=').next().unwrap_or_default();
-        start.starts_with('#') || !has_expansion(start)
-    };
-    let mut lines = text.lines().flat_map(|it| it.split("\\n"));
-    if lines.all(shows_name) { Vec::new() } else { unknown() }
+    let shows_name = |word: &str| !has_expansion(word.split('=').next().unwrap_or_default());
+    let lines = text.lines().flat_map(|it| it.split("\\n"));
+    let mut words =
+        lines.filter(|it| !it.trim_start().starts_with('#')).flat_map(str::split_whitespace);
+    if words.all(shows_name) { Vec::new() } else { unknown() }
 }
 
 fn has_expansion(text: &str) -> bool {

@@ -54,7 +54,10 @@ impl JobVariables {
         let job = root.get("jobs")?.get(job)?;
         let steps = job.get("steps")?.as_list()?.get(..=step)?;
         let deploy_step = steps.last()?;
-        if is_reusable(&root) {
+        // Another action can run its command on a server, which has variables of its own.
+        let action = deploy_step.get("uses").and_then(Node::as_text);
+        let runs_on_runner = action.is_none_or(|it| DeployAction::of(&it.to_lowercase()).is_some());
+        if is_reusable(&root) || !runs_on_runner {
             return None;
         }
 
