@@ -5,9 +5,9 @@ use std::sync::Arc;
 use swarm_plan_core::image::facts::ImageConfig;
 use swarm_plan_core::image::layout::absolute;
 use swarm_plan_core::image::{self, image_repository_name};
-use swarm_plan_core::shell::{CommandLine, ProgramInvocation, program_name};
+use swarm_plan_core::shell::{CommandLine, ProgramInvocation, WrapperTarget, program_name};
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::has_unknown;
+use swarm_plan_core::stack::field::{has_unknown, known_items};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::models::services::command_line;
@@ -30,6 +30,9 @@ const INTERPRETERS: [&str; 9] =
 
 /// Programs that find their command in `package.json`.
 const PACKAGE_RUNNERS: [&str; 3] = ["npm", "pnpm", "yarn"];
+
+/// The command-line tools of frameworks, with which start scripts migrate a database.
+const FRAMEWORK_TOOLS: [&str; 5] = ["artisan", "console", "manage.py", "rails", "rake"];
 
 /// Returns the entrypoint and the command of a container, from the stack file or else from its `dockerfile`.
 pub(crate) fn start_items<'a>(service: &'a Service, dockerfile: &'a ImageConfig) -> Vec<&'a str> {
@@ -56,30 +59,41 @@ pub(crate) struct BuiltStart<'a> {
 
 impl<'a> BuiltStart<'a> {
     /// Returns `None` if the service has no Dockerfile, or starts through an entrypoint or a script that was not read.
+    /// An unknown variable is accepted only as the value of an option.
     pub(crate) fn of(service: &'a Named<Service>, stack: &'a Stack) -> Option<Self> {
         let dockerfile = stack.images.dockerfile(service)?;
         let has_entrypoint = service.entrypoint.is_some() || !dockerfile.entrypoint.is_empty();
-        let is_unknown = has_unknown(command_line(service).chain(&service.working_dir));
-        if is_unknown || !(has_entrypoint || has_plain_base(dockerfile)) {
+        if !has_entrypoint && !has_plain_base(dockerfile) {
             return None;
         }
 
         let mut texts = start_items(service, dockerfile);
         let mut line = CommandLine::of(&texts);
+        if has_unknown(command_line(service)) && line.commands.iter().any(has_variable_operand) {
+            return None;
+        }
+
+        let mut scripts = Vec::new();
         if let Some(arguments) = passed_arguments(&line, dockerfile) {
-            texts.extend(script_of(&line.commands[0], dockerfile));
+            scripts.extend(script_of(&line.commands[0], dockerfile));
             line = arguments;
         }
         for command in &line.commands {
             match script_of(command, dockerfile) {
-                Some(script) => texts.push(script),
+                Some(script) => scripts.push(script),
                 None if looks_like_script(command.program()) => return None,
                 None => {}
             }
         }
+        if scripts.iter().any(|it| calls_other_script(it, dockerfile)) {
+            return None;
+        }
+        texts.extend(scripts);
 
-        let own_directory = service.working_dir.as_ref().map(|it| it.as_str());
-        let working_dir = own_directory.or(dockerfile.layout.working_dir.as_deref());
+        let working_dir = match &service.working_dir {
+            Some(own) => known_items([own]).next().map(|it| it.as_str()),
+            None => dockerfile.layout.working_dir.as_deref(),
+        };
         (!line.is_incomplete).then_some(Self { dockerfile, line, texts, working_dir })
     }
 
@@ -146,8 +160,62 @@ fn passed_arguments(line: &CommandLine, dockerfile: &ImageConfig) -> Option<Arc<
     let [command] = &line.commands[..] else { return None };
     let script = script_of(command, dockerfile)?;
     let arguments: Vec<_> = command.words[1..].iter().map(|it| it.text.as_str()).collect();
-    let passes_on = script.contains("$@") || script.contains("${@}");
+
+    // In `exec server --config "$@"`, the arguments are no command.
+    let parsed = CommandLine::of(&["sh", "-c", script]);
+    let commands = parsed.commands.iter().filter(|it| !it.takes_text());
+    let positions: Vec<_> = commands.filter_map(position_of_arguments).collect();
+    let passes_on = !positions.is_empty() && positions.iter().all(|it| *it == 0);
     (passes_on && !arguments.is_empty()).then(|| CommandLine::of(&arguments))
+}
+
+/// Returns the index of `"$@"` among the words of a command.
+fn position_of_arguments(command: &ProgramInvocation) -> Option<usize> {
+    command.words.iter().position(|it| matches!(it.text.as_str(), "$@" | "${@}"))
+}
+
+/// Whether a command has a variable that is not the value of an option, as it is in `--loglevel ${LEVEL}`.
+fn has_variable_operand(command: &ProgramInvocation) -> bool {
+    let takes_value = |word: &str| word.starts_with('-') && word != "--" && !word.contains('=');
+    command.words.iter().enumerate().any(|(at, word)| {
+        let Some((start, _)) = word.text.split_once("${") else { return false };
+        let has_own_option = start.starts_with('-') && start.contains('=');
+        let follows_option = command.words[..at].last().is_some_and(|it| takes_value(&it.text));
+        !has_own_option && !follows_option
+    })
+}
+
+/// Whether a start script for a shell might run or source a further script, which is not read.
+fn calls_other_script(script: &str, dockerfile: &ImageConfig) -> bool {
+    let interpreter = script.lines().next().filter(|it| it.starts_with("#!"));
+    if interpreter.is_some_and(|it| !it.contains("sh")) {
+        return false;
+    }
+
+    let parsed = CommandLine::of(&["sh", "-c", script]);
+    parsed.is_incomplete || parsed.commands.iter().any(|it| may_be_script(it, dockerfile))
+}
+
+/// Whether a command of a start script might be another script.
+fn may_be_script(command: &ProgramInvocation, dockerfile: &ImageConfig) -> bool {
+    let Some(first) = command.words.first() else { return false };
+    let program = command.program();
+    if matches!(program, "." | "source") {
+        // The script of a Python environment only sets variables.
+        return command.words.get(1).is_none_or(|it| !it.text.ends_with("/bin/activate"));
+    }
+
+    let is_variable = first.expansion.is_some() && position_of_arguments(command) != Some(0);
+    // The file that replaces the shell is usually the server.
+    let is_own_tool = first.text.contains('/')
+        && !command.replaces_shell
+        && !FRAMEWORK_TOOLS.contains(&program)
+        && dockerfile.program_paths(&first.text).iter().any(|it| dockerfile.layout.has_copy_at(it));
+    is_variable
+        || is_own_tool
+        || command.target == WrapperTarget::ScriptFile
+        || program == "run-parts"
+        || looks_like_script(program)
 }
 
 /// Returns the text of the script that a command starts, if it was read.

@@ -48,6 +48,8 @@ pub struct Builds {
     pub networks: Vec<ScriptedNetwork>,
     /// The NFS and SMB volumes that the deploy first creates, and that no command creates on another node.
     pub network_volumes: Vec<ScriptedVolume>,
+    /// The volumes that the deploy removes, or lets a container write to, with `*` for each unknown part.
+    pub changed_volumes: Vec<String>,
     /// Whether every deploy runs the Docker client on a machine outside the swarm.
     pub has_remote_client: bool,
     /// The unknown program that runs the deploy in place of `docker`. It might rename configs and secrets.

@@ -43,13 +43,20 @@
 //! ## Details
 //!
 //! The rule reports a volume only if the stage that is built copies the file that it runs to a path below the mount. It
-//! skips a service whose command or start script might copy files, or can't be read, and a volume that something else
-//! might fill: an external one, one with driver options, and one that another service mounts at another path.
+//! skips a service whose command or start script might copy files, calls another script, or can't be read.
+//!
+//! It also skips a volume that something else might fill:
+//!
+//! - an external one, or one with driver options
+//! - one that the deploy script removes, or mounts with `docker run`
+//! - one that another service can write to, at another path or with another image that isn't a known proxy
 //!
 //! ## Source
 //!
 //! Docker's manual, "Volumes", section "Mounting a volume over existing data".
 
+use swarm_plan_core::image::build::may_equal;
+use swarm_plan_core::image::{Kind, recognize_image};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Mount, Text, text};
 use swarm_plan_core::stack::{Service, Stack};
@@ -116,18 +123,28 @@ fn filled_once<'a>(mount: &'a Mount, service: &Named<Service>, stack: &Stack) ->
     let is_per_release = name.into_iter().chain([volume]).any(|it| it.place.is_interpolated());
     let is_copied = mount.volume.as_ref().is_none_or(|it| !it.nocopy);
 
-    let may_fill = |other: &Named<Service>| {
-        let is_writer = |it: &&Mount| text(it.source.as_ref()) == volume.value && is_writable(it);
-        let has_copy_command = || {
-            let mut words = command_line(other).flat_map(|it| it.split_whitespace());
-            words.any(|it| COPYING.contains(&it))
-        };
-        other
-            .volumes
-            .iter()
-            .filter(is_writer)
-            .any(|it| text(it.target.as_ref()) != text(mount.target.as_ref()) || has_copy_command())
-    };
+    let full_name = name.map_or_else(|| format!("*_{}", volume.value), |it| it.value.clone());
     let mut others = stack.services.iter().filter(|it| it.name.value != service.name.value);
-    (is_copied && !is_per_release && !others.any(may_fill)).then_some(volume)
+    let is_renewed =
+        stack.context.builds.changed_volumes.iter().any(|it| may_equal(it, &full_name))
+            || others.any(|it| may_fill(it, mount, service));
+    (is_copied && !is_per_release && !is_renewed).then_some(volume)
+}
+
+/// Whether an `other` service might write a release into the volume that a `service` has as this `mount`.
+fn may_fill(other: &Service, mount: &Mount, service: &Service) -> bool {
+    let image = text(other.image.as_ref());
+    // A web server only serves the files, whereas an image such as git-sync replaces them.
+    let is_proxy = recognize_image(image).is_some_and(|it| it.product.kind == Kind::Proxy);
+    let has_other_program = image != text(service.image.as_ref()) && !is_proxy;
+    let has_copy_command =
+        command_line(other).flat_map(|it| it.split_whitespace()).any(|it| COPYING.contains(&it));
+
+    let is_writer =
+        |it: &&Mount| text(it.source.as_ref()) == text(mount.source.as_ref()) && is_writable(it);
+    other.volumes.iter().filter(is_writer).any(|it| {
+        has_other_program
+            || has_copy_command
+            || text(it.target.as_ref()) != text(mount.target.as_ref())
+    })
 }

@@ -39,6 +39,8 @@ pub(crate) struct BuildFacts {
     rewritten: Arc<Vec<String>>,
     /// The runs that update or remove a service by command, each with that service.
     updated: Vec<(String, String)>,
+    /// The runs that remove a volume or let a container write to it, each with that volume.
+    changed_volumes: Vec<(String, String)>,
     /// The commands that take part in replacing a secret or a config, or in preparing a network, in order.
     object_commands: Vec<ObjectCommand>,
     /// The unknown programs that take the place of `docker`, by the run and the position of their deploy.
@@ -116,6 +118,7 @@ impl BuildFacts {
         self.wrappers.extend(other.wrappers.clone());
         other.pushed.iter().for_each(|it| add(Arc::make_mut(&mut self.pushed), it.clone()));
         other.updated.iter().for_each(|it| add(&mut self.updated, it.clone()));
+        other.changed_volumes.iter().for_each(|it| add(&mut self.changed_volumes, it.clone()));
     }
 
     /// Records a build that starts in one of `folders`. `run` is `None` for an example in a document.
@@ -157,6 +160,13 @@ impl BuildFacts {
 
     pub(super) fn update(&mut self, run: &str, service: &str) {
         add(&mut self.updated, (run.to_owned(), placeholder::display_with_wildcards(service)));
+    }
+
+    /// Records the volumes whose files the Docker command `words` might replace.
+    pub(super) fn change_volumes(&mut self, run: &str, words: &[String]) {
+        for volume in scripted_volumes::changed_by(words) {
+            add(&mut self.changed_volumes, (run.to_owned(), volume));
+        }
     }
 
     pub(super) fn create(&mut self, object: &'static str, name: &str) {
@@ -253,6 +263,7 @@ impl BuildFacts {
             recreated: recreated.collect(),
             networks: scripted_networks::before(&stack.routes, &self.object_commands),
             network_volumes: scripted_volumes::on_one_node(&stack.routes, &self.object_commands),
+            changed_volumes: of_deploy(&self.changed_volumes),
             has_remote_client: !stack.routes.is_empty()
                 && stack.routes.iter().all(|it| it.has_remote_client),
             wrapper: self.wrapper(&stack.routes),

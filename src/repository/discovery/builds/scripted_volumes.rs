@@ -1,9 +1,11 @@
-//! Finds the network volumes that a script creates only on the node to which it deploys.
+//! Finds the volumes that a script creates only on the node to which it deploys, and those that it empties or fills.
 
 use swarm_plan_core::image::build::{ScriptedVolume, may_equal};
 
+use crate::repository::discovery::base::placeholder;
 use crate::repository::discovery::base::route::DeployRoute;
 use crate::repository::discovery::builds::recreated_objects::{ObjectAction, ObjectCommand};
+use crate::repository::discovery::shell::options;
 
 /// Returns the NFS and SMB volumes that the `commands` create on the way to one of the `routes` of a stack, and nowhere
 /// else. A command for another daemon, or in a script of its own, may be the one for the other nodes.
@@ -23,4 +25,36 @@ pub(super) fn on_one_node(
     }
     own.retain(|volume| !elsewhere.iter().any(|it| may_equal(&it.name, &volume.name)));
     own
+}
+
+/// Returns the volumes that the command `words` removes, or mounts for writing. `*` is an unknown part of a name.
+pub(super) fn changed_by(words: &[String]) -> Vec<String> {
+    let is_removal = |pair: &[String]| {
+        pair[0] == "volume" && matches!(pair[1].as_str(), "prune" | "remove" | "rm")
+    };
+    if let Some(at) = words.windows(2).position(is_removal) {
+        let names = words[at + 2..].iter().filter(|it| !it.starts_with('-') && *it != "{}");
+        let names: Vec<_> = names.map(|it| placeholder::display_with_wildcards(it)).collect();
+        // `prune` and `xargs` choose the names.
+        return if names.is_empty() { vec!["*".to_owned()] } else { names };
+    }
+    if !words.iter().any(|it| it == "run" || it == "create") {
+        return Vec::new();
+    }
+
+    let mounts = options(words, &["-v", "--volume", "--mount"]);
+    let mounts = mounts.iter().map(|it| placeholder::display_with_wildcards(it));
+    mounts.filter_map(|it| writable_source(&it).map(str::to_owned)).collect()
+}
+
+/// Returns the source of a mount such as `data:/out` or `src=data,dst=/out`, unless it is read-only.
+fn writable_source(mount: &str) -> Option<&str> {
+    if mount.split([':', ',']).any(|it| matches!(it, "ro" | "readonly")) {
+        return None;
+    }
+    let mut fields = mount.split(',').filter_map(|it| it.split_once('='));
+    match fields.find(|(key, _)| matches!(*key, "source" | "src")) {
+        Some((_, source)) => Some(source),
+        None => mount.split_once(':').map(|(source, _)| source),
+    }
 }

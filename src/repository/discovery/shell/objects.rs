@@ -23,6 +23,7 @@ impl ShellInterpreter<'_, '_> {
     /// Records what the command `words` does to the networks, secrets and configs of a swarm.
     pub(super) fn record_objects(&mut self, state: &ShellState, words: &[String]) {
         let aimed = |at: usize| DockerCall::read(state, &words[..at]).aimed();
+        self.facts.builds.change_volumes(&self.facts.run, words);
 
         for object in [Object::Config, Object::Secret] {
             if let Some(at) = subcommand(words, &[object.word()], &["create"]) {

@@ -42,3 +42,7 @@ put("start.sh", '#!/bin/sh\n# No cp here.\nexec "$@"\n')
 assert is_reported(with_entrypoint)
 put("start.sh", '#!/bin/sh\nrsync -a /release/ /srv/api/\nexec "$@"\n')
 assert not is_reported(with_entrypoint)
+
+SHARING = "\n  other:\n    image: {}\n    volumes: ['state:/srv/api']\nvolumes:"
+assert not is_reported(START + NODE, "\nvolumes:", SHARING.format("registry.k8s.io/git-sync/git-sync:v4.4.0"))
+assert is_reported(START + NODE, "\nvolumes:", SHARING.format("nginx:1.28"))
