@@ -21,6 +21,8 @@ struct Stage {
     name: String,
     config: ImageConfig,
     variables: DockerfileVariables,
+    /// Whether its health check is that of an earlier stage.
+    inherits_check: bool,
 }
 
 /// Returns the settings of the stage `target`, or of the last stage. `arguments` are the build arguments. Returns
@@ -81,7 +83,8 @@ impl Stage {
 
         let is_base = |it: &&Self| !base.is_empty() && it.name.eq_ignore_ascii_case(&base);
         if let Some(stage) = earlier.iter().find(is_base) {
-            return Self { name, ..stage.clone() };
+            let inherits_check = stage.config.healthcheck.is_some();
+            return Self { name, inherits_check, ..stage.clone() };
         }
 
         let config = ImageConfig {
@@ -96,6 +99,10 @@ impl Stage {
     fn apply(&mut self, keyword: &str, arguments: &str) {
         if matches!(keyword, "ADD" | "CMD" | "COPY" | "ENTRYPOINT" | "RUN") {
             self.config.absent_programs.retain(|it| !may_install(keyword, arguments, it));
+        }
+        if matches!(keyword, "CMD" | "ENTRYPOINT" | "HEALTHCHECK") {
+            self.inherits_check &= keyword != "HEALTHCHECK";
+            self.config.starts_in_later_stage = self.inherits_check;
         }
 
         match keyword {

@@ -161,6 +161,9 @@ pub struct ImageConfig {
     /// The items of a Dockerfile's `CMD`, in the same form.
     #[serde(skip)]
     pub command: Vec<String>,
+    /// Whether a Dockerfile sets `CMD` or `ENTRYPOINT` in a later stage than its `HEALTHCHECK`.
+    #[serde(skip)]
+    pub starts_in_later_stage: bool,
     /// The working directory of a Dockerfile, and the files that it copies.
     #[serde(skip)]
     pub layout: ImageLayout,

@@ -42,6 +42,9 @@
 //! arq. It reads the stage of the Dockerfile that `build` or a script builds, and skips a service that has a
 //! `healthcheck` key. It also skips an entrypoint that it can't read, or that might start a server beside the worker.
 //!
+//! The worker can also be the `CMD` of its own stage, as after `FROM web AS worker`. If the same stage has the
+//! `HEALTHCHECK`, the rule assumes that the check was written for the worker.
+//!
 //! ## Source
 //!
 //! The Dockerfile reference, `HEALTHCHECK`. Moby's `daemon/cluster/executor/container/controller.go` shuts down an
@@ -85,7 +88,6 @@ const DAEMONS: [&str; 11] = [
 ];
 
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let Some(first_word) = command_line(service).next() else { return };
     if service.healthcheck.is_some() || known_replica_count(service) == Some(0) {
         return;
     }
@@ -105,17 +107,22 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         "the health check of the image needs {port}, on which the worker {} does not listen",
         backticked_name(service)
     );
-    context.report(first_word, message).note("Swarm will kill each task as unhealthy.").help(
+    let place = command_line(service).next().unwrap_or(&service.name).place;
+    context.report_known_part(place, message).note("Swarm will kill each task as unhealthy.").help(
         Help::from("give it a `healthcheck` of its own")
             .or("turn the check off with `healthcheck: {disable: true}`"),
     );
 }
 
-/// Whether the container runs nothing but a worker, although its image was made for another command.
+/// Whether the container runs nothing but a worker, although its health check was made for another command.
 fn replaces_server_with_worker(start: &BuiltStart) -> bool {
-    let usual: Vec<_> = start.dockerfile.command.iter().map(String::as_str).collect();
+    let image = start.dockerfile;
+    let usual: Vec<_> = image.entrypoint.iter().chain(&image.command).map(String::as_str).collect();
+    let is_check_for_worker =
+        !image.starts_in_later_stage && ends_with_queue_worker(&CommandLine::of(&usual));
+
     ends_with_queue_worker(&start.line)
-        && !ends_with_queue_worker(&CommandLine::of(&usual))
+        && !is_check_for_worker
         && !start.has_background_command()
         && !start.mentions(&DAEMONS)
 }

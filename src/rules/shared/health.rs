@@ -93,9 +93,15 @@ impl<'a> HealthCommand<'a> {
             matches!(it.program(), "exit" | "false" | "kill") && !is_success(it)
         };
 
+        let always_passes =
+            |it: &ProgramInvocation| is_success(it) || matches!(it.program(), ":" | "true");
+        // A `case` runs only one of its branches.
+        let has_case = self.line.split([' ', ';', '\n']).any(|it| it == "esac");
+
         let commands = &self.parsed.commands;
         commands.iter().any(|it| (it.is_fallback && !fails(it)) || it.is_condition)
-            || commands.last().is_some_and(is_success)
+            || commands.last().is_some_and(always_passes)
+            || has_case
     }
 }
 

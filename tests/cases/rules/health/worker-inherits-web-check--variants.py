@@ -42,3 +42,18 @@ put("start.sh", '#!/bin/sh\nphp artisan migrate 2>&1 && exec "$@"\n')
 assert is_reported(dockerfile=with_entrypoint)
 put("start.sh", '#!/bin/sh\napache2-foreground &\nexec "$@"\n')
 assert not is_reported(dockerfile=with_entrypoint)
+for call in (". /srv/server.env", "./bin/serve", "sh serve", 'for file in /hooks/*; do "$file"; done'):
+    put("start.sh", f'#!/bin/sh\n{call}\nexec "$@"\n')
+    assert not is_reported(dockerfile=with_entrypoint), call
+put("start.sh", '#!/bin/sh\nset -e\n. /venv/bin/activate\n./manage.py migrate\nexec gosu app "$@"\n')
+assert is_reported(dockerfile=with_entrypoint)
+
+assert is_reported(WORKER, WORKER + " --queue=${QUEUE}")
+assert not is_reported(WORKER, WORKER + " ${OPTIONS}")
+assert not is_reported(WORKER, "sh -c '${PREPARE}; " + WORKER + "'")
+assert not is_reported(dockerfile=DOCKERFILE.replace(" || exit 1", "; true"))
+
+# A check in the stage that has the worker's command was written for that worker.
+own_stage = DOCKERFILE.replace('["apache2-foreground"]', WORKER)
+for text in (own_stage, own_stage.replace(f"CMD {WORKER}", f"ENTRYPOINT {WORKER}"), own_stage.replace("AS web", "AS jobs") + "FROM jobs AS web"):
+    assert not is_reported(f"    command: {WORKER}\n", "", dockerfile=text), text
