@@ -117,7 +117,9 @@ fn certbot_run(service: &Service) -> Option<Text> {
         && resolved_image_text(service)
             .is_some_and(|it| image_repository_name(it).starts_with("certbot/"));
     let is_last = line.commands.last().is_some_and(|it| it.program() == "certbot");
-    let waits = line.commands.iter().any(|it| it.program() == "sleep");
+    // A program that is a variable might be `sleep` too.
+    let waits =
+        line.commands.iter().any(|it| it.program() == "sleep" || it.program().contains('$'));
     if !(is_entrypoint || is_last) || waits || known_replica_count(service) == Some(0) {
         return None;
     }
@@ -132,7 +134,7 @@ fn report_certbot(service: &Named<Service>, subcommand: &Text, context: &mut Rul
     let help =
         Help::from("set `deploy.restart_policy.delay` to `12h`, so that it runs twice a day")
             .and_maybe(is_forced.then_some("remove the option that forces a renewal"));
-    let finding = context.report(subcommand, restart_message(service));
+    let finding = context.report_known_part(subcommand, restart_message(service));
     finding.service = Some(service.name.value.clone());
     finding.note("Repeated requests can exceed the rate limits of Let's Encrypt.").help(help);
 }

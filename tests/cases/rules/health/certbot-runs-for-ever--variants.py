@@ -10,3 +10,4 @@ assert not findings_of(RULE, STACK + "    deploy: {restart_policy: {delay: 12h}}
 assert not findings_of(RULE, STACK + "    deploy: {restart_policy: {condition: none}}\n")
 assert not findings_of(RULE, STACK, "command: renew", "entrypoint: [sh, -c, 'while :; do sleep 12h; certbot renew; done']")
 assert not findings_of(RULE, STACK + "    deploy: {replicas: 0}\n")
+assert not findings_of(RULE, STACK, "command: renew", "entrypoint: sh -c '${WAIT}; certbot renew'")
