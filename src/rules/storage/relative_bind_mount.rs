@@ -44,6 +44,7 @@
 //! - Every deploy runs the client outside the swarm: with `DOCKER_HOST=ssh://…`, or on a
 //!   [hosted runner](../scripts.md#hosted-runners), as a deploy action does.
 //! - It can run on any of several nodes, according to your stack file or inventory.
+//! - The deploy passes the stack as `-c <(…)`. The path then starts in `/dev/fd`, so no node has it.
 //!
 //! ## Source
 //!
@@ -91,16 +92,34 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         let is_bind = mount.has_type(MountType::Bind);
         let source = if is_bind { mount.source.as_ref() } else { None };
         let Some(source) = source.or_else(|| bound_directory(mount, stack)) else { continue };
-        if stack.context.inventory.shared_paths.contains_path(&source.value) {
-            continue;
-        }
 
         let written = source_part(context.text(source.span()));
         let is_relative_bind = is_bind && is_relative(written, source, stack);
-        if is_relative_bind || is_of_shell(written) {
+        let is_shared = stack.context.inventory.shared_paths.contains_path(&source.value);
+        if is_relative_bind && stack.tool.reads_descriptor && !written.starts_with(['~', '$']) {
+            report_in_descriptors(source, written, context);
+        } else if !is_shared && (is_relative_bind || is_of_shell(written)) {
             report(service, mount, source, stack, context);
         }
     }
+}
+
+/// Reports a relative `source` in a stack that Docker gets as `-c <(…)`. There is no fix, because the `file` of a
+/// config would start in `/dev/fd` too.
+fn report_in_descriptors(source: &Text, written: &str, context: &mut RuleContext) {
+    let message = format!(
+        "Docker will look for {} in `/dev/fd`, so no task will start",
+        backticked_path(written)
+    );
+    let finding = context.report(source, message);
+    finding.cause =
+        FindingCause::RelativePath { resolved: source.value.clone(), is_off_nodes: true };
+    finding
+        .note("Relative paths start in the directory of the first stack file, which the deploy passes as `<(…)`.")
+        .help(
+            Help::from("pipe the text to `-c -`, so that paths start in the directory of the command")
+                .or("write an absolute path"),
+        );
 }
 
 /// Reports a mount whose `source` depends on the directory or the user of the deploy, such as `./data` or
