@@ -9,6 +9,22 @@ use crate::models::traefik::labels::{TraefikProtocol, TraefikSection};
 use crate::models::traefik::shadow::Router;
 use crate::models::traefik::view::ProxyView;
 
+/// The names, without separators, that leave no doubt that a middleware which was not read is a login.
+const LOGINS: [&str; 9] = [
+    "auth",
+    "authelia",
+    "authentik",
+    "basicauth",
+    "forwardauth",
+    "keycloak",
+    "oauth",
+    "oidc",
+    "sso",
+];
+
+/// The same for an IP address filter.
+const FILTERS: [&str; 4] = ["allowlist", "ipallowlist", "ipwhitelist", "whitelist"];
+
 /// Returns the fault of a `guarded` router if the one among the `others` that gets its requests has no protection.
 pub(super) fn check<'a>(
     guarded: &Router<'a>,
@@ -21,12 +37,12 @@ pub(super) fn check<'a>(
         return None;
     }
     let route = first_route(guarded, view)?;
-    let protection = match (route.login, route.filter) {
-        (Presence::No, _) if route.requests.has_client_filter => return None,
-        (Presence::No, Presence::No) => return None,
-        (Presence::No, _) => "IP address filter",
-        _ => "login",
-    };
+    let has_login = route.login == Presence::Yes || names_middleware(guarded, &LOGINS, view);
+    let has_filter = route.filter == Presence::Yes || names_middleware(guarded, &FILTERS, view);
+    if !has_login && (!has_filter || route.requests.has_client_filter) {
+        return None;
+    }
+    let protection = if has_login { "login" } else { "IP address filter" };
 
     higher.retain(|it| shares_entry_point(it, guarded, view));
     let rivals = higher.into_iter().filter_map(|it| Some((it, first_route(it, view)?)));
@@ -64,6 +80,18 @@ fn is_open(route: &Route) -> bool {
         && route.filter == Presence::No
         && !route.is_redirection
         && !route.may_lead_away
+}
+
+/// Whether a router has a middleware that was not found, and whose whole name is one of `names`. A part proves nothing,
+/// as in `chain-no-auth` and `author-headers`.
+fn names_middleware(router: &Router, names: &[&str], view: &ProxyView) -> bool {
+    let parts = view.parts(router.definition);
+    let mut unread = parts.unknown.iter().filter(|it| it.section == TraefikSection::Middlewares);
+    unread.any(|it| {
+        let name = it.name.split('@').next().unwrap_or_default();
+        let name = name.to_ascii_lowercase().replace(['-', '_'], "");
+        names.contains(&name.trim_start_matches("chain").trim_start_matches("middlewares"))
+    })
 }
 
 /// Whether a router has a plugin or a middleware that was not found. Either can protect it, whatever its name.

@@ -12,6 +12,7 @@
 //! - If a router with higher priority matches all of another router's requests, the second router is never used.
 //! - If that second router has a login or an IP address filter, and the first leads to the same server without one, the
 //!   protected pages are public. Without a `priority`, adding a host name to the open router's rule is enough for this.
+//!   A middleware whose definition wasn't found counts only if its whole name says what it is, as `authelia@file` does.
 //!
 //! Running several Traefik replicas causes a different conflict. The replicas don't share certificates, and a Let's
 //! Encrypt challenge might reach the wrong replica.

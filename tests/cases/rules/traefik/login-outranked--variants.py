@@ -41,3 +41,5 @@ assert not messages("&& PathPrefix(`/admin`)", "&& Path(`/a`)", "admin.middlewar
 for unread in ("chain@file", "members@swarm"):
     assert not messages(label=f"site.middlewares: {unread}"), unread
 assert messages("secure.redirectscheme.scheme: https", 'small.compress: "true"', label="site.middlewares: small")
+for unread in ("author-headers@file", "no-whitelist@file"):
+    assert not messages("middlewares: staff", f"middlewares: {unread}"), unread
