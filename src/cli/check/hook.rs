@@ -193,6 +193,12 @@ fn adapt_to_work_tree(args: &mut Arguments, root: &Path, run: Option<PreCommitRu
         }
     }
 
+    // With `pass_filenames: false`, only pre-commit's option says that all files are meant.
+    if run == Some(PreCommitRun::AllFiles) && !has_names(args, root) {
+        args.changed = false;
+        return;
+    }
+
     // An edit of prose cannot affect a stack, which spares the slow search for untracked files.
     if let Some(documents) = only_prose(args, root) {
         args.paths = documents;

@@ -16,15 +16,18 @@ use crate::repository::disk::hook::{CommitHook, HookFolder, is_on_path};
 pub(super) fn install(directory: &Path, out: &mut dyn Write) -> Result<Outcome, Error> {
     let refusal = |reason: &str| Error::usage(format!("cannot install the hook: {reason}"));
     let hook = CommitHook::locate(directory).map_err(|reason| refusal(&reason))?;
-    if !is_on_path("swarm-plan") {
+    let manager = HookManager::of(&hook);
+    let is_found_by_manager = manager.as_ref().is_some_and(|it| it.finds_npm_programs)
+        && hook.has_npm_program("swarm-plan");
+    if !is_on_path("swarm-plan") && !is_found_by_manager {
         return Err(refusal(
-            "`swarm-plan` is not on PATH, so the hook would block every commit; add its directory to PATH",
+            "`swarm-plan` is not on PATH, so the hook would block every commit; add its directory to PATH, \
+             or install it globally if you run it with npx",
         ));
     }
 
     let path = shown(hook.path.clone());
     let existing = hook.text();
-    let manager = HookManager::of(&hook);
     let is_installed = existing.as_deref().is_some_and(runs_check)
         || manager.as_ref().is_some_and(|it| it.is_installed && it.addition.is_none());
     if is_installed && hook.is_active() {
@@ -74,7 +77,7 @@ fn manager_steps(manager: &HookManager, hook: &CommitHook) -> String {
         Some(addition) => format!("Add this to {file}{}:\n\n{}\n", addition.place, addition.lines),
         None => format!("{file} already has swarm-plan."),
     };
-    let directory = shown(hook.root.join(&manager.directory));
+    let directory = shown(hook.root.clone());
     let place =
         if matches!(&*directory, "" | ".") { String::new() } else { format!(" in {directory}") };
     let caveat = manager.caveat.map_or_default(|it| format!(" {it}"));

@@ -4,6 +4,7 @@
 use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::SourceId;
+use swarm_plan_core::value::shell::argument;
 use swarm_plan_core::yaml::{self, Node};
 
 use crate::cli::init::hook_script::{COMMAND, is_check, runs_check};
@@ -12,6 +13,9 @@ use crate::repository::disk::hook::CommitHook;
 /// The caveat for a tool whose install command fails if `core.hooksPath` is set.
 const NEEDS_USUAL_FOLDER: &str = "It only works once you unset `core.hooksPath`.";
 
+/// Where Husky has its scripts, unless its install command names another folder.
+const HUSKY_FOLDER: &str = ".husky";
+
 /// A tool that a repository uses for its hooks.
 pub(super) struct HookManager {
     pub name: &'static str,
@@ -19,13 +23,14 @@ pub(super) struct HookManager {
     pub file: PathBuf,
     /// The lines to add to `file`. `None` if it already runs swarm-plan for each commit.
     pub addition: Option<Addition>,
-    pub install_command: &'static str,
-    /// Where that command runs, relative to the root.
-    pub directory: PathBuf,
+    /// The command that makes Git start the tool. It runs in the root.
+    pub install_command: String,
     /// A sentence that says why that command would fail.
     pub caveat: Option<&'static str>,
     /// Whether the hook of this clone starts the tool.
     pub is_installed: bool,
+    /// Whether its hooks find the programs in the root's `node_modules/.bin`.
+    pub finds_npm_programs: bool,
 }
 
 /// Lines for a configuration file, with the indentation that they need there.
@@ -45,24 +50,13 @@ impl HookManager {
 }
 
 fn husky(hook: &CommitHook) -> Option<HookManager> {
-    // Husky sets `core.hooksPath` to `.husky/_`, or to `.husky` before version 9. That need not be in the root.
     let in_root = hook.path.strip_prefix(&hook.root).ok();
-    let active = in_root.and_then(|path| path.ancestors().find(|it| it.ends_with(".husky")));
-    let folder = active.unwrap_or(Path::new(".husky"));
-    let directory = folder.parent()?;
-
-    let package = hook.file(directory.join("package.json")).unwrap_or_default();
-    let package: serde_json::Value = serde_json::from_str(&package).unwrap_or_default();
-    let prepare = package["scripts"]["prepare"].as_str().unwrap_or_default();
-    // Version 4 has its hooks under the key `husky`, and leaves a hook of the user alone.
-    let is_dependency =
-        package["devDependencies"]["husky"].is_string() && package["husky"].is_null();
-    if !hook.root.join(folder).is_dir() && !prepare.contains("husky") && !is_dependency {
-        return None;
-    }
-
+    let folder = husky_folder(hook, in_root)?;
     let file = folder.join("pre-commit");
-    let is_before_9 = prepare.contains("husky install") || in_root == Some(&*file);
+
+    let is_old_package =
+        |directory: &Path| prepare_script(&package(hook, directory)).contains("husky install");
+    let is_before_9 = in_root == Some(&*file) || folder.ancestors().skip(1).any(is_old_package);
     let addition = match hook.file(&file) {
         Some(script) if runs_check(&script) => None,
         Some(_) => {
@@ -76,23 +70,97 @@ fn husky(hook: &CommitHook) -> Option<HookManager> {
     };
     Some(HookManager {
         name: "Husky",
-        file,
         addition,
-        install_command: if is_before_9 { "npx husky install" } else { "npx husky" },
-        directory: directory.to_owned(),
+        install_command: husky_install_command(&folder, is_before_9),
         caveat: None,
-        is_installed: active.is_some(),
+        is_installed: in_root.is_some_and(|it| it == file || it == folder.join("_/pre-commit")),
+        finds_npm_programs: !is_before_9,
+        file,
     })
+}
+
+/// Returns the folder of Husky's scripts, if the repository uses Husky. `in_root` is the path of Git's hook.
+fn husky_folder(hook: &CommitHook, in_root: Option<&Path>) -> Option<PathBuf> {
+    // Husky sets `core.hooksPath` to `FOLDER/_`, or to `FOLDER` before version 9.
+    let active = match in_root.and_then(Path::parent) {
+        Some(hooks) if hooks.ends_with("_") => hooks.parent(),
+        hooks => hooks.filter(|it| it.ends_with(HUSKY_FOLDER)),
+    };
+    if let Some(folder) = active.filter(|it| it.file_name().is_some()) {
+        return Some(folder.to_owned());
+    }
+
+    let root_package = package(hook, Path::new(""));
+    let prepare = prepare_script(&root_package);
+    if let Some(folder) = husky_argument(prepare) {
+        return Some(folder.into());
+    }
+    if hook.root.join(HUSKY_FOLDER).is_dir() || prepare.contains("husky") {
+        return Some(HUSKY_FOLDER.into());
+    }
+
+    // Version 4 has its hooks under the key `husky`, and leaves a hook of the user alone.
+    let is_dependency =
+        root_package["devDependencies"]["husky"].is_string() && root_package["husky"].is_null();
+    husky_subfolder(hook).or_else(|| is_dependency.then(|| HUSKY_FOLDER.into()))
+}
+
+/// Returns a committed folder such as `web/.husky`, which `npm install` in `web` will make the folder of the hooks.
+fn husky_subfolder(hook: &CommitHook) -> Option<PathBuf> {
+    let scripts = hook.tracked(":(glob)**/.husky/*");
+    let mut folders = scripts.iter().filter_map(|it| it.parent());
+    // A deeper one can belong to a vendored project, so its package must name it.
+    let is_in_use = |folder: &&Path| {
+        let Some(directory) = folder.parent() else { return false };
+        directory.components().count() == 1
+            || husky_argument(prepare_script(&package(hook, directory)))
+                .is_some_and(|it| Path::new(it) == *folder)
+    };
+    folders.find(is_in_use).map(Path::to_owned)
+}
+
+/// Returns the folder that a script gives to Husky, as in `cd .. && husky web/.husky`.
+fn husky_argument(script: &str) -> Option<&str> {
+    let folder = script.split(['&', '|', ';']).find_map(|command| {
+        let mut words = command.split_whitespace();
+        words.find(|it| *it == "husky")?;
+        words.find(|it| !matches!(*it, "install" | "init"))
+    })?;
+    let folder = folder.trim_matches(['"', '\'']).trim_prefix("./").trim_end_matches('/');
+    let is_path = folder.chars().all(|it| it.is_alphanumeric() || "/._-".contains(it));
+    (is_path && !folder.is_empty() && !folder.starts_with('-')).then_some(folder)
+}
+
+/// Without its folder, Husky would point `core.hooksPath` to `.husky`, and so turn the existing hooks off.
+fn husky_install_command(folder: &Path, is_before_9: bool) -> String {
+    if folder == Path::new(HUSKY_FOLDER) {
+        return if is_before_9 { "npx husky install" } else { "npx husky" }.to_owned();
+    }
+    // In a root without the package, npx fetches the latest version, whose `install` ignores the folder.
+    let command = if is_before_9 { "npx husky@8 install" } else { "npx husky" };
+    format!("{command} {}", argument(&folder.to_string_lossy()))
+}
+
+/// Returns the `package.json` of a `directory`, which is null if there is none.
+fn package(hook: &CommitHook, directory: &Path) -> serde_json::Value {
+    let text = hook.file(directory.join("package.json")).unwrap_or_default();
+    serde_json::from_str(&text).unwrap_or_default()
+}
+
+/// Returns the script that `npm install` runs for a `package`.
+fn prepare_script(package: &serde_json::Value) -> &str {
+    package["scripts"]["prepare"].as_str().unwrap_or_default()
 }
 
 fn pre_commit(hook: &CommitHook, script: &str) -> Option<HookManager> {
     const FILE: &str = ".pre-commit-config.yaml";
     let text = hook.file(FILE)?;
 
-    // A local hook needs no address or version of swarm-plan's repository.
+    // A local hook needs no address or version of swarm-plan's repository. It asks Git for the changed files, because
+    // a top-level `files` or `exclude` that is meant for other hooks would keep the stacks from it.
     let entry = format!(
         "- repo: local\n  hooks:\n    - id: swarm-plan\n      name: swarm-plan\n      entry: {COMMAND}\n      \
-         language: system\n      stages: [pre-commit]\n      always_run: true\n      require_serial: true\n      \
+         language: system\n      stages: [pre-commit]\n      always_run: true\n      pass_filenames: false\n      \
          verbose: true"
     );
     let first_item = lines_below(&text, "repos:").and_then(|lines| lines.first().copied());
@@ -109,10 +177,10 @@ fn pre_commit(hook: &CommitHook, script: &str) -> Option<HookManager> {
         name: "pre-commit",
         file: FILE.into(),
         addition: (!has_pre_commit_entry(&text)).then_some(addition),
-        install_command: "pre-commit install",
-        directory: PathBuf::new(),
+        install_command: "pre-commit install".to_owned(),
         caveat: hook.has_custom_folder.then_some(NEEDS_USUAL_FOLDER),
         is_installed: script.contains("File generated by pre-commit"),
+        finds_npm_programs: false,
     })
 }
 
@@ -170,10 +238,10 @@ fn lefthook(hook: &CommitHook, script: &str) -> Option<HookManager> {
         name: "Lefthook",
         file,
         addition: (!has_entry).then_some(addition),
-        install_command: "lefthook install",
-        directory: PathBuf::new(),
+        install_command: "lefthook install".to_owned(),
         caveat: hook.has_custom_folder.then_some(NEEDS_USUAL_FOLDER),
         is_installed: script.contains("call_lefthook"),
+        finds_npm_programs: false,
     })
 }
 

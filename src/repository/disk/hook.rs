@@ -5,6 +5,9 @@ use std::{env, fs, io};
 
 use crate::repository::disk::{git, normalize_path, read_regular, write};
 
+/// The folder in which npm puts the programs of a project's packages.
+const NPM_PROGRAMS: &str = "node_modules/.bin";
+
 /// The `pre-commit` hook of a repository, which need not exist.
 pub(crate) struct CommitHook {
     /// The root of the work tree.
@@ -71,6 +74,18 @@ impl CommitHook {
         read_text(&self.root.join(path))
     }
 
+    /// Returns the paths from the root of the committed files that match a `pathspec`.
+    pub(crate) fn tracked(&self, pathspec: &str) -> Vec<PathBuf> {
+        let listing =
+            git::answer(&self.root, &["ls-files", "-z", "--", pathspec]).unwrap_or_default();
+        listing.split_terminator('\0').map(PathBuf::from).collect()
+    }
+
+    /// Whether npm has installed a `program` in the root.
+    pub(crate) fn has_npm_program(&self, program: &str) -> bool {
+        is_executable(&self.root.join(NPM_PROGRAMS).join(program))
+    }
+
     /// Creates the hook and its folder. Fails if the hook exists.
     pub(crate) fn create(&self, script: &str) -> io::Result<()> {
         fs::create_dir_all(self.path.parent().unwrap_or(&self.root))?;
@@ -79,10 +94,13 @@ impl CommitHook {
 }
 
 /// Whether a hook can start a `program` by its name. Git runs hooks in the root, so a relative entry does not count.
+/// Nor does the entry that npx adds for the duration of one command.
 pub(crate) fn is_on_path(program: &str) -> bool {
     let name = format!("{program}{}", env::consts::EXE_SUFFIX);
     let path = env::var_os("PATH").unwrap_or_default();
-    env::split_paths(&path).any(|it| it.is_absolute() && is_executable(&it.join(&name)))
+    let mut lasting =
+        env::split_paths(&path).filter(|it| it.is_absolute() && !it.ends_with(NPM_PROGRAMS));
+    lasting.any(|it| is_executable(&it.join(&name)))
 }
 
 /// Follows links, because some teams make `.git/hooks` a link to a committed folder.
