@@ -45,7 +45,8 @@
 //! ## Details
 //!
 //! The rule also checks a committed `.env`, and any other committed env file that your deploy script loads, for the
-//! variables that the stack or the script uses.
+//! variables that the stack or the script uses. Before you remove a variable from such a file, remove its uses from the
+//! stack, because Docker rejects `${NAME:?}` without a value.
 //!
 //! ## Source
 //!

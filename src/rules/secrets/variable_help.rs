@@ -14,7 +14,7 @@ use crate::rules::framework::finding::{CostRole, Help};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::secrets::leak::{READ_BY_APPLICATION, is_outside_git, use_secret};
 use crate::rules::secrets::names::PasswordNames;
-use crate::rules::secrets::receivers::is_in_file_of_deploy;
+use crate::rules::secrets::receivers::{Receiver, is_in_file_of_deploy};
 use crate::rules::shared::start::{lacks_shell, start_in_script};
 
 /// Returns the help for a secret in a variable, naming the image's `_FILE` variable if it has one.
@@ -80,7 +80,7 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
             } else {
                 format!("remove {} from `environment`", backticked(name))
             };
-            read_then_remove(secret, "read by the command", step, &further, removal)
+            read_then_remove(secret, "read by the command", step, &further, vec![removal])
                 .and_maybe(leftover)
                 .or_maybe(as_variable())
         }
@@ -92,8 +92,72 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
             let help = with_steps(without_file_variable(service, name, secret));
             help.or_maybe(upgrade).or_maybe(as_variable())
         }
+        _ if is_in_file_of_deploy(exposure, stack) && holder.is_only_password => {
+            edit_receivers(&names, &further, leftover, stack, context).or_maybe(as_variable())
+        }
         _ => read_by_application(secret, &further, removal).or_maybe(as_variable()),
     }
+}
+
+/// The number of variables that get a step of their own in one help.
+const MOST_EDITS: usize = 5;
+
+/// Returns the help for a variable of the deploy. Once the `last` step removes it, Docker rejects `${NAME:?}`, and
+/// passes an empty value for `${NAME}`. So each variable of a service that uses it has to go first.
+fn edit_receivers(
+    names: &PasswordNames,
+    further: &[&str],
+    last: Option<String>,
+    stack: &Stack,
+    context: &RuleContext,
+) -> Help {
+    let secret = names.secret.as_str();
+    let mut steps = Vec::new();
+    let mut is_exact = !names.receivers.is_empty();
+    for receiver in names.receivers.iter().take(MOST_EDITS) {
+        if let Some(edit) = exact_edit(receiver, secret, stack, context) {
+            steps.extend(edit);
+        } else {
+            is_exact = false;
+            let removal = removal_step(&receiver.variable, !receiver.has_more);
+            let place = if receiver.has_more { "in" } else { "from" };
+            steps.push(format!(
+                "{removal} {place} the `environment` of {}",
+                backticked(&receiver.service)
+            ));
+        }
+    }
+    steps.dedup();
+    if names.receivers.len() > MOST_EDITS {
+        is_exact = false;
+        steps.push("do the same wherever else the stack uses this variable".to_owned());
+    }
+    steps.extend(last);
+
+    if is_exact {
+        let further = further.iter().map(|it| (*it).to_owned());
+        return use_secret(secret, further.chain(steps)).of_kind("read by each image");
+    }
+    read_then_remove(secret, READ_BY_APPLICATION, application_step(secret), further, steps)
+}
+
+/// Returns the steps that make a `receiver` read a `secret`, if its image takes a file with only the password.
+fn exact_edit(
+    receiver: &Receiver,
+    secret: &str,
+    stack: &Stack,
+    context: &RuleContext,
+) -> Option<Vec<String>> {
+    let name = receiver.variable.as_str();
+    let reader = file_support(stack.service(&receiver.service)?, name).reader()?;
+    if receiver.has_more || reader.format.is_some() {
+        return None;
+    }
+
+    let replace = replacement_step(&reader, name, secret, separator(receiver.span, name, context));
+    let mut steps = vec![format!("in {}, {replace}", backticked(&receiver.service))];
+    steps.extend(secret_steps(&reader));
+    Some(steps)
 }
 
 /// Returns the steps for all else that needs a password: health checks, commands, and the other services that get it.
@@ -161,11 +225,14 @@ pub(super) fn removal_step(name: &str, is_only_password: bool) -> String {
 
 /// Returns the help for an image whose support for secrets is unknown. The `further` steps precede the `removal`.
 pub(super) fn read_by_application(secret: &str, further: &[&str], removal: String) -> Help {
-    let step = format!(
+    read_then_remove(secret, READ_BY_APPLICATION, application_step(secret), further, vec![removal])
+}
+
+fn application_step(secret: &str) -> String {
+    format!(
         "make the application read {} (see `swarm-plan rules secret-in-environment`)",
         secret_path(secret)
-    );
-    read_then_remove(secret, READ_BY_APPLICATION, step, further, removal)
+    )
 }
 
 /// Returns a help of this `kind`. The old value goes last, because the service needs it until it reads the secret.
@@ -174,10 +241,10 @@ fn read_then_remove(
     kind: &str,
     reading: String,
     further: &[&str],
-    removal: String,
+    removals: Vec<String>,
 ) -> Help {
     let further: Vec<_> = further.iter().map(|it| (*it).to_owned()).collect();
-    use_secret(secret, [reading].into_iter().chain(further.clone()).chain([removal]))
+    use_secret(secret, [reading].into_iter().chain(further.clone()).chain(removals))
         .of_kind_with_steps(kind, further)
 }
 
@@ -210,10 +277,19 @@ fn separator(value: Span, name: &str, context: &RuleContext) -> &'static str {
 }
 
 fn use_file_variable(reader: &FileReader, name: &str, secret: &str, separator: &str) -> Help {
+    replace_with_file_variable(
+        reader,
+        name,
+        secret,
+        replacement_step(reader, name, secret, separator),
+    )
+}
+
+/// Returns the step that puts the variable of a `reader` in the place of the variable `name`.
+fn replacement_step(reader: &FileReader, name: &str, secret: &str, separator: &str) -> String {
     let value = reader.reference(secret);
     let setting = backticked_snippet(&format!("{}{separator}{value}", reader.variable));
-    let replace = format!("replace {} with {setting}", backticked(name));
-    replace_with_file_variable(reader, name, secret, replace)
+    format!("replace {} with {setting}", backticked(name))
 }
 
 /// Returns the help that creates a `secret` for the variable `name`, and ends with the step that `replaces` it.
