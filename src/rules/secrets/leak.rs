@@ -134,7 +134,7 @@ fn strength(exposure: &Exposure) -> PasswordStrength {
     match (leak.gravity, leak.kind) {
         (LeakSeverity::Placeholder, _) | (_, LeakKind::Hash { .. }) => PasswordStrength::Substitute,
         (LeakSeverity::Minor, _) => PasswordStrength::Weak,
-        (_, LeakKind::Token { .. } | LeakKind::PrivateKey) => PasswordStrength::Key,
+        (_, LeakKind::Token { .. } | LeakKind::PrivateKey) => PasswordStrength::Token,
         _ if is_called_password || leak.length < SHORTEST_KEY => PasswordStrength::Strong,
         _ => PasswordStrength::Key,
     }

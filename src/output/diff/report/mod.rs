@@ -330,6 +330,24 @@ fn counted_findings<'a>(shown: &[(&str, &'a Problem)], policy: Policy) -> Vec<&'
     counted
 }
 
+/// Sorts the passwords among `problems` by strength, so that a real token is not one of those that a block only counts.
+/// Other problems keep their places.
+fn with_urgent_passwords_first<'a>(
+    mut problems: Vec<(&'a str, &'a Problem, usize)>,
+) -> Vec<(&'a str, &'a Problem, usize)> {
+    let strength = |problem: &Problem| Some(problem.finding.as_ref()?.cause.password()?.strength);
+    let mut passwords: Vec<_> =
+        problems.iter().copied().filter(|(_, it, _)| strength(it).is_some()).collect();
+    passwords
+        .sort_by_key(|(_, it, _)| (it.block.is_existing, Reverse(it.block.severity), strength(it)));
+
+    let places = problems.iter_mut().filter(|(_, it, _)| strength(it).is_some());
+    for (place, password) in places.zip(passwords) {
+        *place = password;
+    }
+    problems
+}
+
 /// Turns problems, each with the label of its stack, into the blocks that a report prints.
 ///
 /// Problems with the same remedy share a block, and a note is printed only once. Without `-v`, a finding does not quote
@@ -345,7 +363,7 @@ fn to_finding_blocks(
     let problems = if shows_all {
         problems.iter().map(|&(stack, problem)| (stack, problem, 0)).collect()
     } else {
-        old_rejection::folded(problems)
+        with_urgent_passwords_first(old_rejection::folded(problems))
     };
     let blocks = problems.into_iter().map(|(stack, problem, omitted_others)| {
         let mut block = FindingBlock {

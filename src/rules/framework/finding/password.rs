@@ -22,7 +22,9 @@ pub(crate) struct ExposedPassword {
 /// How much a password gives away, with the most urgent first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum PasswordStrength {
-    /// A generated key or token, which probably opens an account elsewhere.
+    /// It has the format of a provider's token or of a private key.
+    Token,
+    /// A long key, which probably opens an account elsewhere.
     Key,
     Strong,
     /// It is easy to guess, and so probably a throwaway value.
