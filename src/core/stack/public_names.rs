@@ -7,7 +7,7 @@ use crate::secret::unmistakable::is_unmistakable;
 use crate::source::Span;
 use crate::stack::environment::Environment;
 use crate::stack::model::Text;
-use crate::stack::{Stack, VariableUse};
+use crate::stack::{Service, Stack, VariableUse};
 use crate::value::namespace::Namespace;
 
 /// The variables that sound like secrets but only name an object, as `DB_SECRET` in `name: ${DB_SECRET}`.
@@ -49,7 +49,8 @@ impl NamingVariables {
     }
 }
 
-/// Returns the name of the stack and those of its objects, except for names into which a secret has slipped.
+/// Returns the names of the stack, of its objects and of the variables that its commands read, except for names into
+/// which a secret has slipped.
 ///
 /// Reports don't mask these names, because Docker lists them to everyone. An explicit `name`, unlike a key,
 /// can contain variables, and so the value of a credential.
@@ -80,7 +81,25 @@ pub fn public_names(
             None => names.push(Namespace(stack_name).qualify(&key.value)),
         }
     }
+    names.extend(stack.services.iter().flat_map(|it| variables_read_by_commands(it)));
     names
+}
+
+/// Returns the variables that a service both sets and reads in a command, as in `--requirepass $$REDIS_PASSWORD`.
+///
+/// Only the definition shows that this is no password which starts with `$`. A change can remove it, and its report
+/// must still name the variable.
+fn variables_read_by_commands(service: &Service) -> Vec<String> {
+    let command = service.entrypoint.iter().chain(&service.command).flat_map(|it| it.iter());
+    let test = service.healthcheck.iter().flat_map(|it| &it.test);
+    let after_dollars = command.chain(test).flat_map(|it| it.value.split('$').skip(1));
+    let ends_name = |it: char| !it.is_ascii_alphanumeric() && it != '_';
+    let read: BTreeSet<_> =
+        after_dollars.filter_map(|it| it.trim_prefix('{').split(ends_name).next()).collect();
+
+    let defined =
+        service.environment.iter().filter(|it| it.value.is_some()).map(|it| &it.name.value);
+    defined.filter(|it| read.contains(it.as_str())).cloned().collect()
 }
 
 /// Whether a text is written like the name of an object, and not like a generated password or a token.
