@@ -8,6 +8,7 @@ use std::sync::OnceLock;
 
 use indexmap::IndexSet;
 
+use crate::cluster::running::DeployedState;
 use crate::image::build::Builds;
 use crate::image::quirks::keeps_newline;
 use crate::limit::Cuts;
@@ -71,6 +72,8 @@ pub struct StackContext {
     pub is_established: bool,
     /// The name of a running stack with the same services, if the name of this one is a guess.
     pub running_twin: Option<String>,
+    /// The real swarm that the stack is deployed to, if it was read.
+    pub real_swarm: Option<Box<DeployedState>>,
     /// The strings in which a real swarm differs from the files.
     pub running_texts: RunningTexts,
     /// What a report may show of a real swarm, and of the variables of a deploy to it.

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use crate::source::{Named, SourceId, ValueLocation};
 use crate::stack::derived::DerivedCache;
-use crate::stack::model::{Text, is_true, text};
+use crate::stack::model::{FileObject, Text, is_true, text};
 use crate::stack::neighborhood::NeighborKey;
 use crate::stack::{Network, Service, Stack};
 use crate::value::namespace::Namespace;
@@ -74,6 +74,8 @@ pub struct NeighborStack {
     pub networks: BTreeSet<String>,
     /// The subnets of the networks that its deploy creates, each with the network's name in the swarm.
     pub subnets: Vec<(String, String)>,
+    /// The names in the swarm of the secrets that it declares.
+    pub secrets: Vec<String>,
     /// Its proxies with their files.
     pub routing: DerivedCache,
     /// The paths of its stack files for messages, by the sources that its spans refer to.
@@ -123,12 +125,19 @@ pub fn of_stack(stack: &Stack, name: &str, file: &str) -> NeighborStack {
         written.map(move |it| (name.clone(), it.value.clone()))
     });
 
+    let secret_name = |secret: &Named<FileObject>| match text(secret.value.name.as_ref()) {
+        "" if is_true(&secret.external) => secret.name.value.clone(),
+        "" => Namespace(name).qualify(&secret.name.value),
+        own => own.to_owned(),
+    };
+
     NeighborStack {
         name: name.to_owned(),
         file: file.to_owned(),
         services: stack.services.iter().map(|service| of_service(service, stack, name)).collect(),
         networks: created(stack).map(|it| it.value.clone()).collect(),
         subnets: subnets.collect(),
+        secrets: stack.secrets.iter().map(secret_name).collect(),
         ..NeighborStack::default()
     }
 }

@@ -3,6 +3,8 @@
 use rustc_hash::FxHashSet;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::neighborhood::NeighborKey;
+use swarm_plan_core::stack::neighbors::NeighborStack;
 
 /// The longest name of a secret that Swarm accepts.
 const LONGEST: usize = 64;
@@ -11,7 +13,7 @@ const SEPARATORS: [char; 3] = ['_', '-', '.'];
 
 /// The names that the secrets of a stack have, or have been offered.
 pub(super) struct SecretNames<'a> {
-    stack_name: &'a str,
+    stack: &'a Stack,
     /// In lower case, because Swarm ignores the case of a name.
     taken: FxHashSet<String>,
 }
@@ -30,16 +32,13 @@ impl<'a> SecretNames<'a> {
         });
         let targets = stack.services.iter().flat_map(|it| &it.secrets).flat_map(|it| &it.target);
         let files = targets.map(|it| it.trim_start_matches("/run/secrets/").to_owned());
-        Self {
-            stack_name,
-            taken: declared.chain(files).map(|it| it.to_ascii_lowercase()).collect(),
-        }
+        Self { stack, taken: declared.chain(files).map(|it| it.to_ascii_lowercase()).collect() }
     }
 
     /// Returns a new name for the secret that replaces a `variable`. The name of an external secret is global in the
     /// swarm, so it includes the stack and the service. It repeats a word only if the shorter name is taken.
     pub(super) fn take(&mut self, service: Option<&str>, variable: &str) -> String {
-        let stack = accepted(self.stack_name);
+        let stack = accepted(&self.stack.context.stack_name);
         let rest = accepted(
             &[service, Some(variable)].into_iter().flatten().collect::<Vec<_>>().join("_"),
         );
@@ -49,16 +48,42 @@ impl<'a> SecretNames<'a> {
         let full = format!("{stack}_{rest}");
 
         let mut name = shortened(&short, LONGEST).to_owned();
-        if self.taken.contains(&name) {
+        if self.is_taken(&name) {
             shortened(&full, LONGEST).clone_into(&mut name);
         }
         let mut number = 1;
-        while !self.taken.insert(name.clone()) {
+        while self.is_taken(&name) {
             number += 1;
             let suffix = format!("_{number}");
             name = format!("{}{suffix}", shortened(&short, LONGEST - suffix.len()));
         }
+        self.taken.insert(name.clone());
         name
+    }
+
+    fn is_taken(&self, name: &str) -> bool {
+        self.taken.contains(name)
+            || self.stack.neighborhood().stacks(DeclaredSecret(name.to_owned())).next().is_some()
+            || self.is_used_in_swarm(name)
+    }
+
+    /// A secret that no service uses does not count, because the user may just have created it as a help says.
+    fn is_used_in_swarm(&self, name: &str) -> bool {
+        let Some(swarm) = &self.stack.context.real_swarm else { return false };
+        let mut used =
+            swarm.services.values().flat_map(|it| &it.spec.task_template.container_spec.secrets);
+        // The lookup spares nearly every name the search through all services.
+        swarm.secrets.contains_key(name) && used.any(|it| it.name == name)
+    }
+}
+
+/// The name in the swarm of a secret that another stack declares, in lower case.
+#[derive(PartialEq, Eq, Hash)]
+struct DeclaredSecret(String);
+
+impl NeighborKey for DeclaredSecret {
+    fn of_stack(stack: &NeighborStack) -> Vec<Self> {
+        stack.secrets.iter().map(|it| Self(it.to_ascii_lowercase())).collect()
     }
 }
 
