@@ -135,10 +135,14 @@ pub(super) fn has_escaped_dollar(
 ) -> bool {
     let is_interpolated =
         stack.files.iter().any(|it| it.source == exposure.span.source && it.interpolated.is_some());
+    // The span of a password that starts with `$` leaves out the sign that escapes it.
+    let written = context.text(exposure.span);
+    let before = context.whole_text(exposure.span).get(..exposure.span.start()).unwrap_or_default();
+    let starts_escaped = written.starts_with('$') && before.ends_with('$');
     is_interpolated
         && !exposure.leak.in_default
         && exposure.section != Section::Comment
-        && context.text(exposure.span).contains("$$")
+        && (starts_escaped || written.contains("$$"))
 }
 
 impl StackNames {
