@@ -127,12 +127,18 @@ impl Credential<'_> {
         while let Some(shorter) = ADDRESS_ENDINGS.iter().find_map(|it| start.strip_suffix(it)) {
             start = shorter.trim_end_matches(['_', '.', '-']);
         }
-        let Some(own) = self.name_without_ending().filter(|_| !start.is_empty()) else {
+        let Some(own) = self.name_without_ending().filter(|_| !setting.is_empty()) else {
             return false;
         };
         let rest =
             own.to_ascii_uppercase().strip_prefix(start).map(|it| it.replace(['_', '.', '-'], ""));
-        rest.is_some_and(|it| matches!(it.as_str(), "" | "ROOT" | "USER"))
+        match rest.as_deref() {
+            // That includes a bare `PASSWORD` beside `HOST`, as Odoo has them.
+            Some("") => true,
+            // As in `REDIS_HOST_PASSWORD`. Beside a bare `HOST`, `ADMIN_PASSWORD` is that of the application itself.
+            Some("ADMIN" | "HOST" | "ROOT" | "USER") => !start.is_empty(),
+            _ => false,
+        }
     }
 
     /// Returns `DB_` for `DB_PASSWORD`, and `None` for a name such as `DB_ENCRYPTION_KEY`.
