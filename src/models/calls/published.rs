@@ -21,6 +21,9 @@ const GATEWAYS: [&str; 3] = ["172.17.0.1", "172.18.0.1", "host.docker.internal"]
 /// Where the `fluentd` driver sends logs by default.
 const FLUENTD: &str = "localhost:24224";
 
+/// The ports that logging drivers use if the address in these options has none.
+const DEFAULT_LOG_PORTS: [(&str, u16); 2] = [("fluentd-address", 24224), ("syslog-address", 514)];
+
 /// A service that needs a published port.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct PortUser {
@@ -80,20 +83,25 @@ impl NeighborKey for CalledPort {
 fn engine_calls(service: &Service) -> impl Iterator<Item = (PortNeed, &str, Option<u16>)> {
     let options = service.logging.iter().flat_map(|it| it.options.iter().flatten());
     let targets = options.filter(|it| it.name.ends_with("-address") || it.name.ends_with("-url"));
-    let mut values: Vec<_> = targets.map(|it| (PortNeed::Logs, it.value.as_str())).collect();
+    let default_port = |option: &str| {
+        DEFAULT_LOG_PORTS.iter().find(|(name, _)| *name == option).map(|(_, port)| *port)
+    };
+    let mut values: Vec<_> = targets
+        .map(|it| (PortNeed::Logs, it.value.as_str(), default_port(it.name.as_str())))
+        .collect();
     if values.is_empty()
         && service.logging.as_ref().is_some_and(|it| text(it.driver.as_ref()) == "fluentd")
     {
-        values.push((PortNeed::Logs, FLUENTD));
+        values.push((PortNeed::Logs, FLUENTD, None));
     }
     if let Some((registry, _)) = text(service.image.as_ref()).split_once('/') {
-        values.push((PortNeed::Image, registry));
+        values.push((PortNeed::Image, registry, None));
     }
 
-    values.into_iter().flat_map(|(purpose, value)| {
+    values.into_iter().flat_map(|(purpose, value, fallback)| {
         addresses(value, ExpectedValue::Address)
             .into_iter()
-            .map(move |it| (purpose, &value[it.host], it.port))
+            .map(move |it| (purpose, &value[it.host], it.port.or(fallback)))
     })
 }
 
