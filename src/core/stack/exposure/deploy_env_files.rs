@@ -144,7 +144,8 @@ fn is_instruction(value: &str) -> bool {
 /// Whether a value is a run of one letter, after at most the prefix of a provider, as in `sk-XXXXXXXX` or `AKIAXXXXXXXX`.
 fn is_crossed_out(value: &str) -> bool {
     const SEPARATORS: [char; 3] = ['-', '_', '.'];
-    const SHORTEST_RUN: usize = 4;
+    const FEWEST_CROSSES: usize = 4;
+    const SHORTEST_RUN: usize = 8;
     /// The length of the longest word in a prefix, such as `github` in `github_pat_`.
     const LONGEST_WORD: usize = 6;
 
@@ -155,8 +156,12 @@ fn is_crossed_out(value: &str) -> bool {
         let has_both_cases = word.contains(char::is_uppercase) && word.contains(char::is_lowercase);
         word.len() <= LONGEST_WORD && (!has_both_cases || word.chars().all(char::is_alphabetic))
     };
+    // A real key can end in a few equal letters, as `K7Q2M9-ZP4RT8-AAAA` does.
+    let run = value[prefix.len()..].matches(letter).count();
+    let may_be_key = prefix.contains(char::is_uppercase) && prefix.contains(char::is_numeric);
+    let has_crosses = matches!(letter, 'x' | 'X') && run >= FEWEST_CROSSES && !may_be_key;
     letter.is_ascii_alphabetic()
-        && value[prefix.len()..].matches(letter).count() >= SHORTEST_RUN
+        && (has_crosses || run >= SHORTEST_RUN.max(prefix.len()))
         && prefix.split(SEPARATORS).count() <= 3
         && prefix.split(SEPARATORS).all(is_word)
 }
