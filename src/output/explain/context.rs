@@ -51,7 +51,10 @@ impl NormalizedInput {
         let is_same_message = start >= self.lines(range).start
             || self.text[start..].starts_with("yaml: unmarshal errors:");
         let before = &self.text[self.lines(&(start..start)).start..start];
-        is_same_message && !PREFIX.as_ref().is_some_and(|it| it.is_match(before))
+        // Docker says "failed to …" only about its requests, which come after it has parsed the stack file.
+        let is_of_docker =
+            !before.contains("failed to ") && PREFIX.as_ref().is_some_and(|it| it.is_match(before));
+        is_same_message && !is_of_docker
     }
 }
 
