@@ -50,6 +50,7 @@
 //!
 //! Docker manual, "Manage sensitive data with Docker secrets". Reported in docker/docs#18651.
 
+mod affix;
 mod configs;
 
 use std::collections::BTreeSet;
@@ -72,6 +73,7 @@ use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{
     Absence, ChangeRole, Check, FailureScope, Group, Rule, RuleContext, RuleImpact,
 };
+use crate::rules::references::secret_file_path_mismatch::affix::Affix;
 use crate::rules::shared::named_files::SECRETS;
 
 pub(crate) const RULE: Rule = Rule {
@@ -183,7 +185,7 @@ fn report(
 ) {
     let path = value.value.as_str();
     let is_declared = stack.secrets.iter().any(|it| it.name.value == file_name(path));
-    let meant = meant_path(path, is_declared, service, stack);
+    let meant = meant_path(path, &variable.name, is_declared, service, stack);
     let renamed =
         meant.as_ref().and_then(|meant| Patch::part(value.place, &(0..path.len()), meant));
 
@@ -205,8 +207,14 @@ fn report(
         .fix(Patch::risky(renamed, "use the path of the secret that the service has"));
 }
 
-/// Returns the path of the service's secret that `path` most likely means.
-fn meant_path(path: &str, is_declared: bool, service: &Service, stack: &Stack) -> Option<String> {
+/// Returns the path of the service's secret that the `path` in a `variable` most likely means.
+fn meant_path(
+    path: &str,
+    variable: &str,
+    is_declared: bool,
+    service: &Named<Service>,
+    stack: &Stack,
+) -> Option<String> {
     // A secret that the service has under another path is still the one that is meant.
     let meant = made_from(path, stack).unwrap_or(file_name(path));
     if let Some(secret) = service.secrets.iter().find(|it| text(it.source.as_ref()) == meant) {
@@ -225,12 +233,19 @@ fn meant_path(path: &str, is_declared: bool, service: &Service, stack: &Stack) -
             || (!is_declared && is_only_pair && is_of_same_kind(own))
             || (!is_declared && is_same_secret(file_name(own), file_name(path)))
     });
-    similar.or_else(|| unread_with_affix(path, service, stack).filter(|_| !is_declared))
+    similar.or_else(|| {
+        unread_with_affix(path, Some(variable), service, stack).filter(|_| !is_declared)
+    })
 }
 
 /// Returns the path of the service's only secret that nothing reads, and whose name differs from that in `path` by a
-/// prefix or a suffix, as `shop_mail_user` does from `mail_user`.
-fn unread_with_affix(path: &str, service: &Service, stack: &Stack) -> Option<String> {
+/// prefix or a suffix, as `shop_mail_user` does from `mail_user`. `variable` is the one that has the path, if any.
+fn unread_with_affix(
+    path: &str,
+    variable: Option<&str>,
+    service: &Named<Service>,
+    stack: &Stack,
+) -> Option<String> {
     let values = service.environment.iter().flat_map(|it| &it.value);
     let test = service.healthcheck.iter().flat_map(|it| &it.test);
     let settings = values.chain(command_line(service)).chain(test).map(|it| it.as_str());
@@ -244,53 +259,23 @@ fn unread_with_affix(path: &str, service: &Service, stack: &Stack) -> Option<Str
     // Two missing files cannot both mean one secret.
     let named = texts.iter().flat_map(|it| absolute_paths(it)).filter(|it| is_secret_path(it));
     let other_missing: Vec<_> = named.filter(|it| *it != path && !may_exist(service, it)).collect();
-    let may_mean = |wanted: &str, own: &str| differs_by_affix(file_name(own), file_name(wanted));
-    let is_contested = |own: &str| other_missing.iter().any(|other| may_mean(other, own));
+    let owners = [stack.context.stack_name.as_str(), service.name.as_str()];
+    let find_affix =
+        |own: &str, wanted: &str| Affix::between(file_name(own), file_name(wanted), owners);
+    let is_contested =
+        |own: &str| other_missing.iter().any(|other| find_affix(own, other).is_some());
+    let is_meant = |own: &str| match find_affix(own, path) {
+        Some(Affix::Neutral) => true,
+        Some(Affix::OtherPrefix) => {
+            variable.is_some_and(|it| affix::has_words_of(file_name(own), it))
+        }
+        None => false,
+    };
 
     let own_paths = service.secrets.iter().map(secret_path);
     let mut candidates =
-        own_paths.filter(|own| may_mean(path, own) && !is_read(own) && !is_contested(own));
+        own_paths.filter(|own| is_meant(own) && !is_read(own) && !is_contested(own));
     candidates.next().filter(|_| candidates.next().is_none())
-}
-
-/// Whether one name is the other with more words around it, which don't make it another credential. `mail_user_password`
-/// is not `mail_user`.
-fn differs_by_affix(one: &str, other: &str) -> bool {
-    const PURPOSES: [&str; 19] = [
-        "admin",
-        "backup",
-        "ca",
-        "cert",
-        "crt",
-        "id",
-        "key",
-        "pass",
-        "passwd",
-        "password",
-        "pub",
-        "readonly",
-        "replica",
-        "replication",
-        "ro",
-        "root",
-        "token",
-        "user",
-        "username",
-    ];
-
-    let mut names = [one, other].map(|name| {
-        let words = name.split(['_', '-', '.']).filter(|it| !it.is_empty());
-        words.map(str::to_lowercase).collect::<Vec<_>>()
-    });
-    names.sort_by_key(Vec::len);
-    let [short, long] = names;
-    let changes_purpose =
-        |word: &String| PURPOSES.contains(&word.as_str()) && !short.contains(word);
-    // `smtp_password` is not the only thing that `password` can mean.
-    let is_specific = short.iter().any(|it| !PURPOSES.contains(&it.as_str()));
-    is_specific
-        && long.windows(short.len()).any(|it| it == short)
-        && !long.iter().any(changes_purpose)
 }
 
 /// Reports a path such as `/run/secrets/db_password` in the entrypoint, the command or the health check, if the
@@ -329,8 +314,8 @@ fn check_commands(service: &Named<Service>, stack: &Stack, context: &mut RuleCon
             text(secret.source.as_ref()) == name || is_misspelled
         });
         let meant = meant_secret.map(|(_, target)| target.clone());
-        let meant =
-            meant.or_else(|| unread_with_affix(path, service, stack).filter(|_| !is_declared));
+        let meant = meant
+            .or_else(|| unread_with_affix(path, None, service, stack).filter(|_| !is_declared));
 
         let message = format!(
             "{} does not have the secret file {}",
