@@ -58,7 +58,8 @@ fn port(service: &Service, key: &str) -> Option<ValueLocation> {
     };
     let published: u32 = key.split([':', '/']).next()?.parse().ok()?;
     let own = |it: &&crate::stack::model::Port| {
-        number(&it.published) == published || number(&it.target) == published
+        (number(&it.published) == published || number(&it.target) == published)
+            && key.ends_with("/udp") == (it.transport() == "udp")
     };
     service.ports.iter().find(own).map(|it| it.place)
 }
