@@ -287,9 +287,11 @@ fn reports_judge_nothing() {
     found.retain(|it| it.starts_with("output/"));
     assert_eq!(found, [""; 0], "src/output only prints, so call this in src/review");
 
-    // The layers keep `review::verdict` out of reach. These are in lower layers.
-    let reweighs = r"\.(with_effect|with_blame|joined_with)\(|\bid::[A-Z]";
-    let mut found = files_with(reweighs, &[".with_effect(", ".with_blame(", ".joined_with("]);
+    // The layers keep `review::verdict` out of reach. These are in a lower layer, and Rust can limit an item only to a
+    // module that contains it, so it cannot offer them to `review` without offering them to `output`.
+    let reweighs = r"\.(with_effect|with_blame|joined_with)\(|\bVerdict::new\(|\bid::[A-Z]";
+    let examples = [".with_effect(", ".with_blame(", ".joined_with(", "Verdict::new("];
+    let mut found = files_with(reweighs, &examples);
     found.retain(|it| it.starts_with("output/"));
     assert_eq!(found, [""; 0], "weigh in src/review, and ask for the `RuleTopic` of a rule");
 }
