@@ -3,8 +3,9 @@
 use std::ops::Range;
 use std::sync::LazyLock;
 
-use regex::Regex;
+use regex::{Match, Regex};
 
+use crate::private::shape::looks_like_split_key;
 use crate::private::{MASK, looks_generated, pieces};
 use crate::secret;
 
@@ -15,14 +16,33 @@ static SECRET_WORD: LazyLock<Regex> = LazyLock::new(|| {
     Regex::new(&format!(r#"(?i-u)({words})s?(["']?\s*[:=]\s*|\s+)?"#)).expect("a valid pattern")
 });
 
-/// The start of an entry such as `ann:PASSWORD` or `"ann" "PASSWORD"`.
+/// The start of an entry such as `ann:PASSWORD`, `*:5432:shop:ann:PASSWORD` or `"ann" "PASSWORD"`.
 static ACCOUNT: LazyLock<Regex> = LazyLock::new(|| {
-    Regex::new(r#"(?-u)^([\w.@-]+:[!-~]|"[\w.@-]+"\s+")"#).expect("a valid pattern")
+    Regex::new(r#"(?-u)^([\w.@*/-]+:[!-~]|"[\w.@-]+"\s+")"#).expect("a valid pattern")
 });
 
 /// The key of a value whose name is in another attribute, element or line.
 static VALUE_KEY: LazyLock<Regex> =
     LazyLock::new(|| Regex::new(r#"(?i-u)\bvalue["']?\s*[:=>]\s*"#).expect("a valid pattern"));
+
+/// The start of a setting, such as `db.password =`.
+static SETTING: LazyLock<Regex> =
+    LazyLock::new(|| Regex::new(r#"(?-u)^["']?[\w.-]+["']?\s*[:=]"#).expect("a valid pattern"));
+
+/// The end of a key without a value, which can have YAML's anchors, tags and signs of a block, as `password: !vault |` does.
+static NO_VALUE: LazyLock<Regex> =
+    LazyLock::new(|| Regex::new(r"[:=]( *[&!|>][^ ]*)*$").expect("a valid pattern"));
+
+/// The start of a here-document, with the word that ends it.
+static HERE_DOCUMENT: LazyLock<Regex> =
+    LazyLock::new(|| Regex::new(r#"(?-u)<<[-~]?\s*["'\\]?(\w+)"#).expect("a valid pattern"));
+
+/// Text between spaces and quotes. The first group says what it is: a name, as in `salt=`, or the host of a URL.
+static RUN: LazyLock<Regex> = LazyLock::new(|| {
+    let name = "[a-zA-Z0-9_.-]+";
+    let pattern = format!(r#"((?:{name}=)?(?:{name}:(?://{name}(?::[0-9]+)?/)?)?)[^ \t"'`]+"#);
+    Regex::new(&pattern).expect("a valid pattern")
+});
 
 /// The parts of a name by which a file is known to list accounts.
 const PASSWORD_FILES: [&str; 9] =
@@ -39,11 +59,18 @@ pub fn is_confidential<'a>(text: &str, names: impl IntoIterator<Item = &'a str>)
         let name = name.to_ascii_lowercase();
         PASSWORD_FILES.iter().any(|it| name.contains(it))
     };
-    let mut entries = text.lines().map(str::trim).filter(|it| !it.is_empty() && !is_comment(it));
+    let lines = text.lines().map(str::trim).filter(|it| !it.is_empty());
+    let (comments, entries): (Vec<_>, Vec<_>) = lines.partition(|it| is_comment(it));
+    let lists_accounts = if entries.is_empty() {
+        // All accounts can be commented out.
+        comments.iter().any(|it| ACCOUNT.is_match(it.trim_start_matches(['#', ';', ' '])))
+    } else {
+        entries.into_iter().all(is_account)
+    };
 
     KEY_MARKS.iter().any(|it| text.contains(it))
         || names.into_iter().any(is_of_passwords)
-        || entries.all(is_account)
+        || lists_accounts
 }
 
 /// Whether a line is like `ann:HASH` or `db:5432:shop:ann:PASSWORD`, or is one word, which can be a password itself.
@@ -58,33 +85,68 @@ fn is_comment(content: &str) -> bool {
 
 /// How far the secret that a line names goes on below that line.
 #[derive(Clone, Copy)]
-enum OpenValue {
+enum OpenValue<'a> {
     /// The next line, and those that are indented further than the key, as after `password: |`.
     Indented { key: usize, is_first: bool },
-    /// Up to the line that ends with this quote or bracket.
-    Until(&'static str),
+    /// Only the lines that are indented further than this key, whose value starts beside it.
+    Folded { key: usize },
+    /// Up to the first line that does not end with a backslash.
+    Continued,
+    /// Up to the line that ends with this quote, or with the word of a here-document.
+    Until(&'a str),
+    /// Up to the line that closes this many brackets.
+    Brackets { pair: [char; 2], depth: usize },
+    /// Up to the end tag of the element with this name.
+    Element(&'a str),
     /// Up to the next header, as after `[secrets]`.
     Section,
     /// The rest of a comment.
     Comment,
 }
 
-impl OpenValue {
-    /// Returns the value that a line without its `indentation` leaves open.
-    fn after(content: &str, indentation: usize) -> Option<Self> {
+impl<'a> OpenValue<'a> {
+    /// Returns the value that a line with a secret word leaves open. `content` is that line without its `indentation`.
+    fn after(content: &'a str, indentation: usize) -> Option<Self> {
         if is_comment(content) {
-            return ends_with_secret_word(content).then_some(Self::Comment);
+            return lacks_value(content).then_some(Self::Comment);
         }
+
         let code = without_comment(content);
-        if let Some(closer) = unclosed(code).filter(|_| SECRET_WORD.is_match(code)) {
-            return Some(Self::Until(closer));
-        }
-        let below = if code.starts_with('[') {
-            Self::Section
+        if let Some(enclosed) = Self::unclosed(code) {
+            Some(enclosed)
+        } else if code.ends_with('\\') {
+            Some(Self::Continued)
+        } else if code.starts_with('[') {
+            Some(Self::Section)
+        } else if lacks_value(code) {
+            Some(Self::Indented { key: indentation, is_first: true })
         } else {
-            Self::Indented { key: indentation, is_first: true }
-        };
-        ends_with_secret_word(code).then_some(below)
+            let key = SETTING.find(code).filter(|it| SECRET_WORD.is_match(it.as_str()));
+            key.map(|_| Self::Folded { key: indentation })
+        }
+    }
+
+    /// Returns the here-document, bracket, quote or element that a line opens, but does not close.
+    fn unclosed(code: &'a str) -> Option<Self> {
+        let here_document = HERE_DOCUMENT.captures(code).and_then(|it| it.get(1));
+        let brackets = [['[', ']'], ['(', ')'], ['{', '}']].into_iter().find_map(|pair| {
+            let depth = depth_after(code, pair, 0);
+            (depth > 0).then_some(Self::Brackets { pair, depth })
+        });
+        let quote =
+            ["\"\"\"", "'''", "\"", "'"].into_iter().find(|it| code.matches(it).count() % 2 == 1);
+        let element = code.strip_prefix('<').and_then(|it| it.split([' ', '>']).next());
+        let element = element.filter(|name| {
+            name.starts_with(char::is_alphabetic)
+                && !code.ends_with("/>")
+                && !has_end_tag(code, name)
+        });
+
+        here_document
+            .map(|it| Self::Until(it.as_str()))
+            .or(brackets)
+            .or(quote.map(Self::Until))
+            .or(element.map(Self::Element))
     }
 
     /// Whether a line belongs to the value.
@@ -94,31 +156,42 @@ impl OpenValue {
                 let is_item = indentation == key && content.starts_with('-');
                 is_first || indentation > key || is_item
             }
-            Self::Until(_) => true,
+            Self::Folded { key } => indentation > key,
+            Self::Continued | Self::Until(_) | Self::Brackets { .. } | Self::Element(_) => true,
             Self::Section => !content.starts_with('['),
             Self::Comment => is_comment(content),
         }
     }
 
     /// Returns what is still open after one of its lines.
-    fn rest(self, content: &str, indentation: usize) -> Option<Self> {
+    fn rest(self, content: &'a str, indentation: usize) -> Option<Self> {
+        let code = without_comment(content);
         match self {
             Self::Indented { key, is_first } => {
-                // A first line that is not indented can be the next setting, with a value of its own.
+                // A first line that is not indented can be the next setting, with a value of its own, or a bracket.
                 let may_be_setting = indentation <= key && !content.starts_with(['-', '#', ';']);
-                let own = Self::after(content, indentation).filter(|_| may_be_setting);
+                let may_open = SECRET_WORD.is_match(code) || matches!(code, "{" | "[");
+                let own = Self::after(content, indentation).filter(|_| may_be_setting && may_open);
                 own.or(Some(Self::Indented { key, is_first: is_first && is_comment(content) }))
             }
+            Self::Continued => content.trim_end().ends_with('\\').then_some(self),
             Self::Until(closer) => {
-                let code = without_comment(content).trim_end_matches([',', ';']);
-                (!code.ends_with(closer)).then_some(self)
+                (!code.trim_end_matches([',', ';']).ends_with(closer)).then_some(self)
             }
-            Self::Section | Self::Comment => Some(self),
+            Self::Brackets { pair, depth } => {
+                let depth = depth_after(code, pair, depth);
+                // A bracket in the middle of a line can be a part of a password.
+                let mut last_signs = code.chars().rev().take_while(|it| ",;)]}".contains(*it));
+                let is_closed = depth == 0 && last_signs.any(|it| it == pair[1]);
+                (!is_closed).then_some(Self::Brackets { pair, depth: depth.max(1) })
+            }
+            Self::Element(name) => (!has_end_tag(content, name)).then_some(self),
+            Self::Folded { .. } | Self::Section | Self::Comment => Some(self),
         }
     }
 }
 
-/// Returns each line of a config without its indentation, and without what might be secret.
+/// Returns each line of a config or a script without its indentation, and without what might be secret.
 pub fn masked_lines(text: &str) -> Vec<String> {
     let lines: Vec<_> = text.lines().collect();
     let mut open: Option<OpenValue> = None;
@@ -133,8 +206,10 @@ pub fn masked_lines(text: &str) -> Vec<String> {
             open = value.rest(content, indentation);
             masked.push(MASK.to_owned());
         } else {
-            open = OpenValue::after(content, indentation);
             let around = &lines[at.saturating_sub(1)..lines.len().min(at + 2)];
+            let has_secret = SECRET_WORD.is_match(without_comment(content))
+                || secret_value_key(content, around).is_some();
+            open = OpenValue::after(content, indentation).filter(|_| has_secret);
             masked.push(masked_line(content, around));
         }
     }
@@ -145,31 +220,66 @@ fn without_comment(line: &str) -> &str {
     line.split(" #").next().unwrap_or(line).trim_end()
 }
 
-/// Returns the quote or the bracket that a line opens, but does not close.
-fn unclosed(code: &str) -> Option<&'static str> {
-    let count = |text: &str| code.matches(text).count();
-    let quote = ["\"\"\"", "'''", "\"", "'"].into_iter().find(|it| count(it) % 2 == 1);
-    let bracket =
-        [("[", "]"), ("(", ")")].into_iter().find(|(open, close)| count(open) > count(close));
-    bracket.map(|(_, close)| close).or(quote)
+/// Returns how many brackets are open after a line, if `depth` were open before it.
+fn depth_after(code: &str, [open, close]: [char; 2], depth: usize) -> usize {
+    (depth + code.matches(open).count()).saturating_sub(code.matches(close).count())
 }
 
-/// Whether the last word of a line names a secret.
-fn ends_with_secret_word(line: &str) -> bool {
+fn has_end_tag(line: &str, name: &str) -> bool {
+    line.contains(&format!("</{name}>"))
+}
+
+/// Whether a line can be a key whose value is still to come: it ends like one, or its last word names a secret.
+fn lacks_value(line: &str) -> bool {
     let is_in_name = |it: char| it.is_alphanumeric() || it == '_';
     let last_word = line.rsplit(|it| !is_in_name(it)).find(|it| !it.is_empty());
-    last_word.is_some_and(|it| SECRET_WORD.is_match(it))
+    // A variable or the file of a secret is a value, whatever its name is.
+    let end = line.rsplit(' ').next().unwrap_or(line);
+    let is_reference = end.contains('$') || end.contains("/run/secrets/");
+    let ends_with_name = !is_reference && last_word.is_some_and(|it| SECRET_WORD.is_match(it));
+
+    !line.ends_with(';') && (NO_VALUE.is_match(line) || ends_with_name)
+}
+
+/// Finds a key such as `value:` in a line, if one of the lines `around` it names a secret.
+fn secret_value_key<'a>(line: &'a str, around: &[&str]) -> Option<Match<'a>> {
+    VALUE_KEY.find(line).filter(|_| around.iter().any(|it| SECRET_WORD.is_match(it)))
+}
+
+/// Returns the places of the text that might be generated. A key can have slashes and other signs, so one such piece
+/// hides its whole run.
+fn generated_parts(line: &str) -> Vec<Range<usize>> {
+    let is_generated = |text: &str| {
+        let mut in_base64 =
+            text.split(|it: char| !it.is_ascii_alphanumeric() && !"+/".contains(it));
+        pieces::of(text).any(looks_generated)
+            || looks_like_split_key(text)
+            || in_base64.any(looks_like_split_key)
+    };
+
+    let parts = RUN.captures_iter(line).filter_map(|found| {
+        let run = found.get(0)?;
+        let name = found.get(1)?;
+        let value = name.end()..run.end();
+        if is_generated(name.as_str()) {
+            Some(run.range())
+        } else if is_generated(&line[value.clone()]) {
+            Some(value)
+        } else {
+            is_generated(run.as_str()).then_some(run.range())
+        }
+    });
+    parts.collect()
 }
 
 /// Masks a line. `around` has it and its neighbors, which can name its value.
 fn masked_line(line: &str, around: &[&str]) -> String {
-    let mut hidden: Vec<Range<usize>> =
-        pieces::ranges(line).filter(|it| looks_generated(&line[it.clone()])).collect();
+    let mut hidden = generated_parts(line);
     hidden.extend(secret::shapes(line).into_iter().chain(secret::suspects(line)));
     hidden.extend(password_in_url(line));
 
     let word = SECRET_WORD.find_at(line, upstream_directive(line).map_or(0, str::len));
-    let value = VALUE_KEY.find(line).filter(|_| around.iter().any(|it| SECRET_WORD.is_match(it)));
+    let value = secret_value_key(line, around);
     let account = ACCOUNT.find(line).map(|it| it.end() - 1);
     let starts = word.into_iter().chain(value).map(|it| it.end()).chain(account);
     hidden.extend(starts.map(|start| start..line.len()).filter(|it| !it.is_empty()));

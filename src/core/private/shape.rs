@@ -12,6 +12,9 @@ const SHORTEST_PRIVATE_NUMBER: usize = 6;
 /// The fewest letters and digits in a row that can look generated.
 pub(super) const SHORTEST_RUN: usize = 8;
 
+/// The fewest letters and digits that can look generated if signs are between them.
+const SHORTEST_SPLIT_KEY: usize = 10;
+
 /// The longest piece of only punctuation that counts as syntax, such as `||` or the `*` of a schedule.
 const LONGEST_OPERATOR: usize = 3;
 
@@ -70,6 +73,32 @@ pub fn looks_generated(piece: &str) -> bool {
             let run = run.as_bytes();
             changes_class_often(run) || has_long_stretch(run) || is_long_code(run)
         })
+}
+
+/// Whether a text might be a generated key that signs cut into short pieces, as in `qhuLP/pH/GAOROS/gyQzjw==`. A path
+/// differs in that its pieces are words.
+pub(super) fn looks_like_split_key(text: &str) -> bool {
+    let fragments: Vec<_> = text
+        .as_bytes()
+        .split(|it| !it.is_ascii_alphanumeric())
+        .filter(|it| !it.is_empty())
+        .collect();
+    let joined = fragments.concat();
+    let has_word = fragments.iter().flat_map(|it| it.windows(3)).any(|letters| {
+        letters.iter().all(u8::is_ascii_lowercase) || letters.iter().all(u8::is_ascii_uppercase)
+    });
+
+    fragments.len() > 1
+        && joined.len() >= SHORTEST_SPLIT_KEY
+        && changes_class_often(&joined)
+        && (!has_word || fragments.into_iter().any(has_mixed_case))
+}
+
+/// Whether a run has small letters and capitals, but not as `Users` and `maxAge` do.
+fn has_mixed_case(run: &[u8]) -> bool {
+    run.iter().any(u8::is_ascii_lowercase)
+        && run.iter().any(u8::is_ascii_uppercase)
+        && !is_capitalized_words(run)
 }
 
 /// Whether a piece is a whole number of kibibytes, hours or millions, such as `31536000` for a year in seconds.
