@@ -4,8 +4,10 @@ use std::ops::Range;
 
 use rustc_hash::FxHashSet;
 use similar::DiffTag;
-use swarm_plan_core::private::MASK;
+use swarm_plan_core::private::{MASK, config};
 
+use crate::change::settings;
+use crate::masking::mask::stream;
 use crate::output::diff::report::elision;
 use crate::output::diff::report::subject::ExistsIn;
 use crate::rules::framework::edit::lines::bounded_steps;
@@ -24,6 +26,9 @@ const CONTEXT: usize = 2;
 
 /// The number of digits that are shown of a digest.
 const DIGEST_DIGITS: usize = 12;
+
+/// What stands for the values of an edit that has nothing else to show.
+const ONLY_WHITESPACE: &str = "only whitespace has changed";
 
 /// What an edit does to a setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -174,7 +179,17 @@ pub(super) struct Slot<'a> {
 
 impl Slot<'_> {
     pub(super) fn line(self, mark: Mark, value: &str) -> EditLine {
-        EditLine::new(mark, self.key, &format!("{}{value}", self.prefix))
+        EditLine::new(mark, self.key, &format!("{}{}", self.prefix, self.masked_if_script(value)))
+    }
+
+    /// Whether a value is a command of several lines.
+    fn is_script(self, value: &str) -> bool {
+        (settings::is_command(self.key) || self.key == "healthcheck") && value.trim().contains('\n')
+    }
+
+    /// Puts the masked lines of a script on one line. Any other value stays as it is.
+    fn masked_if_script(self, value: &str) -> String {
+        if self.is_script(value) { shown_lines(value).join(" ") } else { value.to_owned() }
     }
 
     /// Describes a value that is added, removed or replaced.
@@ -194,6 +209,7 @@ impl Slot<'_> {
     fn replaced(self, old: &str, new: &str) -> Vec<EditLine> {
         let [old, new] = [old, new].map(|it| with_short_masks(&with_short_digests(it)));
         if old == new {
+            let new = self.masked_if_script(&new);
             let excerpt =
                 if new.chars().count() > SHORT { elision::masked_parts(&new) } else { None };
             let mut line = self.shortened(Mark::Changed, &new, excerpt.as_ref().unwrap_or(&new));
@@ -201,11 +217,15 @@ impl Slot<'_> {
             return vec![line];
         }
 
+        if self.is_script(&old) || self.is_script(&new) {
+            return self.script(&old, &new);
+        }
+
         let [old_lines, new_lines] = [&old, &new].map(|text| {
             text.lines().map(str::trim).filter(|line| !line.is_empty()).collect::<Vec<_>>()
         });
         if old.split_whitespace().eq(new.split_whitespace()) {
-            vec![self.line(Mark::Changed, "only whitespace has changed")]
+            vec![self.line(Mark::Changed, ONLY_WHITESPACE)]
         } else if old_lines.len().max(new_lines.len()) > 1 && !is_short(&old, &new) {
             self.items(&old_lines, &new_lines)
         } else if let Some([name, old_tag, new_tag]) =
@@ -221,6 +241,37 @@ impl Slot<'_> {
         } else {
             self.words(&old, &new)
         }
+    }
+
+    /// Returns the lines that a script loses, gains or indents otherwise. They are masked like those of a config.
+    fn script(self, old: &str, new: &str) -> Vec<EditLine> {
+        let [old, new] = [old, new].map(ScriptLine::all);
+        let [old_code, new_code] =
+            [&old, &new].map(|side| side.iter().map(|it| it.written.trim()).collect::<Vec<_>>());
+
+        let mut lines = Vec::new();
+        for step in bounded_steps(&old_code, &new_code) {
+            match (&old[step.old_range()], &new[step.new_range()]) {
+                // In Python, the indentation decides when a line runs.
+                (before, after) if step.tag() == DiffTag::Equal => {
+                    let pairs = before.iter().zip(after);
+                    for (_, moved) in pairs.filter(|(old, new)| old.written != new.written) {
+                        let mut line = self.line(Mark::Changed, &moved.shown);
+                        line.remarks.push("other indentation".to_owned());
+                        lines.push(line);
+                    }
+                }
+                ([old], [new]) => lines.extend(self.replaced(&old.shown, &new.shown)),
+                (removed, added) => {
+                    lines.extend(removed.iter().map(|it| self.line(Mark::Removed, &it.shown)));
+                    lines.extend(added.iter().map(|it| self.line(Mark::Added, &it.shown)));
+                }
+            }
+        }
+        if lines.is_empty() {
+            lines.push(self.line(Mark::Changed, ONLY_WHITESPACE));
+        }
+        lines
     }
 
     /// Describes a replaced value, such as a URL, by the part that differs. Returns `None` if the value fits
@@ -274,9 +325,7 @@ impl Slot<'_> {
 
         if changes_only_flags && !is_short(&before, &after) && old != new {
             without_moves(self.items(old, new), old, self)
-        } else if old.iter().chain(new).any(|it| it.trim().contains('\n'))
-            && !is_short(&before, &after)
-        {
+        } else if old.iter().chain(new).any(|it| it.trim().contains('\n')) {
             self.replaced(&old.join("\n"), &new.join("\n"))
         } else {
             self.replaced(&before, &after)
@@ -310,6 +359,33 @@ impl Slot<'_> {
             self.shortened(Mark::Removed, old, &excerpt(&old_words, old_ranges)),
             self.shortened(Mark::Added, new, &excerpt(&new_words, new_ranges)),
         ]
+    }
+}
+
+/// A line of a script.
+struct ScriptLine<'a> {
+    /// With its indentation.
+    written: &'a str,
+    shown: String,
+}
+
+impl<'a> ScriptLine<'a> {
+    /// Returns the lines of a `script` that are not empty.
+    fn all(script: &'a str) -> Vec<Self> {
+        let lines = script.lines().map(str::trim_end).zip(shown_lines(script));
+        lines
+            .filter(|(it, _)| !it.is_empty())
+            .map(|(written, shown)| Self { written, shown })
+            .collect()
+    }
+}
+
+/// Returns each line of a script as a report may show it.
+fn shown_lines(script: &str) -> Vec<String> {
+    if stream::shows_secrets() {
+        script.lines().map(|it| it.trim().to_owned()).collect()
+    } else {
+        config::masked_lines(script)
     }
 }
 

@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 use swarm_plan_core::plan::effect::Unit;
+use swarm_plan_core::private::MASK;
 
 use crate::change::settings::has_named_entries;
 use crate::deploy::relativize_path;
@@ -30,7 +31,7 @@ pub(super) fn key_and_item<'a>(field: &'a FieldChangeJson) -> (&'a str, Option<&
 pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
     let mut lines = formatted(field);
     for line in &mut lines {
-        line.has_hidden_part = field.hidden;
+        line.has_hidden_part = field.hidden || line.text().contains(MASK);
     }
     lines
 }

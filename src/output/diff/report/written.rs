@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 use swarm_plan_core::plural::format_count;
+use swarm_plan_core::private::MASK;
 use swarm_plan_core::secret::with_joined_lines;
 use swarm_plan_core::value::interpolation;
 
@@ -47,7 +48,8 @@ pub(super) fn lines(edit: &SettingEdit, mask: &Mask) -> Vec<EditLine> {
     for line in &mut lines {
         line.removed = removed;
         line.added = added;
-        line.has_hidden_part = removed.max(added) == ValueKind::Secret;
+        line.has_hidden_part =
+            removed.max(added) == ValueKind::Secret || line.text().contains(MASK);
     }
     lines
 }
