@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use rustc_hash::{FxHashMap, FxHashSet};
+use rustc_hash::FxHashMap;
 use similar::DiffTag;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::private::config;
@@ -57,6 +57,16 @@ pub(crate) struct ConfigVersions<'a> {
     pub new_name: &'a str,
     /// The absolute path of the file with the new content.
     pub path: &'a Path,
+    /// The absolute paths of the files that any stack of the repository has as secrets.
+    pub secret_files: &'a [PathBuf],
+}
+
+impl OldState {
+    /// Returns the absolute paths of the files that the old stack files give the config or secret with this name.
+    pub(crate) fn files_of(&self, name: &str) -> Vec<PathBuf> {
+        let all = self.stack().into_iter().flat_map(|it| &it.object_names);
+        all.filter(|(_, it)| *it == name).map(|(file, _)| file.clone()).collect()
+    }
 }
 
 impl ConfigVersions<'_> {
@@ -90,18 +100,23 @@ impl ConfigVersions<'_> {
             ChangedLine { is_added, text: text.to_owned(), is_reindented }
         };
 
-        let names = self.file_names();
+        let files = self.files();
+        let is_secret_elsewhere = files.iter().any(|it| self.secret_files.contains(it));
+        let names = self.file_names(&files);
         let is_confidential = |text: &str| config::is_confidential(text, names.iter().copied());
         match detail {
             LineDetail::Counted => {}
-            _ if is_confidential(&old_text) || is_confidential(&new_text) => {}
+            _ if is_secret_elsewhere
+                || is_confidential(&old_text)
+                || is_confidential(&new_text) => {}
             LineDetail::Unmasked => {
                 for (is_added, at) in changed {
                     edit.lines.push(shown(is_added, at, line(is_added, at)));
                 }
             }
             LineDetail::Masked => {
-                let (committed, is_under_review) = (self.committed_lines(), self.is_under_review());
+                let committed = history::committed_lines(&self.inputs.deploy.source.root, &files);
+                let is_under_review = self.is_under_review();
                 let masked = [&old_text, &new_text].map(|it| config::masked_lines(it));
                 for (is_added, at) in changed {
                     if (is_added && is_under_review) || committed.contains(line(is_added, at)) {
@@ -134,22 +149,20 @@ impl ConfigVersions<'_> {
         Some([text(old)?, text(new)?])
     }
 
-    /// Returns the name of its file, and those under which services mount it.
-    fn file_names(&self) -> Vec<&str> {
+    /// Returns the names of its `files`, and those under which services mount it.
+    fn file_names<'a>(&'a self, files: &'a [PathBuf]) -> Vec<&'a str> {
         let services = self.diff.specs.services.values();
         let uses = services.flat_map(|it| &it.task_template.container_spec.configs);
         let targets = uses.filter(|it| it.name == self.new_name).filter_map(|it| it.file.as_ref());
-        let paths = targets.map(|it| Path::new(&it.name)).chain([self.path]);
+        let paths = targets.map(|it| Path::new(&it.name)).chain(files.iter().map(PathBuf::as_path));
         paths.filter_map(|it| it.file_name()?.to_str()).collect()
     }
 
-    /// Returns the lines that commits have in its file, or in the one that the old stack files name.
-    fn committed_lines(self) -> FxHashSet<String> {
-        let old_files = self.old.stack().into_iter().flat_map(|it| &it.object_names);
-        let old_files = old_files.filter(|(_, name)| *name == self.old_name);
-        let files: Vec<PathBuf> =
-            old_files.map(|(file, _)| file.clone()).chain([self.path.to_owned()]).collect();
-        history::committed_lines(&self.inputs.deploy.source.root, &files)
+    /// Returns the file that the old stack files name for it, and its new one.
+    fn files(self) -> Vec<PathBuf> {
+        let mut files = self.old.files_of(self.old_name);
+        files.push(self.path.to_owned());
+        files
     }
 
     /// Whether its new lines are an edit of a tracked file, in a comparison with Git.

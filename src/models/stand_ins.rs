@@ -3,10 +3,12 @@
 //! The specs have `${site_domain}` where a template has `{{ site.domain }}`. No such variable exists, so a report must
 //! not name it. The analysis keeps the stand-ins, because ignore comments and saved changes refer to them.
 //!
-//! The stand-in for a service can be one of our own words, such as `ORDER` for `{{ order }}`. So it is never searched for
-//! in a sentence. It is looked up where it enters one, with `SpecFacts::shown_name` or [`StandIns::service`].
+//! A stand-in can be one of our own words, such as `ORDER` for `{{ order }}`. So the name of a service is looked up where
+//! it enters a sentence, with `SpecFacts::shown_name` or [`StandIns::service`]. The texts of findings are finished before
+//! that. In them, [`StandIns::restore`] replaces only what the program's vocabulary lacks.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
 
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::unknown::UnknownDeployInputs;
@@ -24,6 +26,8 @@ pub(crate) struct StandIns {
     by_name: BTreeMap<String, StandIn>,
     /// The keys and the full names of the services that have a placeholder, such as `web-{{ zone }}` for `web-ZONE`.
     services: BTreeMap<String, String>,
+    /// The marks and the keys of services whose stand-ins our own sentences have too, such as `CMD` for `{{ cmd }}`.
+    ambiguous: BTreeSet<String>,
 }
 
 /// One placeholder.
@@ -37,12 +41,21 @@ struct StandIn {
 
 impl StandIns {
     /// No placeholders.
-    pub(crate) const NONE: &Self =
-        &Self { marks: Vec::new(), by_name: BTreeMap::new(), services: BTreeMap::new() };
+    pub(crate) const NONE: &Self = &Self {
+        marks: Vec::new(),
+        by_name: BTreeMap::new(),
+        services: BTreeMap::new(),
+        ambiguous: BTreeSet::new(),
+    };
 
-    /// Collects the placeholders of the stack with this name.
-    pub(crate) fn of(stack: &Stack, stack_name: &str, sources: &Sources) -> Self {
-        Self::of_versions(stack, stack_name, &[], &[sources])
+    /// Collects the placeholders of the stack with this name. The `vocabulary` has the words of our own messages.
+    pub(crate) fn of(
+        stack: &Stack,
+        stack_name: &str,
+        sources: &Sources,
+        vocabulary: &LazyLock<String>,
+    ) -> Self {
+        Self::of_versions(stack, stack_name, &[], &[sources], vocabulary)
     }
 
     /// Like [`Self::of`], with the `old_marks` of an earlier version. `versions` has the new files, then the old ones.
@@ -51,6 +64,7 @@ impl StandIns {
         stack_name: &str,
         old_marks: &[String],
         versions: &[&Sources],
+        vocabulary: &LazyLock<String>,
     ) -> Self {
         let is_written = |text: &str| {
             let mut files = versions.iter().flat_map(|it| it.all());
@@ -66,7 +80,8 @@ impl StandIns {
             let name = UnknownDeployInputs::name_of_mark(mark);
             // A file can have both `__TAG__` and a real `${TAG}`.
             if !by_name.contains_key(&name) && !is_written(&format!("${{{name}}}")) {
-                let is_invented = !is_written(&name) && !is_service(&name);
+                let is_invented =
+                    !is_written(&name) && !is_service(&name) && !vocabulary.contains(&name);
                 by_name.insert(name, StandIn { shown: shown_mark(mark), is_invented });
             }
         }
@@ -78,11 +93,19 @@ impl StandIns {
         }
 
         let keys = versions.first().map_or_default(|it| written_keys(stack, it));
+        let own_keys =
+            keys.iter().map(|(key, _)| *key).filter(|it| vocabulary.contains(&format!("`{it}`")));
+        // The stand-in for `%PASSWORD%` is a part of `POSTGRES_PASSWORD_FILE`.
+        let own_marks = marks.iter().filter(|it| {
+            substitution_markers::restored(vocabulary, std::slice::from_ref(*it)) != **vocabulary
+        });
+        let ambiguous = own_keys.map(str::to_owned).chain(own_marks.cloned()).collect();
+
         let services = keys.into_iter().flat_map(|(key, written)| {
             let full_names = (format!("{stack_name}_{key}"), format!("{stack_name}_{written}"));
             [(key.to_owned(), written), full_names]
         });
-        Self { marks, by_name, services: services.collect() }
+        Self { marks, by_name, services: services.collect(), ambiguous }
     }
 
     /// Returns the key or the full name of a service as the stack file has it. Any other `name` stays as it is.
@@ -95,6 +118,7 @@ impl StandIns {
         self.marks.extend(other.marks);
         self.by_name.extend(other.by_name);
         self.services.extend(other.services);
+        self.ambiguous.extend(other.ambiguous);
     }
 
     /// Whether the stack has no placeholders.
@@ -108,10 +132,14 @@ impl StandIns {
         if self.is_empty() {
             return;
         }
-        let written = substitution_markers::restored(text, &self.marks);
+        let marks: Vec<_> =
+            self.marks.iter().filter(|it| !self.ambiguous.contains(*it)).cloned().collect();
+        let written = substitution_markers::restored(text, &marks);
         let written = self.in_value(&with_short_marks(&written, &self.marks));
         let parts = written.split('`').enumerate();
-        let parts = parts.map(|(at, part)| if at % 2 == 1 { self.service(part) } else { part });
+        let parts = parts.map(|(at, part)| {
+            if at % 2 == 1 && !self.ambiguous.contains(part) { self.service(part) } else { part }
+        });
         *text = parts.collect::<Vec<_>>().join("`");
     }
 

@@ -1,6 +1,7 @@
 //! Reviews a deploy that follows an earlier state, for `diff` and the editor's lenses.
 
 use std::collections::BTreeSet;
+use std::path::PathBuf;
 
 use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::source::Sources;
@@ -8,6 +9,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::analysis::not_checked::GapKind;
 use crate::analysis::verdict::ProblemAssessment;
+use crate::analysis::vocabulary::VOCABULARY;
 use crate::analysis::{JudgmentScope, PlanRequest};
 use crate::change::assess_problems::Scale;
 use crate::change::compare::{compare_valid_parts, judge_rejected, judge_unchanged};
@@ -38,13 +40,15 @@ use crate::rules::framework::finding::{Finding, FindingCause};
 
 /// How a comparison is made.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct ComparisonOptions {
+pub(crate) struct ComparisonOptions<'a> {
     /// `None` if no task is to be placed.
     pub simulation: Option<PlanRequest>,
     pub order: OrderSections,
     pub show_secrets: bool,
     /// Whether the report shows the changed lines of configs.
     pub shows_lines: bool,
+    /// The files whose lines it must not show, because some stack has them as secrets.
+    pub secret_files: &'a [PathBuf],
     /// Whether it shows the failures of nodes, as a page does.
     pub shows_failures: bool,
     /// The lowest level at which an added finding fails the command.
@@ -53,7 +57,7 @@ pub(crate) struct ComparisonOptions {
     pub excuses_outage: bool,
 }
 
-impl ComparisonOptions {
+impl ComparisonOptions<'_> {
     /// The lowest level at which a new finding is listed.
     fn least(self) -> Severity {
         self.fail_on.map_or(Severity::Warning, |it| it.min(Severity::Warning))
@@ -167,7 +171,8 @@ fn review(
     let old_marks = written.old.as_ref().map_or(&[][..], |it| &it.marks);
     let versions: Vec<&Sources> =
         std::iter::once(sources).chain(old.stack().map(|it| &it.sources)).collect();
-    let stand_ins = StandIns::of_versions(&prepared.stack, diff.name, old_marks, &versions);
+    let stand_ins =
+        StandIns::of_versions(&prepared.stack, diff.name, old_marks, &versions, &VOCABULARY);
     let findings: Vec<_> = findings.iter().map(|(finding, weight)| (finding, *weight)).collect();
     let mut reported = status_findings::weighed(&findings, sources, to_mask, !inputs.in_editor);
     status_findings::restore_placeholders(&mut reported, &stand_ins, sources, to_mask);
@@ -184,6 +189,7 @@ fn review(
         diff,
         old,
         detail: options.line_detail(),
+        secret_files: options.secret_files,
     };
 
     DiffReview {
@@ -344,8 +350,13 @@ pub(crate) fn rejection(
     let mut sources = refused.sources.clone();
     make_names_relative(&mut sources);
 
+    let stand_ins = StandIns::of(&refused.stack, &inputs.name, &refused.sources, &VOCABULARY);
+    let mut findings = status_findings::weighed(&weighed.findings, &refused.sources, to_mask, true);
+    status_findings::restore_placeholders(&mut findings, &stand_ins, &refused.sources, to_mask);
+
     RejectedComparison {
-        findings: status_findings::weighed(&weighed.findings, &refused.sources, to_mask, true),
+        findings,
+        stand_ins,
         mask: Mask::of(to_mask.map(|_| &versions[..])),
         effects: if written.new.is_some() {
             effects_if_accepted(inputs, old)

@@ -17,6 +17,7 @@ use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::outcome::{DeployStatus, StatusFinding};
 use crate::analysis::private_text::hide_in_plan;
 use crate::analysis::swarm::{SwarmMember, SwarmModel};
+use crate::analysis::vocabulary::VOCABULARY;
 use crate::deploy::judged_swarm::{JudgedStack, RejectedStack, SwarmDeploys, missing_object};
 use crate::deploy::not_checked::nodes_without_size;
 use crate::deploy::report::requirements::UnmatchedRequirement;
@@ -111,7 +112,7 @@ impl PlannedSwarm {
             let is_relative = !inputs.in_editor;
             let mut status_findings =
                 status_findings::shown(status_findings, sources, hidden, is_relative);
-            let stand_ins = StandIns::of(&prepared.stack, &inputs.name, sources);
+            let stand_ins = StandIns::of(&prepared.stack, &inputs.name, sources, &VOCABULARY);
             status_findings::restore_placeholders(
                 &mut status_findings,
                 &stand_ins,
@@ -143,6 +144,8 @@ impl PlannedSwarm {
                 private_text,
             });
         })?;
+
+        connections.add_written_routes(&all_stand_ins);
 
         // The names only served to count an object once if several stacks lack it.
         let missing_objects = missing.into_iter().map(|(kind, _)| kind).collect();

@@ -6,8 +6,9 @@ use std::path::{Path, PathBuf};
 use swarm_plan_core::cluster::running::Content;
 use swarm_plan_core::plan::diff::{Change, Diff, Object};
 use swarm_plan_core::plan::effect::Unit;
-use swarm_plan_core::source::normalize_path;
-use swarm_plan_core::stack::Stack;
+use swarm_plan_core::source::{Named, normalize_path};
+use swarm_plan_core::stack::model::FileObject;
+use swarm_plan_core::stack::{Stack, placeholder};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::change::config_edit::{ConfigEdit, ConfigVersions, LineDetail};
@@ -22,6 +23,8 @@ pub(super) struct ContentComparer<'a> {
     pub diff: &'a Diff<'a>,
     pub old: &'a OldState,
     pub detail: LineDetail,
+    /// The absolute paths of the files that any stack of the repository has as secrets.
+    pub secret_files: &'a [PathBuf],
 }
 
 /// Returns the kind, the target and the name of each config and secret of a service.
@@ -45,21 +48,39 @@ impl ContentComparer<'_> {
         for service in self.diff.specs.services.values() {
             let Some(running) = self.diff.running.service(&service.name) else { continue };
             let before = files(&running.spec);
-            for (object, target, name) in files(service) {
+            let after = files(service);
+            for &(object, target, name) in &after {
                 let is_replaced =
                     |it: &&(_, _, &str)| (it.0, it.1) == (object, target) && it.2 != name;
-                let Some(&(_, _, old_name)) = before.iter().find(is_replaced) else { continue };
+                // In the short syntax, a new key is a new target too.
+                let is_rotated = |it: &&(_, _, &str)| {
+                    (it.0, object) == (Object::Config, Object::Config)
+                        && before.iter().all(|old| old.2 != name)
+                        && after.iter().all(|new| new.2 != it.2 && new.1 != it.1)
+                        && self.is_next_version(it.2, name)
+                };
+                let old =
+                    before.iter().find(is_replaced).or_else(|| before.iter().find(is_rotated));
+                let Some(&(_, _, old_name)) = old else { continue };
                 let content = compared
                     .entry((object, old_name, name))
                     .or_insert_with(|| self.compare(object, old_name, name));
-                replaced.extend(
-                    content
-                        .clone()
-                        .map(|it| ReplacedContent { service: service.name.clone(), ..it }),
-                );
+                replaced.extend(content.clone().map(|it| ReplacedContent {
+                    service: service.name.clone(),
+                    target: target.to_owned(),
+                    ..it
+                }));
             }
         }
         replaced
+    }
+
+    /// Whether two configs come from one file. A swarm doesn't tell, so names that differ only in digits count too.
+    fn is_next_version(&self, old_name: &str, new_name: &str) -> bool {
+        let [old_stem, new_stem] = [old_name, new_name].map(|it| it.replace(char::is_numeric, ""));
+        let change = self.change_of(Object::Config, new_name);
+        let path = change.and_then(|it| self.path_of(it));
+        old_stem == new_stem || path.is_some_and(|it| self.old.files_of(old_name).contains(&it))
     }
 
     /// Returns the edits of the configs that keep their names, by those names.
@@ -76,21 +97,34 @@ impl ContentComparer<'_> {
     }
 
     fn edit(&self, old_name: &str, new_name: &str, path: &Path) -> Option<ConfigEdit> {
-        let Self { inputs, diff, old, detail, .. } = *self;
-        ConfigVersions { inputs, diff, old, old_name, new_name, path }.edit(detail)
+        let Self { inputs, diff, old, detail, secret_files, .. } = *self;
+        ConfigVersions { inputs, diff, old, old_name, new_name, path, secret_files }.edit(detail)
+    }
+
+    fn change_of(&self, object: Object, name: &str) -> Option<&Change> {
+        self.diff.changes().find(|it| it.object == object && it.name == name)
+    }
+
+    /// Returns the entry of a config or a secret in the stack file.
+    fn declaration_of(&self, change: &Change) -> Option<&Named<FileObject>> {
+        let declared =
+            if change.object == Object::Config { &self.stack.configs } else { &self.stack.secrets };
+        // A change has no key if its name has a variable that gets a new value, as `app_${HASH}` does.
+        let written_name = placeholder::without_renewal(&change.name);
+        declared.iter().find(|it| match &change.key {
+            Some(key) => it.name.value == *key,
+            None => it.value.name.as_ref().is_some_and(|name| name.value == written_name),
+        })
     }
 
     /// Returns the absolute path of the file with the content of a config or a secret.
     fn path_of(&self, change: &Change) -> Option<PathBuf> {
         let Self { inputs, stack, .. } = self;
-        let declared =
-            if change.object == Object::Config { &stack.configs } else { &stack.secrets };
-        let key = change.key.as_ref()?;
-        let file = declared.iter().find(|it| it.name.value == *key)?.value.file.as_ref()?;
+        let file = self.declaration_of(change)?.value.file.as_ref()?;
         Some(normalize_path(&inputs.working_dir.join(&stack.working_dir).join(&file.value)))
     }
 
-    /// Compares the objects with these names in the swarm. The result names no service yet.
+    /// Compares the objects with these names in the swarm. The result names no service and no target yet.
     fn compare(&self, object: Object, old_name: &str, new_name: &str) -> Option<ReplacedContent> {
         let Self { inputs, diff, .. } = self;
         let (section, running, data) = if object == Object::Config {
@@ -103,8 +137,8 @@ impl ContentComparer<'_> {
         let Content::Hash(old_hash, _) = &running.get(old_name)?.content else { return None };
         let Content::Hash(new_hash, _) = Content::of(data) else { return None };
 
-        let change = diff.changes().find(|it| it.object == object && it.name == new_name)?;
-        let key = change.key.clone()?;
+        let change = self.change_of(object, new_name)?;
+        let key = self.declaration_of(change)?.name.value.clone();
         let path = self.path_of(change)?;
 
         // Both sides read a file that Git does not store from the disk, so equal contents prove nothing.
@@ -120,6 +154,13 @@ impl ContentComparer<'_> {
             return None;
         };
         let names = [key, new_name.to_owned()];
-        Some(ReplacedContent { service: String::new(), section, names, remark, edit })
+        Some(ReplacedContent {
+            service: String::new(),
+            target: String::new(),
+            section,
+            names,
+            remark,
+            edit,
+        })
     }
 }

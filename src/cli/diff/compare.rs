@@ -1,6 +1,7 @@
 //! Reads both sides of one stack and compares them.
 
 use std::borrow::Cow;
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -11,6 +12,7 @@ use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::PreparationDepth;
 use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::analysis::vocabulary::VOCABULARY;
 use crate::analysis::{DeployContext, PlanRequest, prepare};
 use crate::change::StackImpact;
 use crate::change::old_state::{OldFiles, OldState, OldSwarm};
@@ -24,10 +26,12 @@ use crate::cli::live;
 use crate::cli::plan as planning;
 use crate::cli::{refusal, terminal};
 use crate::deploy::footprint::LoadedStack;
+use crate::deploy::outside_values::ReleaseVariable;
 use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::{DeployInputs, Workspace, full_path};
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::stand_ins::shown_mark;
+use crate::models::services::known_replica_count;
+use crate::models::stand_ins::{StandIns, shown_mark};
 use crate::output::{
     ComparedStack, DeployLikelihood, PlanFormat, ReportOptions, ReviewedComparison, StackState,
     WIDTH,
@@ -57,6 +61,10 @@ pub(super) struct Comparer<'a> {
     global: &'a GlobalArgs,
     options: ReportOptions,
     if_same: IfSame,
+    /// The files that any stack of the repository has as secrets, if the report shows the lines of configs.
+    pub secret_files: &'a [PathBuf],
+    /// The scripts that deploy a stack which the change touches.
+    pub used_scripts: BTreeSet<String>,
     /// The stacks so far, for `--output` and `--check`.
     pub saved: CurrentChanges<Vec<ComparedStack>>,
     /// Whether the deploy of one of them changes anything.
@@ -75,6 +83,8 @@ impl<'a> Comparer<'a> {
             global,
             options,
             if_same,
+            secret_files: &[],
+            used_scripts: BTreeSet::new(),
             saved: CurrentChanges::default(),
             has_differences: false,
         }
@@ -113,7 +123,14 @@ impl<'a> Comparer<'a> {
             .as_ref()
             .filter(|it| it.is_touched)
             .map(|it| it.services_with_edited_source(&inputs, &workspace, &|_| true));
+        let releases = impact
+            .as_ref()
+            .filter(|it| !it.is_touched && !has_caveat)
+            .map(|it| self.releases_of_untouched(new, it));
         let mut stack = self.compare_sides(old, new, impact, inspect)?;
+        if stack.state == StackState::Unchanged && stack.rows.is_empty() {
+            stack.possible_releases.extend(releases.unwrap_or_default());
+        }
         stack.add_rebuilt_images(rebuilt.unwrap_or_default());
         stack.with_edited_source = with_edited_source.unwrap_or_default();
         // This tells stacks of one name apart, as in `shop (prod)`.
@@ -130,6 +147,39 @@ impl<'a> Comparer<'a> {
             stack.assumed_variables = variables.iter().map(|it| shown_mark(&it.name)).collect();
         }
         Ok(stack)
+    }
+
+    /// Returns the variables with which the change can restart services of a stack that it doesn't touch: the tag of an
+    /// image whose source it edits, and a value that is new in each run of a script that deploys a touched stack.
+    fn releases_of_untouched(&self, new: NewSide, impact: &StackImpact) -> Vec<ReleaseVariable> {
+        let NewSide { inputs, workspace, assumed } = new;
+        if assumed.iter().next().is_none() {
+            return Vec::new();
+        }
+
+        let loaded = workspace.parse_cache.load_shared(inputs);
+        let (sources, stack) = &*loaded;
+        let is_assumed =
+            |name: &String| assumed.has(GapKind::EarlierValues, &shown_mark(name).into());
+        let variables = inputs.release_variables(stack, sources, is_assumed);
+
+        let is_deployed_too =
+            inputs.deploy.script().is_some_and(|it| self.used_scripts.contains(it));
+        let edited =
+            LazyCell::new(|| impact.services_with_edited_source(inputs, workspace, &|_| true));
+        let stand_ins = LazyCell::new(|| StandIns::of(stack, &inputs.name, sources, &VOCABULARY));
+        let concerned = variables.into_iter().filter(|it| {
+            let is_stopped = stack
+                .service(&it.service)
+                .is_some_and(|service| known_replica_count(service) == Some(0));
+            (it.fresh.is_some() && is_deployed_too && !is_stopped) || edited.contains(&it.service)
+        });
+        let shown = concerned.map(|it| ReleaseVariable {
+            name: shown_mark(&it.name),
+            service: stand_ins.service(&it.service).to_owned(),
+            fresh: it.fresh,
+        });
+        shown.collect()
     }
 
     /// Compares a file that no known command deploys, as if one did. Its findings are not reported.
@@ -157,7 +207,7 @@ impl<'a> Comparer<'a> {
         inspect: Inspector,
     ) -> Result<ComparedStack, Error> {
         let NewSide { inputs, workspace, .. } = new;
-        let mut options = options(self.args, self.global)?;
+        let mut options = options(self.args, self.global, self.secret_files)?;
 
         // First try a shortcut for a stack that a Git change does not touch, which avoids reading its old side.
         // `if_same` says how much the report tells about such a stack. `Compare`, which applies to a named stack and to
@@ -372,17 +422,27 @@ fn check_size(inputs: &DeployInputs) -> Result<(), Error> {
 }
 
 /// Fails if `--assume` is invalid.
-fn options(args: &Arguments, global: &GlobalArgs) -> Result<ComparisonOptions, Error> {
+fn options<'a>(
+    args: &Arguments,
+    global: &GlobalArgs,
+    secret_files: &'a [PathBuf],
+) -> Result<ComparisonOptions<'a>, Error> {
     let assumptions = planning::assumptions(&args.assume)?;
     Ok(ComparisonOptions {
         simulation: Some(PlanRequest { assumptions, is_brief: false }),
         order: args.order_sections(global),
         show_secrets: args.stack.show_secrets,
         shows_failures: PlanFormat::from(args.format) == PlanFormat::Html,
-        shows_lines: args.is_for_people() && args.view(global, WIDTH).shows_all(),
+        shows_lines: shows_lines(args, global),
+        secret_files,
         fail_on: args.fail_on.map(Into::into),
         excuses_outage: args.new,
     })
+}
+
+/// Whether the report shows the changed lines of configs.
+pub(super) fn shows_lines(args: &Arguments, global: &GlobalArgs) -> bool {
+    args.is_for_people() && args.view(global, WIDTH).shows_all()
 }
 
 fn has_status_finding(impact: &StackImpact) -> bool {

@@ -84,7 +84,7 @@ pub(super) fn report(
 
 /// Compares all stacks. Fails if one cannot be read.
 pub(super) fn compare_all(
-    Sides { pairs, one, rest }: Sides,
+    Sides { pairs, one, rest, secret_files }: Sides,
     args: &Arguments,
     global: &GlobalArgs,
     options: ReportOptions,
@@ -104,6 +104,7 @@ pub(super) fn compare_all(
     }
 
     let mut comparer = Comparer::new(args, global, options, if_same(&pairs, one, args));
+    comparer.secret_files = &secret_files;
     if args.compares_whole_swarm()
         && let Some(overview) = SwarmOverview::of(&pairs, args)
     {
@@ -111,6 +112,9 @@ pub(super) fn compare_all(
     } else {
         // A commit that edits no stack can still be released to any of them, with another `TAG`.
         let has_edit = pairs.iter().any(StackPair::is_touched);
+        let touched = pairs.iter().filter(|it| it.is_touched());
+        comparer.used_scripts =
+            touched.filter_map(|it| Some(it.new.as_ref()?.script()?.to_owned())).collect();
         for pair in pairs {
             let has_caveat = pair.is_touched() || !has_edit;
             change.stacks.push(comparer.compare(pair, has_caveat, &mut |_, _| {})?);
@@ -125,6 +129,7 @@ pub(super) fn compare_all(
     }
     if options.format != PlanFormat::Json {
         let mut comparer = Comparer::new(args, global, options, IfSame::Compare);
+        comparer.secret_files = &secret_files;
         for (pair, likelihood) in rest.skipped {
             change.stacks.extend(comparer.hypothetical(pair, likelihood));
         }

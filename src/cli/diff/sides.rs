@@ -5,10 +5,12 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use swarm_plan_core::cluster::snapshot::Snapshot;
+use swarm_plan_core::source::normalize_path;
 
 use crate::change::swarm_values::RealSwarm;
 use crate::cli::args::GlobalArgs;
 use crate::cli::diff::arguments::{Arguments, PathSide};
+use crate::cli::diff::compare;
 use crate::cli::diff::operands;
 use crate::cli::diff::pair::{OldSideSource, StackPair, UnattributedChange};
 use crate::cli::diff::revision;
@@ -32,6 +34,8 @@ pub(super) struct Sides {
     /// Whether the report is about one stack, and not an overview.
     pub one: bool,
     pub rest: UnattributedChange,
+    /// The files that any stack of the repository has as secrets, if the report shows the lines of configs.
+    pub secret_files: Vec<PathBuf>,
 }
 
 /// Finds the old and the new version of each stack that `diff` compares. Without a stack on the command line, these are
@@ -48,12 +52,23 @@ pub(super) fn sides(
     let (old_file, words) = split_words(args)?;
     let workspace = Workspace::of(projects.texts.clone());
     let (old, mut deploys) = choose_stacks(old_file, words, args, projects, global)?;
+    let secret_files = if compare::shows_lines(args, global) {
+        let others = projects.others(&deploys, args.stack.nodes.as_ref());
+        files_of_secrets(deploys.iter().cloned().chain(others), &workspace)
+    } else {
+        Vec::new()
+    };
     lookups::enable(&mut deploys, &workspace.files, args.deploy.images, None, global.quiet);
 
     // A single file is compared, so there is exactly one deploy.
     if let Some(old) = old {
         let pair = StackPair { workspace, ..StackPair::new(old, deploys.pop()) };
-        return Ok(Sides { pairs: vec![pair], one: true, rest: UnattributedChange::default() });
+        return Ok(Sides {
+            pairs: vec![pair],
+            one: true,
+            rest: UnattributedChange::default(),
+            secret_files,
+        });
     }
 
     // The stacks that are not compared can still conflict with those that are.
@@ -77,13 +92,14 @@ pub(super) fn sides(
         if pairs.is_empty() && (needs_stack || rest.findings.is_empty()) {
             return Err(check::no_stacks(&args.stack, projects));
         }
-        return Ok(Sides { one: is_named && pairs.len() == 1, pairs, rest });
+        return Ok(Sides { one: is_named && pairs.len() == 1, pairs, rest, secret_files });
     }
 
     if deploys.is_empty() {
         return Err(check::no_stacks(&args.stack, projects));
     }
     let mut sides = against_swarm(deploys, &others, &workspace, args, global)?;
+    sides.secret_files = secret_files;
     if args.compares_whole_swarm() {
         sides.rest.gaps = projects.given_up(&projects.current_dir.clone())?.cuts();
     }
@@ -177,6 +193,21 @@ fn revision_and_file(
     Ok((old, new))
 }
 
+/// Returns the absolute paths of the files from which some `deploys` create secrets. One that cannot be read has none.
+fn files_of_secrets(
+    deploys: impl Iterator<Item = StackDeploy>,
+    workspace: &Workspace,
+) -> Vec<PathBuf> {
+    let mut paths = Vec::new();
+    for mut inputs in deploys.flat_map(|it| it.read_from(workspace)) {
+        let stack = inputs.load();
+        let directory = inputs.working_dir.join(&stack.working_dir);
+        let files = stack.secrets.iter().filter_map(|it| it.value.file.as_ref());
+        paths.extend(files.map(|it| normalize_path(&directory.join(&it.value))));
+    }
+    paths
+}
+
 /// Returns the sides for `diff --live` and `--snapshot`, in which the swarm is the old side of every deploy. `others`
 /// are the stacks of the repository that are not compared, but can conflict with those that are.
 fn against_swarm(
@@ -211,6 +242,7 @@ fn against_swarm(
         pairs: deploys.into_iter().map(pair).collect(),
         one,
         rest: UnattributedChange::default(),
+        secret_files: Vec::new(),
     })
 }
 

@@ -139,7 +139,7 @@ pub fn may_be_same_path(one: &str, other: &str) -> bool {
 }
 
 /// Reverses [`Placeholders::renewed`]: `site_${new TAG}` becomes `site_${TAG}`.
-pub(super) fn without_renewal(text: &str) -> String {
+pub fn without_renewal(text: &str) -> String {
     text.replace(&["${", RENEWED].concat(), "${")
 }
 

@@ -14,6 +14,7 @@ use crate::masking::mask::Mask;
 use crate::models::calls::incoming;
 use crate::models::calls::{Balancing, HostResolution, ServiceCall, ServiceCalls, ServiceId};
 use crate::models::proxy_networks::ProxyKind;
+use crate::models::stand_ins::StandIns;
 use crate::models::traefik::route;
 use crate::output::{StackDiagnostics, place};
 use crate::rules::advice::dependents::{Caller, Dependents, PublicRoute};
@@ -86,12 +87,16 @@ pub(in crate::output) struct ShownRoute {
     pub service: String,
     /// The service that runs that proxy; null unless exactly one is known.
     pub proxy: Option<String>,
+    /// Its address with the placeholders of a template, where `host` and `path` have their stand-ins.
+    #[serde(skip)]
+    written: Option<String>,
 }
 
 impl ShownRoute {
     /// Returns the host with the path, such as `example.org/api`.
     pub(in crate::output) fn address(&self) -> String {
-        format!("{}{}", self.host, self.path.as_deref().unwrap_or_default())
+        let path = self.path.as_deref().unwrap_or_default();
+        self.written.clone().unwrap_or_else(|| format!("{}{path}", self.host))
     }
 }
 
@@ -158,6 +163,13 @@ impl Connections {
         self.dependencies.extend(other.dependencies);
     }
 
+    /// Lets the routes show their placeholders as the stack files have them.
+    pub(crate) fn add_written_routes(&mut self, stand_ins: &StandIns) {
+        for route in &mut self.routes {
+            route.written = Some(stand_ins.in_value(&route.address()));
+        }
+    }
+
     /// Indexes the connections by the service that they lead to.
     pub(in crate::output) fn dependents(&self) -> Dependents<'_> {
         let mut index = Dependents::default();
@@ -218,6 +230,7 @@ fn traefik_routes(services: &[InStack], own: &CallingStack) -> Vec<ShownRoute> {
             path: route.requests.path,
             service: route.target,
             proxy: None,
+            written: None,
         })
     });
     shown.collect()
@@ -231,6 +244,7 @@ fn caddy_routes(services: &[InStack], _: &CallingStack) -> Vec<ShownRoute> {
             path: route.path,
             service: full_name((stack, service)),
             proxy: None,
+            written: None,
         })
     });
     shown.collect()

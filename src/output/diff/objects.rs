@@ -13,11 +13,13 @@ pub(crate) struct ExternalObject {
     pub was_used: bool,
 }
 
-/// A config or a secret that a service gets at a target where it had another one. Secrets are not masked yet.
+/// A config or a secret that a service gets in the place of another one. Secrets are not masked yet.
 #[derive(Clone, Debug)]
 pub(crate) struct ReplacedContent {
     /// The name of the service in the swarm.
     pub service: String,
+    /// Where that service mounts the new object.
+    pub target: String,
     /// `configs` or `secrets`.
     pub section: &'static str,
     /// The key of the new object, and its name in the swarm.

@@ -143,6 +143,7 @@ pub(crate) struct RejectedComparison {
     /// The files of the new version.
     pub sources: Sources,
     pub mask: Mask,
+    pub stand_ins: StandIns,
     /// The name of the old side.
     pub old_name: String,
 }

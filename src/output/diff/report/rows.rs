@@ -5,6 +5,7 @@ use swarm_plan_core::image::has_role;
 use swarm_plan_core::image::program::Role;
 use swarm_plan_core::plan::diff::{Change, Object, Outcome};
 use swarm_plan_core::stack::keys::{self, Usage};
+use swarm_plan_core::stack::placeholder;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::change::settings::SECTIONS;
@@ -323,9 +324,16 @@ impl RowBuilder<'_> {
                 let mut words = text.split(|it: char| !it.is_alphanumeric() && !"_-.".contains(it));
                 words.any(|word| replaced.names.iter().any(|it| it == word))
             };
+            // The line of a name such as `app_${HASH}` has only the target, and already says that the content is new.
+            let renewal = format!("{}: {} has new content", replaced.section, replaced.target);
+            let is_renewal = |line: &EditLine| line.text().starts_with(&renewal);
             let mut added = edits.iter_mut().filter(|it| it.mark != Mark::Removed);
-            if let Some(line) = added.find(|it| it.key == replaced.section && names_it(it)) {
-                line.remarks.push(mask.redact(&replaced.remark));
+            if let Some(line) =
+                added.find(|it| is_renewal(it) || (it.key == replaced.section && names_it(it)))
+            {
+                if !is_renewal(line) {
+                    line.remarks.push(mask.redact(&replaced.remark));
+                }
                 line.remarks.extend(replaced.edit.as_ref().map(config_lines::counts));
             }
             edits.extend(replaced.edit.iter().flat_map(|it| config_lines::lines(it, mask)));
@@ -390,7 +398,7 @@ impl RowBuilder<'_> {
     /// Returns the key of an object, because its full name can have a guessed stack name or a stand-in.
     fn name_of(&self, change: &Change) -> String {
         let name = change.key.as_deref().unwrap_or_else(|| self.namespace().strip(&change.name));
-        self.writer.mask.redact(name)
+        self.writer.mask.redact(&placeholder::without_renewal(name))
     }
 
     fn namespace(&self) -> Namespace<'_> {

@@ -244,6 +244,7 @@ impl ComparedStack {
             stack.add_summary(&mut document, &verdict);
             stack.document = document.into_bytes()?;
         }
+        stack.restore_placeholders(&rejected.stand_ins, mask);
         Ok(stack)
     }
 
