@@ -34,6 +34,34 @@ pub(super) struct SimulatedStack {
     pub sequence: usize,
 }
 
+impl SimulatedStack {
+    /// Whether the scheduler cannot tell the new tasks of the two apart.
+    fn is_scheduled_like(&self, other: &Self) -> bool {
+        let (own, theirs) = (&self.member, &other.member);
+        let has_same_demands = || {
+            own.uncertain == theirs.uncertain
+                && own.removed == theirs.removed
+                && own.specs.networks == theirs.specs.networks
+                && own.specs.external_networks == theirs.specs.external_networks
+                && scheduled_parts(&own.specs).eq(scheduled_parts(&theirs.specs))
+        };
+        self.includes_unknown_sizes == other.includes_unknown_sizes
+            && self.sequence == other.sequence
+            && (Arc::ptr_eq(own, theirs) || has_same_demands())
+    }
+}
+
+/// Returns each service as the scheduler sees it, and whether it is scaled up after the deploy. Of a container, only
+/// the mounts matter.
+fn scheduled_parts(specs: &Specs) -> impl Iterator<Item = (ServiceSpec, bool)> {
+    specs.services.values().map(|spec| {
+        let mut scheduled = spec.clone();
+        let container = &mut scheduled.task_template.container_spec;
+        container.mounts = std::mem::take(container).mounts;
+        (scheduled, specs.facts.of(spec).is_scaled_up)
+    })
+}
+
 /// The stacks and the nodes of a simulation.
 struct Input {
     /// In the order of their deploys.
@@ -157,6 +185,22 @@ impl Simulation {
             failure_model: OnceLock::new(),
             excess: OnceLock::new(),
         }
+    }
+
+    /// Takes over the search of `other`, a simulation on the same nodes, if its result would be the same.
+    ///
+    /// Most fixes edit only a container, such as its variables or its health check. Searching the whole swarm again for
+    /// each fixed stack would take quadratic time.
+    pub(super) fn with_search_of(self, other: &Self) -> Self {
+        let (parts, other_parts) = (&self.input.parts, &other.input.parts);
+        // Over running tasks, an edited container starts an update, which needs room.
+        let is_same = !self.cluster().has_tasks()
+            && parts.len() == other_parts.len()
+            && parts.iter().zip(other_parts).all(|(own, other)| own.is_scheduled_like(other));
+        if is_same && other.excess().is_none() {
+            self.input.search.get_or_init(|| other.search().clone());
+        }
+        self
     }
 
     /// The swarm without the services that the deploys remove first.

@@ -10,7 +10,7 @@ pub(crate) mod earlier;
 pub(crate) mod links;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError, Weak};
 
 use rustc_hash::FxHashSet;
 use swarm_plan_core::cluster::Cluster;
@@ -194,6 +194,8 @@ pub(crate) struct SwarmModel {
     certain: OnceLock<Option<Simulation>>,
     /// The latest model in which one of the stacks has other files. A fixed stack is analyzed several times.
     latest_variant: Mutex<Option<StackInSwarm>>,
+    /// The model of which this is such a variant.
+    original: OnceLock<Weak<SwarmModel>>,
 }
 
 impl SwarmModel {
@@ -234,6 +236,7 @@ impl SwarmModel {
             whole: OnceLock::new(),
             certain: OnceLock::new(),
             latest_variant: Mutex::default(),
+            original: OnceLock::new(),
         })
     }
 
@@ -253,6 +256,18 @@ impl SwarmModel {
         Simulation::new(parts.collect(), &self.before, &self.running_links)
     }
 
+    /// Lets a `simulation` of a variant reuse the search of its `counterpart` in the original model.
+    fn sharing_search(
+        &self,
+        simulation: Simulation,
+        counterpart: fn(&Self) -> &Simulation,
+    ) -> Simulation {
+        match self.original.get().and_then(Weak::upgrade) {
+            Some(original) => simulation.with_search_of(counterpart(&original)),
+            None => simulation,
+        }
+    }
+
     /// The indexes of the stacks with the strongest evidence.
     fn strong(&self) -> impl Iterator<Item = usize> {
         (0..self.entries.len()).filter(|at| !self.entries[*at].is_weak)
@@ -260,14 +275,16 @@ impl SwarmModel {
 
     /// The simulation of all stacks.
     pub(crate) fn whole(&self) -> &Simulation {
-        self.whole.get_or_init(|| self.simulate((0..self.entries.len()).map(|at| (at, true))))
+        let all = (0..self.entries.len()).map(|at| (at, true));
+        self.whole.get_or_init(|| self.sharing_search(self.simulate(all), Self::whole))
     }
 
     /// The simulation of the stacks and services that rest on no guess.
     pub(super) fn certain(&self) -> &Simulation {
         let has_guess =
             || self.entries.iter().any(|it| it.is_weak || !it.member.uncertain.is_empty());
-        let certain = || has_guess().then(|| self.simulate(self.strong().map(|at| (at, false))));
+        let simulate = || self.simulate(self.strong().map(|at| (at, false)));
+        let certain = || has_guess().then(|| self.sharing_search(simulate(), Self::certain));
         self.certain.get_or_init(certain).as_ref().unwrap_or_else(|| self.whole())
     }
 
@@ -366,7 +383,11 @@ impl StackInSwarm {
 
         let mut latest = known.swarm.latest_variant.lock().unwrap_or_else(PoisonError::into_inner);
         latest.take_if(|it| it.index != known.index || !it.member().is_like(&member));
-        let build = || Self::replacing(Some(known), member, Arc::clone(&known.swarm.before));
+        let build = || {
+            let variant = Self::replacing(Some(known), member, Arc::clone(&known.swarm.before));
+            variant.swarm.original.get_or_init(|| Arc::downgrade(&known.swarm));
+            variant
+        };
         latest.get_or_insert_with(build).clone()
     }
 

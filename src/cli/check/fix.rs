@@ -210,7 +210,7 @@ impl FixApplier {
         terminal: &mut Terminal,
     ) -> Result<StackReport, Error> {
         let mut paths = deploy.source.files.clone();
-        let mut inputs = deploy.read()?;
+        let mut inputs = deploy.read_from(fixer.workspace())?;
         let mut files = inputs.files.clone();
         // Fixes can also edit env files that have a misread line. `paths` and `files` stay parallel.
         for file in inputs.add_misread_files() {

@@ -101,6 +101,11 @@ impl<'a> RepositoryFixer<'a> {
         Self { guard, edited: BTreeMap::new(), reported: BTreeMap::new() }
     }
 
+    /// The files that it reads. All stacks share the inventories that it has parsed.
+    pub(crate) fn workspace(&self) -> &Workspace {
+        &self.guard.workspace
+    }
+
     /// Adds the problems that a report has found in some stacks, each with its index among the deploys.
     pub(crate) fn knowing(self, reported: impl Iterator<Item = (usize, ProblemCounts)>) -> Self {
         Self { reported: reported.collect(), ..self }
