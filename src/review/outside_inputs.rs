@@ -1,7 +1,8 @@
 //! The inputs of a changed stack that come from outside its repository: variables and external objects.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
+use rustc_hash::FxHashSet;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::spec::ServiceSpec;
@@ -17,9 +18,9 @@ pub(super) fn external_objects(
     stack: &Stack,
     diff: &Diff,
 ) -> BTreeMap<(GapKind, String), ExternalObject> {
-    let used_before: BTreeSet<_> =
+    let used_before: FxHashSet<_> =
         diff.running.services.values().flat_map(|it| used_names(&it.spec)).collect();
-    let used_after: BTreeSet<_> = diff.specs.services.values().flat_map(used_names).collect();
+    let used_after: FxHashSet<_> = diff.specs.services.values().flat_map(used_names).collect();
     // Without old services, as when Docker rejected the previous version, nothing shows what was in use. No object
     // counts as newly used then.
     let knows_past = !diff.running.services.is_empty();

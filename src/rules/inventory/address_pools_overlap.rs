@@ -43,7 +43,7 @@ use crate::models::message_format::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
-use crate::rules::shared::inventory_facts::node_in;
+use crate::rules::shared::inventory_facts::NodeAddresses;
 
 pub(crate) const RULE: Rule = Rule {
     id: "address-pools-overlap",
@@ -84,8 +84,9 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     if pools.iter().all(|it| it.value == DEFAULT_POOL) {
         check_default_pool(deployment, context);
     }
+    let addresses = NodeAddresses::of(deployment.cluster);
     for (pool, subnet) in parsed_pools.iter().filter(|(pool, _)| pool.value != DEFAULT_POOL) {
-        let Some(node) = node_in(*subnet, deployment.cluster) else { continue };
+        let Some(node) = addresses.node_in(*subnet) else { continue };
         let message = format!(
             "address pool {} contains the address of node {}",
             backticked(&pool.value),
@@ -120,9 +121,12 @@ fn check_default_pool(deployment: &StackOnCluster, context: &mut RuleContext) {
     // A network with a subnet of its own takes none from the pool.
     let last = deployment.all.networks.len().saturating_sub(with_own_subnet);
 
+    let addresses = NodeAddresses::of(cluster);
     for index in first..=last.min(255) {
         let range = format!("10.0.{index}.0/24");
-        let Some(node) = Subnet::read(&range).and_then(|it| node_in(it, cluster)) else { continue };
+        let Some(node) = Subnet::read(&range).and_then(|it| addresses.node_in(it)) else {
+            continue;
+        };
         let network = if index == 0 { "the ingress network" } else { "an overlay network" };
         let name = backticked(&node.name.value);
         context

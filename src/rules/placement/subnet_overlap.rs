@@ -68,7 +68,7 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
-use crate::rules::shared::inventory_facts::{node_in, real_name};
+use crate::rules::shared::inventory_facts::{NodeAddresses, real_name};
 
 pub(crate) const RULE: Rule = Rule {
     id: "subnet-overlap",
@@ -155,8 +155,9 @@ fn check_node_addresses(
     all: &[DeclaredSubnet],
     context: &mut RuleContext,
 ) {
+    let addresses = NodeAddresses::of(deployment.cluster);
     for declared in all {
-        let Some(node) = node_in(declared.subnet, deployment.cluster) else { continue };
+        let Some(node) = addresses.node_in(declared.subnet) else { continue };
         let message = format!(
             "the subnet of {} contains the address of node {}",
             backticked(&declared.network),

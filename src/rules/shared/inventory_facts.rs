@@ -19,12 +19,20 @@ pub(crate) fn managers(cluster: &Cluster) -> Vec<&Named<Node>> {
     cluster.nodes.iter().filter(|it| it.role.value == Role::Manager).collect()
 }
 
-/// The first node with an address in the subnet.
-pub(crate) fn node_in(subnet: Subnet, cluster: &Cluster) -> Option<&Named<Node>> {
-    let is_in = |node: &&Named<Node>| {
-        node.address.value.parse::<IpAddr>().is_ok_and(|address| subnet.contains(address))
-    };
-    cluster.nodes.iter().find(is_in)
+/// The nodes that have an IP address, which is parsed once for all subnets.
+pub(crate) struct NodeAddresses<'a>(Vec<(IpAddr, &'a Named<Node>)>);
+
+impl<'a> NodeAddresses<'a> {
+    /// Collects them in the order of the inventory.
+    pub(crate) fn of(cluster: &'a Cluster) -> Self {
+        let nodes = cluster.nodes.iter();
+        Self(nodes.filter_map(|node| Some((node.address.value.parse().ok()?, node))).collect())
+    }
+
+    /// The first node with an address in the subnet.
+    pub(crate) fn node_in(&self, subnet: Subnet) -> Option<&'a Named<Node>> {
+        self.0.iter().find(|(address, _)| subnet.contains(*address)).map(|(_, node)| *node)
+    }
 }
 
 /// The UDP port of the overlay networks.

@@ -3,6 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use rustc_hash::FxHashMap;
+
 use crate::cluster::running::{RunningTask, TaskActivity, Tasks, shortfall};
 use crate::cluster::{Availability, Cluster, Node, NodeStatus, Task};
 use crate::plan::diff::normal;
@@ -25,11 +27,11 @@ struct CurrentTask<'a> {
 }
 
 /// The cluster's tasks by service name, or `None` if the tasks are unknown.
-pub(super) type TasksByService<'a> = Option<BTreeMap<&'a str, Vec<&'a Task>>>;
+pub(super) type TasksByService<'a> = Option<FxHashMap<&'a str, Vec<&'a Task>>>;
 
 /// Groups the tasks by service, to avoid scanning all of them for each service.
 pub(super) fn by_service(cluster: Option<&Cluster>) -> TasksByService<'_> {
-    let mut listed: BTreeMap<&str, Vec<&Task>> = BTreeMap::new();
+    let mut listed: FxHashMap<&str, Vec<&Task>> = FxHashMap::default();
     for it in cluster?.tasks.as_ref()? {
         listed.entry(&it.service.value).or_default().push(it);
     }
