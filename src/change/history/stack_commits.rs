@@ -106,6 +106,11 @@ impl StackCommits {
 
     /// Selects the commits that change the file at an absolute path.
     fn add_input(&mut self, path: &Path) {
+        let known = path.strip_prefix(&self.root).ok().and_then(Path::to_str);
+        if known.is_some_and(|it| self.inputs.contains(it)) {
+            return;
+        }
+
         // Git only sees that a submodule has changed, and not which of its files.
         let submodule = root_of(path, &Disk);
         let is_in_submodule = submodule != self.root && submodule.starts_with(&self.root);

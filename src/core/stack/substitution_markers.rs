@@ -4,9 +4,9 @@
 
 use std::ops::Range;
 
-use memchr::memmem;
 use rustc_hash::FxHashSet;
 
+use crate::memo::{self, MultiSearchMode};
 use crate::source::{SourceId, Span};
 use crate::stack::check::structure_faults;
 use crate::stack::environment::Environment;
@@ -14,13 +14,12 @@ use crate::yaml::{self, Document, Map, RepeatedKeys, Value};
 
 /// Returns the byte ranges of the marks in a file, sorted and without overlaps.
 pub(super) fn find(text: &str, marks: &[String]) -> Vec<Range<usize>> {
-    let found = marks.iter().filter(|it| !it.is_empty());
-    let found =
-        found.flat_map(|mark| memmem::find_iter(text.as_bytes(), mark).map(move |at| (at, mark)));
-    let mut ranges: Vec<_> = found.map(|(at, mark)| at..at + mark.len()).collect();
-    ranges.sort_by_key(|it| (it.start, usize::MAX - it.end));
-    ranges.dedup_by(|next, kept| next.start < kept.end);
-    ranges
+    if marks.is_empty() {
+        return Vec::new();
+    }
+    let searcher =
+        memo::searcher(marks.iter().filter(|it| !it.is_empty()), MultiSearchMode::Longest);
+    searcher.iter().flat_map(|it| it.find_iter(text)).map(|it| it.range()).collect()
 }
 
 /// Whether a mark is an expression between delimiters, such as `{{ a }}`, `<%= a %>` or `#{a}#`.

@@ -62,6 +62,10 @@ impl ObjectCommand {
 
 /// Returns the objects that one of the `commands` removes before a `deploy`, and that a later one creates again.
 pub(super) fn before(deploy: &DeployRoute, commands: &[ObjectCommand]) -> Vec<RecreatedObject> {
+    if !commands.iter().any(|it| matches!(it.action, ObjectAction::Remove { .. })) {
+        return Vec::new();
+    }
+
     let mut released = Vec::new();
     let mut removals = FxHashMap::default();
     let mut recreated = Vec::new();

@@ -25,9 +25,13 @@ fn before_route<'a>(
 ) -> BTreeMap<&'a str, ScriptedNetwork> {
     let mut networks = BTreeMap::<&str, ScriptedNetwork>::new();
     let mut may_span_swarm = BTreeSet::new();
-    for command in commands.iter().filter(|it| it.prepares(deploy)) {
+    for command in commands {
         match &command.action {
-            ObjectAction::CreateNetwork(network) => {
+            // Each path through a script repeats the command, and comparing its branches is slow.
+            ObjectAction::CreateNetwork(network)
+                if networks.contains_key(network.name.as_str())
+                    && (network.is_local || may_span_swarm.contains(&network.name)) => {}
+            ObjectAction::CreateNetwork(network) if command.prepares(deploy) => {
                 let always_runs = command.branches.iter().all(|it| deploy.branches.contains(it));
                 let is_certain = network.is_certain && always_runs;
                 networks
@@ -35,7 +39,7 @@ fn before_route<'a>(
                     .or_insert_with(|| ScriptedNetwork { is_certain, ..network.clone() });
                 may_span_swarm.extend((!network.is_local).then_some(&network.name));
             }
-            ObjectAction::RemoveNetworks(patterns) => {
+            ObjectAction::RemoveNetworks(patterns) if command.prepares(deploy) => {
                 networks.retain(|name, _| !patterns.iter().any(|it| may_equal(it, name)));
             }
             _ => {}

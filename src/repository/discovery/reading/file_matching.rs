@@ -733,8 +733,11 @@ fn glob(text: &str, pattern: &mut String) {
 /// two different values.
 fn values(pattern: &Regex, names: &[String], path: &str) -> Option<Vec<(String, String)>> {
     // Finding the groups is several times slower than only matching.
+    if !pattern.is_match(path) {
+        return None;
+    }
     if names.is_empty() {
-        return pattern.is_match(path).then(Vec::new);
+        return Some(Vec::new());
     }
 
     let found = pattern.captures(path)?;
