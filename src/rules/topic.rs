@@ -26,6 +26,8 @@ pub(crate) enum RuleTopic {
     /// A config or a secret that gets a new content under its old name.
     ChangedContent,
     InvalidYaml,
+    /// An inventory that cannot be read as written.
+    InvalidInventory,
     /// A key that a mapping has twice.
     RepeatedKey,
     /// A key for which Docker rejects a file that Compose accepts.
@@ -46,7 +48,7 @@ pub(crate) enum RuleTopic {
     Other,
 }
 
-const RULES: [(RuleTopic, &[&str]); 18] = [
+const RULES: [(RuleTopic, &[&str]); 19] = [
     (RuleTopic::OrphanedService, &[id::ORPHANED_SERVICE]),
     (RuleTopic::LostData, &[id::DATA_LEFT_BEHIND]),
     (RuleTopic::SplitData, &[placement::local_volume_on_several_nodes::RULE.id]),
@@ -60,6 +62,7 @@ const RULES: [(RuleTopic, &[&str]); 18] = [
         &[swarm::config_content_changed::RULE.id, swarm::secret_content_changed::RULE.id],
     ),
     (RuleTopic::InvalidYaml, &[id::YAML_SYNTAX]),
+    (RuleTopic::InvalidInventory, &[inventory::invalid_inventory::RULE.id]),
     (RuleTopic::RepeatedKey, &id::REPEATED_KEYS),
     (
         RuleTopic::ComposeKey,

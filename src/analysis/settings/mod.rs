@@ -277,11 +277,6 @@ impl Levels {
         self.client.map(DockerClient::release).or_else(|| cluster?.release()).unwrap_or_default()
     }
 
-    /// Returns these levels with a Docker CLI version that overrides the settings.
-    pub fn with_docker(self, docker: Release) -> Self {
-        Self { client: Some(docker.into()), ..self }
-    }
-
     /// Returns the pattern with which the deploy tool names configs and secrets, if one is set.
     pub fn object_names(&self) -> Option<&str> {
         self.object_names.as_deref()

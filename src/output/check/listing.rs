@@ -131,8 +131,8 @@ impl<'a> Listing<'a> {
             writeln!(out)?;
         }
 
-        let invalid = (invalid_inventory::RULE.id, invalid_inventory::RULE.severity);
-        if self.blocks.iter().any(|(_, it)| (it.rule, it.severity) == invalid) {
+        let invalid = (RuleTopic::InvalidInventory, Severity::Error);
+        if self.blocks.iter().any(|(_, it)| (RuleTopic::of(it.rule), it.severity) == invalid) {
             let example = invalid_inventory::EXAMPLE.join("\n  ");
             writeln!(out, "An inventory looks like this:\n  {example}\n")?;
         }
