@@ -7,7 +7,7 @@ use swarm_plan_core::source::{Files, decode};
 
 use crate::repository::discovery::base::path;
 use crate::repository::discovery::choosing::siblings::prefix_neighbor;
-use crate::repository::discovery::reading::service_comparison::{has_image, services_where};
+use crate::repository::discovery::reading::service_comparison::services_where;
 
 /// Stands for a base that the user has to fill in.
 pub(crate) const UNKNOWN_BASE: &str = "BASE_FILE";
@@ -29,7 +29,7 @@ pub(crate) enum Completeness {
 /// A file also counts as an override if one of its services has no image.
 pub(crate) fn with_base(file: &str, known: Completeness, disk: &dyn Files) -> Vec<String> {
     let text = |path: &str| decode(&disk.read_hint(Path::new(path)).ok()?).ok();
-    let lacking = services_where(&text(file).unwrap_or_default(), |it| !has_image(it));
+    let lacking = services_where(&text(file).unwrap_or_default(), |it| !it.has_image);
     let is_override = known == Completeness::Override || !lacking.is_empty();
     if !is_override && known == Completeness::Unknown {
         return vec![file.to_owned()];
@@ -44,8 +44,9 @@ pub(crate) fn with_base(file: &str, known: Completeness, disk: &dyn Files) -> Ve
         }
 
         let has_images = |candidate: &String| {
-            text(candidate)
-                .is_some_and(|content| lacking.is_subset(&services_where(&content, has_image)))
+            text(candidate).is_some_and(|content| {
+                lacking.is_subset(&services_where(&content, |it| it.has_image))
+            })
         };
         let mut bases = candidates.iter().map(|it| format!("{folder}{it}")).filter(has_images);
         bases.next().filter(|_| bases.next().is_none())

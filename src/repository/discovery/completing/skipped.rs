@@ -225,6 +225,10 @@ impl DiscoveryResults<'_, '_> {
 
 /// Whether a file has `deploy` keys only to reserve devices, which is how Compose gives a container a GPU.
 fn only_reserves_devices(text: &str) -> bool {
+    if !text.contains("devices") {
+        return false;
+    }
+
     let is_for_devices = |deploy: &Node| {
         let devices = ["resources", "reservations", "devices"]
             .into_iter()

@@ -43,7 +43,7 @@ pub(crate) struct DiscoveryFiles<'t> {
     /// Searches a text for all `commands` at once.
     command_names: OnceLock<CommandNames>,
     /// Matches the names of the files and directories that stack files need and the tree lacks.
-    missing: OnceLock<Option<Regex>>,
+    missing: OnceLock<Option<Arc<Regex>>>,
     folders: OnceLock<Vec<String>>,
     /// The paths of the files, indexed by file name.
     by_name: OnceLock<FxHashMap<&'t str, Vec<&'t String>>>,
@@ -252,11 +252,13 @@ impl<'t> DiscoveryFiles<'t> {
     }
 
     fn missing(&self) -> Option<&Regex> {
-        self.missing.get_or_init(|| self.pattern_of_missing()).as_ref()
+        self.missing.get_or_init(|| self.pattern_of_missing()).as_deref()
     }
 
     /// Compiles the names of the files and directories that stack files need and the tree lacks, if there are any.
-    fn pattern_of_missing(&self) -> Option<Regex> {
+    fn pattern_of_missing(&self) -> Option<Arc<Regex>> {
+        const MAX_BYTES: usize = 10 << 20;
+
         let needed = self.stack_files.iter().flat_map(|(own, summary)| {
             summary.files.iter().map(|it| path::join(path::folder(own), it))
         });
@@ -271,7 +273,7 @@ impl<'t> DiscoveryFiles<'t> {
 
         let names: Vec<_> =
             names.into_iter().filter(|it| !it.is_empty() && !it.starts_with('/')).collect();
-        if names.is_empty() { None } else { Regex::new(&names.join("|")).ok() }
+        if names.is_empty() { None } else { compiled(names.join("|"), MAX_BYTES) }
     }
 
     /// Returns every directory that contains a file, sorted.

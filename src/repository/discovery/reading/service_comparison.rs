@@ -1,7 +1,9 @@
 //! Compares the services of two files, to tell whether one overrides or repeats the other.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
+use swarm_plan_core::memo::Memo;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Node};
 
@@ -24,13 +26,13 @@ pub(crate) fn has_all_services_of(world: &DiscoveryFiles, other: &str, file: &st
 /// Whether a service of a file has a `build` key.
 pub(crate) fn builds_image(world: &DiscoveryFiles, file: &str) -> bool {
     let text = world.stack_text(file);
-    text.contains("build") && !services_where(&text, |it| it.get("build").is_some()).is_empty()
+    text.contains("build") && !services_where(&text, |it| it.has_build).is_empty()
 }
 
 /// Whether a file leaves its images to another file. A single missing image is a mistake, unless another file has that
 /// service.
 pub(crate) fn is_override(world: &DiscoveryFiles, file: &str) -> bool {
-    let lacking = services_where(&world.stack_text(file), |it| !has_image(it));
+    let lacking = services_where(&world.stack_text(file), |it| !it.has_image);
     if lacking.len() > 1 && world.stack_files.get(file).is_some_and(|it| it.lacks_images) {
         return true;
     }
@@ -44,16 +46,32 @@ pub(crate) fn is_override(world: &DiscoveryFiles, file: &str) -> bool {
     near.into_iter().chain(far).any(|other| {
         let text = world.stack_text(other);
         lacking.iter().any(|it| text.contains(it))
-            && !services_where(&text, has_image).is_disjoint(&lacking)
+            && !services_where(&text, |it| it.has_image).is_disjoint(&lacking)
     })
 }
 
-pub(crate) fn has_image(service: &Node) -> bool {
-    ["image", "build", "extends"].iter().any(|key| service.get(key).is_some())
+/// Where a service gets its image from.
+#[derive(Clone, Copy)]
+pub(crate) struct ImageKeys {
+    /// Whether it has `image`, `build` or `extends`.
+    pub has_image: bool,
+    pub has_build: bool,
 }
 
-pub(crate) fn services_where(text: &str, is_wanted: fn(&Node) -> bool) -> BTreeSet<String> {
-    let root = yaml::parse(SourceId::default(), text).root;
-    let wanted = entries(root.get("services")).iter().filter(|it| is_wanted(&it.node));
-    wanted.map(|it| it.key.text.clone()).collect()
+/// Returns the keys of the wanted services in the `text` of a stack file.
+pub(crate) fn services_where(text: &str, is_wanted: fn(ImageKeys) -> bool) -> BTreeSet<String> {
+    /// A file is compared with many others, in each revision.
+    static SERVICES: Memo<Arc<[(String, ImageKeys)]>> = Memo::with_limit(4 << 20);
+
+    let services = SERVICES.of(text.as_bytes(), || {
+        let root = yaml::parse(SourceId::default(), text).root;
+        let services = entries(root.get("services")).iter();
+        services.map(|it| (it.key.text.clone(), image_keys(&it.node))).collect()
+    });
+    services.iter().filter(|(_, it)| is_wanted(*it)).map(|(key, _)| key.clone()).collect()
+}
+
+fn image_keys(service: &Node) -> ImageKeys {
+    let has = |key: &str| service.get(key).is_some();
+    ImageKeys { has_image: has("image") || has("build") || has("extends"), has_build: has("build") }
 }

@@ -507,9 +507,13 @@ impl Resolver<'_, '_> {
         let target = likely_path(source, wanted);
         let folder = path::folder(&target);
         let name = path::name(wanted);
+        if !name.contains('.') {
+            return None;
+        }
 
-        let mut namesakes: Vec<_> = self.facts.made.iter().collect();
-        namesakes.retain(|made| name.contains('.') && path::name(&made.file.path) == name);
+        let is_namesake = |path: &str| path.ends_with(name) && path::name(path) == name;
+        let mut namesakes: Vec<_> =
+            self.facts.made.iter().filter(|it| is_namesake(&it.file.path)).collect();
         namesakes.sort_by_cached_key(|GeneratedFile { file, .. }| {
             path::shared_ending(&likely_path(file, &file.path), &target)
         });

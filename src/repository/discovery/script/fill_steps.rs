@@ -4,6 +4,7 @@
 //! reaches. The scripts are therefore searched from top to bottom, and not interpreted.
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::memo::Memo;
 use swarm_plan_core::shell::command::{Redirect, ShellCommand, SimpleCommand};
 use swarm_plan_core::shell::{
     self, PieceKind, ShellPiece, ShellPieces, program_name, without_wrappers,
@@ -30,7 +31,7 @@ const MAX_STEPS: usize = 256;
 const MAX_PATH: usize = 512;
 
 /// One step with one of the files that it reads. Its paths can have unknown parts.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(in crate::repository::discovery) struct FillStep {
     pub script: String,
     pub filler: Filler,
@@ -53,6 +54,17 @@ pub(in crate::repository::discovery) enum Filler {
 impl FillStep {
     /// Returns the steps of a script.
     pub(in crate::repository::discovery) fn all_in(script: &ScriptFile) -> Vec<Self> {
+        /// Most scripts are the same in each revision. The path decides the format.
+        static STEPS: Memo<Vec<FillStep>> = Memo::with_limit(4 << 20);
+
+        // Documents have no steps, and would only fill the memo.
+        if script.kind == ScriptFormat::Document {
+            return Vec::new();
+        }
+        STEPS.of_list([&script.path, &script.text], || Self::search(script))
+    }
+
+    fn search(script: &ScriptFile) -> Vec<Self> {
         let text = &script.text;
         let mut search =
             Search { script: &script.path, variables: FxHashMap::default(), steps: Vec::new() };
