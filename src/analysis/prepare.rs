@@ -158,7 +158,7 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> 
         && let Some(running) = context.running().filter(|it| it.is_real_swarm())
     {
         private_text::find_on_swarm(&mut stack, &specs, running, sources, &context);
-        stack.context.real_swarm = Some(Box::new(running.clone()));
+        stack.context.used_secrets = Arc::clone(&running.used_secrets);
     }
     // An unknown value, as in `image: app:${TAG}`, must not look like a change to the running service.
     let assumed = with_running_values(&specs, &stack, &context);

@@ -11,7 +11,7 @@ use crate::cli::args::{self, GlobalArgs};
 use crate::cli::check;
 use crate::cli::rule_selection::RuleOptions;
 use crate::cli::swarm_args::LiveArgs;
-use crate::output::{ReportOptions, View};
+use crate::output::{ReportOptions, View, WIDTH};
 use crate::repository::disk::DirectoryOverlay;
 use crate::review::order::OrderSections;
 
@@ -205,6 +205,11 @@ impl Arguments {
             Some(side) => matches!(side, PathSide::OldDirectory { .. }),
             None => self.git.is_some(),
         }
+    }
+
+    /// Whether the report shows the changed lines of configs.
+    pub(super) fn shows_lines(&self, global: &GlobalArgs) -> bool {
+        self.is_for_people() && self.view(global, WIDTH).shows_all()
     }
 
     /// Returns whether the format is the one for terminals.

@@ -34,7 +34,6 @@ use crate::models::services::known_replica_count;
 use crate::models::stand_ins::{StandIns, shown_mark};
 use crate::output::{
     ComparedStack, DeployLikelihood, PlanFormat, ReportOptions, ReviewedComparison, StackState,
-    WIDTH,
 };
 use crate::repository::disk::path_for_display;
 use crate::review::compare::{self, ComparisonOptions, UnchangedStackOptions};
@@ -433,16 +432,11 @@ fn options<'a>(
         order: args.order_sections(global),
         show_secrets: args.stack.show_secrets,
         shows_failures: PlanFormat::from(args.format) == PlanFormat::Html,
-        shows_lines: shows_lines(args, global),
+        shows_lines: args.shows_lines(global),
         secret_files,
         fail_on: args.fail_on.map(Into::into),
         excuses_outage: args.new,
     })
-}
-
-/// Whether the report shows the changed lines of configs.
-pub(super) fn shows_lines(args: &Arguments, global: &GlobalArgs) -> bool {
-    args.is_for_people() && args.view(global, WIDTH).shows_all()
 }
 
 fn has_status_finding(impact: &StackImpact) -> bool {

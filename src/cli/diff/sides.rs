@@ -10,7 +10,6 @@ use swarm_plan_core::source::normalize_path;
 use crate::change::swarm_values::RealSwarm;
 use crate::cli::args::GlobalArgs;
 use crate::cli::diff::arguments::{Arguments, PathSide};
-use crate::cli::diff::compare;
 use crate::cli::diff::operands;
 use crate::cli::diff::pair::{OldSideSource, StackPair, UnattributedChange};
 use crate::cli::diff::revision;
@@ -52,7 +51,7 @@ pub(super) fn sides(
     let (old_file, words) = split_words(args)?;
     let workspace = Workspace::of(projects.texts.clone());
     let (old, mut deploys) = choose_stacks(old_file, words, args, projects, global)?;
-    let secret_files = if compare::shows_lines(args, global) {
+    let secret_files = if args.shows_lines(global) {
         let others = projects.others(&deploys, args.stack.nodes.as_ref());
         files_of_secrets(deploys.iter().cloned().chain(others), &workspace)
     } else {

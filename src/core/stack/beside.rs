@@ -1,6 +1,6 @@
 //! Facts from files next to the stack file, such as `.env` and the contents of configs.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -8,7 +8,6 @@ use std::sync::OnceLock;
 
 use indexmap::IndexSet;
 
-use crate::cluster::running::DeployedState;
 use crate::image::build::Builds;
 use crate::image::quirks::keeps_newline;
 use crate::limit::Cuts;
@@ -72,8 +71,8 @@ pub struct StackContext {
     pub is_established: bool,
     /// The name of a running stack with the same services, if the name of this one is a guess.
     pub running_twin: Option<String>,
-    /// The real swarm that the stack is deployed to, if it was read.
-    pub real_swarm: Option<Box<DeployedState>>,
+    /// The names of the secrets that running services use, if a real swarm was read.
+    pub used_secrets: Arc<BTreeSet<String>>,
     /// The strings in which a real swarm differs from the files.
     pub running_texts: RunningTexts,
     /// What a report may show of a real swarm, and of the variables of a deploy to it.

@@ -69,11 +69,7 @@ impl<'a> SecretNames<'a> {
 
     /// A secret that no service uses does not count, because the user may just have created it as a help says.
     fn is_used_in_swarm(&self, name: &str) -> bool {
-        let Some(swarm) = &self.stack.context.real_swarm else { return false };
-        let mut used =
-            swarm.services.values().flat_map(|it| &it.spec.task_template.container_spec.secrets);
-        // The lookup spares nearly every name the search through all services.
-        swarm.secrets.contains_key(name) && used.any(|it| it.name == name)
+        self.stack.context.used_secrets.contains(name)
     }
 }
 

@@ -23,7 +23,7 @@ pub use versions::{ServiceVersions, VersionState};
 
 use rustc_hash::FxHashMap;
 use serde_json::Value;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::cluster::snapshot::Snapshot;
@@ -62,6 +62,8 @@ pub struct DeployedState {
     pub unseen: Unseen,
     /// The names and the generated text of a real swarm.
     pub pieces: Arc<SwarmPieces>,
+    /// The names of the secrets that the services of a real swarm use.
+    pub used_secrets: Arc<BTreeSet<String>>,
     /// Facts about the services that their specs lack. Only a state that is built from stack files has them.
     pub facts: SpecFacts,
 }
@@ -236,6 +238,7 @@ impl DeployedState {
             configs: configs.collect(),
             unseen: Unseen::default(),
             pieces: Arc::default(),
+            used_secrets: Arc::default(),
             facts: specs.facts.clone(),
         }
     }
@@ -259,6 +262,9 @@ impl DeployedState {
         };
 
         let services = services_with_tasks(snapshot, &names);
+        let containers = services.values().map(|it| &it.spec.task_template.container_spec);
+        let used_secrets = containers.flat_map(|it| &it.secrets).map(|it| it.name.clone());
+        let used_secrets = Arc::new(used_secrets.collect());
 
         let unseen = Unseen {
             services: snapshot.services.is_none(),
@@ -276,6 +282,7 @@ impl DeployedState {
             networks: networks.into_iter().map(|it| (it.spec.name.clone(), it)).collect(),
             unseen,
             pieces: Arc::new(SwarmPieces::of_snapshot(snapshot)),
+            used_secrets,
             facts: SpecFacts::default(),
         }
     }
