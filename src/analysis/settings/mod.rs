@@ -92,6 +92,8 @@ pub struct Policy {
     pub survive: Vec<Spanned<String>>,
     /// The minimum number of running tasks, by service.
     pub min_available: BTreeMap<String, u64>,
+    /// The keys of `min_available`, with their locations.
+    pub(crate) required_services: Vec<Spanned<String>>,
 }
 
 /// Different rule settings for some files.

@@ -375,7 +375,10 @@ impl Reader {
             let number = value.get_ref().as_integer();
             let number = number.and_then(|it| u64::from_str_radix(it.as_str(), it.radix()).ok());
             if let Some(number) = number {
-                policy.min_available.insert(key.get_ref().to_string(), number);
+                let service = key.get_ref().to_string();
+                policy.min_available.insert(service.clone(), number);
+                let place = ValueLocation::at(self.span(key.span()));
+                policy.required_services.push(Spanned::new(service, place));
             } else {
                 self.wrong_type(value, "a number of tasks");
             }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::source::{SourceId, Sources, Span};
+use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::partial::finding_in_file;
@@ -18,6 +18,8 @@ use crate::rules::framework::finding::Finding;
 pub(crate) struct UnmatchedRequirement<'a> {
     pub settings: &'a SettingsFile,
     pub key: &'a str,
+    /// The location of the key in the settings.
+    span: Span,
     /// The severities of a stack that has these settings.
     levels: &'a Levels,
 }
@@ -25,37 +27,15 @@ pub(crate) struct UnmatchedRequirement<'a> {
 impl UnmatchedRequirement<'_> {
     /// Returns the one-based line of the key in the settings.
     pub(crate) fn line(&self) -> usize {
-        self.settings.sources.get(SourceId::default()).line_of(self.offset()) + 1
+        self.settings.sources.get(self.span.source).line_of(self.span.start()) + 1
     }
 
     /// Returns the warning about it, unless its rule is off. Adds the settings to the sources.
     pub(crate) fn finding(&self, sources: &mut Sources) -> Option<Finding> {
-        let source = sources
-            .add(relativize_path(self.settings.path.clone()).display().to_string(), self.text());
-        let start = self.offset();
-        let length = if self.text()[start..].starts_with(self.key) { self.key.len() } else { 0 };
-        let finding =
-            rules::unmatched_requirement(self.key, Span::new(source, start, start + length));
-        finding_in_file(finding, sources, self.levels)
-    }
-
-    fn text(&self) -> &str {
-        &self.settings.sources.get(SourceId::default()).text
-    }
-
-    /// Returns the byte offset of the key. The released type of the settings has no field for it.
-    fn offset(&self) -> usize {
-        let text = self.text();
-        let table = text.find("min-available").unwrap_or_default();
-        let is_key = |at: &usize| {
-            !text[..*at].ends_with(|it: char| it.is_alphanumeric() || "-_".contains(it))
-                && text[at + self.key.len()..].trim_start_matches(['"', '\'', ' ']).starts_with('=')
-        };
-        text[table..]
-            .match_indices(self.key)
-            .map(|(at, _)| table + at)
-            .find(is_key)
-            .unwrap_or(table)
+        let name = relativize_path(self.settings.path.clone()).display().to_string();
+        let source = sources.add(name, self.settings.sources.get(self.span.source).text.as_str());
+        let span = Span::new(source, self.span.start(), self.span.end());
+        finding_in_file(rules::unmatched_requirement(self.key, span), sources, self.levels)
     }
 }
 
@@ -70,10 +50,11 @@ pub(crate) fn unmatched<'a>(
     for deploy in chosen {
         let Some(settings) = deploy.options.settings.as_deref() else { continue };
         if seen.insert(&settings.path) {
-            let keys = settings.settings.plan.min_available.keys();
+            let keys = settings.settings.plan.required_services.iter();
             entries.extend(keys.map(|key| UnmatchedRequirement {
                 settings,
-                key,
+                key: &key.value,
+                span: key.span(),
                 levels: &deploy.options.levels,
             }));
         }
