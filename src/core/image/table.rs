@@ -150,7 +150,7 @@ fn row(fields: Table) -> Result<ImageRow, toml::de::Error> {
     Ok(ImageRow { program, product: Box::leak(Box::new(product(program))) })
 }
 
-/// Returns the part of a row that the released API has.
+/// Returns the facts of a row that describe a data store, with only the ports on which it serves clients.
 fn product(program: &'static Program) -> Product {
     let ports = program.ports.iter();
     let of_store = ports.filter(|it| matches!(it.speaks, Protocol::Native | Protocol::Api));

@@ -1,6 +1,6 @@
-//! The types that rules are made of. The public ones are re-exported at the root of the crate.
+//! The types that rules are made of.
 //!
-//! Start with `rule/`, which defines a rule and calls its checks, and then read `finding/`, which has the stages of
+//! Start with `rule/`, which defines a rule and calls its checks, and then read `finding/`, which has the type of
 //! a finding. The other modules follow a finding from its rule to the report:
 //!
 //! - `diagnostic` has what the user sees, and `edit/` builds its fix. `change` has more input for rules about
