@@ -16,6 +16,7 @@ run check --gate="$HOME/reports" --gate-base=HEAD~; exits 0; says 'unless TAG ha
 [ ! -e "$HOME/reports/touched" ] || fail 'a commit of code would get a comment'
 
 sed -i s/2.0/2.1/ wiki.yml
-run diff HEAD; says 'wiki will restart'; lacks TAG
+# The same script deploys both stacks, with a tag that is new in each commit.
+run diff HEAD; says 'wiki will restart'; says 'If TAG has changed, web will restart'
 sed -i 's/:${TAG}/-next&/' stack.yml
 run diff HEAD -v; says 'Not checked.*TAG'
