@@ -17,7 +17,7 @@ use crate::rules::framework::suppression::Directive;
 
 /// A lint rule. Its documentation is the module comment of its file.
 ///
-/// A rule states the first six fields, and takes those that it does not need from [`Rule::DEFAULT`].
+/// A rule states the first six fields, and takes those that it does not need from `Rule::DEFAULT`.
 #[derive(Debug)]
 pub struct Rule {
     /// The stable ID that settings and suppression comments use. The rule's file is named after it.
@@ -51,7 +51,7 @@ pub struct Rule {
     /// Whether `plan` explains the same problem. This is implied for the rules that place tasks.
     pub is_in_plan: bool,
     /// The words that mark a service in the table of a plan, in place of the `summary`. A minor rule needs them to
-    /// [concern a plan](Self::concerns_plan).
+    /// concern a plan, as `concerns_plan` decides.
     pub in_table: Option<&'static str>,
     /// Whether the findings say that Docker does not get the value of a variable, on which a plan rests.
     pub loses_variable: bool,
