@@ -35,7 +35,7 @@ pub(super) struct SimulatedStack {
 }
 
 impl SimulatedStack {
-    /// Whether the scheduler cannot tell the new tasks of the two apart.
+    /// Whether both stacks ask the same of the scheduler, as they do if only a variable of a container differs.
     fn is_scheduled_like(&self, other: &Self) -> bool {
         let (own, theirs) = (&self.member, &other.member);
         let has_same_demands = || {

@@ -161,7 +161,7 @@ fn passed_arguments(line: &CommandLine, dockerfile: &ImageConfig) -> Option<Arc<
     let script = script_of(command, dockerfile)?;
     let arguments: Vec<_> = command.words[1..].iter().map(|it| it.text.as_str()).collect();
 
-    // In `exec server --config "$@"`, the arguments are no command.
+    // `exec "$@"` runs the arguments as a command, but `exec server --config "$@"` does not.
     let parsed = CommandLine::of(&["sh", "-c", script]);
     let commands = parsed.commands.iter().filter(|it| !it.takes_text());
     let positions: Vec<_> = commands.filter_map(position_of_arguments).collect();

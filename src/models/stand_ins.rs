@@ -4,8 +4,8 @@
 //! not name it. The analysis keeps the stand-ins, because ignore comments and saved changes refer to them.
 //!
 //! A stand-in can be one of our own words, such as `ORDER` for `{{ order }}`. So the name of a service is looked up where
-//! it enters a sentence, with `SpecFacts::shown_name` or [`StandIns::service`]. The texts of findings are finished before
-//! that. In them, [`StandIns::restore`] replaces only what the program's vocabulary lacks.
+//! it enters a sentence, with `SpecFacts::shown_name` or [`StandIns::service`]. Rules write their findings with the
+//! stand-ins. [`StandIns::restore`] replaces them afterwards, except for those that are also words of our reports.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;

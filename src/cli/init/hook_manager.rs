@@ -141,7 +141,7 @@ fn husky_install_command(folder: &Path, is_before_9: bool) -> String {
     format!("{command} {}", argument(&folder.to_string_lossy()))
 }
 
-/// Returns the `package.json` of a `directory`, which is null if there is none.
+/// Returns the parsed `package.json` of a `directory`, or null if it is missing or invalid.
 fn package(hook: &CommitHook, directory: &Path) -> serde_json::Value {
     let text = hook.file(directory.join("package.json")).unwrap_or_default();
     serde_json::from_str(&text).unwrap_or_default()

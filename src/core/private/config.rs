@@ -88,7 +88,7 @@ fn is_comment(content: &str) -> bool {
 enum OpenValue<'a> {
     /// The next line, and those that are indented further than the key, as after `password: |`.
     Indented { key: usize, is_first: bool },
-    /// Only the lines that are indented further than this key, whose value starts beside it.
+    /// The lines that are indented further than this key. They continue a value such as `password: two words`.
     Folded { key: usize },
     /// Up to the first line that does not end with a backslash.
     Continued,

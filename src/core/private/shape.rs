@@ -75,8 +75,8 @@ pub fn looks_generated(piece: &str) -> bool {
         })
 }
 
-/// Whether a text might be a generated key that signs cut into short pieces, as in `qhuLP/pH/GAOROS/gyQzjw==`. A path
-/// differs in that its pieces are words.
+/// Whether a text might be a generated key with punctuation in it, such as `qhuLP/pH/GAOROS/gyQzjw==`. The pieces
+/// of a path are words, and those of a key are not.
 pub(super) fn looks_like_split_key(text: &str) -> bool {
     let fragments: Vec<_> = text
         .as_bytes()

@@ -87,8 +87,8 @@ pub fn public_names(
 
 /// Returns the variables that a service both sets and reads in a command, as in `--requirepass $$REDIS_PASSWORD`.
 ///
-/// Only the definition shows that this is no password which starts with `$`. A change can remove it, and its report
-/// must still name the variable.
+/// A password can start with `$` too, so the word counts as a name only if the service defines that variable. If a
+/// change removes the definition, the report must still be able to name it.
 fn variables_read_by_commands(service: &Service) -> Vec<String> {
     let command = service.entrypoint.iter().chain(&service.command).flat_map(|it| it.iter());
     let test = service.healthcheck.iter().flat_map(|it| &it.test);

@@ -22,7 +22,7 @@ const LOGINS: [&str; 9] = [
     "sso",
 ];
 
-/// The same for an IP address filter.
+/// The names, without separators, that mark an unread middleware as an IP address filter.
 const FILTERS: [&str; 4] = ["allowlist", "ipallowlist", "ipwhitelist", "whitelist"];
 
 /// Returns the fault of a `guarded` router if the one among the `others` that gets its requests has no protection.

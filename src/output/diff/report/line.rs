@@ -27,7 +27,7 @@ const CONTEXT: usize = 2;
 /// The number of digits that are shown of a digest.
 const DIGEST_DIGITS: usize = 12;
 
-/// What stands for the values of an edit that has nothing else to show.
+/// The text that replaces both values if they differ only in whitespace.
 const ONLY_WHITESPACE: &str = "only whitespace has changed";
 
 /// What an edit does to a setting.

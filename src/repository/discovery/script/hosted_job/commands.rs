@@ -341,8 +341,8 @@ fn content_of_file(path: &str) -> Content {
     }
 }
 
-/// Returns nothing for a text that shows the names in all its words. Each word counts, because
-/// `export $(echo TAG=1 $SETTINGS)` makes a variable of each.
+/// Returns an empty list if every name in a text is written out, as in `TAG=$SHA`. Each word is checked, because in
+/// `export $(echo TAG=1 $SETTINGS)`, the second can set any variable.
 fn content_of_text(text: &str) -> Vec<Content> {
     let shows_name = |word: &str| !has_expansion(word.split('=').next().unwrap_or_default());
     let lines = text.lines().flat_map(|it| it.split("\\n"));
