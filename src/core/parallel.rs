@@ -1,8 +1,10 @@
 //! Runs work on all CPUs and returns the results in the order of the input.
 
 use std::num::NonZero;
-use std::sync::{Mutex, OnceLock, PoisonError};
+use std::sync::{LazyLock, Mutex, MutexGuard, OnceLock, PoisonError, TryLockError};
 use std::thread;
+
+use rayon_core::{ThreadPool, ThreadPoolBuilder};
 
 use crate::yaml;
 
@@ -29,43 +31,51 @@ fn cpu_count() -> usize {
     *COUNT.get_or_init(|| thread::available_parallelism().map_or(1, NonZero::get))
 }
 
+/// Reserves the threads that help the calling one. Returns `None` if there are none, or another call has them. That
+/// call could be waiting for this one, so waiting for its threads could deadlock.
+///
+/// The threads last as long as the process, because a new one first has to fill its heap and the caches of all regular
+/// expressions.
+fn reserve_helpers() -> Option<MutexGuard<'static, ThreadPool>> {
+    static HELPERS: LazyLock<Option<Mutex<ThreadPool>>> = LazyLock::new(|| {
+        let count = NonZero::new(cpu_count().min(MAX_THREADS) - 1)?;
+        let builder = ThreadPoolBuilder::new().num_threads(count.get());
+        builder.stack_size(yaml::DEEP_STACK).build().ok().map(Mutex::new)
+    });
+
+    match HELPERS.as_ref()?.try_lock() {
+        Ok(helpers) => Some(helpers),
+        Err(TryLockError::Poisoned(helpers)) => Some(helpers.into_inner()),
+        Err(TryLockError::WouldBlock) => None,
+    }
+}
+
 /// Calls `each` on every item in parallel, and returns the results in the order of `work`.
 pub fn in_parallel<T: Send, R: Send>(work: Vec<T>, each: impl Fn(T) -> R + Sync) -> Vec<R> {
     let count = work.len();
-    // The calling thread is one of the workers, so one less is started.
-    let extra_threads = if count > 1 { cpu_count().min(count).min(MAX_THREADS) - 1 } else { 0 };
+    let helpers = if count > 1 { reserve_helpers() } else { None };
+    let Some(helpers) = helpers else { return work.into_iter().map(each).collect() };
 
     let queue = Mutex::new(work.into_iter().enumerate());
     let next = || queue.lock().unwrap_or_else(PoisonError::into_inner).next();
+    let results = Mutex::new(Vec::with_capacity(count));
     let drain_queue = || {
-        let mut results = Vec::new();
         while let Some((at, item)) = next() {
-            results.push((at, each(item)));
+            let result = each(item);
+            results.lock().unwrap_or_else(PoisonError::into_inner).push((at, result));
         }
-        results
     };
 
-    // Worker threads must accept the same depth of YAML nesting as the main thread.
-    let worker = || yaml::deeply(drain_queue);
-    let mut results = thread::scope(|scope| {
-        let threads: Vec<_> = (0..extra_threads)
-            .filter_map(|_| {
-                let builder = thread::Builder::new().stack_size(yaml::DEEP_STACK);
-                builder.spawn_scoped(scope, worker).ok()
-            })
-            .collect();
-
-        // This thread works too, so the queue is emptied even if no other could be started.
-        let mut results = drain_queue();
-        for handle in threads {
-            match handle.join() {
-                Ok(more) => results.extend(more),
-                Err(panic) => std::panic::resume_unwind(panic),
-            }
+    // The calling thread is one of the workers. The others must accept the same depth of YAML nesting.
+    let helper_count = helpers.current_num_threads().min(count - 1);
+    helpers.in_place_scope(|scope| {
+        for _ in 0..helper_count {
+            scope.spawn(|_| yaml::deeply(drain_queue));
         }
-        results
+        drain_queue();
     });
 
+    let mut results = results.into_inner().unwrap_or_else(PoisonError::into_inner);
     results.sort_unstable_by_key(|(at, _)| *at);
     results.into_iter().map(|(_, it)| it).collect()
 }
@@ -82,5 +92,19 @@ mod tests {
             work.iter().map(|it| it * 2).collect::<Vec<_>>()
         );
         assert_eq!(in_parallel(Vec::<u32>::new(), |it| it), [] as [u32; 0]);
+    }
+
+    #[test]
+    fn an_item_can_start_parallel_work_that_the_others_wait_for() {
+        let shared = std::sync::OnceLock::new();
+        let sum = || in_parallel((1..=100).collect(), |it: u32| it).into_iter().sum::<u32>();
+        assert_eq!(in_parallel(vec![(); 64], |()| *shared.get_or_init(sum)), [5050; 64]);
+    }
+
+    #[test]
+    fn a_panic_reaches_the_caller_and_later_work_still_runs() {
+        let failing = || in_parallel((0..64).collect(), |it: u32| assert_ne!(it, 40));
+        assert!(std::panic::catch_unwind(failing).is_err());
+        assert_eq!(in_parallel(vec![1, 2, 3], |it| it + 1), [2, 3, 4]);
     }
 }
