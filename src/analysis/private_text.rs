@@ -159,7 +159,8 @@ pub(crate) fn hide_in_plan(plan: &mut Plan, stack: &str, private: Option<&Arc<Pr
         let hidden = Redactions { private: private.cloned(), ..Redactions::default() };
         Mask::new([(&Sources::default(), &hidden)].into_iter(), &VOCABULARY)
     });
-    let own = plan.services.iter_mut().filter(|it| belongs_to_stack(&it.spec.labels, stack));
+    let failing = plan.services.iter_mut().filter(|it| it.down.is_some());
+    let own = failing.filter(|it| belongs_to_stack(&it.spec.labels, stack));
     for error in own.filter_map(|it| it.down.as_mut()?.error.as_mut()) {
         *error = mask.redact(error);
     }

@@ -49,9 +49,11 @@ impl RealSwarm {
     /// Returns the state for the rules about a `stack`. The services of other stacks keep their hashes, because a deploy
     /// doesn't change them.
     pub(super) fn revealed_for(&self, stack: &str) -> DeployedState {
-        let own = self.revealed.iter().flat_map(|it| it.services_of(stack));
+        let own = self.revealed.iter().flat_map(|it| it.services.of_stack(stack));
         let mut state = self.shown.clone();
-        state.services.extend(own.map(|(name, service)| (name.to_owned(), service.clone().into())));
+        for (name, service) in own {
+            state.services.put(name.clone(), service.clone());
+        }
         state
     }
 

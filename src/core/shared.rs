@@ -2,7 +2,6 @@
 //!
 //! Each stack is compared with its own copy of the swarm, which differs from the others in a few services at most.
 
-use std::collections::{BTreeMap, btree_map};
 use std::ops::{Deref, DerefMut};
 use std::sync::Arc;
 use std::{fmt, slice};
@@ -53,15 +52,6 @@ impl<T: FromIterator<Item>, Item> FromIterator<Item> for Shared<T> {
 impl<'a, T> IntoIterator for &'a Shared<Vec<T>> {
     type Item = &'a T;
     type IntoIter = slice::Iter<'a, T>;
-
-    fn into_iter(self) -> Self::IntoIter {
-        self.0.iter()
-    }
-}
-
-impl<'a, K, V> IntoIterator for &'a Shared<BTreeMap<K, V>> {
-    type Item = (&'a K, &'a V);
-    type IntoIter = btree_map::Iter<'a, K, V>;
 
     fn into_iter(self) -> Self::IntoIter {
         self.0.iter()

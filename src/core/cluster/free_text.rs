@@ -8,7 +8,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use crate::cluster::hide;
-use crate::cluster::running::{DeployedState, belongs_to_stack};
+use crate::cluster::running::DeployedState;
 use crate::cluster::snapshot::Snapshot;
 use crate::private::{PrivateText, SwarmPieces, looks_generated, pieces};
 use crate::swarm::spec::Specs;
@@ -160,12 +160,9 @@ impl PrivateText {
             let tasks = service.tasks.iter().flat_map(|it| &it.all);
             objects.extend(tasks.filter_map(|it| it.template.as_ref()).map(to_json));
         }
-        let networks = running.networks.values().map(|it| &it.spec);
-        objects.extend(networks.filter(|it| belongs_to_stack(&it.labels, stack)).map(to_json));
-        let files = running.secrets.values().chain(running.configs.values());
-        objects.extend(
-            files.filter(|it| belongs_to_stack(&it.labels, stack)).map(|it| labelled(&it.labels)),
-        );
+        objects.extend(running.networks.of_stack(stack).map(|(_, it)| to_json(&it.spec)));
+        let files = running.secrets.of_stack(stack).chain(running.configs.of_stack(stack));
+        objects.extend(files.map(|(_, it)| labelled(&it.labels)));
 
         Strings::of(&objects).free.into_iter().for_each(|it| self.add_running(it));
         let passwords: Vec<String> = objects.iter().flat_map(hide::secrets_of).collect();

@@ -55,19 +55,25 @@ const MAX_TASKS: u64 = 500_000;
 
 /// Returns a message that names the largest service if a plan would have too many tasks to fit in memory.
 pub fn too_many_tasks(specs: Vec<&ServiceSpec>, cluster: &Cluster) -> Option<String> {
+    let wanted = |spec: &ServiceSpec| match &spec.mode {
+        Mode::Replicated(mode) => mode.replicas.unwrap_or(1),
+        Mode::ReplicatedJob(mode) => mode.max_concurrent.unwrap_or(1),
+        Mode::Global(_) | Mode::GlobalJob(_) => cluster.nodes.len() as u64,
+    };
+    // This sum counts a task twice if the deploy keeps it, but needs no grouping by service.
+    let running = cluster.tasks.iter().flatten().map(|it| it.count);
+    if running.chain(specs.iter().copied().map(wanted)).fold(0, u64::saturating_add) <= MAX_TASKS {
+        return None;
+    }
+
     let mut counts: BTreeMap<&str, u64> = BTreeMap::new();
     for task in cluster.tasks.iter().flatten() {
         *counts.entry(&task.service.value).or_default() += task.count;
     }
 
     for spec in specs {
-        let wanted = match &spec.mode {
-            Mode::Replicated(mode) => mode.replicas.unwrap_or(1),
-            Mode::ReplicatedJob(mode) => mode.max_concurrent.unwrap_or(1),
-            Mode::Global(_) | Mode::GlobalJob(_) => cluster.nodes.len() as u64,
-        };
         let count = counts.entry(&spec.name).or_default();
-        *count = wanted.max(*count);
+        *count = wanted(spec).max(*count);
     }
 
     let total = counts.values().fold(0, |sum: u64, count| sum.saturating_add(*count));

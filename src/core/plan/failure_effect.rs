@@ -12,6 +12,7 @@ use crate::cluster::running::shortfall::{constraints, matches};
 use crate::plan::needs::{self, KnownLinks, Links};
 use crate::plan::{Breach, DisplacedTask, Failure, Hit, Lost, Outcome, Plan, Service, reserves};
 use crate::scheduler::is_restarted;
+use crate::shared::Shared;
 use crate::swarm::local_data::node_local_storage;
 
 /// What a failure does to one service, from the worst to the mildest.
@@ -116,7 +117,9 @@ fn is_large_enough(node: u32, service: &Service, plan: &Plan) -> bool {
 /// Whether a task of `service` stays pending after a failure, and one of the `rivals` reserves the same kind of resource
 /// on a node that it could use.
 fn is_crowded_out(service: usize, rivals: &[usize], plan: &Plan, failure: &Failure) -> bool {
-    if !failure.moves_of(service).iter().any(|it| it.outcome.lacks_resources()) {
+    let lacks_resources =
+        || failure.moves_of(service).iter().any(|it| it.outcome.lacks_resources());
+    if rivals.is_empty() || !lacks_resources() {
         return false;
     }
 
@@ -180,7 +183,7 @@ impl FailureEffect<'_> {
 #[derive(Clone, Debug, Default)]
 pub struct FailureModel {
     /// One for each service of the plan.
-    links: Vec<Links>,
+    links: Shared<Vec<Links>>,
     guessed: BTreeMap<usize, GuessedPlacement>,
     /// The services whose tasks neither the inventory nor the swarm lists.
     unlisted: BTreeSet<usize>,
@@ -200,7 +203,7 @@ impl FailureModel {
             .clone()
             .filter_map(|(index, it)| Some((index, GuessedPlacement::of(it, plan)?)));
         Self {
-            links: needs::links(&plan.services, links),
+            links: needs::links(&plan.services, links).into(),
             unlisted: unlisted.map(|(index, _)| index).collect(),
             guessed: guessed.collect(),
             ..Self::default()
@@ -221,21 +224,26 @@ impl FailureModel {
             selected.iter().copied().filter(|it| reserves(plan.services[*it].spec)).collect();
         for failure in failures.iter_mut().chain(&mut what_if) {
             let mut shown = FxHashSet::default();
+            let mut stops_unrelated = false;
             for hit in &failure.hits {
                 let stops =
-                    Outage::of(plan, failure, hit).is_some_and(|it| it != Outage::FewerTasks);
+                    || Outage::of(plan, failure, hit).is_some_and(|it| it != Outage::FewerTasks);
                 let is_needed_and_unreachable = || {
                     concerned.contains(&hit.service)
-                        && (stops || has_only_closed_ports(plan, failure, hit))
+                        && (stops() || has_only_closed_ports(plan, failure, hit))
                 };
                 if selected.contains(&hit.service)
                     || is_crowded_out(hit.service, &rivals, plan, failure)
                     || is_needed_and_unreachable()
                 {
                     shown.insert(hit.service);
-                } else if stops || !host_ports(&plan.services[hit.service]).is_empty() {
-                    self.stopping_unrelated.insert(failure.lost.clone());
+                } else if !stops_unrelated {
+                    stops_unrelated =
+                        stops() || !host_ports(&plan.services[hit.service]).is_empty();
                 }
+            }
+            if stops_unrelated {
+                self.stopping_unrelated.insert(failure.lost.clone());
             }
             failure.moves.retain(|it| shown.contains(&it.service));
             failure.hits.retain(|it| shown.contains(&it.service));

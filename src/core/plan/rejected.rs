@@ -53,7 +53,7 @@ impl Service<'_> {
     /// Returns whether the new tasks need an image that the registry does not have.
     pub fn lacks_image(&self, facts: &SpecFacts) -> bool {
         let is_recorded = self.message.as_deref() == Some(NO_SUCH_IMAGE);
-        is_recorded || (facts.of(self.spec).lacks_image && starts_tasks(self))
+        is_recorded || (starts_tasks(self) && facts.of(self.spec).lacks_image)
     }
 
     /// Returns whether the nodes reject every new task, because of its spec or its image.

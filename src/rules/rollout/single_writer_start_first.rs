@@ -165,10 +165,12 @@ fn services_under_old_stack_name<'a>(
     let cluster = deployment.cluster;
     let Some(running) = &cluster.running else { return Vec::new() };
     let running_specs = running.services.values().map(|it| &it.spec);
+    let creates_a_service =
+        || diff.specs.services.values().any(|it| !diff.running.services.contains_key(&it.name));
 
     if let Some(former) = &context.change_facts().former_stack {
         running_specs.filter(|it| belongs_to_stack(&it.labels, &former.name)).collect()
-    } else if running.is_real_swarm() {
+    } else if running.is_real_swarm() && creates_a_service() {
         // A swarm does not record the earlier name of a stack, so it has to be guessed.
         running_specs.filter(|old| may_be_predecessor(old, diff, cluster)).collect()
     } else {

@@ -9,6 +9,7 @@ pub(crate) mod activity;
 pub(crate) mod crashes;
 pub(crate) mod database_outage;
 pub(crate) mod expectation;
+mod objects;
 pub(crate) mod shortfall;
 mod task;
 pub(crate) mod times;
@@ -16,6 +17,7 @@ pub(crate) mod versions;
 
 pub use activity::TaskActivity;
 pub use activity::{lost_managers, lost_workers};
+pub use objects::{Labelled, SwarmObjects};
 pub use shortfall::Shortfall;
 pub use task::{RunningTask, Tasks};
 pub use times::unix_millis;
@@ -54,10 +56,10 @@ pub struct DeployedState {
     pub is_whole: bool,
     /// The Engine's API version, if known.
     pub api: Option<Api>,
-    pub services: Shared<BTreeMap<String, Shared<RunningService>>>,
-    pub networks: Shared<BTreeMap<String, RunningNetwork>>,
-    pub secrets: Shared<BTreeMap<String, RunningObject>>,
-    pub configs: Shared<BTreeMap<String, RunningObject>>,
+    pub services: SwarmObjects<Shared<RunningService>>,
+    pub networks: SwarmObjects<RunningNetwork>,
+    pub secrets: SwarmObjects<RunningObject>,
+    pub configs: SwarmObjects<RunningObject>,
     /// The lists to which access was denied.
     pub unseen: Unseen,
     /// The names and the generated text of a real swarm.
@@ -152,6 +154,24 @@ pub struct RunningObject {
     pub content: Content,
     pub driver: Option<Driver>,
     pub templating: Option<Driver>,
+}
+
+impl Labelled for Shared<RunningService> {
+    fn labels(&self) -> &Map {
+        &self.spec.labels
+    }
+}
+
+impl Labelled for RunningNetwork {
+    fn labels(&self) -> &Map {
+        &self.spec.labels
+    }
+}
+
+impl Labelled for RunningObject {
+    fn labels(&self) -> &Map {
+        &self.labels
+    }
 }
 
 /// The content of a secret or config, identified by its hash.
@@ -297,9 +317,7 @@ impl DeployedState {
         &'a self,
         stack: &'a str,
     ) -> impl Iterator<Item = (&'a str, &'a RunningService)> {
-        let own =
-            self.services.iter().filter(move |(_, it)| belongs_to_stack(&it.spec.labels, stack));
-        own.map(|(name, it)| (name.as_str(), &**it))
+        self.services.of_stack(stack).map(|(name, it)| (name.as_str(), &**it))
     }
 
     /// Returns the state after `docker stack rm`. Volumes are not part of it.

@@ -3,11 +3,11 @@
 use rustc_hash::FxHashSet;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::running::{DeployedState, belongs_to_stack};
+use crate::cluster::running::belongs_to_stack;
 use crate::plan::diff::steps::DiffContext;
 use crate::plan::diff::users::used;
 use crate::plan::diff::{KeptVolume, Left, Object, Request, objects};
-use crate::swarm::spec::{Map, ServiceSpec, Specs};
+use crate::swarm::spec::{ServiceSpec, Specs};
 use crate::value::keyword::MountType;
 
 /// Returns the stack's existing services, networks, secrets and configs that the file no longer
@@ -29,8 +29,8 @@ pub(super) fn objects(context: &DiffContext) -> Vec<Left> {
     let used: FxHashSet<_> = request.specs.services.values().flat_map(used).collect();
     for object in [Object::Network, Object::Secret, Object::Config] {
         let defined = defined_names(request.specs, object);
-        for (name, labels) in existing_objects(request.running, object) {
-            if !belongs_to_stack(labels, request.name) || defined.contains(name) {
+        for name in existing_names(request, object) {
+            if defined.contains(name) {
                 continue;
             }
 
@@ -52,14 +52,13 @@ fn defined_names(specs: &Specs, object: Object) -> BTreeSet<&String> {
     }
 }
 
-/// Returns the name and the labels of each network, secret or config of the swarm.
-fn existing_objects(running: &DeployedState, object: Object) -> Vec<(&String, &Map)> {
+/// Returns the names of the networks, secrets or configs that earlier deploys of the stack have created.
+fn existing_names<'a>(request: &Request<'a>, object: Object) -> Vec<&'a String> {
+    let Request { name: stack, running, .. } = *request;
     match object {
-        Object::Network => {
-            running.networks.iter().map(|(name, it)| (name, &it.spec.labels)).collect()
-        }
-        Object::Secret => running.secrets.iter().map(|(name, it)| (name, &it.labels)).collect(),
-        _ => running.configs.iter().map(|(name, it)| (name, &it.labels)).collect(),
+        Object::Network => running.networks.of_stack(stack).map(|(name, _)| name).collect(),
+        Object::Secret => running.secrets.of_stack(stack).map(|(name, _)| name).collect(),
+        _ => running.configs.of_stack(stack).map(|(name, _)| name).collect(),
     }
 }
 

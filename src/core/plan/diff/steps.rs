@@ -54,6 +54,11 @@ impl<'a> DiffContext<'a> {
         let running = request.running.services_of(request.name).map(|(name, _)| name);
         let removed_services: Vec<&str> = running.filter(|name| !keys.contains_key(name)).collect();
 
+        // The tasks of the other services are not counted, or are taken from the service itself.
+        let running = request.running.services_of(request.name);
+        let counted = running.filter(|(name, it)| it.tasks.is_none() || !keys.contains_key(name));
+        let listed = tasks::by_service(request.cluster, counted.map(|(name, _)| name));
+
         // Reversed, so that the first of several services with the same name wins.
         let written = request.stack.services.iter().rev();
         let nodes = request.cluster.iter().flat_map(|it| &it.nodes);
@@ -71,7 +76,7 @@ impl<'a> DiffContext<'a> {
             unconverted: conversion_errors(request.stack),
             ports: services_by_port(request.running),
             nodes: nodes.map(|it| (it.value.id.value.as_str(), &it.value)).collect(),
-            listed: tasks::by_service(request.cluster),
+            listed,
         }
     }
 

@@ -29,11 +29,19 @@ struct CurrentTask<'a> {
 /// The cluster's tasks by service name, or `None` if the tasks are unknown.
 pub(super) type TasksByService<'a> = Option<FxHashMap<&'a str, Vec<&'a Task>>>;
 
-/// Groups the tasks by service, to avoid scanning all of them for each service.
-pub(super) fn by_service(cluster: Option<&Cluster>) -> TasksByService<'_> {
-    let mut listed: FxHashMap<&str, Vec<&Task>> = FxHashMap::default();
-    for it in cluster?.tasks.as_ref()? {
-        listed.entry(&it.service.value).or_default().push(it);
+/// Groups the tasks of some `services`, to avoid scanning all tasks for each of them.
+pub(super) fn by_service<'a>(
+    cluster: Option<&'a Cluster>,
+    services: impl Iterator<Item = &'a str>,
+) -> TasksByService<'a> {
+    let tasks = cluster?.tasks.as_ref()?;
+    let mut listed: FxHashMap<&str, Vec<&Task>> = services.map(|it| (it, Vec::new())).collect();
+    if !listed.is_empty() {
+        for task in tasks {
+            if let Some(group) = listed.get_mut(task.service.value.as_str()) {
+                group.push(task);
+            }
+        }
     }
     Some(listed)
 }
