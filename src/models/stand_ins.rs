@@ -96,9 +96,8 @@ impl StandIns {
         let own_keys =
             keys.iter().map(|(key, _)| *key).filter(|it| vocabulary.contains(&format!("`{it}`")));
         // The stand-in for `%PASSWORD%` is a part of `POSTGRES_PASSWORD_FILE`.
-        let own_marks = marks.iter().filter(|it| {
-            substitution_markers::restored(vocabulary, std::slice::from_ref(*it)) != **vocabulary
-        });
+        let own_marks =
+            marks.iter().filter(|it| substitution_markers::has_stand_in(vocabulary, it));
         let ambiguous = own_keys.map(str::to_owned).chain(own_marks.cloned()).collect();
 
         let services = keys.into_iter().flat_map(|(key, written)| {

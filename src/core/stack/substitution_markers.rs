@@ -42,11 +42,23 @@ pub(super) fn masked(mark: &str) -> String {
     mark.replace(|it| "{}[]*&!|>%@`$,".contains(it), "_")
 }
 
+/// Whether a mark stands for a value, and has a name by which its stand-in can be recognized.
+fn is_expression(mark: &str) -> bool {
+    !is_statement(mark) && mark.contains(char::is_alphanumeric)
+}
+
+/// Whether [`restored`] would put a `mark` back into a text.
+pub fn has_stand_in(text: &str, mark: &str) -> bool {
+    let stand_in = masked(mark);
+    is_expression(mark)
+        && stand_in != mark
+        && memchr::memmem::find(text.as_bytes(), stand_in.as_bytes()).is_some()
+}
+
 /// Puts the marks back into a text from a parsed file, which has `__zone__` where the user wrote `{{zone}}`.
 pub fn restored(text: &str, marks: &[String]) -> String {
     // The stand-in for `{{a}}` is a part of that for `{{ a }}`, so the longer one goes first.
-    let mut expressions: Vec<_> =
-        marks.iter().filter(|it| !is_statement(it) && it.contains(char::is_alphanumeric)).collect();
+    let mut expressions: Vec<_> = marks.iter().filter(|it| is_expression(it)).collect();
     expressions.sort_by_key(|it| std::cmp::Reverse(it.len()));
     expressions.into_iter().fold(text.to_owned(), |text, mark| text.replace(&masked(mark), mark))
 }
