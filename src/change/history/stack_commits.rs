@@ -58,9 +58,15 @@ impl StackCommits {
 
     /// Opens a commit, to be shown instead of the work tree. Fails if Git cannot run, or does not know the commit.
     ///
-    /// All commits share one cache of files, but each has its own Git processes. In a partial clone, Git can exit when
-    /// an object is missing, and that must not make the older commits unreadable too.
-    pub(crate) fn open(&self, commit: &str) -> Result<Revision, InputError> {
+    /// It takes over the Git processes and the caches of the `previous` one, unless that has met a failure. In a partial
+    /// clone, Git can exit when an object is missing, and that must not make the older commits unreadable too.
+    pub(crate) fn open(&self, commit: &str, previous: &Checkout) -> Result<Revision, InputError> {
+        if let Some(previous) = previous.tree_of(&self.root).filter(|it| !it.has_met_failure())
+            && let Some(revision) = previous.other_commit(commit)
+        {
+            return Ok(revision.with_listing_from(previous));
+        }
+
         let source = TreeSource::Commit(commit.to_owned());
         let revision = earlier::revision(&Checkout::WorkTree, &self.root, &source)?;
         Ok(revision.with_cache_of(&self.head).with_listing_from(&self.head))

@@ -22,9 +22,9 @@ use crate::masking::mask::Mask;
 use crate::output::{CommitVerdict, ComparedChange, LastCommits, PlanFormat, ReportOptions};
 use crate::remote::progress::TransientProgressBar;
 use crate::repository::discovery::{StackDeclarations, root_of};
-use crate::repository::disk::Disk;
 use crate::repository::disk::history::{self, CommitChanges};
 use crate::repository::disk::revision::Revision;
+use crate::repository::disk::{Checkout, Disk};
 use crate::review::commits;
 
 /// The most commits in a row that are compared without finding a change to a stack.
@@ -41,6 +41,8 @@ struct HistoryReview<'a> {
     search: StackCommits,
     /// What today's settings say about the stacks, which also applies to older commits.
     declarations: StackDeclarations,
+    /// The tree that was compared last.
+    previous: Checkout,
 }
 
 /// Runs `diff --last N`, which shows what `diff` would have said about each of the last `wanted` commits that changed a
@@ -70,7 +72,8 @@ pub(super) fn run(
 
     let search = StackCommits::new(&root, head);
     let declarations = projects.declarations(&root);
-    let mut review = HistoryReview { root, args, global, search, declarations };
+    let mut review =
+        HistoryReview { root, args, global, search, declarations, previous: Checkout::WorkTree };
     review.start_with_current_stacks(&mut projects)?;
     let report = review.last_commits(wanted);
 
@@ -152,7 +155,7 @@ impl HistoryReview<'_> {
                     fruitless_in_a_row += 1;
                 }
                 compared => {
-                    commits.push(self.row(step.commit, compared));
+                    commits.push(self.row(step, compared));
                     fruitless_in_a_row = 0;
                 }
             }
@@ -164,8 +167,9 @@ impl HistoryReview<'_> {
     /// Compares a commit with its parent. Fails if one of them cannot be read.
     fn compare_commit(&mut self, step: &CommitChanges) -> Result<ComparedChange, Error> {
         log::debug!("comparing commit {:.8}", step.commit);
-        let revision = self.search.open(&step.commit)?;
+        let revision = self.search.open(&step.commit, &self.previous)?;
         let projects = operands::show(revision, &self.args, self.global)?;
+        self.previous = projects.texts.checkout.clone();
         let mut projects = projects.described_by(self.declarations.clone()).muted();
         // Judge the commit as of its date. In December 2023, for example, `postgres:latest` was version 16.
         projects.deploy_day = Some(step.day);
@@ -230,9 +234,10 @@ impl HistoryReview<'_> {
         }
     }
 
-    fn row(&self, commit: String, compared: Result<ComparedChange, Error>) -> CommitVerdict {
+    fn row(&self, step: CommitChanges, compared: Result<ComparedChange, Error>) -> CommitVerdict {
         let mask = Mask::of((!self.args.stack.show_secrets).then_some(&[]));
-        let subject = mask.prose(&history::subject_of(&self.root, &commit));
+        let CommitChanges { commit, subject, .. } = step;
+        let subject = mask.prose(&subject);
         match compared {
             Ok(change) => CommitVerdict::new(
                 commit,

@@ -55,7 +55,7 @@ impl Checkout {
         let tree = self.tree()?;
         let path = absolute(path).ok()?;
         let decides = match self {
-            Self::Side(_) => tree.has_file(&path) || path.is_file(),
+            Self::Side(_) => tree.has_file(&path) || tree.is_on_disk(&path),
             _ => tree.has_file(&path) || tree.removes(&path),
         };
         decides.then_some((tree, path))

@@ -24,6 +24,8 @@ pub(crate) struct CommitChanges {
     /// The full hashes of the commit and of its first parent.
     pub commit: String,
     pub parent: String,
+    /// The first line of its message.
+    pub subject: String,
     /// The day on which it was committed.
     pub day: Day,
     pub difference: Arc<TreeChanges>,
@@ -61,7 +63,7 @@ pub(crate) fn steps_changing(
     // Each commit is compared with its first parent. The `-c` and `--no-…` options keep the user's Git
     // configuration from changing the output.
     const LOG: &str = "-c log.diffMerges=separate -c log.showRoot=false -c log.follow=false log --first-parent -m --no-renames \
-        --no-show-signature --ignore-submodules=none --raw --no-abbrev -z --format=/commit//%ct%x20%H%x20%P";
+        --no-show-signature --ignore-submodules=none --raw --no-abbrev -z --format=%x00/commit//%ct%x20%H%x20%P%n%s";
 
     let most = format!("--max-count={most}");
     let args: Vec<_> = LOG
@@ -72,10 +74,11 @@ pub(crate) fn steps_changing(
     let log = answer(root, &args)?;
     let now = clock::now();
 
-    // No path has two slashes in a row, so this separator can't occur in one. The list ends at a commit without a
-    // parent.
-    let steps = log.split("/commit//").skip(1).map_while(|entry| {
+    // No path has two slashes in a row, and no subject has a zero byte, so this separator can't occur in either. The list
+    // ends at a commit without a parent.
+    let steps = log.split("\0/commit//").skip(1).map_while(|entry| {
         let (header, changes) = entry.split_once('\0')?;
+        let (header, subject) = header.split_once('\n')?;
         let (seconds, hashes) = header.split_once(' ')?;
         // A commit can have any date, but it cannot have been deployed later than today.
         let time = seconds.parse().map_or(now, |it| now.min(Duration::from_secs(it)));
@@ -83,7 +86,8 @@ pub(crate) fn steps_changing(
         let difference = Arc::new(TreeChanges::parse(changes.trim_start_matches('\n'))?);
         let paths = difference.changed.iter().map(|it| root.join(it)).collect();
         let (commit, parent) = hashes.next().zip(hashes.next())?;
-        Some(CommitChanges { commit, parent, day: Day::at(time), difference, paths })
+        let subject = subject.to_owned();
+        Some(CommitChanges { commit, parent, subject, day: Day::at(time), difference, paths })
     });
     Some(steps.collect())
 }
@@ -230,12 +234,6 @@ fn log_of_files(root: &Path, command: &str, option: &str, files: &[PathBuf]) -> 
 pub(crate) fn head_commit(root: &Path) -> Option<(CommitLabel, String)> {
     let log = log_of_files(root, &format!("{LOG_OF_LABELS} HEAD"), "--max-count=1", &[])?;
     label_of(&log).map(|(commit, hash)| (commit, hash.to_owned()))
-}
-
-/// Returns the first line of a commit's message.
-pub(crate) fn subject_of(root: &Path, commit: &str) -> String {
-    answer(root, &["log", "-1", "--no-show-signature", "--format=%s", commit, "--"])
-        .unwrap_or_default()
 }
 
 /// Returns the hash of the commit that a revision names, if there is one.

@@ -5,8 +5,8 @@
 //! using `ignores`. For a commit or the index, `revision` takes the paths from `listing` and the contents from
 //! `objects`. `history` asks about commits, and `git_process` starts Git.
 //!
-//! `file_cache`, `checkout_cache` and `metadata_cache` avoid repeated reads, and `recorded` tells whether an earlier
-//! result still holds.
+//! `file_cache`, `checkout_cache`, `work_tree_cache` and `metadata_cache` avoid repeated reads, and `recorded` tells
+//! whether an earlier result still holds.
 
 pub(crate) mod base;
 pub(crate) mod boundary;
@@ -32,6 +32,7 @@ pub(crate) mod revision;
 pub(crate) mod saved_passwords;
 pub(crate) mod touched;
 pub(crate) mod walk;
+mod work_tree_cache;
 pub(crate) mod write;
 
 use std::fs::{self, File};

@@ -25,6 +25,8 @@ pub(super) struct GitObjects {
     attributes: Mutex<Option<BatchProcess>>,
     /// The sizes in bytes of the objects that were too large to read, by their hashes.
     oversized: Mutex<FxHashMap<String, u64>>,
+    /// The answers of `attributes`, by path. They come from the work tree, and so are the same for all commits.
+    conversions: Mutex<FxHashMap<String, CheckoutConversion>>,
     converts_line_ends: OnceLock<bool>,
     /// Whether an object that a tree has was missing.
     pub has_lacked: AtomicBool,
@@ -193,6 +195,9 @@ impl GitObjects {
 
     /// Asks for the attributes of a path from the root. Fails if Git cannot be run.
     pub(super) fn conversion(&self, path: &str) -> io::Result<CheckoutConversion> {
+        if let Some(known) = locked(&self.conversions).get(path) {
+            return Ok(*known);
+        }
         // Git would wait forever for a named pipe.
         if self.has_irregular_attribute_file(path) {
             return Ok(CheckoutConversion { is_unknown: true, ..CheckoutConversion::default() });
@@ -201,7 +206,9 @@ impl GitObjects {
         let mut slot = locked(&self.attributes);
         let args = [&["check-attr", "--stdin", "-z"][..], &ATTRIBUTES].concat();
         let git = self.started(&mut slot, &args)?;
-        git.ask(&format!("{path}\0"), read_conversion)
+        let conversion = git.ask(&format!("{path}\0"), read_conversion)?;
+        locked(&self.conversions).insert(path.to_owned(), conversion);
+        Ok(conversion)
     }
 }
 

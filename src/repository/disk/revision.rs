@@ -15,6 +15,7 @@ use crate::repository::disk::git::{self, command as git};
 use crate::repository::disk::history::CommitChanges;
 use crate::repository::disk::listing::{self, EntryKind, TreeChanges, TreeEntry, TreeListing};
 use crate::repository::disk::objects::{CheckoutConversion, GitObjects, has_hash, locked};
+use crate::repository::disk::work_tree_cache::{PathAnswers, WorkTreeCache};
 use crate::repository::disk::{
     Checkout, DirectoryOverlay, Disk, ask_git, below, git_process, ignores, is_tidy,
     normalize_path, read_regular, touched,
@@ -57,6 +58,10 @@ pub(crate) struct Revision {
     submodules: OnceLock<BTreeMap<String, Revision>>,
     /// The files that were read so far, also from other commits.
     cache: Arc<CheckoutCache>,
+    /// Only a shown tree and its bases have this. The editor keeps any other tree while the user changes the work tree.
+    work_tree: Option<Arc<WorkTreeCache>>,
+    /// The answers of [`Self::has_pattern_for`]. They are kept only with a `work_tree`, whose lists count too.
+    pattern_matches: PathAnswers,
     /// The differences to `later`, listed on first use.
     staged: OnceLock<Arc<TreeChanges>>,
     /// The listing of the index that `staged` leads to, as Git has printed it, if that was at hand.
@@ -167,17 +172,14 @@ impl Revision {
     /// Shares the files that either commit reads with an `other` one. Both must be compared with the same later tree.
     pub(crate) fn with_cache_of(mut self, other: &Self) -> Self {
         self.cache = Arc::clone(&other.cache);
+        self.work_tree.clone_from(&other.work_tree);
         self
     }
 
     /// Derives the entries of this commit from those of an `other` one. In a large repository, comparing two commits is
     /// much faster than listing one.
     pub(crate) fn with_listing_from(self, other: &Self) -> Self {
-        let derive = || {
-            let command = ["diff-tree", self.commit()?, other.commit()?];
-            let difference = Arc::new(TreeChanges::of_git(&self.root, &command));
-            listing::undo(other.entries().ok()?, &[difference])
-        };
+        let derive = || listing::undo(other.entries().ok()?, &[other.since(self.commit()?)]);
         if let Some(entries) = derive() {
             self.entries.get_or_init(|| entries);
         }
@@ -208,6 +210,8 @@ impl Revision {
             folded_paths: OnceLock::new(),
             submodules: OnceLock::new(),
             cache: Arc::default(),
+            work_tree: later.tree_of(root).and_then(|it| it.work_tree.clone()),
+            pattern_matches: PathAnswers::default(),
             staged: OnceLock::new(),
             compared_index: OnceLock::new(),
             differences: Mutex::default(),
@@ -218,6 +222,7 @@ impl Revision {
     /// Prepares the tree for a [`Checkout`] to show. Fails if it cannot be listed.
     pub(crate) fn into_shown(mut self) -> io::Result<Arc<Self>> {
         self.is_shown = true;
+        self.work_tree.get_or_insert_default();
         self.entries()?;
         Ok(Arc::new(self))
     }
@@ -237,6 +242,9 @@ impl Revision {
 
     /// Returns an absolute path as Git names it, or `None` if it is outside the repository.
     fn name_of(&self, path: &Path) -> Option<String> {
+        if is_tidy(path) {
+            return Some(below(path, &self.root)?.to_str()?.to_owned());
+        }
         git::slashed(normalize_path(path).strip_prefix(&self.root).ok()?)
     }
 
@@ -276,16 +284,32 @@ impl Revision {
 
     /// Whether the `.gitignore` files of this tree match an absolute path.
     pub(super) fn has_pattern_for(&self, path: &Path) -> bool {
-        ignores::is_ignored_by(path, &|list| match self.origin(list) {
+        let content = |list: &Path| match self.origin(list) {
             Ok(Origin::Commit(name)) => self.check_out(&name).ok(),
             Ok(Origin::Directory(list)) => read_regular(&list).ok(),
-            _ => read_regular(list).ok(),
-        })
+            _ if self.is_on_disk(list) => read_regular(list).ok(),
+            _ => None,
+        };
+        let has_match = || ignores::is_ignored_by(path, &content);
+        if self.work_tree.is_some() {
+            self.pattern_matches.get(path, has_match)
+        } else {
+            has_match()
+        }
+    }
+
+    /// Whether the work tree has a file at an absolute path.
+    pub(super) fn is_on_disk(&self, path: &Path) -> bool {
+        self.work_tree.as_ref().map_or_else(|| path.is_file(), |it| it.is_file(path))
+    }
+
+    fn is_ignored_on_disk(&self, path: &Path) -> bool {
+        self.work_tree.as_ref().map_or_else(|| Disk.is_ignored(path), |it| it.is_ignored(path))
     }
 
     /// Whether the shown tree lacks a file that `HEAD` and the work tree have, without ignoring it.
     pub(super) fn removes(&self, path: &Path) -> bool {
-        path.is_file()
+        self.is_on_disk(path)
             && self.name_of(path).is_some_and(|it| self.staged().changed.contains(&it))
             && matches!(self.origin(path), Ok(Origin::Missing))
     }
@@ -579,7 +603,9 @@ impl Revision {
     }
 
     fn origin_of_unlisted(&self, path: PathBuf) -> Origin<'_> {
-        if path.is_file() && (self.unversioned.contains(&path) || Disk.is_ignored(&path)) {
+        if self.is_on_disk(&path)
+            && (self.unversioned.contains(&path) || self.is_ignored_on_disk(&path))
+        {
             Origin::Disk(path)
         } else {
             Origin::Missing
@@ -588,7 +614,7 @@ impl Revision {
 
     /// Returns the path under which the tree lists a file of a disk that ignores letter case, as on macOS.
     fn in_other_case(&self, name: &str) -> Option<&str> {
-        if !self.root.join(name).is_file() {
+        if !self.is_on_disk(&self.root.join(name)) {
             return None;
         }
         let entries = self.entries().ok()?;
