@@ -11,6 +11,7 @@ use swarm_plan_core::stack::Stack;
 
 use crate::analysis::fix::Fixed;
 use crate::analysis::match_findings::FindingTally;
+use crate::analysis::swarm::StackInSwarm;
 use crate::change::{RepositoryChange, age};
 use crate::cli::args::{ColorArg, GlobalArgs};
 use crate::cli::check::arguments::Arguments;
@@ -41,6 +42,14 @@ pub(super) enum StdoutContent {
     /// The fixed text of standard input; findings go to standard error.
     FixedFile,
     Diff,
+}
+
+/// One stack after its fixes were written, or added to the patch.
+struct AppliedFixes {
+    inputs: DeployInputs,
+    /// The files that fixes may edit.
+    files: Vec<SourceId>,
+    outcome: FixOutcome,
 }
 
 /// Applies fixes, and counts them across all stacks of a run.
@@ -159,6 +168,7 @@ impl FixApplier {
         } else {
             // Conflicts between stacks need their links, which `report_of` makes in the other branch.
             neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);
+            self.repair_rejected(stacks, |it| is_wanted(it, change.as_deref(), args), terminal);
         }
 
         let mut fixer =
@@ -195,8 +205,49 @@ impl FixApplier {
         (report, std::mem::take(&mut self.errors))
     }
 
-    /// Fixes one stack, and writes its files, or with `--diff` adds them to the patch. Returns a report of the findings
-    /// that remain, which gets this `index`. Fails if a file cannot be read or written.
+    /// If Docker rejects several stacks that share a swarm, repairs and writes those that are wanted, and links them again.
+    ///
+    /// A repair can bring back services that the simulation has left out. This way, the swarm is simulated once with all
+    /// of them, instead of once for each stack among neighbors that are still broken.
+    fn repair_rejected(
+        &mut self,
+        stacks: &mut StacksToCheck,
+        is_wanted: impl Fn(usize) -> bool,
+        terminal: &mut Terminal,
+    ) {
+        let wanted = stacks.chosen.iter().enumerate().filter(|(index, _)| is_wanted(*index));
+        let rejected: Vec<_> = wanted
+            .map(|(_, deploy)| deploy)
+            .filter(|it| it.swarm.in_swarm.as_ref().is_some_and(StackInSwarm::is_rejected))
+            .collect();
+        if rejected.len() < 2 || self.stdout() != StdoutContent::Findings {
+            return;
+        }
+
+        let keep_repairs = |findings: &mut [Finding]| {
+            for finding in findings.iter_mut().filter(|it| !it.is_refusal()) {
+                finding.fix = None;
+            }
+        };
+        let mut fixer =
+            RepositoryFixer::new(stacks.chosen.iter().chain(&stacks.others), Workspace::disk());
+        for deploy in rejected {
+            // No finding about the swarm can count against a repair.
+            let mut alone = deploy.clone();
+            alone.swarm.in_swarm = None;
+            if let Err(error) = self.apply(alone, &keep_repairs, None, &mut fixer, terminal) {
+                log::debug!("a repair is tried again with the other fixes: {error}");
+            }
+        }
+
+        if !self.files.is_empty() {
+            stacks.workspace = Workspace::disk();
+            neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);
+        }
+    }
+
+    /// Fixes one stack, and returns a report of the findings that remain, which gets this `index`. Fails if a file cannot
+    /// be read or written.
     ///
     /// With `--new`, `old_findings` has the findings of the base, which are left alone. With `--unsafe-fixes`,
     /// `compared` has the findings about the change itself, such as a config that was edited without being renamed.
@@ -209,6 +260,32 @@ impl FixApplier {
         fixer: &mut RepositoryFixer,
         terminal: &mut Terminal,
     ) -> Result<StackReport, Error> {
+        let least = self.least;
+        let remove_unwanted =
+            |findings: &mut [Finding]| remove_unwanted_fixes(findings, old_findings, least);
+        let AppliedFixes { inputs, files, mut outcome } =
+            self.apply(deploy, &remove_unwanted, compared, fixer, terminal)?;
+
+        let clues = self.clues(&inputs, &outcome.fixed.analysis.stack);
+        let mut texts = outcome.before.clone();
+        for &file in &files {
+            texts.replace(file, text(&outcome.fixed.sources, file));
+        }
+        self.keep_further_offers(fixer, &inputs, &texts, &files, &mut outcome.fixed);
+        self.add_remaining_to_summary(&outcome);
+        Ok(report_remaining(index, &inputs, texts, outcome.fixed, clues))
+    }
+
+    /// Applies the fixes of one stack that `remove_unwanted` leaves, and those of the `compared` report. Writes its files,
+    /// or with `--diff` adds them to the patch. Fails if a file cannot be read or written.
+    fn apply(
+        &mut self,
+        deploy: StackDeploy,
+        remove_unwanted: &dyn Fn(&mut [Finding]),
+        compared: Option<&StackReport>,
+        fixer: &mut RepositoryFixer,
+        terminal: &mut Terminal,
+    ) -> Result<AppliedFixes, Error> {
         let mut paths = deploy.source.files.clone();
         let mut inputs = deploy.read_from(fixer.workspace())?;
         let mut files = inputs.files.clone();
@@ -218,18 +295,12 @@ impl FixApplier {
             files.push(file);
         }
 
-        let least = self.least;
-        let remove_unwanted =
-            |findings: &mut [Finding]| remove_unwanted_fixes(findings, old_findings, least);
         let choice = FixChoice {
             files: &files,
-            given: &compared.map_or_default(|it| findings_about_change(it, least, &inputs)),
-            further: Some(FurtherFixes {
-                max_safety: self.max_safety,
-                remove_unwanted: &remove_unwanted,
-            }),
+            given: &compared.map_or_default(|it| findings_about_change(it, self.least, &inputs)),
+            further: Some(FurtherFixes { max_safety: self.max_safety, remove_unwanted }),
         };
-        let (mut outcome, saved) = if self.diff {
+        let (outcome, saved) = if self.diff {
             (fixer.fix(&inputs, choice), Ok(SavedPasswords::default()))
         } else {
             fixer.fix_and_save(&inputs, choice)
@@ -239,12 +310,11 @@ impl FixApplier {
             SavedPasswords::default()
         });
 
-        // These locate the secrets that the patch and the report must mask.
-        let clues = self.clues(&inputs, &outcome.fixed.analysis.stack);
         let targets: Vec<_> =
             paths.iter().map(PathBuf::as_path).zip(files.iter().copied()).collect();
         if self.diff {
             check_paths(&targets, &outcome)?;
+            let clues = self.clues(&inputs, &outcome.fixed.analysis.stack);
             self.add_to_patch(&inputs, &outcome, &clues.hidden(&outcome.fixed.sources));
             self.reminders.extend(
                 outcome.passwords.iter().filter_map(RemovedPassword::instruction_in_preview),
@@ -254,13 +324,8 @@ impl FixApplier {
         }
 
         fixer.accept(&outcome);
-        let mut texts = outcome.before.clone();
-        for &file in &files {
-            texts.replace(file, text(&outcome.fixed.sources, file));
-        }
-        self.keep_further_offers(fixer, &inputs, &texts, &files, &mut outcome.fixed);
-        self.add_to_summary(&outcome);
-        Ok(report_remaining(index, &inputs, texts, outcome.fixed, clues))
+        self.add_applied_to_summary(&outcome);
+        Ok(AppliedFixes { inputs, files, outcome })
     }
 
     /// Leaves only the fixes that a run with `--unsafe-fixes` would add to this one. `texts` has the fixed files.
@@ -280,15 +345,19 @@ impl FixApplier {
         fixer.keep_offers(inputs, texts, &editable_files(inputs, files), &mut result.analysis);
     }
 
-    /// Adds the fixes, the remaining steps and the remaining findings of a stack to the summary.
-    fn add_to_summary(&mut self, outcome: &FixOutcome) {
+    /// Adds the applied fixes of a stack to the summary, with the steps that they leave to the user.
+    fn add_applied_to_summary(&mut self, outcome: &FixOutcome) {
         let fixed = &outcome.fixed;
         self.count += fixed.applied.iter().filter(|it| outcome.files.contains(&it.source)).count();
         self.reminders.extend(outcome.steps.iter().cloned());
         if self.verbose {
             list_applied(fixed);
         }
+    }
 
+    /// Adds the withheld fixes and the remaining findings of a stack to the summary.
+    fn add_remaining_to_summary(&mut self, outcome: &FixOutcome) {
+        let fixed = &outcome.fixed;
         for withheld in &outcome.withheld {
             let span = fixed.analysis.diagnostics[withheld.finding].span;
             let file = path_for_display(Path::new(&fixed.sources.get(span.source).name));
