@@ -132,7 +132,8 @@ mod tests {
         copy.put("d".to_owned(), of_stack("shop"));
         assert_eq!(names(&copy, "shop"), ["b", "d"]);
         copy.values_mut().for_each(|it| *it = of_stack("wiki"));
-        assert!(names(&copy, "shop").is_empty());
+        assert_eq!(names(&copy, "wiki"), ["a", "b", "d", "shop_c"]);
+        assert_eq!(copy.of_stack("shop").count(), 0);
         assert_eq!(names(&original, "shop"), ["a", "b"]);
     }
 }
