@@ -741,7 +741,7 @@ impl<'a> Trace<'a> {
     /// Whether an existing script has started to refer to a settings file that assigns a traced variable, as when
     /// `with-settings small.conf` becomes `with-settings large.conf`.
     fn loads_different_settings(&self, file: &FileVersions, usage: &ChainFile) -> bool {
-        if self.assigning_settings_files.is_empty() {
+        if self.assigning_settings_files.is_empty() || !file.is_changed() {
             return false;
         }
 

@@ -211,6 +211,8 @@ fn stands_as_value(before: &str, after: &str) -> bool {
 /// Public text, prepared for each kind of [`MatchedSecretPart`].
 #[derive(Debug, Default)]
 struct Index {
+    /// The hashes of the texts. `diff --last` reads the same file from each of its commits.
+    texts: FxHashSet<u64>,
     words: FxHashSet<u64>,
     /// The lowercase words, each followed by one space.
     joined: SearchedText,
@@ -219,6 +221,10 @@ struct Index {
 
 impl Index {
     fn add(&mut self, text: &str) {
+        if !self.texts.insert(hash(text.as_bytes())) {
+            return;
+        }
+
         each_word(text, |word| {
             self.words.insert(hash(word.as_bytes()));
             self.joined.push(word, ' ');
