@@ -108,6 +108,9 @@ pub(crate) trait FixReview {
 
     /// Returns the reasons to reject fixes that do to the YAML what they declare, the most important first.
     fn objections(&mut self, trial: &FixTrial) -> Vec<Objection>;
+
+    /// Learns that the fixes of a round were applied, and have turned one version into the other.
+    fn end_round(&mut self, _before: &AnalyzedSources, _after: &AnalyzedSources) {}
 }
 
 /// Fixes that are tried together.
@@ -174,6 +177,7 @@ pub(crate) fn fix_reviewed(
         };
 
         applied.extend(accepted.into_iter().map(FixCandidate::into_applied));
+        fixer.review.end_round(&current, &state);
         current = state;
     }
 

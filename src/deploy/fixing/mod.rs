@@ -222,7 +222,7 @@ impl<'a> RepositoryFixer<'a> {
         let (passwords, secrets_to_create) = if files.is_empty() {
             Default::default()
         } else {
-            passwords::removed_by(&fixed, &before, inputs, self)
+            review.password_changes.finish(&fixed.analysis.stack, inputs, self)
         };
         FixOutcome {
             steps: steps.of(&fixed).chain(secrets_to_create).collect(),

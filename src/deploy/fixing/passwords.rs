@@ -9,8 +9,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::file_support::file_support;
 use swarm_plan_core::stack::model::{Variable, is_true, text};
 
-use crate::analysis::fix::Fixed;
-use crate::analysis::{DeployContext, prepare};
+use crate::analysis::fix::AnalyzedSources;
 use crate::deploy::DeployInputs;
 use crate::deploy::fixing::{RepositoryFixer, SecretSwarm};
 use crate::repository::disk::{path_for_display, saved_passwords};
@@ -18,8 +17,15 @@ use crate::repository::disk::{path_for_display, saved_passwords};
 /// A stack, and the sources that it was loaded from.
 #[derive(Clone, Copy)]
 pub(super) struct Version<'a> {
-    pub stack: &'a Stack,
-    pub sources: &'a Sources,
+    stack: &'a Stack,
+    sources: &'a Sources,
+}
+
+impl<'a> Version<'a> {
+    /// Returns the version that a round of fixes starts from or ends with.
+    pub(super) fn of(analyzed: &'a AnalyzedSources) -> Self {
+        Self { stack: &analyzed.analysis.stack, sources: &analyzed.loaded }
+    }
 }
 
 /// A password that the fixed files no longer have.
@@ -39,37 +45,49 @@ pub(crate) struct RemovedPassword {
     is_escaped: bool,
 }
 
-/// Returns the passwords that the fixes remove from the files `before` them, and the steps that create the other
-/// secrets which they declare.
-pub(super) fn removed_by(
-    fixed: &Fixed,
-    before: &Sources,
-    inputs: &DeployInputs,
-    repository: &RepositoryFixer,
-) -> (Vec<RemovedPassword>, Vec<String>) {
-    let mut sources = before.clone();
-    let stack = prepare(&mut sources, DeployContext { history: None, ..inputs.context() }).stack;
-    let new = Version { stack: &fixed.analysis.stack, sources: &fixed.sources };
-    let mut passwords = RemovedPassword::between(Version { stack: &stack, sources: &sources }, new);
+/// What the rounds of fixes have done to the passwords of a stack.
+///
+/// The first and the last version alone don't show that. One round can repair `enviroment`, and the next one can remove
+/// a password that the misspelled key has hidden.
+#[derive(Default)]
+pub(super) struct PasswordChanges {
+    removed: Vec<RemovedPassword>,
+    added_secrets: BTreeSet<String>,
+}
 
-    let added = &external_secrets(new.stack) - &external_secrets(&stack);
-    let mut swarms_by_file = BTreeMap::new();
-    let mut steps = Vec::new();
-    for secret in new.stack.secrets.iter().map(|it| &it.name).filter(|it| added.contains(&it.value))
-    {
-        // With a password in a base file, staging and production both need the secret.
-        let file = secret.span().source;
-        let swarms =
-            swarms_by_file.entry(file).or_insert_with(|| repository.swarms_of(inputs, file));
-
-        let mut replaced =
-            passwords.iter_mut().filter(|it| it.secret.as_ref() == Some(&secret.value));
-        match replaced.next() {
-            Some(password) => password.swarms.clone_from(swarms),
-            None => steps.push(create(&secret.value, swarms)),
-        }
+impl PasswordChanges {
+    /// Adds a round that turns the `old` version into the `new` one.
+    pub(super) fn add_round(&mut self, old: Version, new: Version) {
+        self.removed.extend(RemovedPassword::between(old, new));
+        self.added_secrets.extend(&external_secrets(new.stack) - &external_secrets(old.stack));
     }
-    (passwords, steps)
+
+    /// Returns the removed passwords, and the steps that create the other secrets which the `fixed` stack has gained.
+    pub(super) fn finish(
+        self,
+        fixed: &Stack,
+        inputs: &DeployInputs,
+        repository: &RepositoryFixer,
+    ) -> (Vec<RemovedPassword>, Vec<String>) {
+        let Self { removed: mut passwords, added_secrets } = self;
+        let mut swarms_by_file = BTreeMap::new();
+        let mut steps = Vec::new();
+        let secrets = fixed.secrets.iter().map(|it| &it.name);
+        for secret in secrets.filter(|it| added_secrets.contains(&it.value)) {
+            // With a password in a base file, staging and production both need the secret.
+            let file = secret.span().source;
+            let swarms =
+                swarms_by_file.entry(file).or_insert_with(|| repository.swarms_of(inputs, file));
+
+            let mut replaced =
+                passwords.iter_mut().filter(|it| it.secret.as_ref() == Some(&secret.value));
+            match replaced.next() {
+                Some(password) => password.swarms.clone_from(swarms),
+                None => steps.push(create(&secret.value, swarms)),
+            }
+        }
+        (passwords, steps)
+    }
 }
 
 /// A value that leaves a file.

@@ -8,12 +8,14 @@ use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::{SourceId, Sources, Span};
 
 use crate::analysis::Analysis;
-use crate::analysis::fix::{FixReview, FixTrial, Objection, Refusal};
+use crate::analysis::fix::{AnalyzedSources, FixReview, FixTrial, Objection, Refusal};
 use crate::deploy::DeployInputs;
 use crate::deploy::fixing::RepositoryFixer;
 use crate::deploy::fixing::health::{Health, ProblemCounts, is_announced};
 use crate::deploy::fixing::other_readers::OtherReaders;
-use crate::deploy::fixing::passwords::{RemovedPassword, Version, external_secrets};
+use crate::deploy::fixing::passwords::{
+    PasswordChanges, RemovedPassword, Version, external_secrets,
+};
 use crate::deploy::fixing::safety::AffectedStack;
 use crate::models::message_format::backticked;
 use crate::rules::framework::finding::Finding;
@@ -27,6 +29,7 @@ pub(super) struct Review<'a> {
     /// Like `inputs`, but with the usual rules, if `--select` turns some off.
     with_all_rules: Option<DeployInputs>,
     can_save: bool,
+    pub password_changes: PasswordChanges,
     /// The passwords with another problem, each as its service and its variable. They stay even once that is fixed, because
     /// the value in use is then not the one in the file.
     doubtful_passwords: BTreeSet<(Option<String>, Option<String>)>,
@@ -56,6 +59,7 @@ impl<'a> Review<'a> {
             inputs,
             with_all_rules: with_all_rules(inputs),
             can_save: true,
+            password_changes: PasswordChanges::default(),
             doubtful_passwords: BTreeSet::new(),
             other_readers: OtherReaders::default(),
             own_problems: ProblemCounts::default(),
@@ -188,8 +192,7 @@ impl<'a> Review<'a> {
 
     /// Whether a `trial` removes the only copy of a password.
     fn loses_password(trial: &FixTrial) -> bool {
-        let [old, new] = [trial.before, trial.after]
-            .map(|it| Version { stack: &it.analysis.stack, sources: &it.loaded });
+        let [old, new] = [trial.before, trial.after].map(Version::of);
         RemovedPassword::between(old, new).iter().any(RemovedPassword::needs_saving)
     }
 }
@@ -280,6 +283,10 @@ impl FixReview for Review<'_> {
         let edited = self.inputs.files.iter().copied().filter(is_edited).collect();
         let others = self.fixer.guard.other_users_of(self.inputs, &edited);
         self.harms_to_other_stacks(&others, trial)
+    }
+
+    fn end_round(&mut self, before: &AnalyzedSources, after: &AnalyzedSources) {
+        self.password_changes.add_round(Version::of(before), Version::of(after));
     }
 }
 
