@@ -168,8 +168,16 @@ impl FixApplier {
         } else {
             // Conflicts between stacks need their links, which `report_of` makes in the other branch.
             neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);
-            self.repair_rejected(stacks, |it| is_wanted(it, change.as_deref(), args), terminal);
         }
+
+        // After an edit, the findings about the change would be at the wrong offsets, so a stack that has one waits.
+        let least_fixed = self.least;
+        let may_repair = |index| {
+            let compared = unfixed_report.stack(index).filter(|_| args.unsafe_fixes);
+            is_wanted(index, change.as_deref(), args)
+                && compared.is_none_or(|it| fixable_about_change(it, least_fixed).next().is_none())
+        };
+        self.repair_rejected(stacks, may_repair, &old_findings_by_stack, terminal);
 
         let mut fixer =
             RepositoryFixer::new(stacks.chosen.iter().chain(&stacks.others), Workspace::disk());
@@ -205,33 +213,36 @@ impl FixApplier {
         (report, std::mem::take(&mut self.errors))
     }
 
-    /// If Docker rejects several stacks that share a swarm, repairs and writes those that are wanted, and links them again.
+    /// If Docker rejects several stacks of simulated swarms, repairs and writes them, and links them again. With `--new`,
+    /// the findings in `old_findings_by_stack` are left alone.
     ///
     /// A repair can bring back services that the simulation has left out. This way, the swarm is simulated once with all
     /// of them, instead of once for each stack among neighbors that are still broken.
     fn repair_rejected(
         &mut self,
         stacks: &mut StacksToCheck,
-        is_wanted: impl Fn(usize) -> bool,
+        may_repair: impl Fn(usize) -> bool,
+        old_findings_by_stack: &BTreeMap<usize, FindingTally>,
         terminal: &mut Terminal,
     ) {
-        let wanted = stacks.chosen.iter().enumerate().filter(|(index, _)| is_wanted(*index));
-        let rejected: Vec<_> = wanted
-            .map(|(_, deploy)| deploy)
-            .filter(|it| it.swarm.in_swarm.as_ref().is_some_and(StackInSwarm::is_rejected))
+        let allowed = stacks.chosen.iter().enumerate().filter(|(index, _)| may_repair(*index));
+        let rejected: Vec<_> = allowed
+            .filter(|(_, it)| it.swarm.in_swarm.as_ref().is_some_and(StackInSwarm::is_rejected))
             .collect();
         if rejected.len() < 2 || self.stdout() != StdoutContent::Findings {
             return;
         }
 
-        let keep_repairs = |findings: &mut [Finding]| {
-            for finding in findings.iter_mut().filter(|it| !it.is_refusal()) {
-                finding.fix = None;
-            }
-        };
+        let least = self.least;
         let mut fixer =
             RepositoryFixer::new(stacks.chosen.iter().chain(&stacks.others), Workspace::disk());
-        for deploy in rejected {
+        for (index, deploy) in rejected {
+            let keep_repairs = |findings: &mut [Finding]| {
+                remove_unwanted_fixes(findings, old_findings_by_stack.get(&index), least);
+                for finding in findings.iter_mut().filter(|it| !it.is_refusal()) {
+                    finding.fix = None;
+                }
+            };
             // No finding about the swarm can count against a repair.
             let mut alone = deploy.clone();
             alone.swarm.in_swarm = None;
@@ -239,6 +250,8 @@ impl FixApplier {
                 log::debug!("a repair is tried again with the other fixes: {error}");
             }
         }
+        // That second try also reports a password that cannot be saved.
+        self.errors.clear();
 
         if !self.files.is_empty() {
             stacks.workspace = Workspace::disk();
@@ -521,10 +534,14 @@ fn findings_about_change(
     if inputs.files.iter().any(|it| text(&inputs.sources, *it) != text(&report.sources, *it)) {
         return Vec::new();
     }
+    fixable_about_change(report, least).cloned().collect()
+}
+
+/// Returns the listed findings about the change that have a fix, and are at least as severe as `least`.
+fn fixable_about_change(report: &StackReport, least: Severity) -> impl Iterator<Item = &Finding> {
     let of_change =
         report.findings.iter().filter(|it| it.origin == FindingOrigin::Change && it.is_listed());
-    let fixable = of_change.filter(|it| it.fix.is_some() && it.severity >= least);
-    fixable.cloned().collect()
+    of_change.filter(move |it| it.fix.is_some() && it.severity >= least)
 }
 
 /// A file that fixes may edit: its path as the user gave it, and its ID.

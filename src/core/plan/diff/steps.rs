@@ -54,7 +54,7 @@ impl<'a> DiffContext<'a> {
         let running = request.running.services_of(request.name).map(|(name, _)| name);
         let removed_services: Vec<&str> = running.filter(|name| !keys.contains_key(name)).collect();
 
-        // The tasks of the other services are not counted, or are taken from the service itself.
+        // The swarm's list of tasks is only needed for a service that is removed, or that has no list of its own.
         let running = request.running.services_of(request.name);
         let counted = running.filter(|(name, it)| it.tasks.is_none() || !keys.contains_key(name));
         let listed = tasks::by_service(request.cluster, counted.map(|(name, _)| name));

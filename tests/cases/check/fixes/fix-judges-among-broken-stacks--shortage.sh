@@ -23,3 +23,25 @@ lacks 'enviroment'
 run check
 exits 1
 says 'stay pending.*blog.yml'
+
+# The same holds among the changed stacks.
+git checkout --quiet .
+echo '# edited' | tee -a shop.yml >> blog.yml
+run check --fix --unsafe-fixes --changed
+exits 1
+says 'stay pending.*blog.yml'
+
+# With --new, old mistakes stay, and new ones are repaired.
+git checkout --quiet .
+echo '# edited' | tee -a shop.yml >> blog.yml
+run check --fix --unsafe-fixes --new
+says 'fixed nothing'
+sed -i.bak 's/enviroment/environment/; s/3G/1G/' shop.yml blog.yml
+rm ./*.bak
+commit
+sed -i.bak 's/environment/enviroment/; s/1G/3G/' shop.yml blog.yml
+rm ./*.bak
+run check --fix --unsafe-fixes --new
+exits 1
+says 'fixed 2 problems in 2 files'
+says 'stay pending.*blog.yml'
