@@ -73,12 +73,16 @@ commit() {
     git commit --quiet -m "$2" > "$work/log" 2>&1 && got=passes || got=blocked
     [ "$got" = "$1" ] || fail "the hook: $2: $got"
 }
-# Follows the README to set up the hook that installs its own program, and tests it. Arguments: NAME HOOK-REPOSITORY
+# Follows the guide to set up the hook that installs its own program, and tests it. Arguments: NAME HOOK-REPOSITORY
 hook() {
     cd "$(mktemp -d -p "$work")" && git init --quiet
-    block "$work/clone/README.md" "## Check every commit" yaml | sed "s|repo: .*|repo: file://$2|; s/swarm-plan-system/swarm-plan/" > .pre-commit-config.yaml
-    timed "$1" env PATH="$work/tools/bin:$PATH" PIP_NO_INDEX=1 sh -ec "$(block "$work/clone/README.md" "## Check every commit" sh)
-        pre-commit install-hooks"
+    block "$work/clone/docs/ci.md" "## pre-commit" yaml |
+        sed "s|repo: .*|repo: file://$2|; s/rev: .*/rev: $(git -C "$2" rev-parse HEAD)/; s/swarm-plan-system/swarm-plan/" > .pre-commit-config.yaml
+    timed "$1" env PATH="$work/tools/bin:$PATH" PIP_NO_INDEX=1 pre-commit install --install-hooks
+    try_commits
+}
+# Fails unless the hook of the current repository passes correct commits and blocks wrong ones.
+try_commits() {
     echo "read me" > readme.txt
     commit passes "a commit without a stack"
     echo one > site.conf
@@ -117,6 +121,14 @@ while IFS= read -r line; do
     *) echo "the README has a command that is not tried: $line" >&2; exit 1 ;;
     esac
 done < "$work/commands"
+
+# The README's hook, which runs the installed program.
+(
+    cd "$(mktemp -d -p "$work")" && git init --quiet
+    PATH="$work/cargo/bin:$bare"
+    timed "the hook of init --hook" sh -ec "$(block "$work/clone/README.md" "## Check every commit" sh)"
+    try_commits
+)
 
 # The GitHub action, which installs from the clone.
 cd "$work"
