@@ -31,8 +31,8 @@ fn cpu_count() -> usize {
     *COUNT.get_or_init(|| thread::available_parallelism().map_or(1, NonZero::get))
 }
 
-/// Reserves the threads that help the calling one. Returns `None` if there are none, or another call has them. That
-/// call could be waiting for this one, so waiting for its threads could deadlock.
+/// Reserves the pool of worker threads. Returns `None` if there is no pool, as with one CPU, or if it is in use.
+/// Waiting for it could deadlock, because its current user might be waiting for this call.
 ///
 /// The threads last as long as the process, because a new one first has to fill its heap and the caches of all regular
 /// expressions.

@@ -170,7 +170,8 @@ impl FixApplier {
             neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);
         }
 
-        // After an edit, the findings about the change would be at the wrong offsets, so a stack that has one waits.
+        // `--unsafe-fixes` also fixes findings about the change, which point into the unedited text. An early repair
+        // would move that text, so a stack with such a finding is only repaired in the loop below.
         let least_fixed = self.least;
         let may_repair = |index| {
             let compared = unfixed_report.stack(index).filter(|_| args.unsafe_fixes);

@@ -47,7 +47,7 @@ fn is_expression(mark: &str) -> bool {
     !is_statement(mark) && mark.contains(char::is_alphanumeric)
 }
 
-/// Whether [`restored`] would put a `mark` back into a text.
+/// Whether `text` contains the stand-in for `mark`, which [`restored`] would replace.
 pub fn has_stand_in(text: &str, mark: &str) -> bool {
     let stand_in = masked(mark);
     is_expression(mark)

@@ -45,10 +45,10 @@ pub(crate) struct RemovedPassword {
     is_escaped: bool,
 }
 
-/// What the rounds of fixes have done to the passwords of a stack.
+/// The passwords that fixes have removed from a stack, and the secrets that they have added.
 ///
-/// The first and the last version alone don't show that. One round can repair `enviroment`, and the next one can remove
-/// a password that the misspelled key has hidden.
+/// These are collected after each round of fixes, because comparing the first and last versions can miss a password.
+/// For example, one round repairs `enviroment`, and the next removes a password that the misspelled key had hidden.
 #[derive(Default)]
 pub(super) struct PasswordChanges {
     removed: Vec<RemovedPassword>,

@@ -211,7 +211,7 @@ fn stands_as_value(before: &str, after: &str) -> bool {
 /// Public text, prepared for each kind of [`MatchedSecretPart`].
 #[derive(Debug, Default)]
 struct Index {
-    /// The hashes of the texts. `diff --last` reads the same file from each of its commits.
+    /// The hashes of the indexed texts, so that a file that is the same in many commits is indexed only once.
     texts: FxHashSet<u64>,
     words: FxHashSet<u64>,
     /// The lowercase words, each followed by one space.

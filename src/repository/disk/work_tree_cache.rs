@@ -28,7 +28,7 @@ impl PathAnswers {
     }
 }
 
-/// What the work tree has at some absolute paths.
+/// Caches whether an absolute path is a file in the work tree, and whether Git ignores it.
 #[derive(Default)]
 pub(super) struct WorkTreeCache {
     files: PathAnswers,
