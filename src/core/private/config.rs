@@ -5,12 +5,13 @@ use std::sync::LazyLock;
 
 use regex::{Match, Regex};
 
+use crate::private::addresses::AddressedLine;
 use crate::private::shape::looks_like_split_key;
 use crate::private::{MASK, looks_generated, pieces};
 use crate::secret;
 
 /// A word after which a password can follow, with the endings that complete it, and with the sign of an assignment.
-static SECRET_WORD: LazyLock<Regex> = LazyLock::new(|| {
+pub(super) static SECRET_WORD: LazyLock<Regex> = LazyLock::new(|| {
     let words = "pass(word|wd|phrase)?|pwd?\\b|psk|secret|key|token|auth(orization|entication)?|credential|\
         bearer|cookie|salt|login|identified";
     Regex::new(&format!(r#"(?i-u)({words})s?(["']?\s*[:=]\s*|\s+)?"#)).expect("a valid pattern")
@@ -207,10 +208,11 @@ pub fn masked_lines(text: &str) -> Vec<String> {
             masked.push(MASK.to_owned());
         } else {
             let around = &lines[at.saturating_sub(1)..lines.len().min(at + 2)];
-            let has_secret = SECRET_WORD.is_match(without_comment(content))
+            let addressed = AddressedLine::of(content);
+            let has_secret = SECRET_WORD.is_match(without_comment(&addressed.names))
                 || secret_value_key(content, around).is_some();
             open = OpenValue::after(content, indentation).filter(|_| has_secret);
-            masked.push(masked_line(content, around));
+            masked.push(masked_line(content, addressed, around));
         }
     }
     masked
@@ -273,23 +275,18 @@ fn generated_parts(line: &str) -> Vec<Range<usize>> {
 }
 
 /// Masks a line. `around` has it and its neighbors, which can name its value.
-fn masked_line(line: &str, around: &[&str]) -> String {
-    let mut hidden = generated_parts(line);
-    hidden.extend(secret::shapes(line).into_iter().chain(secret::suspects(line)));
+fn masked_line(line: &str, addressed: AddressedLine, around: &[&str]) -> String {
+    let AddressedLine { names, secrets: mut hidden } = addressed;
+    hidden.extend(generated_parts(line));
+    hidden.extend(secret::shapes(line).into_iter().chain(secret::suspects(&names)));
     hidden.extend(password_in_url(line));
 
-    let word = SECRET_WORD.find_at(line, upstream_directive(line).map_or(0, str::len));
+    let word = SECRET_WORD.find(&names);
     let value = secret_value_key(line, around);
     let account = ACCOUNT.find(line).map(|it| it.end() - 1);
     let starts = word.into_iter().chain(value).map(|it| it.end()).chain(account);
     hidden.extend(starts.map(|start| start..line.len()).filter(|it| !it.is_empty()));
     pieces::replaced(line, &pieces::merged(hidden), |_| MASK.to_owned())
-}
-
-/// Returns the start of a line with which nginx passes a request on. No password follows that `pass`.
-fn upstream_directive(line: &str) -> Option<&'static str> {
-    let directives = ["proxy_pass ", "fastcgi_pass ", "grpc_pass ", "uwsgi_pass "];
-    directives.into_iter().find(|it| line.starts_with(it) && without_comment(line).ends_with(';'))
 }
 
 /// Returns the place of all that is between a user's name and the last `@`, as in `ann:PASSWORD@tcp(db)`.
@@ -341,6 +338,21 @@ mod tests {
             "realm = shop\n\"ann\" \"hunter2\"",
             "proxy_pass http://ann:hunter2@api;",
             "proxy_pass hunter2",
+            "location / { proxy_pass http://hunter2:x@api; }",
+            "location / { proxy_pass http://api/tiles?zoom=3&key=hunter2; }",
+            "location /login { set $password hunter2; }",
+            "location /login {\nset $password hunter2;\n}",
+            "basic_auth /admin/* {\nann hunter2\n}",
+            "/db/password = hunter2",
+            "\"/db/password\": \"hunter2\"",
+            "login.example.org: hunter2",
+            "//registry.example.org/:_authToken=hunter2",
+            "etcdctl put /db/password hunter2",
+            "exec /usr/bin/htpasswd -b users ann hunter2",
+            "git config secret.id hunter2",
+            "radius server key hunter2",
+            "url = https://example.org/login;password=hunter2",
+            "cat > /etc/app/credentials <<END\nhunter2\nEND",
         ] {
             assert!(!masked_lines(text).concat().contains("hunter2"), "{text}");
         }
@@ -364,6 +376,28 @@ mod tests {
             let lines = masked_lines(&format!("{before}\nproxy_pass http://api:3000;"));
             assert_eq!(lines[lines.len() - 1], "proxy_pass http://api:3000;", "{before}");
         }
+    }
+
+    #[test]
+    fn a_secret_word_in_an_address_hides_nothing() {
+        for text in [
+            "location /login {\nlimit_req burst=5;\n}",
+            "location ~ ^/(login|auth)/ {\nlimit_req burst=5;\n}",
+            "location = /reset-password { return 404; }",
+            "<Location /login>\nRequire all granted\n</Location>",
+            "auth.example.org {\nreverse_proxy keycloak:8080\n}",
+            "upstream auth {\nserver keycloak:8080 weight=2;\n}",
+            "server_name login.example.org www.example.org;",
+            "rule: Host(`auth.example.org`) && PathPrefix(`/token`)",
+            "issuer = https://auth.example.org/realms/shop",
+            "location / { proxy_pass http://auth:8080/token?zoom=3; }",
+            "ssl_certificate_key /etc/tls/site.key;",
+            "ProxyPass /login http://api:8000/login",
+        ] {
+            assert_eq!(masked_lines(text).join("\n"), text);
+        }
+        let line = "proxy_pass http://maps/tiles?key=elm&zoom=3;";
+        assert_eq!(masked_lines(line), ["proxy_pass http://maps/tiles?key=***&zoom=3;"]);
     }
 
     #[test]

@@ -6,6 +6,7 @@
 //!
 //! The detectors in `secret` are a second layer, which can only hide more.
 
+mod addresses;
 pub mod config;
 mod hash;
 pub mod pieces;

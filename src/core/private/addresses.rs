@@ -1,0 +1,172 @@
+//! Finds the paths and hosts in a line of a config, in which a word such as `login` or `key` announces no password.
+
+use std::ops::Range;
+use std::sync::LazyLock;
+
+use regex::Regex;
+
+use crate::private::config::SECRET_WORD;
+use crate::secret::is_secret_name;
+
+/// The directives that take an address or the path of a file, although their names sound secret.
+const ADDRESS_DIRECTIVES: &str = "proxy_pass fastcgi_pass grpc_pass uwsgi_pass scgi_pass memcached_pass \
+    ssl_certificate_key proxy_ssl_certificate_key grpc_ssl_certificate_key ssl_session_ticket_key ssl_password_file \
+    auth_basic_user_file auth_request ProxyPass ProxyPassMatch ProxyPassReverse SSLCertificateKeyFile AuthUserFile \
+    forward_auth tls-key-file ssl_key_file keyfile password_file";
+
+/// The settings after which even a single word is a host.
+const HOST_SETTINGS: &str =
+    "backend default_backend host hostname reverse_proxy server server_name upstream use_backend";
+
+/// The endings of host names, besides those of two letters.
+const DOMAINS: &str = "app biz cloud com dev edu example gov home info internal lan local localhost net online org \
+    site tech test xyz";
+
+/// A word of a line. Brackets and quotes end it, as in ``Host(`auth.example.org`)``, and so does the sign of an assignment.
+static WORD: LazyLock<Regex> =
+    LazyLock::new(|| Regex::new(r#"[^ \t"'`()\[\]{}<>|,;=?#&]+"#).expect("a valid pattern"));
+
+/// The location of a regular expression, as in nginx's `location ~ ^/(login|auth)/`.
+static PATH_PATTERN: LazyLock<Regex> =
+    LazyLock::new(|| Regex::new(r#"[ \t"]\^/[^ \t"=]*"#).expect("a valid pattern"));
+
+/// A directive at the start of a statement, with its first argument.
+static STATEMENT: LazyLock<Regex> = LazyLock::new(|| {
+    Regex::new(r"(?:^[# ]*|[{;][ \t]*)([a-zA-Z_-]+)[ \t]+(?:=[ \t]*)?([^ \t;]+)")
+        .expect("a valid pattern")
+});
+
+/// A parameter in the query of a URL.
+static PARAMETER: LazyLock<Regex> =
+    LazyLock::new(|| Regex::new(r"[?&#]([^?&#=]+)=([^&]+)").expect("a valid pattern"));
+
+/// A word that can only stand for a credential, unlike `auth`, `key` and `login`.
+static CREDENTIAL_WORD: LazyLock<Regex> = LazyLock::new(|| {
+    Regex::new(r"(?i-u)pass|pwd?\b|psk|secret|token|credential").expect("a valid pattern")
+});
+
+/// A line of a config, with its addresses told from the names of its settings.
+pub(super) struct AddressedLine {
+    /// The line with an `x` for each letter of its addresses, so that only other words can sound secret.
+    pub names: String,
+    /// The byte ranges of the logins and secret parameters in the addresses after [`ADDRESS_DIRECTIVES`].
+    pub secrets: Vec<Range<usize>>,
+}
+
+impl AddressedLine {
+    pub(super) fn of(line: &str) -> Self {
+        let mut addresses = Vec::new();
+        let mut secrets = Vec::new();
+        for (statement, address) in after_directives(line) {
+            addresses.push(statement);
+            let inside = secrets_in_address(&line[address.clone()]);
+            secrets.extend(inside.map(|it| address.start + it.start..address.start + it.end));
+        }
+        // In `cat > /etc/app/password <<END`, the path says what the next lines are.
+        if !line.contains("<<") {
+            addresses.extend(
+                WORD.find_iter(line).map(|it| it.range()).filter(|it| is_address(line, it)),
+            );
+            addresses.extend(PATH_PATTERN.find_iter(line).map(|it| it.range()));
+        }
+
+        let mut names = line.as_bytes().to_vec();
+        for address in addresses {
+            names[address]
+                .iter_mut()
+                .filter(|it| it.is_ascii_alphabetic())
+                .for_each(|it| *it = b'x');
+        }
+        Self { names: String::from_utf8_lossy(&names).into_owned(), secrets }
+    }
+}
+
+/// Returns the byte ranges of each of the [`ADDRESS_DIRECTIVES`] together with its address, and of that address alone.
+fn after_directives(line: &str) -> impl Iterator<Item = (Range<usize>, Range<usize>)> {
+    STATEMENT.captures_iter(line).filter_map(|found| {
+        let directive = found.get(1)?;
+        let address = found.get(2)?;
+        // In another format than nginx's, `proxy_pass hunter2` can be the password of a proxy.
+        let ends_statement = line[address.end()..].trim_start().starts_with(';');
+        let is_address =
+            ends_statement || starts_like_address(address.as_str().trim_matches(['"', '\'']));
+        (is_listed(ADDRESS_DIRECTIVES, directive.as_str()) && is_address)
+            .then(|| (directive.start()..address.end(), address.range()))
+    })
+}
+
+fn starts_like_address(text: &str) -> bool {
+    is_path(text) || text.contains("://") || has_port(text)
+}
+
+/// Returns the byte ranges of the login in an address, and of the values of the parameters whose names sound secret.
+fn secrets_in_address(address: &str) -> impl Iterator<Item = Range<usize>> {
+    let start = address.find("://").map_or(0, |it| it + "://".len());
+    let login = address.rfind('@').map(|end| start..end).filter(|it| !it.is_empty());
+
+    let sounds_secret = |name: &str| {
+        SECRET_WORD.is_match(name)
+            || is_secret_name(name)
+            || ["sig", "code"].iter().any(|it| name.to_ascii_lowercase().contains(it))
+    };
+    let parameters = PARAMETER.captures_iter(address).filter(move |it| sounds_secret(&it[1]));
+    login.into_iter().chain(parameters.filter_map(|it| Some(it.get(2)?.range())))
+}
+
+/// Whether the word at these bytes of a `line` is a path, a URL or a host, and not the name of a setting.
+fn is_address(line: &str, range: &Range<usize>) -> bool {
+    let word = &line[range.clone()];
+    let before = line[..range.start].trim_end_matches([' ', '\t', '"', '\'']);
+    let after = line[range.end..].trim_start_matches([' ', '\t', '"', '\'']);
+
+    // A key can look like an address, as in `/db/password = …`. In a URL with `@`, a login comes before the host.
+    if word.ends_with(':') || after.starts_with(['=', ':']) || word.contains('@') {
+        return false;
+    }
+    let previous = before.trim_end_matches([':', '=', ' ', '"']).rsplit([' ', '\t', '"']).next();
+    let follows_host_setting = previous.is_some_and(|it| is_listed(HOST_SETTINGS, it));
+    let host = word.split('/').next().unwrap_or(word);
+    let is_spelled_out = is_path(word) || word.contains("://") || has_domain(host);
+    if !is_spelled_out && !follows_host_setting {
+        return false;
+    }
+
+    // The last segment can also be a command or a key with an argument, as in `/usr/bin/htpasswd -b` and
+    // `put /db/password hunter2`.
+    let name = word.rsplit('/').next().unwrap_or(word);
+    let may_take_secret = before.is_empty()
+        || (CREDENTIAL_WORD.is_match(name) && !name.contains(".log"))
+        || (!is_spelled_out && !has_port(word));
+    !may_take_secret || !starts_with_argument(after)
+}
+
+/// Whether the `rest` of a line starts with a word that can be a password, and not with an address, a bracket or an operator.
+fn starts_with_argument(rest: &str) -> bool {
+    let word = rest.split([' ', '\t', ';']).next().unwrap_or(rest);
+    let is_syntax = word.chars().all(|it| "{}()[]<>|&,`#".contains(it));
+    !is_syntax && !is_path(word) && !word.contains("://") && !has_port(word)
+}
+
+fn is_path(word: &str) -> bool {
+    ["/", "./", "../", "~/", "^/"].iter().any(|it| word.starts_with(it))
+}
+
+/// Whether a word is like `api:8000`.
+fn has_port(word: &str) -> bool {
+    word.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok())
+}
+
+/// Whether a word is like `auth.example.org` or `auth.example.org:443`, and not like `db.password`.
+fn has_domain(word: &str) -> bool {
+    let host = word.rsplit_once(':').filter(|_| has_port(word)).map_or(word, |(host, _)| host);
+    host.rsplit_once('.').is_some_and(|(labels, domain)| {
+        let is_country = domain.len() == 2 && domain.bytes().all(|it| it.is_ascii_lowercase());
+        labels.bytes().all(|it| it.is_ascii_alphanumeric() || b".-*".contains(&it))
+            && (is_country || is_listed(DOMAINS, domain))
+            && !SECRET_WORD.is_match(domain)
+    })
+}
+
+fn is_listed(list: &str, word: &str) -> bool {
+    list.split(' ').any(|it| it.eq_ignore_ascii_case(word))
+}
