@@ -207,6 +207,25 @@ pub(super) fn name_sensitivity(name: &str) -> NameSensitivity {
     if is_location || is_switch(before) { level.min(NameSensitivity::Evidence) } else { level }
 }
 
+/// Whether a name can be that of a password although it is too vague for a finding, as `ACCESS_CODE`, `SNMP_COMMUNITY` and
+/// `BACKUP_PHRASE` are.
+pub fn may_name_password(name: &str) -> bool {
+    const BEFORE_CODE: &str = "access activation admin backup claim door entry invitation invite join pairing recovery \
+        registration security setup signup unlock";
+    const BEFORE_COMMUNITY: &str = "read readonly ro rw snmp trap write";
+
+    let name = segments(name);
+    let words: Vec<&str> =
+        name.iter().filter(|it| !it.bytes().all(|byte| byte.is_ascii_digit())).collect();
+    let has_any = |before: &[&str], list: &str| list.split(' ').any(|it| before.contains(&it));
+    match &words[..] {
+        [.., "phrase"] | [.., "community", "string"] | ["community"] => true,
+        [before @ .., "code" | "codes"] => has_any(before, BEFORE_CODE),
+        [before @ .., "community"] => has_any(before, BEFORE_COMMUNITY),
+        _ => false,
+    }
+}
+
 /// Whether a name suggests a credential, but only by some of these `ambiguous` words.
 pub(super) fn has_only_keywords(name: &str, ambiguous: &[&str]) -> bool {
     let name = segments(name);

@@ -109,6 +109,7 @@ impl ExtractedVariables {
         let mut ranges = secret::in_deployed(&Text { name: Some(name), value, context });
         if matches!(context, Context::Environment | Context::Label | Context::Option) {
             ranges.extend(secret::in_variable(name, value));
+            ranges.extend(vague_password(name, value));
         }
         let private =
             if context == Context::Other { Vec::new() } else { self.private_parts(value) };
@@ -135,7 +136,9 @@ impl ExtractedVariables {
             ranges.iter_mut().zip(found).for_each(|(ranges, found)| ranges.extend(found));
         }
 
-        let words = words.iter().zip(ranges).map(|(word, mut ranges)| {
+        let options = [before.last()].into_iter().chain(words.iter().map(Some));
+        let words = words.iter().zip(ranges).zip(options).map(|((word, mut ranges), option)| {
+            ranges.extend(vague_argument(option.map_or("", String::as_str), word));
             // An argument with spaces is probably a script.
             if word.contains(char::is_whitespace) {
                 let text = Text { name: None, value: word, context: Context::Command };
@@ -217,6 +220,22 @@ impl ExtractedVariables {
         self.names.insert(password.to_owned(), name.clone());
         name
     }
+}
+
+/// Returns the range of a whole `value` whose `name` only suggests a password, as `ACCESS_CODE` does. An export is meant to be
+/// committed, so it errs towards a variable.
+fn vague_password(name: &str, value: &str) -> Option<Range<usize>> {
+    let is_switch = ["true", "false"].iter().any(|it| value.eq_ignore_ascii_case(it));
+    (secret::may_name_password(name) && !is_switch).then_some(0..value.len())
+}
+
+/// Like [`vague_password`], for a `word` of a command, as in `--access-code=VALUE`, or after such an option.
+fn vague_argument(previous: &str, word: &str) -> Option<Range<usize>> {
+    if let Some((option, value)) = word.split_once('=').filter(|_| word.starts_with('-')) {
+        return vague_password(option, value).map(|_| word.len() - value.len()..word.len());
+    }
+    let is_value = previous.starts_with('-') && !previous.contains('=') && !word.starts_with('-');
+    vague_password(previous, word).filter(|_| is_value)
 }
 
 /// Converts a name to a valid variable name in upper case.
