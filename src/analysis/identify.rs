@@ -10,7 +10,7 @@ use swarm_plan_core::stack::model::text;
 
 use crate::models::subject::{FindingSubject, step};
 use crate::rules;
-use crate::rules::framework::finding::{Finding, FindingCause};
+use crate::rules::framework::finding::{Finding, FindingCause, PasswordStrength};
 use crate::rules::framework::identity::{FindingIdentity, MarkedText, MountPaths};
 use crate::rules::framework::paths::SpanPaths;
 use crate::rules::framework::rule::FailureScope;
@@ -62,11 +62,10 @@ pub(super) fn identify(
         let survives_rotation = finding.stops != FailureScope::Deploy && !marked.is_secret;
         let mounted_file = if survives_rotation { hash_around(span, &mounted_files) } else { None };
         let mount = if survives_rotation { hash_around(span, &mounts) } else { None };
-        finding
-            .subjects
-            .iter()
-            .map(|it| identity(it, marked, mounted_file, mount, &images))
-            .collect()
+        let is_token = finding.cause.password().map(|it| it.strength == PasswordStrength::Token);
+        let identities =
+            finding.subjects.iter().map(|it| identity(it, marked, mounted_file, mount, &images));
+        identities.map(|it| FindingIdentity { is_token, ..it }).collect()
     };
 
     let tracked = findings.into_iter().map(|mut finding| {

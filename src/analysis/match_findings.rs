@@ -110,7 +110,11 @@ impl Likeness {
     fn allows(self, earlier: &TallyEntry, later: &TallyEntry) -> bool {
         let images = earlier.identity.image.zip(later.identity.image);
         let mounts = earlier.identity.mount.zip(later.identity.mount);
+        // A baseline has no hash of a password, but a throwaway one must not excuse a real token.
+        let becomes_token =
+            earlier.identity.is_token == Some(false) && later.identity.is_token == Some(true);
         match self {
+            Self::Subject { .. } if becomes_token => false,
             Self::Moved => images.is_none_or(|(old, new)| old == new),
             Self::Remounted => mounts.is_some_and(|(old, new)| old.is_other_form_of(new)),
             _ => true,

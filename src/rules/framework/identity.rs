@@ -20,6 +20,8 @@ pub(crate) struct FindingIdentity {
     /// The mount, config or secret that it points at. It is not saved.
     pub mount: Option<MountPaths>,
     pub privacy: IdentityPrivacy,
+    /// For a password, whether it is a provider's token or a private key. An older baseline doesn't say.
+    pub is_token: Option<bool>,
 }
 
 /// Hashes of the paths by which a file gets into a container.
@@ -64,6 +66,9 @@ pub(crate) struct SavedSubject {
     /// Identifies it after a move to another service or file.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     content: Option<String>,
+    /// For a password, whether it is a provider's token or a private key. If it is not, a baseline doesn't accept one in its place.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    token: Option<bool>,
 }
 
 /// What is written at the place of a finding.
@@ -99,6 +104,7 @@ impl FindingIdentity {
             mounted_file: None,
             mount: None,
             privacy: name_privacy,
+            is_token: None,
         };
 
         match subject {
@@ -114,6 +120,7 @@ impl FindingIdentity {
                     mounted_file: None,
                     mount: None,
                     privacy: marked.privacy,
+                    is_token: None,
                 }
             }
             // A name, such as that of a variable, belongs to no service, so both hashes are the same.
@@ -130,7 +137,12 @@ impl FindingIdentity {
     /// `is_masked`.
     pub(crate) fn saved(&self, is_masked: bool) -> Option<SavedSubject> {
         let hex = |it: u64| format!("{it:016x}");
-        let subject = SavedSubject { id: hex(self.subject), value: None, content: None };
+        let subject = SavedSubject {
+            id: hex(self.subject),
+            value: None,
+            content: None,
+            token: self.is_token,
+        };
         match self.privacy {
             IdentityPrivacy::None if !is_masked => Some(SavedSubject {
                 value: self.value.map(hex),
@@ -155,6 +167,7 @@ impl SavedSubject {
             mounted_file: None,
             mount: None,
             privacy: IdentityPrivacy::None,
+            is_token: self.token,
         })
     }
 }
