@@ -6,6 +6,7 @@ use std::fmt::Debug;
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, changed_paths};
 use swarm_plan_core::private::PrivateText;
+use swarm_plan_core::stack::name_variables::NameVariable;
 use swarm_plan_core::stack::running_text::RunningTexts;
 
 use crate::analysis::{JudgmentScope, PreparedDeploy, RulesToRun};
@@ -22,6 +23,12 @@ pub(crate) trait RevisionHistory: Debug + Sync {
     /// Returns whether a revision gives the service with this `key` an `image` if the deploy supplies none of these
     /// `variables`.
     fn source_of_image(&self, key: &str, image: &str, variables: &BTreeSet<String>) -> ImageSource;
+
+    /// Whether an image or a host already had this `variable` when the running `services` that use it were last deployed.
+    fn has_deployed(&self, variable: &NameVariable, services: &[String]) -> bool;
+
+    /// Whether there is a repository, and it is no shallow clone.
+    fn is_complete(&self) -> bool;
 
     /// Adds the commits that the running `texts` can have come from, and makes their text public in `private`.
     fn add_commits(&self, texts: &mut RunningTexts, private: &mut PrivateText);

@@ -159,6 +159,8 @@ pub(crate) fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> 
     {
         private_text::find_on_swarm(&mut stack, &specs, running, sources, &context);
         stack.context.used_secrets = Arc::clone(&running.used_secrets);
+    } else if context.depth >= PreparationDepth::Secrets {
+        private_text::find_in_files(&mut stack, sources, &context);
     }
     // An unknown value, as in `image: app:${TAG}`, must not look like a change to the running service.
     let assumed = with_running_values(&specs, &stack, &context);

@@ -11,6 +11,7 @@ use swarm_plan_core::stack::{Stack, VariableUse};
 use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::defaults::with_unknown_variables;
+use crate::analysis::history::RevisionHistory;
 use crate::analysis::{DeployContext, PreparationDepth, PreparedDeploy, Request, emptied_secrets};
 
 /// Finds the strings, such as commands and labels, in which the `running` swarm differs from the `specs` of a stack, and
@@ -44,10 +45,24 @@ pub(super) fn trace(
     let today = texts_with_unknown(&traceless, sources, context);
     texts.set_files(today.unwrap_or_else(|| WrittenTexts::new(specs, unknown)), emptied);
 
+    if texts.has_command()
+        && !context.history.is_some_and(RevisionHistory::is_complete)
+        && !context.is_export
+    {
+        texts.hide_short_numbers(&ports(specs, running, context.request.stack_name), private);
+    }
     if let Some(history) = context.history {
         history.add_commits(&mut texts, private);
     }
     texts
+}
+
+/// Returns the ports that the services of a `stack` publish, and their targets, before and after a deploy.
+fn ports(specs: &Specs, running: &DeployedState, stack: &str) -> BTreeSet<String> {
+    let services =
+        specs.services.values().chain(running.services_of(stack).map(|(_, it)| &it.spec));
+    let ports = services.flat_map(|it| &it.endpoint_spec).flat_map(|it| &it.ports);
+    ports.flat_map(|it| [it.published_port, it.target_port]).map(|it| it.to_string()).collect()
 }
 
 /// Whether a variable is in a field whose running value a report prints, and which can have a secret.

@@ -40,6 +40,12 @@ pub(crate) trait VariableOrigins: Sync {
     /// Whether Git stores the source file with this name.
     fn is_stored(&self, file: &str) -> bool;
 
+    /// Whether Git ignores the source file with this name, so that no report may show its values.
+    fn is_ignored(&self, file: &str) -> bool;
+
+    /// Returns the variables in the env files that the deploy reads, and that Git ignores.
+    fn ignored_values(&self) -> &BTreeMap<String, String>;
+
     /// Returns the variables whose values need no proof in text of this `origin`. The shell's are never among them. Beside a
     /// swarm, neither are those of an env file that Git doesn't store.
     fn public_variables(&self, origin: TextOrigin) -> Environment;

@@ -41,6 +41,7 @@ mod loose_findings;
 mod lost_inputs;
 pub(crate) mod not_checked;
 pub(crate) mod old_state;
+pub(crate) mod old_values;
 mod outside_git;
 mod paths;
 mod read;

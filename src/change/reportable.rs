@@ -15,6 +15,7 @@ use crate::analysis::vocabulary::VOCABULARY;
 use crate::analysis::{DeployAnalysis, JudgmentScope, PreparedDeploy};
 use crate::change::compare::judge_after;
 use crate::change::old_state::OldState;
+use crate::change::old_values::{self, OldValues};
 use crate::deploy::DeployInputs;
 use crate::deploy::rejected_files::RejectedFiles;
 use crate::masking::mask::Mask;
@@ -30,6 +31,8 @@ pub(crate) struct ReportableChange<'a> {
     pub sources: &'a Sources,
     /// The secrets of those files, and the private text of the swarm and the shell.
     pub hidden: &'a Redactions,
+    /// The running values that commits explain, without their private parts.
+    pub old_values: &'a OldValues,
     /// Whether the rules have seen only the hashes of the running values too, as with a snapshot.
     pub is_judged_on_hashes: bool,
 }
@@ -76,7 +79,17 @@ pub(crate) fn judge_for_report<T>(
             OldState::Swarm(swarm) => !swarm.real.has_revealed_values(),
             OldState::Files(_) => false,
         };
-        let judged = ReportableChange { prepared, outcome, sources, hidden, is_judged_on_hashes };
+        let old_values = &OldValues::new();
+        let judged = ReportableChange {
+            prepared,
+            outcome,
+            sources,
+            hidden,
+            old_values,
+            is_judged_on_hashes,
+        };
+        let judged =
+            ReportableChange { old_values: &old_values::of(judged, show_secrets), ..judged };
         let Some(swarm) = swarm_to_hide else { return report(judged) };
 
         let hashed_swarm = swarm.for_reports(inputs);

@@ -36,6 +36,7 @@ mod overwrite;
 mod page_origin;
 mod plan;
 mod ports;
+mod printed_stack;
 mod project;
 mod refusal;
 mod remove;

@@ -1,23 +1,27 @@
 //! `swarm-plan specs`: what a deploy sends, as JSON in the form of the Engine API.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use clap::Args;
 use serde::Serialize;
-use swarm_plan_core::stack::Step;
 use swarm_plan_core::stack::environment::DeployTimeVariables;
+use swarm_plan_core::stack::{Stack, Step};
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_core::swarm::spec::{ConfigSpec, NetworkSpec, SecretSpec, ServiceSpec};
+use swarm_plan_core::value::namespace::Namespace;
 
+use crate::analysis::value_origin::VariableOrigins;
 use crate::analysis::{ContentLoading, DeployContext, PreparedDeploy, Request, prepare};
 use crate::cli::args::{GlobalArgs, StackArgs};
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
+use crate::cli::printed_stack::PrintedStackMask;
 use crate::cli::project::OpenProjects;
+use crate::cli::refusal;
 use crate::cli::terminal::Terminal;
-use crate::cli::{config, refusal};
+use crate::deploy::DeployInputs;
 use crate::deploy::rejected_files::RejectedFiles;
 
 #[derive(Debug, Args)]
@@ -71,7 +75,28 @@ pub(super) fn run(
         secrets: specs.secrets.iter().map(|it| (it.name.as_str(), it)).collect(),
         configs: specs.configs.iter().map(|it| (it.name.as_str(), it)).collect(),
     };
-    let text = serde_json::to_string_pretty(&printed).map_err(std::io::Error::from)?;
-    writeln!(terminal.out(), "{}", config::mask_for_terminal(&inputs, &args.stack).values(&text))?;
+    let text = if PrintedStackMask::is_needed(&args.stack) {
+        let mask = PrintedStackMask::new(&inputs, &sources, &stack);
+        serde_json::to_value(&printed).and_then(|mut document| {
+            mask.hide_in_specs(&mut document, &specs, &ignored_configs(&inputs, &stack));
+            serde_json::to_string_pretty(&document)
+        })
+    } else {
+        serde_json::to_string_pretty(&printed)
+    };
+    writeln!(terminal.out(), "{}", text.map_err(std::io::Error::from)?)?;
     Ok(Outcome::Clean)
+}
+
+/// Returns the names in the swarm of the configs whose files Git ignores.
+fn ignored_configs(inputs: &DeployInputs, stack: &Stack) -> BTreeSet<String> {
+    let ignored = stack
+        .configs
+        .iter()
+        .filter(|config| config.file.as_ref().is_some_and(|file| inputs.is_ignored(&file.value)));
+    let names = ignored.map(|config| match &config.value.name {
+        Some(name) => name.value.clone(),
+        None => Namespace(&inputs.name).qualify(&config.name.value),
+    });
+    names.collect()
 }

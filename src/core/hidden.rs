@@ -9,7 +9,7 @@ use std::ops::Range;
 use std::sync::{Arc, OnceLock};
 
 use crate::memo::{Memo, MultiSearchMode, searcher};
-use crate::private::{PrivateText, has_common_piece};
+use crate::private::{PrivateText, has_common_piece, ignored_file};
 use crate::secret::repeated::is_repetition;
 use crate::secret::{self, Context};
 use crate::source::{SourceId, Sources, Span};
@@ -31,8 +31,41 @@ pub struct Redactions {
     pub spans: Vec<Span>,
     /// The secret values of variables, whether or not they appear in a file.
     pub values: Vec<String>,
-    /// What may be shown of the text from a swarm or the shell, if the output can have any.
+    /// What may be shown of the text from a swarm, the shell or an ignored env file, if the output can have any.
     pub private: Option<Arc<PrivateText>>,
+}
+
+impl Redactions {
+    /// Returns the secrets, as the variables and the `sources` of the stack have them. The other values of an ignored env
+    /// file have spans too, but are not searched for elsewhere.
+    #[doc(hidden)]
+    pub fn secrets<'a>(&'a self, sources: &'a Sources) -> impl Iterator<Item = &'a str> {
+        let spans = self.spans.iter().filter(|it| !self.is_ignored_file(it.source));
+        let written = spans.filter_map(|it| sources.get(it.source).text.get(it.range()));
+        self.values.iter().map(String::as_str).chain(written)
+    }
+
+    fn is_ignored_file(&self, file: SourceId) -> bool {
+        self.private.as_ref().is_some_and(|it| it.withheld.has_file(file))
+    }
+
+    /// Extends the spans in the env files that Git ignores to all their values. The secrets in them become `values`.
+    fn with_ignored_values(mut self, sources: &Sources) -> Self {
+        for (file, source) in sources.all() {
+            if !self.is_ignored_file(file) {
+                continue;
+            }
+            let secrets = self.spans.iter().filter(|it| it.source == file);
+            self.values
+                .extend(secrets.filter_map(|it| source.text.get(it.range())).map(str::to_owned));
+
+            let values =
+                ignored_file::lines(&source.text).map(|it| it.value).filter(|it| !it.is_empty());
+            self.spans.extend(values.map(|it| Span::new(file, it.start, it.end)));
+            self.spans = merge_spans(self.spans);
+        }
+        self
+    }
 }
 
 /// The maximum number of secrets to search for elsewhere.
@@ -339,6 +372,7 @@ impl MaskingClues {
 
         values.extend(running);
         Redactions { spans: merge_spans(spans), values, private: self.private.clone() }
+            .with_ignored_values(sources)
     }
 
     /// Returns the secrets of the running stack, which are masked wherever they appear. `searched` are such secrets of

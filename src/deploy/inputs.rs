@@ -1,6 +1,6 @@
 //! The inputs of a deploy after they are read, and the specs and findings that follow from them.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
@@ -53,6 +53,8 @@ pub(crate) struct DeployInputs {
     /// The name of the stack, which may be a guess.
     pub name: String,
     pub environment: Environment,
+    /// The variables in the env files that the deploy reads, and that Git ignores.
+    pub ignored_values: Arc<BTreeMap<String, String>>,
     /// The absolute directory that relative paths in the stack start from.
     pub working_dir: PathBuf,
     /// The files that the stack names.

@@ -24,6 +24,7 @@ pub(crate) mod export;
 pub(crate) mod exposed_ports;
 pub(crate) mod fixing;
 pub(crate) mod footprint;
+mod ignored_values;
 pub(crate) mod inherited_ignores;
 mod inputs;
 pub(crate) mod inventory_update;

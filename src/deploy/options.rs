@@ -31,6 +31,8 @@ pub(crate) struct RunOptions {
     pub strict: bool,
     /// Whether an unset variable is unknown even in strict mode, because the question is about a deploy that ran elsewhere.
     pub is_deployed_elsewhere: bool,
+    /// The env files whose values are shown even if Git ignores them, because the user has asked to print them.
+    pub shown_env_files: Vec<PathBuf>,
     /// The day of the deploy, if it is in the past.
     pub day: Option<Day>,
     /// Whether it is for a running swarm, even if the deploy does not carry a copy of that.

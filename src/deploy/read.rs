@@ -207,6 +207,7 @@ impl StackDeploy {
         let day = self.options.day.unwrap_or_else(disk::clock::today);
         // From here on, all output masks the secret variables of this stack.
         stream::add_stack(&name, &environment, &sources);
+        let ignored_values = super::ignored_values::of_deploy(&self, workspace, &sources).into();
 
         let inputs = DeployInputs {
             needs_node_details: files
@@ -216,6 +217,7 @@ impl StackDeploy {
             files,
             name,
             environment: environment.with_client(client).with_today(day),
+            ignored_values,
             working_dir,
             disk: super::inputs::SharedFiles(Arc::clone(&workspace.files)),
             cluster,

@@ -315,6 +315,14 @@ impl VariableOrigins for DeployInputs {
         self.tree().is_tracked(&path) && !self.tree().is_ignored(&path)
     }
 
+    fn is_ignored(&self, file: &str) -> bool {
+        self.deploy.is_private_file(&normalize_path(&self.working_dir.join(file)), self.tree())
+    }
+
+    fn ignored_values(&self) -> &BTreeMap<String, String> {
+        &self.ignored_values
+    }
+
     fn public_variables(&self, origin: TextOrigin) -> Environment {
         let mut deploy = self.deploy.without_nodes();
         if origin != TextOrigin::Files {
@@ -369,7 +377,7 @@ fn merge_variables(
         reader.read(path, Some(unread_lines))?;
     }
     // A file that Git ignores may have secrets, so its values are masked in the output.
-    reader.variables.values().for_each(|value| stream::add_ignored_value(value));
+    reader.variables.values().for_each(|value| stream::add_loaded_value(value));
 
     for path in sourced {
         reader.read_sourced(path, unread_lines)?;
@@ -387,7 +395,7 @@ fn merge_variables(
 
 /// Returns the Git-ignored env files that the deploy loads, if this machine's copies are the real ones. That is assumed
 /// when comparing with a running swarm and in strict mode. Otherwise their values stay unknown.
-fn ignored_env_files(deploy: &StackDeploy, files: &dyn Files) -> Vec<PathBuf> {
+pub(super) fn ignored_env_files(deploy: &StackDeploy, files: &dyn Files) -> Vec<PathBuf> {
     if deploy.swarm.live.is_none() && !deploy.options.strict {
         return Vec::new();
     }
@@ -400,6 +408,21 @@ fn ignored_env_files(deploy: &StackDeploy, files: &dyn Files) -> Vec<PathBuf> {
         text(path, files).inspect_err(|error| error.log("skipping a Git-ignored env file")).is_ok()
     };
     absent.filter(|path| files.is_ignored(path) && is_readable(path)).collect()
+}
+
+/// Returns the variables in some env files of a deploy. A file that cannot be read has been reported by now.
+pub(super) fn in_files(
+    paths: &[PathBuf],
+    deploy: &StackDeploy,
+    workspace: &Workspace,
+) -> BTreeMap<String, String> {
+    let mut reader = Reader { deploy, workspace, variables: BTreeMap::new() };
+    for path in paths {
+        if let Err(error) = reader.read(path, Some(&mut Vec::new())) {
+            error.log("the values of an ignored env file are not traced");
+        }
+    }
+    reader.variables
 }
 
 /// Returns the ways in which the scripts of a deploy load a file.

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use swarm_plan_core::stack::committed_value::CommittedValue;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 /// A commit, as reports name it.
@@ -67,9 +68,9 @@ pub(crate) struct ServiceHistory {
     pub uncommitted_fields: Option<BTreeSet<String>>,
     /// Whether a commit has the running image. `None` if the history cannot tell.
     pub has_image: Option<bool>,
-    /// The values of its variables that a commit has in plain text, and that are no secrets. Other running values
+    /// The values that commits give to its variables, except for secrets. Running values that fit none of them
     /// stay hashed, because any of them could be a password that was never in the repository.
-    pub committed_values: BTreeSet<String>,
+    pub committed_values: BTreeSet<CommittedValue>,
     /// Whether no commit matches it, and `HEAD` would undo an update that is later than that commit.
     pub is_newer_by_date: bool,
     /// Its versions before each of the recent commits that it runs, newest first.

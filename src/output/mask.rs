@@ -100,13 +100,16 @@ impl Mask {
     /// Masks the texts of a finding, and drops a fix that has a secret.
     pub(crate) fn finding(&self, finding: &mut Finding) {
         finding.service = finding.service.as_ref().map(|it| self.message(it));
-        finding.mask_texts(|it| self.message(it));
-        finding.fix.take_if(|it| self.is_in_fix(it));
+        let parts = finding.parts.iter().map(|it| it.span);
+        let related = finding.related.iter().map(|it| it.span);
+        let places: Vec<_> = related.chain(parts).chain([finding.span]).collect();
+        finding.mask_texts(|it| self.message_at(it, &places));
+        finding.fix.take_if(|it| self.is_in_fix(it, &places));
     }
 
     /// Whether a fix contains a secret. It cannot be masked, because a masked edit would destroy the value.
-    fn is_in_fix(&self, fix: &Fix) -> bool {
+    fn is_in_fix(&self, fix: &Fix, places: &[Span]) -> bool {
         let edits = fix.edits.iter().map(|it| it.replacement.clone());
-        edits.chain([fix.title().to_string()]).any(|it| self.message(&it) != it)
+        edits.chain([fix.title().to_string()]).any(|it| self.message_at(&it, places) != it)
     }
 }

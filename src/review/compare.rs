@@ -238,11 +238,7 @@ fn review(
         replaced_contents: contents.replaced_contents(),
         config_edits: contents.edits_in_place(),
         written,
-        committed_values: change
-            .histories
-            .values()
-            .flat_map(|it| it.committed_values.clone())
-            .collect(),
+        old_values: judged.old_values.clone(),
         unshown_edits: change.unshown_edits.clone(),
         fixed_error: change.fixed_error(),
         shared_paths: prepared.context.inventory_facts.shared_paths.clone(),

@@ -1,6 +1,10 @@
 //! Collects what is known to be public in a deploy, and keeps all other text of the swarm and the shell out of its findings.
 //!
-//! The rules see the real values. The rule itself is in [`swarm_plan_core::private`].
+//! The rules see the real values. The rule itself is in [`swarm_plan_core::private`]. `variables` finds what is private because
+//! of its source, and `release` exempts the images and hosts that a comparison with a swarm shows.
+
+mod release;
+mod variables;
 
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,10 +20,24 @@ use swarm_plan_core::stack::committed_text::committed_pieces;
 use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::outcome::DeployFindings;
+use crate::analysis::private_text::variables::{PrivateInputs, located, used_variables};
 use crate::analysis::vocabulary::VOCABULARY;
 use crate::analysis::{DeployContext, PreparedDeploy, running_values};
 use crate::masking::mask::{Mask, stream};
 use crate::models::calls::ServiceCalls;
+
+/// Stores in the context of a `stack` what its reports may show of the values that Git doesn't have, if it has such values.
+pub(super) fn find_in_files(stack: &mut Stack, sources: &Sources, context: &DeployContext) {
+    let inputs = PrivateInputs::of(stack, sources, context);
+    if inputs.is_empty() {
+        return;
+    }
+
+    let mut private = PrivateText::new(TextOrigin::Files, Arc::default());
+    private.withheld = inputs.withheld(stack, sources, context);
+    inputs.ignored.into_iter().chain(inputs.generated).for_each(|it| private.add_variable(it));
+    stack.context.private_text = Some(Arc::new(private));
+}
 
 /// Stores in the context of a `stack` what its reports may show of the `running` swarm and of the deploy's variables.
 pub(super) fn find_on_swarm(
@@ -33,7 +51,18 @@ pub(super) fn find_on_swarm(
     let mut private = PrivateText::new(origin, Arc::clone(&running.pieces));
     // An exported file only repeats the swarm, and proves nothing.
     if !context.is_export {
-        add_files(&mut private, stack, sources, context);
+        // Beside a swarm, all free text needs a proof anyway, and the shell's names are those that run.
+        let inputs =
+            PrivateInputs { generated: Vec::new(), ..PrivateInputs::of(stack, sources, context) };
+        add_files(&mut private, &inputs, stack, sources, context);
+        release::show_names(
+            &mut private.withheld,
+            &inputs,
+            (stack, specs),
+            running,
+            sources,
+            context,
+        );
     }
     private.add_specs(specs);
     let passwords = private.add_running_stack(running, context.request.stack_name);
@@ -45,7 +74,8 @@ pub(super) fn find_on_swarm(
 }
 
 impl PreparedDeploy<'_> {
-    /// Returns what a report of the resolved specs may show, or `None` if they have no text from a swarm or the shell.
+    /// Returns what a report of the resolved specs may show, or `None` if Git has all their text. Unlike a finding,
+    /// it shows not even the plain words of the shell.
     /// `old_files` are the other side of a comparison.
     pub(crate) fn private_text(
         &self,
@@ -53,16 +83,22 @@ impl PreparedDeploy<'_> {
         old_files: Option<&Sources>,
     ) -> Option<Arc<PrivateText>> {
         let Self { stack, specs, context, .. } = self;
-        if let Some(of_swarm) = &stack.context.private_text {
-            return Some(Arc::clone(of_swarm));
-        }
-        let origins = context.variable_origins?;
-        if !used_variables(stack).into_iter().any(|it| origins.is_from_shell(it)) {
-            return None;
+        let known = stack.context.private_text.as_ref();
+        let uses_shell = context.variable_origins.is_some_and(|origins| {
+            used_variables(stack).into_iter().any(|it| origins.is_from_shell(it))
+        });
+        if !uses_shell || known.is_some_and(|it| it.origin() != TextOrigin::Files) {
+            return known.cloned();
         }
 
         let mut private = PrivateText::new(TextOrigin::Files, Arc::default());
-        add_files(&mut private, stack, sources, context);
+        add_files(
+            &mut private,
+            &PrivateInputs::of(stack, sources, context),
+            stack,
+            sources,
+            context,
+        );
         for (_, file) in old_files.into_iter().flat_map(Sources::all) {
             private.add_public(&file.text);
         }
@@ -72,17 +108,27 @@ impl PreparedDeploy<'_> {
 }
 
 /// Adds what today's files prove, and the variables whose values they lack.
-fn add_files(private: &mut PrivateText, stack: &Stack, sources: &Sources, context: &DeployContext) {
-    let environment = context.request.environment;
-    let mut used = used_variables(stack);
-    used.retain(|it| environment.contains_key(*it));
+fn add_files(
+    private: &mut PrivateText,
+    inputs: &PrivateInputs,
+    stack: &Stack,
+    sources: &Sources,
+    context: &DeployContext,
+) {
+    private.withheld = inputs.withheld(stack, sources, context);
 
-    let origins = context.variable_origins.filter(|_| !used.is_empty());
-    let public = origins.map_or_default(|it| it.public_variables(private.origin()));
-    for name in used {
-        if environment.get(name) != public.get(name) {
-            private.add_outside_variable(name, &environment[name]);
-        }
+    let environment = context.request.environment;
+    let mut outside = used_variables(stack);
+    outside.retain(|it| environment.contains_key(*it));
+    let origins = context.variable_origins.filter(|_| !outside.is_empty());
+    let ignored: BTreeSet<String> = inputs.ignored.iter().map(|it| it.name.clone()).collect();
+    let public = origins
+        .map_or_default(|it| it.public_variables(private.origin()))
+        .with_unknown_values(&ignored);
+    outside.retain(|it| environment.get(*it) != public.get(*it));
+    for variable in located(&outside, stack, context) {
+        private.add_outside_value(&variable.value);
+        private.add_variable(variable);
     }
 
     if private.origin() == TextOrigin::SwarmAndFiles {
@@ -92,7 +138,7 @@ fn add_files(private: &mut PrivateText, stack: &Stack, sources: &Sources, contex
     for piece in committed_pieces(stack, &public) {
         private.add_public(&piece);
     }
-    if private.has_outside_variables() {
+    if private.has_outside_values() {
         for call in ServiceCalls::new(stack, sources).connections() {
             private.add_public(&call.host);
         }
@@ -121,13 +167,6 @@ fn add_env_files(
     }
 }
 
-/// Returns the variables that a stack can use, as `${LEVEL}` or by a bare name in `environment`.
-fn used_variables(stack: &Stack) -> BTreeSet<&str> {
-    let entries = stack.services.iter().flat_map(|it| &it.environment);
-    let bare = entries.filter(|it| it.from_shell).map(|it| it.name.value.as_str());
-    stack.variables.iter().map(|it| it.name.as_str()).chain(bare).collect()
-}
-
 /// Masks the private text in the findings of a deploy to a real swarm.
 pub(super) fn hide_in_findings(
     report: &mut DeployFindings,
@@ -135,7 +174,7 @@ pub(super) fn hide_in_findings(
     sources: &Sources,
 ) {
     let Some(private) = &prepared.stack.context.private_text else { return };
-    if stream::shows_secrets() {
+    if private.origin() == TextOrigin::Files || stream::shows_secrets() {
         return;
     }
 

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use swarm_plan_core::stack::committed_value::CommittedValue;
+
 use crate::change::history::comparison::{CommitComparison, ImageMatch};
 use crate::models::running_commit::{RunningCommit, ServiceHistory, WhyUnknown};
 
@@ -17,7 +19,7 @@ pub(super) struct BestMatch {
     has_reached_deployed_image: bool,
     differs_outside_git: bool,
     /// See [`ServiceHistory::committed_values`].
-    committed_values: BTreeSet<String>,
+    committed_values: BTreeSet<CommittedValue>,
 }
 
 impl BestMatch {

@@ -8,6 +8,7 @@ use std::sync::Mutex;
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
 use swarm_plan_core::source::{Sources, Span, normalize_path};
+use swarm_plan_core::stack::committed_value::CommittedValue;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
@@ -51,7 +52,7 @@ pub(super) struct CommitComparison {
     /// Whether it also differs in values that Git does not store.
     pub differs_outside_git: bool,
     /// See `ServiceHistory::committed_values`.
-    pub committed_values: BTreeSet<String>,
+    pub committed_values: BTreeSet<CommittedValue>,
     /// The service's spec in that commit. `None` for a config.
     pub spec: Option<ServiceSpec>,
 }
@@ -95,10 +96,24 @@ pub(super) fn compare(version: LoadedStack, swarm: &Cluster) -> Comparisons {
 }
 
 /// Returns the `ServiceHistory::committed_values` of one version of a service.
+fn committed_values(
+    service: &Service,
+    stack: &Stack,
+    inputs: &DeployInputs,
+    sources: &Sources,
+) -> BTreeSet<CommittedValue> {
+    let written = service.environment.iter().filter(|it| it.env_file.is_none());
+    let with_variables =
+        written.filter_map(|it| CommittedValue::with_variables(it, sources, &inputs.environment));
+    let literal = literal_values(service, stack, inputs, sources).into_iter();
+    literal.map(CommittedValue::literal).chain(with_variables).collect()
+}
+
+/// Returns the values of a service's variables that its commit has in plain text, and that are no secrets.
 ///
 /// Running variables are only kept as hashes, because any of them could be a password. If a commit has
 /// `LOG_LEVEL: debug` in plain text, the hash of `debug` can safely be turned back into that value.
-pub(super) fn committed_values(
+pub(super) fn literal_values(
     service: &Service,
     stack: &Stack,
     inputs: &DeployInputs,

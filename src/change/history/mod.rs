@@ -16,6 +16,7 @@
 mod best_match;
 mod commits;
 mod comparison;
+mod deployed_variables;
 mod earlier_versions;
 mod failed_gate;
 mod filled_keys;

@@ -4,10 +4,12 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::private::PrivateText;
+use swarm_plan_core::stack::name_variables::NameVariable;
 use swarm_plan_core::stack::running_text::RunningTexts;
 
 use crate::analysis::history::{AskedService, ImageSource, RevisionHistory};
-use crate::change::history::{running_commit, running_text, supplied_image};
+use crate::change::history::head::HeadCommit;
+use crate::change::history::{deployed_variables, running_commit, running_text, supplied_image};
 use crate::deploy::DeployInputs;
 use crate::models::running_commit::ServiceHistories;
 
@@ -18,6 +20,14 @@ impl RevisionHistory for DeployInputs {
 
     fn source_of_image(&self, key: &str, image: &str, variables: &BTreeSet<String>) -> ImageSource {
         supplied_image::source_of(&self.deploy, key, image, variables)
+    }
+
+    fn has_deployed(&self, variable: &NameVariable, services: &[String]) -> bool {
+        deployed_variables::has_deployed(&self.deploy, variable, services)
+    }
+
+    fn is_complete(&self) -> bool {
+        HeadCommit::of_deploy(&self.deploy).is_some_and(|it| !it.is_shallow())
     }
 
     fn add_commits(&self, texts: &mut RunningTexts, private: &mut PrivateText) {

@@ -16,7 +16,7 @@ use swarm_plan_core::stack::{VariableUse, exposure};
 use crate::analysis::running_values::{texts_with_unknown, written_texts};
 use crate::analysis::{DeployContext, PreparationDepth, prepare};
 use crate::change::history::commits::deploy_files;
-use crate::change::history::comparison::{ComparedSwarm, Comparisons, committed_values, compare};
+use crate::change::history::comparison::{ComparedSwarm, Comparisons, compare, literal_values};
 use crate::change::history::head::HeadCommit;
 use crate::change::history::recent::{MAX_REVISIONS, RecentVersions, SearchedRepository, WalkEnd};
 use crate::deploy::footprint::LoadedStack;
@@ -89,7 +89,7 @@ impl CommittedVersion {
                 .extend(self.texts().outside_environment().flat_map(pieces::of).map(str::to_owned));
             // The values of a service's `env_file` are in no stack file.
             for service in &stack.services {
-                let values = committed_values(service, stack, inputs, sources);
+                let values = literal_values(service, stack, inputs, sources);
                 found.extend(values.iter().flat_map(|it| pieces::of(it)).map(str::to_owned));
             }
             found

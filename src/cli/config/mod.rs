@@ -4,7 +4,6 @@
 
 mod only;
 
-use std::io::{self, IsTerminal};
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -13,17 +12,16 @@ use swarm_plan_core::stack;
 use swarm_plan_core::stack::environment::DeployTimeVariables;
 
 use crate::analysis::prepare;
-use crate::analysis::vocabulary::VOCABULARY;
 use crate::cli::args::{GlobalArgs, StackArgs};
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
+use crate::cli::printed_stack::PrintedStackMask;
 use crate::cli::project::OpenProjects;
 use crate::cli::refusal;
 use crate::cli::terminal::Terminal;
 use crate::deploy::rejected_files::RejectedFiles;
-use crate::deploy::{DeployInputs, DeploySource, RunOptions, StackDeploy};
-use crate::masking::mask::Mask;
+use crate::deploy::{DeploySource, RunOptions, StackDeploy};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -47,7 +45,11 @@ pub(super) fn run(
     global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let deploy = choose::one(args.word.as_slice(), &args.stack, &mut OpenProjects::new(global)?)?;
+    let mut deploy =
+        choose::one(args.word.as_slice(), &args.stack, &mut OpenProjects::new(global)?)?;
+    // People name an env file here to see what it does to the stack.
+    deploy.options.shown_env_files.clone_from(&args.stack.env_files);
+
     // The output of `--only` is deployed. With `-c`, it takes its values only from the shell and `--env-file`, because
     // a script that has the same files may deploy them to another environment.
     if !args.only.is_empty() {
@@ -59,8 +61,13 @@ pub(super) fn run(
     // Docker treats a variable that is not in the environment as unset, so none is unknown here.
     let mut inputs =
         deploy.with_known_inputs().with_given(DeployTimeVariables::default()).read()?;
-    let mask = mask_for_terminal(&inputs, &args.stack);
-    let stack = if args.skip_interpolation { inputs.load_uninterpolated() } else { inputs.load() };
+    let mask = PrintedStackMask::is_needed(&args.stack).then(|| {
+        let mut sources = inputs.sources.clone();
+        let stack = prepare(&mut sources, inputs.context()).stack;
+        PrintedStackMask::new(&inputs, &sources, &stack)
+    });
+    let mut stack =
+        if args.skip_interpolation { inputs.load_uninterpolated() } else { inputs.load() };
 
     if let Some(verdict) = stack::config_verdict(&stack.problems) {
         let sources = inputs.sources.clone();
@@ -68,7 +75,14 @@ pub(super) fn run(
         return Ok(Outcome::Findings);
     }
 
-    write!(terminal.out(), "{}", mask.values(&stack::show(&stack)))?;
+    let text = match mask {
+        Some(mask) => {
+            mask.hide_in_stack(&mut stack);
+            mask.text(&stack::show(&stack))
+        }
+        None => stack::show(&stack),
+    };
+    write!(terminal.out(), "{text}")?;
     Ok(Outcome::Clean)
 }
 
@@ -83,18 +97,7 @@ fn as_given(found: StackDeploy, args: &StackArgs) -> StackDeploy {
         env_files: args.env_files.clone(),
         ..DeploySource::default()
     };
-    let options =
-        RunOptions { levels: found.options.levels, strict: true, ..RunOptions::default() };
+    let RunOptions { levels, shown_env_files, .. } = found.options;
+    let options = RunOptions { levels, shown_env_files, strict: true, ..RunOptions::default() };
     StackDeploy { options, ..StackDeploy::of_source(source) }.with_known_inputs()
-}
-
-/// Returns the mask for a printed stack. It hides nothing in a pipe or a file, whose content is deployed.
-pub(super) fn mask_for_terminal(inputs: &DeployInputs, args: &StackArgs) -> Mask {
-    if !io::stdout().is_terminal() || args.show_secrets {
-        return Mask::default();
-    }
-
-    let mut sources = inputs.sources.clone();
-    let stack = prepare(&mut sources, inputs.context()).stack;
-    Mask::new([(&sources, &inputs.secrets(&sources, &stack))].into_iter(), &VOCABULARY)
 }

@@ -1,7 +1,6 @@
 //! `config --only`: some services as a stack that is ready to deploy.
 
 use std::collections::BTreeSet;
-use std::io::{self, IsTerminal};
 
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::environment::Environment;
@@ -16,6 +15,7 @@ use crate::analysis::{
 use crate::cli::config::Arguments;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
+use crate::cli::printed_stack::PrintedStackMask;
 use crate::cli::refusal;
 use crate::cli::terminal::{self, Terminal};
 use crate::deploy::DeployInputs;
@@ -63,8 +63,9 @@ pub(super) fn run(
     }
 
     // Masking would change what the text deploys, so it is printed in full or not at all.
-    let must_hide_secrets = io::stdout().is_terminal() && !args.stack.show_secrets;
-    if must_hide_secrets && may_contain_secrets(&text, inputs, &sources, &whole.stack) {
+    if PrintedStackMask::is_needed(&args.stack)
+        && may_contain_secrets(&text, inputs, &sources, &whole.stack)
+    {
         return Err(Error::usage(
             "the stack might contain secrets; pipe it to `docker stack deploy -c -`, or add \
              `--show-secrets`",
@@ -83,7 +84,10 @@ fn may_contain_secrets(
     stack: &Stack,
 ) -> bool {
     let hidden = inputs.secrets(sources, stack);
+    let has_private_text =
+        hidden.private.as_ref().is_some_and(|it| !it.withheld.in_document(text).is_empty());
     !hidden.spans.is_empty()
+        || has_private_text
         || stream::would_hide(&text.replace("$$", "$"))
         || hidden.values.iter().any(|it| text.contains(&it.replace('$', "$$")))
 }

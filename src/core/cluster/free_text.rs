@@ -78,7 +78,7 @@ pub(super) fn has_own_keys(object: &str) -> bool {
 }
 
 /// Returns the hosts that the label or variable with this `name` asks Traefik, Caddy or nginx-proxy to serve.
-fn served_hosts<'a>(name: &str, value: &'a str) -> Vec<&'a str> {
+pub fn served_hosts<'a>(name: &str, value: &'a str) -> Vec<&'a str> {
     static MATCHER: LazyLock<Regex> = LazyLock::new(|| {
         Regex::new(r"(?-u:\b)Host(?:SNI|Header)?(?:\(([^)]*)\)|:([^;]*))").expect("a pattern")
     });

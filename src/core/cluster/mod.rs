@@ -26,6 +26,7 @@ mod task_error;
 pub(crate) mod update_state;
 
 pub use firewall::Firewall;
+pub use free_text::served_hosts;
 pub use manager_status::Reachability;
 pub use node::{Amount, Availability, Csi, Generic, Node, NodeStatus, Platform, Plugin};
 pub use object::{

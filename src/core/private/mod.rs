@@ -4,31 +4,46 @@
 //! is public if Git has it, if it is a name, or if its `shape` is common. [`PrivateText`] holds that knowledge for one
 //! stack. A snapshot has a `hash` in the place of each private piece.
 //!
+//! What comes from an env file that Git ignores is `withheld`, even where a name would be public. `naming` prints the
+//! variable in the place of a private value.
+//!
 //! The detectors in `secret` are a second layer, which can only hide more.
 
 mod addresses;
 pub mod config;
 mod hash;
+pub(crate) mod ignored_file;
+mod naming;
+pub(crate) mod numbers;
 pub mod pieces;
+mod places;
 mod shape;
 #[cfg(test)]
 mod tests;
+mod withheld;
 
 pub use hash::{Salt, StoredHash};
+pub use naming::OutsideVariable;
 pub(crate) use shape::has_common_piece;
-pub use shape::looks_generated;
+pub use shape::{generated_pieces, looks_generated};
+pub use withheld::WithheldText;
 
 use std::collections::BTreeSet;
 use std::fmt;
-use std::ops::{Bound, Range};
+use std::ops::Range;
 use std::sync::Arc;
 
 use rustc_hash::FxHashSet;
 
+use crate::private::places::PlacedItems;
 use crate::private::shape::{SHORTEST_RUN, is_common};
+use crate::private::withheld::has_whole_or_start;
 
 /// What a report prints in the place of a private part, whatever its length is.
 pub const MASK: &str = "***";
+
+/// The fewest bytes of a number or a common word that a mask names by its variable.
+const SHORTEST_NAMED: usize = 4;
 
 /// The pieces of a whole swarm, which all its stacks share.
 #[derive(Default)]
@@ -51,19 +66,6 @@ pub enum TextOrigin {
     Files,
 }
 
-/// A variable whose value Git doesn't have.
-#[derive(Clone)]
-struct OutsideVariable {
-    name: String,
-    value: String,
-}
-
-impl OutsideVariable {
-    fn reference(&self) -> String {
-        format!("${{{}}}", self.name)
-    }
-}
-
 /// What is known to be public in one stack. All other free text is private.
 #[derive(Clone, Default)]
 pub struct PrivateText {
@@ -71,13 +73,18 @@ pub struct PrivateText {
     swarm: Arc<SwarmPieces>,
     /// The pieces that Git has, and those of the names that the deploy sends.
     public: FxHashSet<String>,
-    outside: Vec<OutsideVariable>,
-    /// The pieces by which their values are recognized in a spec.
+    /// The variables that a mask can name.
+    variables: PlacedItems<OutsideVariable>,
+    /// The pieces by which the values that Git doesn't have are recognized in a spec.
     outside_pieces: BTreeSet<String>,
     /// The private pieces of the stack's specs, which a message can quote.
     quotable: BTreeSet<String>,
     /// The pieces of running passwords. It proves nothing if an earlier commit has one of them.
     of_passwords: FxHashSet<String>,
+    /// The short numbers that need a proof too, because they can be a PIN.
+    unexplained_numbers: FxHashSet<String>,
+    /// The text that is private even in a name.
+    pub withheld: WithheldText,
 }
 
 impl fmt::Debug for SwarmPieces {
@@ -103,17 +110,14 @@ impl PrivateText {
         self.origin
     }
 
-    /// Records a variable of the deploy whose value Git doesn't have.
-    pub fn add_outside_variable(&mut self, name: &str, value: &str) {
-        if telling_pieces(value).next().is_none() {
-            return;
+    /// Lets masks name a `variable`, unless its value is too short to be recognized in a text.
+    pub fn add_variable(&mut self, variable: OutsideVariable) {
+        if telling_pieces(&variable.value).next().is_some()
+            || variable.value.len() >= SHORTEST_NAMED
+        {
+            let places = variable.places.clone();
+            self.variables.add(variable, &places);
         }
-        self.add_outside_value(value);
-
-        let variable = OutsideVariable { name: name.to_owned(), value: value.to_owned() };
-        // If one value contains another, the longer one names their place.
-        let index = self.outside.partition_point(|it| it.value.len() >= value.len());
-        self.outside.insert(index, variable);
     }
 
     /// Records a value that the deploy sends, and that Git doesn't have.
@@ -121,9 +125,9 @@ impl PrivateText {
         self.outside_pieces.extend(telling_pieces(value).map(str::to_owned));
     }
 
-    /// Whether an outside variable has a value that is not common.
-    pub fn has_outside_variables(&self) -> bool {
-        !self.outside.is_empty()
+    /// Whether the deploy sends a value that Git doesn't have, and that is not common.
+    pub fn has_outside_values(&self) -> bool {
+        !self.outside_pieces.is_empty()
     }
 
     /// Makes the pieces of a text public.
@@ -178,6 +182,17 @@ impl PrivateText {
         self.of_passwords.extend(pieces::of(password).map(str::to_owned));
     }
 
+    /// Whether a text has a piece of such a password.
+    pub fn has_running_password(&self, text: &str) -> bool {
+        pieces::of(text).any(|it| self.of_passwords.contains(it))
+    }
+
+    /// Makes a short number of the running stack private, unless the files or a commit have it.
+    pub(crate) fn add_unexplained_number(&mut self, digits: &str) {
+        self.unexplained_numbers.insert(digits.to_owned());
+        self.add_running(digits);
+    }
+
     /// Returns the private pieces that the stack's file has, because it was exported from the swarm.
     pub(crate) fn in_exported_file(&self) -> impl Iterator<Item = &String> {
         self.quotable.iter().filter(|_| self.origin == TextOrigin::Swarm)
@@ -198,7 +213,9 @@ impl PrivateText {
             TextOrigin::Swarm => looks_generated(piece),
             TextOrigin::Files => self.has_outside_value(piece),
         };
-        !self.is_known(piece) && needs_proof() && !is_common(piece, following)
+        let is_telling =
+            || self.unexplained_numbers.contains(piece) || !is_common(piece, following);
+        !self.is_known(piece) && needs_proof() && is_telling()
     }
 
     /// Returns the byte range of each private piece of a free text.
@@ -213,8 +230,7 @@ impl PrivateText {
         let mut quoted = Vec::new();
         for Range { start, end } in pieces::ranges(message) {
             let piece = &message[start..end];
-            // A sentence, or Go's escape of a quote, can add punctuation.
-            let forms = [piece, piece.trim_end_matches(['.', ';', '!', '\\'])];
+            let forms = pieces::quoted_forms(piece);
             if let Some(form) = forms.into_iter().find(|it| self.is_quotable(it)) {
                 quoted.push(start..start + form.len());
             } else if may_contain_key(piece) && !self.is_known(piece) {
@@ -245,13 +261,8 @@ impl PrivateText {
     }
 
     fn is_quotable(&self, piece: &str) -> bool {
-        if let Some(start) = piece.strip_suffix('…').filter(|it| !it.is_empty()) {
-            let mut later =
-                self.quotable.range::<str, _>((Bound::Included(start), Bound::Unbounded));
-            return later.next().is_some_and(|it| it.starts_with(start));
-        }
         let is_of_swarm = || self.swarm.generated.contains(piece) && !self.is_known(piece);
-        self.quotable.contains(piece) || is_of_swarm()
+        has_whole_or_start(&self.quotable, piece) || is_of_swarm()
     }
 
     /// Returns the byte ranges of the hashes that stand for private values. Anybody could test guesses against them.
@@ -265,30 +276,10 @@ impl PrivateText {
             .map(|it| it.0)
             .collect()
     }
-
-    /// Returns `${NAME}` if a private `part` comes from only that variable of the deploy.
-    pub fn as_variable(&self, part: &str) -> Option<String> {
-        let supplies = |OutsideVariable { value, .. }: &&OutsideVariable| {
-            // Of `https://example.org/key`, only the end may be private.
-            let own_parts = pieces::joined(value, self.private_pieces(value));
-            value == part || own_parts.into_iter().any(|it| value[it] == *part)
-        };
-        self.outside.iter().find(supplies).map(OutsideVariable::reference)
-    }
-
-    /// Returns a private `part` as the stack file writes it, as in `app-${STAGE}`, if it comes from the deploy's variables.
-    pub fn as_written(&self, part: &str) -> Option<String> {
-        self.as_variable(part).or_else(|| {
-            let variables = self.outside.iter();
-            let written = variables
-                .fold(part.to_owned(), |text, it| text.replace(&it.value, &it.reference()));
-            (written != part && pieces::of(&written).all(|it| self.is_known(it))).then_some(written)
-        })
-    }
 }
 
 /// Returns the pieces by which a value is recognized in a spec. Docker removes the backslashes of a command.
-fn telling_pieces(value: &str) -> impl Iterator<Item = &str> {
+pub fn telling_pieces(value: &str) -> impl Iterator<Item = &str> {
     pieces::of(value).flat_map(|it| it.split('\\')).filter(|it| !is_common(it, ""))
 }
 

@@ -18,8 +18,13 @@ pub fn ranges(text: &str) -> impl Iterator<Item = Range<usize>> {
 }
 
 /// Returns the pieces of a text, such as `--url`, `https` and `example.org` for `--url=https://example.org`.
-pub fn of(text: &str) -> impl Iterator<Item = &str> {
+pub fn of(text: &str) -> impl DoubleEndedIterator<Item = &str> {
     text.split(is_separator).filter(|it| !it.is_empty())
+}
+
+/// Returns a piece of a message as it is, and without the punctuation that a sentence or Go's escape of a quote can add.
+pub(super) fn quoted_forms(piece: &str) -> [&str; 2] {
+    [piece, piece.trim_end_matches(['.', ';', '!', '\\'])]
 }
 
 /// Returns the byte ranges at which a `text` has a `piece`, whatever the case of its ASCII letters is.

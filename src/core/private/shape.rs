@@ -75,6 +75,13 @@ pub fn looks_generated(piece: &str) -> bool {
         })
 }
 
+/// Returns the pieces of a value that don't read as plain words.
+pub fn generated_pieces(value: &str) -> Vec<&str> {
+    let in_base64 = value.split(|it: char| !it.is_ascii_alphanumeric() && !"+/".contains(it));
+    let of_keys = in_base64.filter(|it| looks_like_split_key(it)).flat_map(pieces::of);
+    pieces::of(value).filter(|it| looks_generated(it)).chain(of_keys).collect()
+}
+
 /// Whether a text might be a generated key with punctuation in it, such as `qhuLP/pH/GAOROS/gyQzjw==`. The pieces
 /// of a path are words, and those of a key are not.
 pub(super) fn looks_like_split_key(text: &str) -> bool {

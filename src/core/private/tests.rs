@@ -2,19 +2,33 @@
 
 use std::sync::Arc;
 
-use super::{MASK, PrivateText, TextOrigin, pieces};
+use super::{MASK, OutsideVariable, PrivateText, TextOrigin, pieces};
+use crate::source::{SourceId, Span};
+
+fn line(number: usize) -> Span {
+    Span::new(SourceId::default(), number * 100, number * 100 + 80)
+}
+
+fn add_variable(private: &mut PrivateText, name: &str, value: &str, place: Span) {
+    private.add_outside_value(value);
+    private.add_variable(OutsideVariable {
+        name: name.into(),
+        value: value.into(),
+        places: vec![place],
+    });
+}
 
 fn rule(origin: TextOrigin) -> PrivateText {
     let mut private = PrivateText::new(origin, Arc::default());
     private.add_public("serve app-${STAGE} /in/${HOOK} example.org");
-    private.add_outside_variable("STAGE", "blue");
-    private.add_outside_variable("HOOK", "walnut/harbor");
+    add_variable(&mut private, "STAGE", "blue", line(1));
+    add_variable(&mut private, "HOOK", "walnut/harbor", line(2));
     private
 }
 
 fn shown(private: &PrivateText, text: &str) -> String {
     let parts = pieces::joined(text, private.private_pieces(text));
-    pieces::replaced(text, &parts, |it| private.as_written(it).unwrap_or_else(|| MASK.to_owned()))
+    private.with_variables(text, parts, &[], None)
 }
 
 #[test]
@@ -41,6 +55,24 @@ fn each_origin_needs_its_own_proof() {
 #[test]
 fn a_variable_does_not_name_a_longer_running_value() {
     assert_eq!(shown(&rule(TextOrigin::SwarmAndFiles), "serve blue42"), "serve ***");
+}
+
+#[test]
+fn a_mask_names_the_variable_at_its_place() {
+    let mut private = rule(TextOrigin::SwarmAndFiles);
+    add_variable(&mut private, "PASSWORD", "otter", line(3));
+    add_variable(&mut private, "QUEUE", "redis://:otter@queue/1", line(4));
+
+    let text = "redis://:otter@queue/1";
+    let secrets = Vec::from_iter(pieces::find_in_any_case(text, "otter"));
+    for (place, expected) in [
+        (Some(line(3)), "redis://:${PASSWORD}@queue/1"),
+        (Some(line(4)), "${QUEUE}"),
+        (Some(line(5)), "redis://:***@queue/1"),
+        (None, "redis://:***@queue/1"),
+    ] {
+        assert_eq!(private.with_variables(text, secrets.clone(), &secrets, place), expected);
+    }
 }
 
 #[test]

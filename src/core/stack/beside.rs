@@ -75,7 +75,7 @@ pub struct StackContext {
     pub used_secrets: Arc<BTreeSet<String>>,
     /// The strings in which a real swarm differs from the files.
     pub running_texts: RunningTexts,
-    /// What a report may show of a real swarm, and of the variables of a deploy to it.
+    /// What a report may show of a real swarm, and of the values that Git doesn't have. `None` if the stack has neither.
     pub private_text: Option<Arc<PrivateText>>,
     pub nodes: SwarmNodes,
     /// The facts that come with the nodes, such as the directories that all of them mount.

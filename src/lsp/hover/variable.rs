@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
+use swarm_plan_core::private::generated_pieces;
 use swarm_plan_core::secret;
-use swarm_plan_core::source::{SourceMapping, Span, ValueLocation};
+use swarm_plan_core::source::{Files, SourceMapping, Span, ValueLocation};
 use swarm_plan_core::value::interpolation::{self, VariableUse};
 
 use crate::deploy_tools::shell_file;
@@ -66,7 +67,7 @@ fn use_at(target: &NodeAtOffset, offset: usize) -> Option<(VariableUse, Span)> {
 /// Returns the hover text for a variable such as `${TAG}` in the file at `path`: its value, where that comes from, and
 /// any default.
 ///
-/// A value is hidden if it looks like a secret, or if any stack that uses the file masks it.
+/// A value is hidden if it looks like a secret, if its source makes it private, or if any stack that uses the file masks it.
 fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
     let files = server.files();
     let jobs = server.projects.stacks_of(path, &files);
@@ -83,15 +84,19 @@ fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
 
     // The environment of the process wins over files.
     let value = match server.environment.get(name) {
-        Some(value) => Some((value.clone(), "the environment of the editor".to_owned())),
+        Some(value) => Some(VariableValue {
+            text: value.clone(),
+            source: "the environment of the editor".to_owned(),
+            is_private: !generated_pieces(value).is_empty(),
+        }),
         None => value_in_files(name, &jobs, &files),
     };
     let state = match value {
-        Some((value, source)) if is_public(&value) => {
-            let short: String = value.chars().take(MAX_VALUE_CHARS).collect();
+        Some(VariableValue { text, source, is_private: false }) if is_public(&text) => {
+            let short: String = text.chars().take(MAX_VALUE_CHARS).collect();
             format!("is `{}`, from {source}", short.replace('`', "'").escape_debug())
         }
-        Some((_, source)) => format!("is a hidden value, from {source}"),
+        Some(VariableValue { source, .. }) => format!("is a hidden value, from {source}"),
         None if jobs.iter().any(|it| it.deploy.source.deploy_time_variables.holds(name)) => {
             "is set at deploy time".to_owned()
         }
@@ -101,15 +106,27 @@ fn describe(server: &mut Server, path: &Path, used: &VariableUse) -> String {
     format!("**variable** `{name}` {state}{}", if_unset(used, is_public))
 }
 
-/// Returns the value that env files give a variable, and the name of the file. A later file wins.
-fn value_in_files(name: &str, jobs: &[CheckJob], files: &EditorFiles) -> Option<(String, String)> {
+/// The value of a variable, and where it comes from.
+struct VariableValue {
+    text: String,
+    source: String,
+    /// Whether an env file that Git ignores has it, or the environment of the editor has it and it looks generated.
+    is_private: bool,
+}
+
+/// Returns the value that env files give a variable. A later file wins.
+fn value_in_files(name: &str, jobs: &[CheckJob], files: &EditorFiles) -> Option<VariableValue> {
     let mut env_files = jobs.iter().flat_map(|it| it.deploy.all_env_files().rev());
     env_files.find_map(|file| {
         let text = files.text(file)?;
         let parsed = shell_file::as_meant(&text);
         let values = parsed.values(|_, earlier| earlier.cloned());
         let (_, value) = values.into_iter().rfind(|(assignment, _)| assignment.name == name)?;
-        Some((value, format!("`{}`", file.file_name()?.to_string_lossy())))
+        Some(VariableValue {
+            text: value,
+            source: format!("`{}`", file.file_name()?.to_string_lossy()),
+            is_private: files.is_ignored(file) && !files.is_tracked(file),
+        })
     })
 }
 

@@ -3,8 +3,10 @@
 use std::ops::Range;
 
 use serde_json::Value;
+use swarm_plan_core::plan::diff::Field;
 use swarm_plan_core::private::MASK;
 use swarm_plan_core::secret::{self, Context, Text};
+use swarm_plan_core::source::Span;
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 
 use crate::masking::mask::matcher;
@@ -14,28 +16,79 @@ use crate::masking::mask::{Mask, Reader};
 /// Returns a string of the field at a path, given the byte ranges of the secrets that its place shows.
 type Rewrite<'a> = &'a dyn Fn(&str, &str, Vec<Range<usize>>) -> String;
 
+/// Where a value is, in a spec and in the stack file.
+#[derive(Clone, Copy)]
+pub(crate) struct FieldPlace<'a> {
+    /// The path in the Engine API.
+    path: &'a str,
+    /// The name of the variable or label.
+    name: &'a str,
+    /// Where the stack file has it. A mask names only the variables that are used there.
+    span: Span,
+}
+
+impl<'a> FieldPlace<'a> {
+    /// Returns the place of a changed `field`, whose variable or label has this `name`.
+    pub(crate) fn of(field: &'a Field, name: &'a str) -> Self {
+        // A removed field has the span of its parent, whose variables belong to other fields.
+        let span = field.span.filter(|_| field.new.is_some()).unwrap_or_default();
+        Self { path: &field.path, name, span }
+    }
+}
+
 impl Mask {
-    /// Masks the resolved value of the field at `path` of a spec. `name` is the name of the variable or label.
-    pub(crate) fn field(&self, path: &str, name: &str, value: &Value, reader: Reader) -> Value {
-        self.rewritten(path, name, value, &|path, text, mut secrets| {
-            if self.is_outside(text) {
+    /// Masks the resolved value of a field of a spec.
+    pub(crate) fn field(&self, place: FieldPlace, value: &Value, reader: Reader) -> Value {
+        self.rewritten(place.path, place.name, value, &|path, text, mut secrets| {
+            let is_ignored = path.contains("Env[")
+                && self.all_private().any(|it| it.rule.withheld.has_entry(place.name, text));
+            if is_ignored || self.is_outside(text) {
                 return MASK.to_owned();
             }
+
             secrets.extend(self.secrets_in(text, TextKind::Value));
-            let private = self.private.as_ref().map_or_else(Vec::new, |private| {
-                if is_free_text(path) {
-                    private.in_free_text(text)
-                } else {
-                    private.in_typed_field(text)
-                }
-            });
-            self.with_masks(
-                text,
-                secrets.into_iter().chain(self.hashes_in(path, text)).collect(),
-                private,
-                reader,
-            )
+            secrets.extend(self.hashes_in(path, text));
+            let private = self.private_in_field(path, text, place.span);
+            self.with_masks(text, &secrets, private, reader, Some(place.span))
         })
+    }
+
+    /// Masks a running value of `environment` whose `text` a commit has, except for what its variables have supplied. Of
+    /// that, the `unchanged` ranges are masked as they are on the new side, and the `private` ones are hidden.
+    pub(crate) fn committed(
+        &self,
+        place: FieldPlace,
+        text: &str,
+        private: &[Range<usize>],
+        unchanged: &[Range<usize>],
+        reader: Reader,
+    ) -> String {
+        if !self.is_on {
+            return text.to_owned();
+        }
+        if self.is_outside(text) {
+            return MASK.to_owned();
+        }
+
+        let mut secrets = leaks(place.path, place.name, text);
+        secrets.extend(self.secrets_in(text, TextKind::Value));
+        let mut private = private.to_vec();
+        for Range { start, end } in unchanged.iter().cloned() {
+            let inside = self.private_in_field(place.path, &text[start..end], place.span);
+            private.extend(inside.into_iter().map(|it| start + it.start..start + it.end));
+        }
+        self.with_masks(text, &secrets, private, reader, Some(place.span))
+    }
+
+    /// Returns the byte ranges of the private pieces in a string of the field at `path`, which the stack file has at `span`.
+    fn private_in_field(&self, path: &str, text: &str, span: Span) -> Vec<Range<usize>> {
+        let found = self.all_private().flat_map(|it| {
+            if is_free_text(path) { it.in_free_text(text) } else { it.in_typed_field(text) }
+        });
+        // A number in a label is mostly a port, which a reviewer has to see.
+        let can_have_pin = path.contains("Env[") || path.ends_with(".Image") || is_command(path);
+        let current = self.private.iter().filter(|_| can_have_pin);
+        found.chain(current.flat_map(|it| it.rule.withheld.in_field(text, span))).collect()
     }
 
     /// Returns the hashes that a snapshot has in a typed field, such as a constraint. The digest of an image is no secret.
@@ -89,6 +142,11 @@ impl Mask {
 
     /// Masks a sentence that a person wrote, such as the subject of a commit.
     pub(crate) fn prose(&self, text: &str) -> String {
+        with_short_masks(&self.starred_prose(text))
+    }
+
+    /// Like [`Self::prose`], with a star for each hidden character, as [`Self::value`] has.
+    pub(crate) fn starred_prose(&self, text: &str) -> String {
         if !self.is_on {
             return text.to_owned();
         }
@@ -162,4 +220,15 @@ fn stars(text: &str, ranges: &[Range<usize>]) -> String {
     }
     let is_hidden = |at: usize| ranges.iter().any(|it| it.contains(&at));
     text.char_indices().map(|(at, c)| if is_hidden(at) { '*' } else { c }).collect()
+}
+
+/// Shortens each mask to `***`, which also hides the length of the secret.
+pub(crate) fn with_short_masks(text: &str) -> String {
+    let mut short = String::with_capacity(text.len());
+    for character in text.chars() {
+        if character != '*' || !short.ends_with(MASK) {
+            short.push(character);
+        }
+    }
+    short
 }

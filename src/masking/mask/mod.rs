@@ -6,10 +6,11 @@
 //!
 //! Start with `Mask` in this file. `forms` lists the spellings of a secret, and `matcher` finds them, using `words`
 //! to ignore the formatting. `fields` masks the specs of running services, which have no files. `private` adds the text of
-//! a swarm or the shell that is not known to be public.
+//! a swarm or the shell that is not known to be public, and `ignored` has the values of ignored env files for the stream.
 
 mod fields;
 mod forms;
+mod ignored;
 mod matcher;
 mod private;
 mod public;
@@ -24,7 +25,9 @@ use rustc_hash::FxHashSet;
 use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::memo::Memo;
 use swarm_plan_core::private::{MASK, pieces};
-use swarm_plan_core::source::Sources;
+use swarm_plan_core::source::{Sources, Span};
+
+pub(crate) use fields::{FieldPlace, with_short_masks};
 
 use crate::masking::mask::matcher::{SecretMatcher, with_joints};
 use crate::masking::mask::private::PrivateMask;
@@ -50,8 +53,10 @@ pub(crate) struct Mask {
     versions: Vec<VersionMask>,
     /// The values of the env files outside the repository, however short or common they are.
     outside: FxHashSet<String>,
-    /// What may be shown of the text from a swarm or the shell, if the output can have any.
+    /// What the first version may show of the text that Git doesn't have, if the output can have any. Spans refer to it.
     private: Option<PrivateMask>,
+    /// The same for the other versions.
+    private_before: Vec<PrivateMask>,
 }
 
 impl Mask {
@@ -61,10 +66,13 @@ impl Mask {
         vocabulary: Vocabulary,
     ) -> Self {
         let mut mask = Self { is_on: true, ..Self::default() };
-        for (sources, hidden) in versions {
+        for (index, (sources, hidden)) in versions.enumerate() {
             mask.versions.extend(VersionMask::new(sources, hidden, vocabulary));
-            if mask.private.is_none() {
-                mask.private = hidden.private.clone().map(|it| PrivateMask::new(it, vocabulary));
+            let private = hidden.private.clone().map(|it| PrivateMask::new(it, vocabulary));
+            if index == 0 {
+                mask.private = private;
+            } else {
+                mask.private_before.extend(private);
             }
 
             for (_, source) in sources.all() {
@@ -78,21 +86,60 @@ impl Mask {
 
     /// Masks a text that may be a whole value of the stack.
     pub(crate) fn redact(&self, text: &str) -> String {
-        self.whole(text, TextKind::Message)
+        self.redact_for(text, Reader::Person)
+    }
+
+    /// Like [`Self::redact`], for any `reader`.
+    pub(crate) fn redact_for(&self, text: &str, reader: Reader) -> String {
+        self.whole(text, TextKind::Message, reader)
     }
 
     /// Masks the secrets that a text quotes, and their pieces.
     pub(crate) fn message(&self, text: &str) -> String {
-        self.parts(text, TextKind::Message)
+        self.message_at(text, &[])
+    }
+
+    /// Like [`Self::message`], for a text of the finding at these `places`.
+    pub(crate) fn message_at(&self, text: &str, places: &[Span]) -> String {
+        let mut private = self.private_in(text, TextKind::Message);
+        private.extend(self.private.iter().flat_map(|it| it.in_finding(text, places)));
+        self.with_masks(
+            text,
+            &self.secrets_in(text, TextKind::Message),
+            private,
+            Reader::Person,
+            None,
+        )
     }
 
     /// Masks text that has only values of the stack, so that a password is hidden even if it is one of our words.
     pub(crate) fn values(&self, text: &str) -> String {
-        self.whole(text, TextKind::Value)
+        self.whole(text, TextKind::Value, Reader::Person)
     }
 
-    fn whole(&self, text: &str, kind: TextKind) -> String {
-        if self.is_outside(text) { MASK.to_owned() } else { self.parts(text, kind) }
+    /// Masks a stack file or a string of its specs. `${NAME}` would look like a variable that was not replaced.
+    pub(crate) fn document(&self, text: &str) -> String {
+        let private = self.private.as_ref().map_or_default(|it| it.in_document(text));
+        self.with_masks(
+            text,
+            &self.secrets_in(text, TextKind::Value),
+            private,
+            Reader::Program,
+            None,
+        )
+    }
+
+    fn whole(&self, text: &str, kind: TextKind, reader: Reader) -> String {
+        if self.is_outside(text) {
+            return MASK.to_owned();
+        }
+        self.with_masks(
+            text,
+            &self.secrets_in(text, kind),
+            self.private_in(text, kind),
+            reader,
+            None,
+        )
     }
 
     /// Whether a text is a value of an env file outside the repository.
@@ -104,9 +151,13 @@ impl Mask {
         is_outside
     }
 
-    fn parts(&self, text: &str, kind: TextKind) -> String {
-        let private = self.private.as_ref().map_or_default(|it| it.quoted_in(text, kind));
-        self.with_masks(text, self.secrets_in(text, kind), private, Reader::Person)
+    fn all_private(&self) -> impl Iterator<Item = &PrivateMask> {
+        self.private.iter().chain(&self.private_before)
+    }
+
+    /// Returns the byte ranges of the private pieces that a text quotes.
+    fn private_in(&self, text: &str, kind: TextKind) -> Vec<Range<usize>> {
+        self.all_private().flat_map(|it| it.quoted_in(text, kind)).collect()
     }
 
     /// Returns the byte ranges of the stack's secrets in a text.
@@ -118,26 +169,26 @@ impl Mask {
         found.collect()
     }
 
-    /// Replaces some `secrets` and `private` pieces of a text with masks, which don't give their lengths away.
+    /// Replaces some `secrets` and `private` pieces of a text with masks, which don't give their lengths away. `place` is
+    /// where the stack file has that text, if that is known.
     fn with_masks(
         &self,
         text: &str,
-        mut secrets: Vec<Range<usize>>,
+        secrets: &[Range<usize>],
         private: Vec<Range<usize>>,
         reader: Reader,
+        place: Option<Span>,
     ) -> String {
-        let secret_texts: Vec<_> = secrets.iter().filter_map(|it| text.get(it.clone())).collect();
-        secrets.extend(pieces::joined(text, private));
+        let mut hidden = pieces::joined(text, private);
+        hidden.extend(secrets.iter().cloned());
+        let hidden = with_joints(text, hidden);
 
-        let rule = self.private.as_ref().filter(|_| reader == Reader::Person).map(|it| &it.rule);
-        pieces::replaced(text, &with_joints(text, secrets), |part| {
-            let written = rule.and_then(|rule| {
-                // In `hunter2${STAGE}`, the text beside the variable is a part of the password.
-                let has_secret = secret_texts.iter().any(|it| part.contains(it));
-                if has_secret { rule.as_variable(part) } else { rule.as_written(part) }
-            });
-            written.unwrap_or_else(|| MASK.to_owned())
-        })
+        match &self.private {
+            Some(private) if reader == Reader::Person => {
+                private.rule.with_variables(text, hidden, secrets, place)
+            }
+            _ => pieces::replaced(text, &hidden, |_| MASK.to_owned()),
+        }
     }
 }
 
@@ -153,7 +204,7 @@ impl VersionMask {
         // Stacks that load one env file have the same secrets. Only what is public differs.
         static MATCHERS: Memo<Arc<SecretMatcher>> = Memo::new();
 
-        let all = distinct(secrets(sources, hidden));
+        let all = distinct(hidden.secrets(sources));
         if all.is_empty() {
             return None;
         }
@@ -170,12 +221,6 @@ impl VersionMask {
         }
         Some(Self { matcher, public: public.into() })
     }
-}
-
-/// Returns the secrets of a stack, as its variables and its files have them.
-fn secrets<'a>(sources: &'a Sources, hidden: &'a Redactions) -> impl Iterator<Item = &'a str> {
-    let written = hidden.spans.iter().filter_map(|it| sources.get(it.source).text.get(it.range()));
-    hidden.values.iter().map(String::as_str).chain(written)
 }
 
 /// Returns each text once, in the order of its first occurrence.

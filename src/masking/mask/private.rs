@@ -1,10 +1,11 @@
-//! Finds the private text of a swarm or the shell in the values and sentences of a report.
+//! Finds the private text of a swarm, the shell or an ignored env file in the values and sentences of a report.
 
 use std::cell::RefCell;
 use std::ops::Range;
 use std::sync::Arc;
 
 use swarm_plan_core::private::{PrivateText, looks_generated};
+use swarm_plan_core::source::Span;
 
 use crate::masking::mask::Vocabulary;
 use crate::masking::mask::public::{MatchedSecretPart, PublicText, TextKind};
@@ -24,13 +25,16 @@ impl PrivateMask {
     pub(super) fn in_free_text(&self, text: &str) -> Vec<Range<usize>> {
         let mut ranges = self.rule.private_parts(text);
         ranges.extend(self.rule.hashes_in(text));
+        ranges.extend(self.rule.withheld.in_value(text));
         ranges
     }
 
-    /// Returns the byte ranges of the keys from free text that another field repeats, as the path of a mount can.
+    /// Returns the byte ranges of the withheld text in another field, and of the keys from free text that it repeats, as the
+    /// path of a mount can.
     pub(super) fn in_typed_field(&self, text: &str) -> Vec<Range<usize>> {
         let mut ranges = self.rule.quoted_in(text);
         ranges.retain(|it| looks_generated(&text[it.clone()]));
+        ranges.extend(self.rule.withheld.in_value(text));
         ranges
     }
 
@@ -41,6 +45,27 @@ impl PrivateMask {
 
         let is_image_digest = |it: &Range<usize>| text[..it.start].ends_with('@');
         ranges.extend(self.rule.hashes_in(text).into_iter().filter(|it| !is_image_digest(it)));
+
+        // An env file has many words such as `data` and `file`, which would turn `/var/lib/postgresql/data` into masks.
+        let withheld = self.rule.withheld.in_message(text);
+        ranges.extend(withheld.into_iter().filter(|it| !self.is_in_vocabulary(text, it)));
+        if kind == TextKind::Value {
+            ranges.extend(self.rule.withheld.in_value(text));
+        }
+        ranges
+    }
+
+    /// Returns the byte ranges of the private pieces in a printed stack.
+    pub(super) fn in_document(&self, text: &str) -> Vec<Range<usize>> {
+        let mut ranges = self.rule.quoted_in(text);
+        ranges.extend(self.rule.withheld.in_document(text));
+        ranges
+    }
+
+    /// Returns the byte ranges at which the `message` of a finding quotes the ignored values at its `places`.
+    pub(super) fn in_finding(&self, message: &str, places: &[Span]) -> Vec<Range<usize>> {
+        let mut ranges = self.rule.withheld.in_finding(message, places);
+        ranges.retain(|it| !self.is_own_word(message, it));
         ranges
     }
 
@@ -55,5 +80,16 @@ impl PrivateMask {
         !is_in_path
             && !is_in_string
             && self.own_words.borrow_mut().has(word, message, range, TextKind::Message)
+    }
+
+    /// Whether the program has these bytes of a `message` in any of its texts, or they are the name of an object.
+    fn is_in_vocabulary(&self, message: &str, range: &Range<usize>) -> bool {
+        let piece = message[range.clone()].to_lowercase();
+        let part = if piece.chars().all(char::is_alphanumeric) {
+            MatchedSecretPart::Word(&piece)
+        } else {
+            MatchedSecretPart::Literal(&piece)
+        };
+        self.own_words.borrow_mut().has(part, message, range, TextKind::Report)
     }
 }

@@ -13,6 +13,7 @@ use std::sync::{Mutex, OnceLock, PoisonError};
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::hidden::{Redactions, is_unmistakable};
+use swarm_plan_core::private::{MASK, pieces};
 use swarm_plan_core::secret;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
@@ -20,7 +21,8 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::public_names::{NamingVariables, public_names};
 
 use crate::masking::mask::Vocabulary;
-use crate::masking::mask::matcher::{self, SecretMatcher};
+use crate::masking::mask::ignored::IgnoredValues;
+use crate::masking::mask::matcher::{self, SecretMatcher, with_joints};
 use crate::masking::mask::public::{self, PublicText, TextKind};
 use crate::masking::{commands, confidential};
 
@@ -30,6 +32,7 @@ const BUFFER: usize = 1 << 18;
 #[derive(Debug)]
 struct State {
     matcher: SecretMatcher,
+    ignored: IgnoredValues,
     public: PublicText,
     /// The values of each variable that were already examined.
     variables: FxHashMap<String, FxHashSet<String>>,
@@ -47,6 +50,7 @@ impl State {
     fn new(vocabulary: Vocabulary) -> Self {
         Self {
             matcher: SecretMatcher::default(),
+            ignored: IgnoredValues::default(),
             public: PublicText::new(vocabulary),
             variables: FxHashMap::default(),
             located: FxHashSet::default(),
@@ -57,7 +61,12 @@ impl State {
     }
 
     fn masked<'t>(&mut self, text: &'t str) -> Cow<'t, str> {
-        matcher::starred(text, self.matcher.find(text, TextKind::Report, &mut self.public))
+        let mut found = self.matcher.find(text, TextKind::Report, &mut self.public);
+        found.extend(self.ignored.find(text, &mut self.public));
+        if found.is_empty() {
+            return Cow::Borrowed(text);
+        }
+        Cow::Owned(pieces::replaced(text, &with_joints(text, found), |_| MASK.to_owned()))
     }
 }
 
@@ -150,7 +159,7 @@ pub(crate) fn add_names(name: &str, stack: &Stack, environment: &Environment) {
 /// Hides the secrets that only the loaded stack shows to be such.
 pub(crate) fn add_located(sources: &Sources, hidden: &Redactions) {
     with_state(|state| {
-        for secret in super::secrets(sources, hidden) {
+        for secret in hidden.secrets(sources) {
             if !state.located.contains(secret) {
                 state.located.insert(secret.to_owned());
                 state.matcher.add_value(secret, is_unmistakable(secret));
@@ -159,9 +168,19 @@ pub(crate) fn add_located(sources: &Sources, hidden: &Redactions) {
     });
 }
 
-/// Hides a value of an env file that Git ignores.
-pub(crate) fn add_ignored_value(value: &str) {
-    with_state(|state| state.matcher.add_secret(value));
+/// Hides a value of an env file that a deploy script loads, and that Git ignores.
+pub(crate) fn add_loaded_value(value: &str) {
+    with_state(|state| state.ignored.loaded.add_secret(value));
+}
+
+/// Hides a value of an env file that the user names, and that Git ignores.
+pub(crate) fn add_named_value(value: &str) {
+    with_state(|state| state.ignored.named.add_secret(value));
+}
+
+/// Shows a piece of an image or a host even if such a file has it. A secret stays hidden.
+pub(crate) fn show_name(piece: &str) {
+    with_state(|state| state.ignored.show(piece));
 }
 
 /// Hides the content of a file outside the repository.
@@ -215,9 +234,19 @@ pub(crate) fn has_command(text: &str) -> bool {
     text.split_inclusive(['\n', '\r']).any(|it| commands::defused(it, |_| false) != it)
 }
 
-/// Returns whether a report would show stars in `text`, without `--show-secrets`.
+/// Returns whether a report would show a mask in `text`, without `--show-secrets`.
 pub(crate) fn would_hide(text: &str) -> bool {
     with_state(|it| it.masked(text) != text) == Some(true)
+}
+
+/// Returns whether `text` has something that must not be sent to a host which the repository chooses.
+pub(crate) fn is_confidential(text: &str) -> bool {
+    let is_found = |State { matcher, ignored, public, .. }: &mut State| {
+        [matcher, &mut ignored.loaded]
+            .iter()
+            .any(|it| !it.find(text, TextKind::Report, public).is_empty())
+    };
+    with_state(is_found) == Some(true)
 }
 
 /// Lets one line through as a workflow command.

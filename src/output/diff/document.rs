@@ -11,7 +11,7 @@ use termcolor::NoColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::verdict::Verdict;
-use crate::masking::mask::{Mask, Reader};
+use crate::masking::mask::{FieldPlace, Mask, Reader};
 use crate::models::traefik::route_change::RouteChange;
 use crate::output::diff::documents::{FailureJson, SwarmTrouble};
 use crate::output::diff::routes;
@@ -465,36 +465,33 @@ impl<'a> StepBuilder<'_, 'a> {
                     Reader::Person => MASK.into(),
                     Reader::Program => SAVED_AS_HASH.into(),
                 },
-                _ => self.mask.field(&field.path, key, value, self.reader),
+                _ => self.mask.field(FieldPlace::of(field, key), value, self.reader),
             })
         };
-        // The running value of a variable can be only a hash. If a commit has the value, show that instead.
-        let hash = field.old.as_ref().and_then(|it| StoredHash::read(it.as_str()?));
-        let committed = hash.and_then(|hash| {
-            self.comparison.review.committed_values.iter().find(|it| hash.is_of(it))
-        });
-        let known_old = committed.map(|it| it.as_str().into()).or_else(|| field.old.clone());
-        let old = match &known_old {
-            Some(value) if committed.is_some() => Some(self.mask.value(&field.path, key, value)),
-            _ => for_display(&known_old),
-        };
+        // The running value of a variable can be only a hash. If a commit has its text, show that instead.
+        let is_hash = field.old.as_ref().and_then(|it| StoredHash::read(it.as_str()?)).is_some();
+        let old_values = &self.comparison.review.old_values;
+        let committed =
+            is_hash.then(|| old_values.get(&(change.name.clone(), field.path.clone()))).flatten();
+        let old =
+            committed.map(|it| it.text(self.reader).into()).or_else(|| for_display(&field.old));
         let new = for_display(&field.new);
 
         // Content is always summarized, so a difference from the original does not mean that it is secret.
         let hidden = match field.unit {
             Unit::Content => change.object == Object::Secret,
-            _ => old != known_old || new != field.new,
+            _ => committed.map_or(old != field.old, |it| it.is_hidden) || new != field.new,
         };
 
         let note = words::field(field, change.outcome);
         // The key of a label can have a secret too.
         let path = match field.path.split_once('[') {
-            Some((list, rest)) => format!("{list}[{}", self.mask.redact(rest)),
+            Some((list, rest)) => format!("{list}[{}", self.mask.redact_for(rest, self.reader)),
             None => field.path.clone(),
         };
         FieldChangeJson {
             path,
-            name: self.mask.redact(&field.name),
+            name: self.mask.redact_for(&field.name, self.reader),
             hidden,
             order: field.is_order,
             outcome: field.outcome,

@@ -11,6 +11,7 @@ use swarm_plan_core::value::shared_paths::SharedPaths;
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::verdict::ProblemAssessment;
 use crate::change::config_edit::ConfigEdit;
+use crate::change::old_values::OldValues;
 use crate::deploy::ChangedVariable;
 use crate::deploy::outside_values::ReleaseVariable;
 use crate::deploy_tools::command::SwarmSelection;
@@ -36,8 +37,8 @@ pub(crate) struct DiffReview {
     pub label: Option<String>,
     /// The values that the change gives to variables in env files.
     pub variables: Vec<ChangedVariable>,
-    /// The values of variables that a commit has in plain text, which can be shown in place of their hashes.
-    pub committed_values: BTreeSet<String>,
+    /// The running values of variables that commits explain, which are shown in place of their hashes.
+    pub old_values: OldValues,
     /// The variables that can restart services besides the edits. Empty if the old side is a swarm, which has their values.
     pub release_variables: BTreeSet<ReleaseVariable>,
     /// Whether one of those services mounts a file that has changed.

@@ -126,7 +126,7 @@ pub(crate) fn names<'a>(
 /// Like [`name`], but returns `None` if a request would reveal a confidential value.
 fn public_name<'a>(service: &'a Service, confidential: &ConfidentialValues) -> Option<&'a str> {
     let image = service.image.as_ref()?;
-    name(service).filter(|it| !confidential.has_text(image) && !stream::would_hide(it))
+    name(service).filter(|it| !confidential.has_text(image) && !stream::is_confidential(it))
 }
 
 /// Returns the image of a service, unless it is invalid, a bare identifier, or partly unknown.

@@ -21,7 +21,7 @@ pub use written::WrittenTexts;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use crate::private::{PrivateText, StoredHash};
+use crate::private::{PrivateText, StoredHash, numbers, pieces};
 use crate::stack::placeholder::Placeholders;
 use crate::stack::running_text::pattern::Pattern;
 use crate::stack::running_text::secrets::SuppliedSecrets;
@@ -173,6 +173,28 @@ impl RunningTexts {
             private.private_pieces(text).into_iter().map(|it| text[it].to_owned())
         });
         pieces.collect()
+    }
+
+    /// Makes each number of four or five digits in a running command private, unless it is one of the `ports`, or an option,
+    /// a variable or a label says what it is. Without the history, nothing shows whether a secret variable has supplied it.
+    pub fn hide_short_numbers(&self, ports: &BTreeSet<String>, private: &mut PrivateText) {
+        let commands = self.fields().filter(|it| it.field.kind == FieldKind::Command);
+        let (explained, unexplained): (Vec<_>, Vec<_>) = commands
+            .flat_map(|it| numbers::in_command(&it.field.text))
+            .partition(|it| it.is_explained);
+
+        let named =
+            self.fields().map(|it| &it.field).filter(|it| numbers::explains_number(&it.place));
+        let mut plain: BTreeSet<&str> = named.flat_map(|it| pieces::of(&it.text)).collect();
+        plain.extend(explained.iter().map(|it| it.digits).chain(ports.iter().map(String::as_str)));
+        for number in unexplained.iter().filter(|it| !plain.contains(it.digits)) {
+            private.add_unexplained_number(number.digits);
+        }
+    }
+
+    /// Whether a running command differs from the files.
+    pub fn has_command(&self) -> bool {
+        self.fields().any(|it| it.field.kind == FieldKind::Command)
     }
 
     /// Whether a report can show running text.

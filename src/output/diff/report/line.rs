@@ -4,10 +4,10 @@ use std::ops::Range;
 
 use rustc_hash::FxHashSet;
 use similar::DiffTag;
-use swarm_plan_core::private::{MASK, config};
+use swarm_plan_core::private::config;
 
 use crate::change::settings;
-use crate::masking::mask::stream;
+use crate::masking::mask::{stream, with_short_masks};
 use crate::output::diff::report::elision;
 use crate::output::diff::report::subject::ExistsIn;
 use crate::rules::framework::edit::lines::bounded_steps;
@@ -458,17 +458,6 @@ fn excerpt(words: &[&str], ranges: impl Iterator<Item = Range<usize>>) -> String
     }
     parts.extend((end < words.len()).then(|| "…".to_owned()));
     parts.join(" ")
-}
-
-/// Shortens each mask to `***`, which also hides the length of the secret.
-fn with_short_masks(text: &str) -> String {
-    let mut short = String::with_capacity(text.len());
-    for character in text.chars() {
-        if character != '*' || !short.ends_with(MASK) {
-            short.push(character);
-        }
-    }
-    short
 }
 
 fn with_short_digests(text: &str) -> String {

@@ -302,7 +302,7 @@ fn with_variables_restored(text: &str, starred: &str, name: &str, mask: &Mask) -
         // Docker reads `${V:?a-b}` as the variable `V:?a` with the default `b`.
         let is_message = operator.contains('?') && !default.contains('-');
         let default = if is_message {
-            mask.prose(default).into()
+            mask.starred_prose(default).into()
         } else if operator.contains('+') {
             // The text in `${TOKEN:+,uploads}` is used if the variable is set, so it is no value of the variable.
             hide(default.into(), name)

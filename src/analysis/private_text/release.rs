@@ -1,0 +1,134 @@
+//! Keeps a release readable in a comparison with a swarm: its images and hosts are shown, even if an ignored env file has them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use swarm_plan_core::cluster::running::DeployedState;
+use swarm_plan_core::cluster::served_hosts;
+use swarm_plan_core::private::{WithheldText, looks_generated, pieces, telling_pieces};
+use swarm_plan_core::secret::{is_secret_name, may_name_password};
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::name_variables::{self, NameKind, NameVariable, names_in};
+use swarm_plan_core::swarm::spec::Specs;
+use swarm_plan_core::value::namespace::Namespace;
+
+use crate::analysis::DeployContext;
+use crate::analysis::private_text::variables::PrivateInputs;
+use crate::masking::mask::stream;
+
+/// The fewest bytes of a piece that is recognized inside a longer one.
+const SHORTEST_CONTAINED: usize = 4;
+
+/// Makes the images and the served hosts of a deploy and of its `running` services public, as far as that is safe.
+pub(super) fn show_names(
+    withheld: &mut WithheldText,
+    inputs: &PrivateInputs,
+    (stack, specs): (&Stack, &Specs),
+    running: &DeployedState,
+    sources: &Sources,
+    context: &DeployContext,
+) {
+    let Some(origins) = context.variable_origins else { return };
+    if origins.ignored_values().is_empty() && inputs.files.is_empty() {
+        return;
+    }
+
+    let mut suppliers = NameSuppliers::of(inputs, stack, running, sources, context);
+    suppliers.all.extend(origins.ignored_values().values().flat_map(|it| telling_pieces(it)));
+    // Such an entry is a host by its own name, wherever the file is used.
+    for entry in stack.services.iter().flat_map(|it| &it.environment) {
+        let Some(value) =
+            entry.value.as_ref().filter(|it| inputs.files.contains(&it.span().source))
+        else {
+            continue;
+        };
+        let hosts = served_hosts(&entry.name.value, &value.value);
+        if !hosts.is_empty() && !hosts.iter().any(|it| looks_generated(it)) {
+            withheld.remove_ignored_entry(&entry.name.value);
+            suppliers
+                .allowed
+                .extend(hosts.into_iter().flat_map(pieces::of).map(|it| (NameKind::Host, it)));
+        }
+    }
+
+    let own = running.services_of(context.request.stack_name).map(|(_, it)| it);
+    let versions = own.flat_map(|it| it.previous.iter().chain([&it.spec]));
+    let names = specs.services.values().chain(versions).flat_map(names_in);
+    let name_pieces: BTreeSet<_> =
+        names.flat_map(|(kind, name)| pieces::of(name).map(move |it| (kind, it))).collect();
+    for (_, piece) in name_pieces.into_iter().filter(|(kind, piece)| suppliers.allows(*kind, piece))
+    {
+        withheld.add_public(piece);
+        stream::show_name(piece);
+    }
+}
+
+/// The pieces of ignored values, by whether an image or a host may show them.
+#[derive(Default)]
+struct NameSuppliers<'a> {
+    all: BTreeSet<&'a str>,
+    allowed: BTreeSet<(NameKind, &'a str)>,
+    /// Those of the variables that sound secret, or that the change puts into such a name.
+    refused: BTreeSet<(NameKind, &'a str)>,
+}
+
+impl<'a> NameSuppliers<'a> {
+    fn of(
+        inputs: &'a PrivateInputs,
+        stack: &Stack,
+        running: &DeployedState,
+        sources: &Sources,
+        context: &DeployContext,
+    ) -> Self {
+        let mut suppliers = Self::default();
+        for (variable, services) in running_users(stack, running, sources, context) {
+            let Some(ignored) = inputs.ignored.iter().find(|it| it.name == variable.name) else {
+                continue;
+            };
+            // Otherwise a pull request could have any private value printed, by making it a tag.
+            let is_established =
+                || context.history.is_some_and(|it| it.has_deployed(&variable, &services));
+            let is_allowed = !sounds_secret(&variable.name) && is_established();
+
+            let side = if is_allowed { &mut suppliers.allowed } else { &mut suppliers.refused };
+            side.extend(pieces::of(&ignored.value).map(|it| (variable.kind, it)));
+        }
+        suppliers
+    }
+
+    /// Whether a report may show this `piece` of an image or a host.
+    fn allows(&self, kind: NameKind, piece: &str) -> bool {
+        let has = |part: &str| {
+            piece == part || (part.len() >= SHORTEST_CONTAINED && piece.contains(part))
+        };
+        let is_allowed = self.allowed.iter().any(|(own, part)| *own == kind && has(part));
+        let is_refused = self.refused.iter().any(|(own, part)| {
+            *own == kind && piece.contains(part) && !self.allowed.contains(&(kind, part))
+        });
+        let may_be_key = kind == NameKind::Host && looks_generated(piece);
+        !is_refused && !may_be_key && (is_allowed || !self.all.iter().any(|it| has(it)))
+    }
+}
+
+/// Returns each variable in an image or a host, with the names of the `running` services that have it there.
+fn running_users(
+    stack: &Stack,
+    running: &DeployedState,
+    sources: &Sources,
+    context: &DeployContext,
+) -> BTreeMap<NameVariable, Vec<String>> {
+    let mut users: BTreeMap<_, Vec<String>> = BTreeMap::new();
+    for service in &stack.services {
+        let name = Namespace(context.request.stack_name).qualify(&service.name.value);
+        for variable in name_variables::of_service(service, sources) {
+            users.entry(variable).or_default().extend(running.service(&name).map(|_| name.clone()));
+        }
+    }
+    users
+}
+
+fn sounds_secret(variable: &str) -> bool {
+    is_secret_name(variable)
+        || may_name_password(variable)
+        || variable.to_ascii_lowercase().ends_with("key")
+}

@@ -1,0 +1,36 @@
+//! Decides whether an image or a host has had its variable since before the last deploy, or gets it from the change.
+
+use swarm_plan_core::stack::name_variables::{self, NameVariable};
+
+use crate::change::history::versions::StackVersions;
+use crate::deploy::StackDeploy;
+
+/// Whether every commit has a `variable` in such a name, back to one that is older than the last update of each of the
+/// running `services` that use it.
+pub(super) fn has_deployed(
+    deploy: &StackDeploy,
+    variable: &NameVariable,
+    services: &[String],
+) -> bool {
+    if services.is_empty() {
+        return false;
+    }
+    let Some(versions) = StackVersions::of(deploy) else { return false };
+    let updates = &deploy.swarm.inventory.reported.updated_at;
+    let deployed_at = services.iter().filter_map(|it| updates.get(it)).min();
+
+    let mut has_version = false;
+    for (commit, version) in versions.ancestors() {
+        if !name_variables::of_stack(&version.loaded.stack, &version.loaded.sources)
+            .contains(variable)
+        {
+            return false;
+        }
+        if deployed_at.is_some_and(|it| commit.time <= *it) {
+            return true;
+        }
+        has_version = true;
+    }
+    // A snapshot has no date for a service that was never updated. Only the whole history proves anything then.
+    has_version && deployed_at.is_none() && !versions.head.is_shallow()
+}

@@ -1,0 +1,112 @@
+//! Hides the private values of a stack that `config` or `specs` prints in a terminal.
+
+use std::collections::BTreeSet;
+use std::io::{self, IsTerminal};
+use std::sync::Arc;
+
+use serde_json::Value;
+use swarm_plan_core::private::{MASK, PrivateText, config};
+use swarm_plan_core::secret::{self, Context, Text};
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::swarm::spec::{Data, Specs};
+
+use crate::analysis::vocabulary::VOCABULARY;
+use crate::cli::args::StackArgs;
+use crate::deploy::DeployInputs;
+use crate::masking::mask::{Mask, stream};
+
+/// The mask for a printed stack.
+pub(super) struct PrintedStackMask {
+    mask: Mask,
+    private: Option<Arc<PrivateText>>,
+}
+
+impl PrintedStackMask {
+    /// Whether the output needs a mask. A pipe or a file has the real values, because its content is deployed.
+    pub(super) fn is_needed(args: &StackArgs) -> bool {
+        io::stdout().is_terminal() && !args.show_secrets
+    }
+
+    /// Returns the mask of a prepared `stack`.
+    pub(super) fn new(inputs: &DeployInputs, sources: &Sources, stack: &Stack) -> Self {
+        let hidden = inputs.secrets(sources, stack);
+        let mask = Mask::new([(sources, &hidden)].into_iter(), &VOCABULARY);
+        Self { mask, private: hidden.private }
+    }
+
+    /// Masks the text of a stack file.
+    pub(super) fn text(&self, text: &str) -> String {
+        self.mask.document(text)
+    }
+
+    /// Replaces the values that services get from ignored env files, which can look like anything.
+    pub(super) fn hide_in_stack(&self, stack: &mut Stack) {
+        for entry in stack.services.iter_mut().flat_map(|it| &mut it.value.environment) {
+            if let Some(value) = &mut entry.value
+                && self.is_ignored(&entry.name.value, &value.value)
+            {
+                MASK.clone_into(&mut value.value);
+            }
+        }
+    }
+
+    /// Masks the document of `specs`. `private_configs` are the names of the configs whose files Git ignores.
+    pub(super) fn hide_in_specs(
+        &self,
+        document: &mut Value,
+        specs: &Specs,
+        private_configs: &BTreeSet<String>,
+    ) {
+        let secrets = specs.secrets.iter().map(|it| ("secrets", &it.name));
+        let configs = specs.configs.iter().filter(|config| {
+            private_configs.contains(&config.name)
+                || specs.secrets.iter().any(|it| it.data == config.data)
+                || self.may_have_secret(&config.name, &config.data)
+        });
+        for (section, name) in secrets.chain(configs.map(|it| ("configs", &it.name))) {
+            if let Some(data) = document[section][name].get_mut("Data") {
+                *data = MASK.into();
+            }
+        }
+        self.hide_in_strings(document, "");
+    }
+
+    /// Masks the strings below a `key`, before JSON escapes them.
+    fn hide_in_strings(&self, value: &mut Value, key: &str) {
+        match value {
+            Value::String(_) if key == "Data" => {}
+            Value::String(text) => {
+                *text = match text.split_once('=').filter(|_| key == "Env") {
+                    Some((name, value)) if self.is_ignored(name, value) => format!("{name}={MASK}"),
+                    _ => self.text(text),
+                };
+            }
+            Value::Array(items) => items.iter_mut().for_each(|it| self.hide_in_strings(it, key)),
+            Value::Object(fields) => {
+                fields.iter_mut().for_each(|(name, it)| self.hide_in_strings(it, name));
+                if key == "Labels" {
+                    let labels = std::mem::take(fields).into_iter();
+                    *fields = labels.map(|(name, it)| (self.text(&name), it)).collect();
+                }
+            }
+            Value::Null | Value::Bool(_) | Value::Number(_) => {}
+        }
+    }
+
+    fn is_ignored(&self, name: &str, value: &str) -> bool {
+        self.private.as_ref().is_some_and(|it| it.withheld.has_entry(name, value))
+    }
+
+    /// Whether the content of a config can have a password or a key. Base64 would keep it from all other masks.
+    fn may_have_secret(&self, name: &str, data: &Data) -> bool {
+        let Some(bytes) = data.bytes() else { return false };
+        let Ok(text) = str::from_utf8(&bytes) else { return true };
+        config::is_confidential(text, [name])
+            || stream::is_outside(text)
+            || stream::would_hide(text)
+            || self.text(text) != text
+            || !secret::suspects(text).is_empty()
+            || !secret::find(&Text { name: None, value: text, context: Context::Config }).is_empty()
+    }
+}

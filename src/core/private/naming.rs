@@ -1,0 +1,121 @@
+//! Prints `${NAME}` in the place of a private value, if the stack file has that variable there.
+
+use std::ops::Range;
+
+use crate::private::{MASK, PrivateText, pieces};
+use crate::source::Span;
+
+/// A variable of the deploy whose value Git doesn't have.
+#[derive(Clone)]
+pub struct OutsideVariable {
+    pub name: String,
+    pub value: String,
+    /// The strings that use it, and the keys of the services under which they are.
+    pub places: Vec<Span>,
+}
+
+/// The whole value of a variable in a text.
+#[derive(Clone)]
+struct Occurrence<'a> {
+    range: Range<usize>,
+    name: &'a str,
+}
+
+impl PrivateText {
+    /// Returns a `text` with a mask for each of its sorted `hidden` ranges, of which some are `secrets`.
+    ///
+    /// The mask is `${NAME}` if the text has the whole value of a variable that the stack file uses at its `place`. Without
+    /// a place, any variable of the stack will do, but not for a secret: several variables can contain one password, and
+    /// naming the wrong one would look like a mistake in the file.
+    pub fn with_variables(
+        &self,
+        text: &str,
+        mut hidden: Vec<Range<usize>>,
+        secrets: &[Range<usize>],
+        place: Option<Span>,
+    ) -> String {
+        if hidden.is_empty() {
+            return text.to_owned();
+        }
+
+        let mut found = self.occurrences(text, place);
+        found.retain(|it| overlaps_any(&it.range, &hidden));
+        if place.is_none() {
+            found.retain(|it| !overlaps_any(&it.range, secrets));
+        }
+        let named = unambiguous(&found);
+
+        hidden.extend(named.iter().map(|it| it.range.clone()));
+        let parts = pieces::merged(hidden);
+        let mut masks = parts.iter().map(|it| self.as_written(text, it, &named, secrets));
+        pieces::replaced(text, &parts, |_| {
+            masks.next().flatten().unwrap_or_else(|| MASK.to_owned())
+        })
+    }
+
+    /// Returns where a `text` has the value of a variable that is used at a `place`, or anywhere, in the order of the text.
+    fn occurrences(&self, text: &str, place: Option<Span>) -> Vec<Occurrence<'_>> {
+        let variables = match place {
+            Some(place) => self.variables.at(place),
+            None => self.variables.all().iter().collect(),
+        };
+
+        let mut found = Vec::new();
+        for OutsideVariable { name, value, .. } in variables {
+            let starts = text.match_indices(value.as_str()).map(|(at, _)| at);
+            found.extend(starts.map(|at| Occurrence { range: at..at + value.len(), name }));
+        }
+        found.sort_by_key(|it| it.range.start);
+        found
+    }
+
+    /// Returns a hidden `part` of a text as the stack file has it, as in `app-${STAGE}`, unless the text beside its variables
+    /// is private too.
+    fn as_written(
+        &self,
+        text: &str,
+        part: &Range<usize>,
+        named: &[&Occurrence],
+        secrets: &[Range<usize>],
+    ) -> Option<String> {
+        let mut written = String::new();
+        let mut beside = Vec::new();
+        let mut copied = part.start;
+        for Occurrence { range, name } in named.iter().filter(|it| part.contains(&it.range.start)) {
+            beside.push(copied..range.start);
+            written.extend([&text[copied..range.start], "${", name, "}"]);
+            copied = range.end;
+        }
+        if written.is_empty() {
+            return None;
+        }
+        beside.push(copied..part.end);
+        written.push_str(&text[copied..part.end]);
+        beside.retain(|it| !it.is_empty());
+
+        // In `hunter2${STAGE}`, the text beside the variable is a part of the password.
+        let has_secret = beside.iter().any(|it| overlaps_any(it, secrets));
+        let is_committed = |piece| self.is_known(piece) || self.withheld.is_public(piece);
+        let is_public =
+            beside.is_empty() || (!has_secret && pieces::of(&written).all(is_committed));
+        is_public.then_some(written)
+    }
+}
+
+/// Leaves out the occurrences that overlap another, because either variable can have supplied that text.
+fn unambiguous<'f, 'a>(found: &'f [Occurrence<'a>]) -> Vec<&'f Occurrence<'a>> {
+    let mut alone = Vec::new();
+    let mut covered_to = 0;
+    for (index, occurrence) in found.iter().enumerate() {
+        let Range { start, end } = occurrence.range;
+        if covered_to <= start && found.get(index + 1).is_none_or(|next| end <= next.range.start) {
+            alone.push(occurrence);
+        }
+        covered_to = covered_to.max(end);
+    }
+    alone
+}
+
+fn overlaps_any(range: &Range<usize>, others: &[Range<usize>]) -> bool {
+    others.iter().any(|it| it.start < range.end && range.start < it.end)
+}

@@ -1,0 +1,246 @@
+//! The text that is private because of where it comes from, even in a path, a host or an image: the values of the env files
+//! that Git ignores, and what looks generated in the variables of the shell.
+//!
+//! Unlike the rule in the parent module, this needs neither a swarm nor specs, so it also holds for a stack that Docker
+//! rejects. Pieces are compared in small letters, because a message has a host in those.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::{Bound, Range};
+
+use rustc_hash::FxHashSet;
+
+use crate::private::places::PlacedItems;
+use crate::private::shape::{generated_pieces, is_common};
+use crate::private::{
+    OutsideVariable, ignored_file, looks_generated, may_contain_key, pieces, telling_pieces,
+};
+use crate::source::{SourceId, Span};
+
+/// A number or a word with fewer bytes than this is in many texts by chance.
+const SHORTEST_REPEATED: usize = 4;
+
+/// A value of an ignored env file.
+#[derive(Clone)]
+struct IgnoredValue {
+    pieces: FxHashSet<String>,
+    /// Whether its place is its own line, and not a use of its variable in a stack file.
+    is_at_own_line: bool,
+}
+
+/// The withheld text of one stack.
+#[derive(Clone, Default)]
+pub struct WithheldText {
+    /// The pieces that the readers of a report have anyway.
+    public: FxHashSet<String>,
+    /// The pieces that variables supply to the stack.
+    supplied: BTreeSet<String>,
+    /// The pieces of the stack that contain one of those, as `app-blue` does.
+    longer: FxHashSet<String>,
+    /// All pieces that a message can quote.
+    quotable: BTreeSet<String>,
+    /// Those that look generated, which are also recognized inside another word.
+    keys: BTreeSet<String>,
+    values: PlacedItems<IgnoredValue>,
+    /// The values that ignored files give to each variable of a service.
+    entries: BTreeMap<String, Vec<String>>,
+    files: Vec<SourceId>,
+}
+
+impl WithheldText {
+    /// Makes the pieces of a text public, whatever else has them.
+    pub fn add_public(&mut self, text: &str) {
+        self.public.extend(pieces::of(text).map(str::to_ascii_lowercase));
+    }
+
+    pub(super) fn is_public(&self, piece: &str) -> bool {
+        self.public.contains(&piece.to_ascii_lowercase())
+    }
+
+    /// Records the `text` of an ignored env file that is among the sources of the stack.
+    pub fn add_ignored_file(&mut self, file: SourceId, text: &str) {
+        self.files.push(file);
+        for line in ignored_file::lines(text).filter(|it| !it.is_comment) {
+            let value = &text[line.value];
+            self.add_public(line.name.unwrap_or_default());
+            self.add_quotable(telling_pieces(value));
+            self.add_value(value, &[Span::new(file, line.range.start, line.range.end)], true);
+        }
+    }
+
+    /// Records the `value` that such a file gives to the variable of a service.
+    pub fn add_ignored_entry(&mut self, name: &str, value: &str) {
+        self.entries.entry(name.to_owned()).or_default().push(value.to_owned());
+    }
+
+    /// Lets a report show the values that such files give to the variable with this `name`.
+    pub fn remove_ignored_entry(&mut self, name: &str) {
+        self.entries.remove(name);
+    }
+
+    /// Records a variable of the deploy whose value comes from an ignored env file.
+    pub fn add_ignored_variable(&mut self, variable: &OutsideVariable) {
+        self.add_supplied(telling_pieces(&variable.value));
+        self.add_value(&variable.value, &variable.places, false);
+    }
+
+    /// Records what looks generated in the `value` of a variable of the shell.
+    pub fn add_shell_value(&mut self, value: &str) {
+        self.add_supplied(generated_pieces(value).into_iter());
+    }
+
+    /// Records a string of the stack file after its variables, which must be known by now, have been filled in.
+    pub fn add_filled_string(&mut self, text: &str) {
+        for piece in pieces::of(text).map(str::to_ascii_lowercase) {
+            if self.supplied_in(&piece).next().is_some() {
+                self.longer.insert(piece);
+            }
+        }
+    }
+
+    fn add_supplied<'t>(&mut self, supplied: impl Iterator<Item = &'t str>) {
+        for piece in supplied {
+            self.supplied.insert(piece.to_ascii_lowercase());
+            self.add_quotable([piece].into_iter());
+        }
+    }
+
+    fn add_quotable<'t>(&mut self, quotable: impl Iterator<Item = &'t str>) {
+        for piece in quotable {
+            // A message can also have a part of a host.
+            let labels = piece.split('.').filter(|it| it.len() >= SHORTEST_REPEATED);
+            let forms = labels.filter(|it| !is_common(it, "")).chain([piece]);
+            self.quotable.extend(forms.map(str::to_ascii_lowercase));
+            if looks_generated(piece) {
+                self.keys.insert(piece.to_ascii_lowercase());
+            }
+        }
+    }
+
+    fn add_value(&mut self, value: &str, places: &[Span], is_at_own_line: bool) {
+        let pieces = pieces::of(value).map(str::to_ascii_lowercase).collect();
+        self.values.add(IgnoredValue { pieces, is_at_own_line }, places);
+    }
+
+    /// Whether a source is an ignored env file.
+    pub fn has_file(&self, file: SourceId) -> bool {
+        self.files.contains(&file)
+    }
+
+    /// Whether an ignored env file gives this `value` to the variable of a service.
+    pub fn has_entry(&self, name: &str, value: &str) -> bool {
+        !value.is_empty()
+            && self.entries.get(name).is_some_and(|all| all.iter().any(|it| it == value))
+    }
+
+    /// Returns the byte ranges of what variables have supplied to a value of the stack.
+    pub fn in_value(&self, text: &str) -> Vec<Range<usize>> {
+        if self.quotable.is_empty() {
+            return Vec::new();
+        }
+        self.find(text, &self.supplied)
+    }
+
+    /// Returns the byte ranges of the withheld pieces that a `message` can be quoting. Some can be its own words.
+    pub fn in_message(&self, message: &str) -> Vec<Range<usize>> {
+        if self.quotable.is_empty() {
+            return Vec::new();
+        }
+        self.find(message, &self.quotable)
+    }
+
+    /// Returns the byte ranges at which the `message` of a finding at these `places` repeats the ignored values there. In a
+    /// finding about a line of an ignored file, that includes short numbers and common words.
+    pub fn in_finding(&self, message: &str, places: &[Span]) -> Vec<Range<usize>> {
+        let values = places.iter().flat_map(|it| self.values.at(*it));
+        let repeats = values.flat_map(|value| {
+            self.repeats(message, value).filter(|range| {
+                let is_quoted = message[..range.start].ends_with('`');
+                let is_telling = is_quoted || range.len() >= SHORTEST_REPEATED;
+                (value.is_at_own_line && is_telling) || !is_common(&message[range.clone()], "")
+            })
+        });
+        repeats.collect()
+    }
+
+    /// Returns the byte ranges at which the value of a field repeats the ignored variables that are used at its `place`,
+    /// even if they are short numbers or common words.
+    pub fn in_field(&self, text: &str, place: Span) -> Vec<Range<usize>> {
+        let repeats = self.values.at(place).into_iter().flat_map(|it| self.repeats(text, it));
+        repeats.filter(|it| it.len() >= SHORTEST_REPEATED).collect()
+    }
+
+    /// Returns the byte ranges of what variables have supplied to a printed stack. Its own settings have words such as
+    /// `true`, so of the common pieces only numbers and options count.
+    pub fn in_document(&self, text: &str) -> Vec<Range<usize>> {
+        let variables = self.values.all().iter().filter(|it| !it.is_at_own_line);
+        let mut pieces: FxHashSet<String> = FxHashSet::default();
+        for variable in variables {
+            pieces.extend(variable.pieces.iter().cloned());
+        }
+        pieces.retain(|it| it.len() >= SHORTEST_REPEATED && !it.starts_with(char::is_alphabetic));
+
+        let all = IgnoredValue { pieces, is_at_own_line: false };
+        self.repeats(text, &all).chain(self.in_value(text)).collect()
+    }
+
+    /// Returns the byte ranges of the pieces of a `text` that a `value` has too, and that are not public.
+    fn repeats(&self, text: &str, value: &IgnoredValue) -> impl Iterator<Item = Range<usize>> {
+        pieces::ranges(text).filter_map(move |range| {
+            let piece = text[range.clone()].to_ascii_lowercase();
+            let form =
+                pieces::quoted_forms(&piece).into_iter().find(|it| value.pieces.contains(*it))?;
+            (!self.public.contains(form)).then(|| range.start..range.start + form.len())
+        })
+    }
+
+    /// Returns the byte ranges of the `wanted` pieces in a text, and of what is withheld inside its longer ones.
+    fn find(&self, text: &str, wanted: &BTreeSet<String>) -> Vec<Range<usize>> {
+        let mut found = Vec::new();
+        for Range { start, end } in pieces::ranges(text) {
+            let inside = self.find_in_piece(&text[start..end], wanted);
+            found.extend(inside.into_iter().map(|it| start + it.start..start + it.end));
+        }
+        pieces::merged(found)
+    }
+
+    fn find_in_piece(&self, piece: &str, wanted: &BTreeSet<String>) -> Vec<Range<usize>> {
+        let small = piece.to_ascii_lowercase();
+        let forms = pieces::quoted_forms(&small);
+        if forms.iter().any(|it| self.public.contains(*it)) {
+            return Vec::new();
+        }
+
+        if let Some(form) = forms.iter().find(|it| has_whole_or_start(wanted, it)) {
+            std::iter::once(0..form.len()).collect()
+        } else if forms.iter().any(|it| self.longer.contains(*it)) {
+            self.supplied_in(&small).collect()
+        } else if may_contain_key(piece) {
+            self.places_of(&self.keys, &small).collect()
+        } else {
+            Vec::new()
+        }
+    }
+
+    /// Returns the byte ranges of what variables have supplied to a `piece` in small letters.
+    fn supplied_in(&self, piece: &str) -> impl Iterator<Item = Range<usize>> {
+        self.places_of(&self.supplied, piece)
+    }
+
+    fn places_of(
+        &self,
+        parts: &BTreeSet<String>,
+        piece: &str,
+    ) -> impl Iterator<Item = Range<usize>> {
+        let places = parts.iter().flat_map(|it| piece.match_indices(it.as_str()));
+        places.filter(|(_, it)| !self.public.contains(*it)).map(|(at, it)| at..at + it.len())
+    }
+}
+
+/// Whether a set has a `piece`, or one that a message has cut off to this one, which then ends with `…`.
+pub(super) fn has_whole_or_start(set: &BTreeSet<String>, piece: &str) -> bool {
+    let Some(start) = piece.strip_suffix('…').filter(|it| !it.is_empty()) else {
+        return set.contains(piece);
+    };
+    let mut later = set.range::<str, _>((Bound::Included(start), Bound::Unbounded));
+    later.next().is_some_and(|it| it.starts_with(start))
+}

@@ -1,0 +1,107 @@
+//! The value of a service's variable as a commit has it. A report shows a running value only as far as such a text explains it.
+
+use std::borrow::Cow;
+use std::ops::Range;
+
+use crate::secret::is_secret_name;
+use crate::source::{Sources, Span};
+use crate::stack::environment::Environment;
+use crate::stack::model::Variable;
+use crate::value::interpolation::{Operator, substitute};
+use crate::yaml::{self, Value};
+
+/// A value such as `debug` or `redis://:${PASSWORD}@cache/0`.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct CommittedValue {
+    /// The variable of the service. Only a value without variables counts for any other too.
+    pub name: Option<String>,
+    /// The text before, between and after the variables of the deploy.
+    known: Vec<String>,
+    pub variables: Vec<CommittedVariable>,
+}
+
+/// A variable of the deploy in a [`CommittedValue`].
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct CommittedVariable {
+    pub name: String,
+    /// Its default, or its value in a committed env file. One that sounds secret has none.
+    pub public_value: Option<String>,
+}
+
+impl CommittedValue {
+    /// Returns a value that has no variables.
+    pub fn literal(text: String) -> Self {
+        Self { name: None, known: vec![text], variables: Vec::new() }
+    }
+
+    /// Returns the value of an `entry` of `environment`, if it has variables. `tracked` are those that Git has.
+    pub fn with_variables(
+        entry: &Variable,
+        sources: &Sources,
+        tracked: &Environment,
+    ) -> Option<Self> {
+        let name = &entry.name.value;
+        let written = written_string(entry.place.span, sources).filter(|it| it.contains('$'))?;
+        let is_list_item = entry.place.span.contains(entry.name.span());
+        let text = if is_list_item { written.split_once('=')?.1 } else { &written };
+
+        let mut known = Vec::new();
+        let mut variables = Vec::new();
+        let mut copied = 0;
+        for used in substitute(text, &|_| None).uses {
+            known.push(text.get(copied..used.range.start)?.replace("$$", "$"));
+            copied = used.range.end;
+
+            let has_default =
+                matches!(used.operator, Some(Operator::DefaultIfEmpty | Operator::DefaultIfUnset));
+            let value = tracked.get(&used.name).cloned().or(has_default.then_some(used.argument));
+            let public_value = value.filter(|_| !is_secret_name(&used.written));
+            variables.push(CommittedVariable { name: used.written, public_value });
+        }
+        known.push(text.get(copied..)?.replace("$$", "$"));
+        (!variables.is_empty()).then(|| Self { name: Some(name.clone()), known, variables })
+    }
+
+    /// Returns the text with the `value` of each variable, if all have one.
+    pub fn filled<'a>(
+        &'a self,
+        value: impl Fn(&'a CommittedVariable) -> Option<&'a String>,
+    ) -> Option<String> {
+        let mut text = self.known[0].clone();
+        for (variable, after) in self.variables.iter().zip(&self.known[1..]) {
+            text.extend([value(variable)?.as_str(), after]);
+        }
+        Some(text)
+    }
+
+    /// Returns the byte range that each variable has in a `running` value, or `None` if that has other text around them.
+    pub fn ranges_in(&self, running: &str) -> Option<Vec<Range<usize>>> {
+        let [first, middle @ .., last] = &self.known[..] else {
+            return (self.known[0] == running).then(Vec::new);
+        };
+        running.strip_circumfix(first.as_str(), last.as_str())?;
+
+        let end = running.len() - last.len();
+        let mut start = first.len();
+        let mut ranges = Vec::new();
+        for between in middle {
+            let at = start + running[start..end].find(between.as_str())?;
+            ranges.push(start..at);
+            start = at + between.len();
+        }
+        ranges.push(start..end);
+        Some(ranges)
+    }
+}
+
+/// Returns the string at a `span` of a stack file as it is written, with its variables, but without YAML's quotes.
+pub(crate) fn written_string(span: Span, sources: &Sources) -> Option<Cow<'_, str>> {
+    let text = sources.get(span.source).text.get(span.range())?;
+    if !text.starts_with(['"', '\'', '|', '>']) {
+        return Some(text.into());
+    }
+    match yaml::parse(span.source, text).root.value {
+        Value::Text(value) => Some(value.into()),
+        _ => None,
+    }
+}

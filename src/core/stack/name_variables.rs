@@ -1,0 +1,86 @@
+//! Finds the images of a stack and the hosts that a proxy serves for it, and the variables that supply them.
+
+use std::collections::BTreeSet;
+
+use crate::cluster::served_hosts;
+use crate::source::{Sources, Span};
+use crate::stack::committed_value::written_string;
+use crate::stack::{Service, Stack};
+use crate::swarm::convert::IMAGE_LABEL;
+use crate::swarm::spec::ServiceSpec;
+use crate::value::interpolation::substitute;
+
+/// What a reviewer has to read in a release.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum NameKind {
+    Image,
+    /// A host that a proxy serves.
+    Host,
+}
+
+/// A variable of the deploy that supplies such a name, or a part of it.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct NameVariable {
+    pub kind: NameKind,
+    pub name: String,
+}
+
+/// Returns the images and the served hosts of a service.
+pub fn names_in(spec: &ServiceSpec) -> Vec<(NameKind, &str)> {
+    let container = &spec.task_template.container_spec;
+    let images = spec.labels.get(IMAGE_LABEL).into_iter().chain([&container.image]);
+
+    let labels =
+        spec.labels.iter().chain(&container.labels).map(|(name, value)| (&**name, &**value));
+    let entries = labels.chain(container.env.iter().filter_map(|it| it.split_once('=')));
+    let hosts = entries.flat_map(|(name, value)| served_hosts(name, value));
+    images.map(|it| (NameKind::Image, &**it)).chain(hosts.map(|it| (NameKind::Host, it))).collect()
+}
+
+/// Returns the variables that supply such names to any service of a `stack`.
+pub fn of_stack(stack: &Stack, sources: &Sources) -> BTreeSet<NameVariable> {
+    stack.services.iter().flat_map(|it| of_service(it, sources)).collect()
+}
+
+/// Returns the variables that supply such names to a `service`.
+pub fn of_service(service: &Service, sources: &Sources) -> BTreeSet<NameVariable> {
+    let mut found = BTreeSet::new();
+    let mut add = |kind, text: &str| {
+        let uses = substitute(text, &|_| None).uses;
+        found.extend(uses.into_iter().map(|it| NameVariable { kind, name: it.name }));
+    };
+
+    if let Some(image) = service.image.as_ref().and_then(|it| written_string(it.span(), sources)) {
+        add(NameKind::Image, &image);
+    }
+    for (name, span) in labels_and_variables(service) {
+        let Some(written) = written_string(span, sources).filter(|it| it.contains('$')) else {
+            continue;
+        };
+        // An item of a list starts with its name.
+        let value = written
+            .split_once('=')
+            .filter(|(key, _)| !key.contains('('))
+            .map_or(&*written, |it| it.1);
+        // A variable can also be a whole rule. It then supplies whatever host that has.
+        let is_whole_rule = !value.contains('(') && !served_hosts(name, "Host(a)").is_empty();
+        let hosts = served_hosts(name, value);
+        if hosts.is_empty() && is_whole_rule {
+            add(NameKind::Host, value);
+        }
+        hosts.into_iter().for_each(|it| add(NameKind::Host, it));
+    }
+
+    let passed = service.environment.iter().filter(|it| it.from_shell || it.value.is_none());
+    let passed = passed.map(|it| &it.name.value).filter(|it| !served_hosts(it, "a").is_empty());
+    found.extend(passed.map(|it| NameVariable { kind: NameKind::Host, name: it.clone() }));
+    found
+}
+
+/// Returns the name of each label and variable of a service, with the span of its value.
+fn labels_and_variables(service: &Service) -> impl Iterator<Item = (&str, Span)> {
+    let labels = service.labels.iter().chain(service.deploy.iter().flat_map(|it| &it.labels));
+    let variables = service.environment.iter().filter(|it| it.env_file.is_none());
+    let labels = labels.map(|it| (it.name.value.as_str(), it.value.span()));
+    labels.chain(variables.map(|it| (it.name.value.as_str(), it.place.span)))
+}

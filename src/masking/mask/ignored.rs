@@ -1,0 +1,52 @@
+//! The values of the env files that Git ignores, as the filter on finished output searches for them.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use swarm_plan_core::memo::{MultiSearchMode, searcher};
+use swarm_plan_core::private::pieces;
+
+use crate::masking::mask::matcher::SecretMatcher;
+use crate::masking::mask::public::{PublicText, TextKind};
+
+/// The number of digits to which reports shorten a digest.
+const SHORT_DIGEST: usize = 12;
+
+/// These values, and the names among them that a report shows.
+#[derive(Debug, Default)]
+pub(super) struct IgnoredValues {
+    /// Those of the files that a deploy script loads.
+    pub loaded: SecretMatcher,
+    /// Those of the files that the user names. Unlike the others, they can be sent to a registry as a part of an image.
+    pub named: SecretMatcher,
+    /// The pieces of the images and hosts that a comparison with a swarm shows.
+    shown: BTreeSet<String>,
+}
+
+impl IgnoredValues {
+    /// Leaves a piece of an image or a host readable.
+    pub(super) fn show(&mut self, piece: &str) {
+        if piece.bytes().all(|it| it.is_ascii_hexdigit()) {
+            self.shown.extend(piece.get(..SHORT_DIGEST).map(str::to_owned));
+        }
+        self.shown.extend([piece.to_owned(), piece.to_ascii_lowercase()]);
+    }
+
+    /// Returns the byte ranges of a `report` that are to be hidden.
+    pub(super) fn find(&self, report: &str, public: &mut PublicText) -> Vec<Range<usize>> {
+        let mut found = self.loaded.find(report, TextKind::Report, public);
+        found.extend(self.named.find(report, TextKind::Report, public));
+        if found.is_empty() || self.shown.is_empty() {
+            return found;
+        }
+
+        let finder = searcher(&self.shown, MultiSearchMode::Longest);
+        let shown = finder.iter().flat_map(|it| it.find_iter(report));
+        let shown = pieces::merged(shown.map(|it| it.range()).collect());
+        found.retain(|word| {
+            let around = shown.get(shown.partition_point(|it| it.end < word.end));
+            around.is_none_or(|it| word.start < it.start)
+        });
+        found
+    }
+}
