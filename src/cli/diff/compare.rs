@@ -20,7 +20,7 @@ use crate::change::swarm_values::RealSwarm;
 use crate::cli::args::GlobalArgs;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::pair::{OldSideSource, StackPair};
-use crate::cli::diff::saved::{self, CurrentChanges};
+use crate::cli::diff::saved::{self, CurrentChanges, NewObjects};
 use crate::cli::error::Error;
 use crate::cli::live;
 use crate::cli::plan as planning;
@@ -65,7 +65,7 @@ pub(super) struct Comparer<'a> {
     /// The scripts that deploy a stack which the change touches.
     pub used_scripts: BTreeSet<String>,
     /// The stacks so far, for `--output` and `--check`.
-    pub saved: CurrentChanges<Vec<ComparedStack>>,
+    pub saved: CurrentChanges,
     /// Whether the deploy of one of them changes anything.
     pub has_differences: bool,
 }
@@ -342,6 +342,7 @@ impl<'a> Comparer<'a> {
             };
             self.saved.masked.push(json(reviewed)?);
             self.saved.unmasked.push(json(&saved::unmasked(reviewed))?);
+            self.saved.new_objects.push(NewObjects::of(reviewed.diff));
         }
         Ok(ComparedStack::of(about, is_new, reviewed, self.options, |it| {
             compared::settle(it, self.options.policy)

@@ -14,9 +14,7 @@ use crate::cli::history_tip;
 use crate::cli::outcome::Outcome;
 use crate::cli::page_origin;
 use crate::cli::terminal::Terminal;
-use crate::output::{
-    ComparedChange, ComparedStack, JsonShape, PlanFormat, Problem, ReportOptions, StackState,
-};
+use crate::output::{ComparedChange, JsonShape, PlanFormat, Problem, ReportOptions, StackState};
 use crate::repository::disk::Checkout;
 use crate::repository::phase::Phase;
 use crate::review::{status_findings, verdict};
@@ -25,7 +23,7 @@ use crate::review::{status_findings, verdict};
 pub(super) struct Compared {
     pub change: ComparedChange,
     /// The stacks in the forms that `--output` and `--check` need.
-    pub saved: CurrentChanges<Vec<ComparedStack>>,
+    pub saved: CurrentChanges,
     /// Whether `--exit-code` has a reason to fail.
     pub has_differences: bool,
 }

@@ -9,7 +9,9 @@ use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 use swarm_plan_core::plan::diff::Outcome;
 
+use crate::cli::diff::saved::hidden_values::HiddenValues;
 use crate::cli::diff::saved::masked_value::{MaskMeaning, has_hash, has_mask};
+use crate::cli::diff::saved::new_objects::SentParts;
 use crate::output::SAVED_AS_HASH;
 
 /// The outcome of a field that depends on an unknown value.
@@ -36,6 +38,9 @@ struct SavedChange {
     name: Value,
     #[serde(deserialize_with = "whole_edits")]
     fields: Vec<SavedField>,
+    /// Only the unmasked document has this.
+    #[serde(default)]
+    sent: SentParts,
 }
 
 #[derive(Deserialize, PartialEq)]
@@ -112,15 +117,15 @@ pub(super) const OTHER_CHANGES: &str = "the deploy no longer makes the saved cha
 pub(super) struct SavedComparison {
     /// Decides which real values match a mask in a saved name or new value.
     new_masks: MaskMeaning,
-    /// The real values behind those masks so far, in the order of the file.
-    pub hidden_values: Vec<Value>,
+    /// The real values that the file doesn't show, as far as it has been compared.
+    pub hidden_values: HiddenValues,
 }
 
 impl SavedComparison {
     /// Starts the comparison with a file that `has_hash` of its hidden values, or doesn't.
     pub(super) fn new(has_hash: bool) -> Self {
         let new_masks = if has_hash { MaskMeaning::AnyText } else { MaskMeaning::SameLength };
-        Self { new_masks, hidden_values: Vec::new() }
+        Self { new_masks, hidden_values: HiddenValues::default() }
     }
 
     /// Returns a message for each service whose version has changed, or else one if the steps differ.
@@ -157,6 +162,7 @@ impl SavedComparison {
         }
 
         self.collect_hidden(&saved.name, &unmasked.name);
+        self.collect_sent(saved, &unmasked.sent);
         let mut current: Vec<_> = masked.fields.iter().zip(&unmasked.fields).collect();
         for saved in &saved.fields {
             let same = current.iter().position(|&(masked, unmasked)| {
@@ -187,7 +193,17 @@ impl SavedComparison {
     /// Keeps the `real` value if the `saved` one hides a part of it. A value with a hash was taken from the running service.
     fn collect_hidden(&mut self, saved: &Value, real: &Value) {
         if has_mask(saved) && !has_hash(real) {
-            self.hidden_values.push(real.clone());
+            self.hidden_values.masked.push(real.clone());
+        }
+    }
+
+    /// Keeps the known `parts` of a new object. They are described by its `saved` name, which can be printed.
+    fn collect_sent(&mut self, saved: &SavedChange, parts: &SentParts) {
+        let object = &saved.effect.object;
+        let name = saved.name.as_str().unwrap_or_default();
+        for (part, value) in [("content", &parts.content), ("definition", &parts.settings)] {
+            let described = value.clone().map(|it| (format!("{part} of {object} {name}"), it));
+            self.hidden_values.sent.extend(described);
         }
     }
 }

@@ -1,4 +1,5 @@
-//! The hash with which saved changes notice that a hidden value was replaced, since all masks look alike.
+//! The hash with which saved changes notice that a hidden value was replaced, since all masks look alike. It also covers
+//! what the deploy sends for new objects, which the changes only name.
 
 use std::num::NonZeroU32;
 
@@ -7,12 +8,16 @@ use base64::engine::general_purpose::STANDARD;
 use ring::pbkdf2;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use swarm_plan_core::plural::join_at_most;
 
 /// The field of the saved document that has the hash.
 pub(super) const FIELD: &str = "hidden_values";
 
 /// Makes each guess slow for someone who has the file. It is a part of the format, so a file cannot ask for more.
 const ITERATIONS: NonZeroU32 = NonZeroU32::new(100_000).expect("not zero");
+
+/// The most values that a message names as those that might have changed.
+const MAX_SUSPECTS: usize = 6;
 
 /// One salted hash of all new values that a file hides. A hash for each would be slower to check, and easier to guess.
 #[derive(Serialize, Deserialize)]
@@ -21,31 +26,70 @@ pub(super) struct HiddenValuesHash {
     salt: String,
     /// In base64.
     pbkdf2_sha256: String,
+    /// The parts of new objects that the hash covers, such as `content of config shop_site`. Those that were unknown are
+    /// left out, and the files of earlier releases have none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    covers: Vec<String>,
+}
+
+/// The real values that a file doesn't show.
+#[derive(Default)]
+pub(super) struct HiddenValues {
+    /// Those behind its masks, in the order of the file.
+    pub masked: Vec<Value>,
+    /// The known parts of its new objects, each with a description, in the order of the file.
+    pub sent: Vec<(String, Value)>,
+}
+
+impl HiddenValues {
+    pub(super) fn is_empty(&self) -> bool {
+        self.masked.is_empty() && self.sent.is_empty()
+    }
 }
 
 impl HiddenValuesHash {
     /// Hashes the real `values` with a random salt.
-    pub(super) fn new(values: &[Value]) -> Result<Self, getrandom::Error> {
+    pub(super) fn new(values: HiddenValues) -> Result<Self, getrandom::Error> {
         let mut salt = [0; 16];
         getrandom::fill(&mut salt)?;
-        Ok(Self::with_salt(STANDARD.encode(salt), values))
+        let salt = STANDARD.encode(salt);
+
+        let (covers, sent): (Vec<_>, Vec<_>) = values.sent.into_iter().unzip();
+        Ok(Self { pbkdf2_sha256: hash(&salt, [values.masked, sent].concat()), salt, covers })
     }
 
-    /// Whether these are the real `values` behind the masks.
-    pub(super) fn is_of(&self, values: &[Value]) -> bool {
-        Self::with_salt(self.salt.clone(), values).pbkdf2_sha256 == self.pbkdf2_sha256
-    }
+    /// Says how the current `values` differ from the hashed ones, if they do.
+    pub(super) fn difference(&self, values: HiddenValues) -> Option<String> {
+        let mut suspects = Vec::new();
+        if !values.masked.is_empty() || self.covers.is_empty() {
+            suspects.push("a hidden value".to_owned());
+        }
 
-    fn with_salt(salt: String, values: &[Value]) -> Self {
-        let text = Value::from(values).to_string();
-        let mut hash = [0; 32];
-        pbkdf2::derive(
-            pbkdf2::PBKDF2_HMAC_SHA256,
-            ITERATIONS,
-            salt.as_bytes(),
-            text.as_bytes(),
-            &mut hash,
-        );
-        Self { salt, pbkdf2_sha256: STANDARD.encode(hash) }
+        let mut hashed = values.masked;
+        let mut sent = values.sent.into_iter();
+        for covered in &self.covers {
+            let Some((_, value)) = sent.find(|(description, _)| description == covered) else {
+                return Some(format!("the review had the {covered}, which this job cannot see"));
+            };
+            hashed.push(value);
+            suspects.push(format!("the {covered}"));
+        }
+
+        let has_changed = hash(&self.salt, hashed) != self.pbkdf2_sha256;
+        has_changed.then(|| format!("{} has changed", join_at_most(&suspects, MAX_SUSPECTS, "or")))
     }
+}
+
+/// Returns the hash in base64.
+fn hash(salt: &str, values: Vec<Value>) -> String {
+    let text = Value::from(values).to_string();
+    let mut hash = [0; 32];
+    pbkdf2::derive(
+        pbkdf2::PBKDF2_HMAC_SHA256,
+        ITERATIONS,
+        salt.as_bytes(),
+        text.as_bytes(),
+        &mut hash,
+    );
+    STANDARD.encode(hash)
 }

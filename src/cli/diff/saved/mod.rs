@@ -2,12 +2,16 @@
 //! still make them.
 //!
 //! Start at `check_and_save`. `changes` compares the saved changes with the current ones, and `names` restores the
-//! saved stack names beforehand. `masked_value` reads the masks in the file, and `hidden_values` hashes what they hide.
+//! saved stack names beforehand. `masked_value` reads the masks in the file, and `hidden_values` hashes what they hide,
+//! together with what `new_objects` collects.
 
 mod changes;
 mod hidden_values;
 mod masked_value;
 mod names;
+mod new_objects;
+
+pub(super) use new_objects::NewObjects;
 
 use std::collections::BTreeMap;
 use std::io;
@@ -22,6 +26,7 @@ use termcolor::NoColor;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::saved::changes::{Counterparts, OTHER_CHANGES, SavedComparison, SavedDiff};
 use crate::cli::diff::saved::hidden_values::HiddenValuesHash;
+use crate::cli::diff::saved::new_objects::items;
 use crate::cli::error::Error;
 use crate::cli::error::path_for_display;
 use crate::cli::{terminal, write};
@@ -50,13 +55,22 @@ fn not_saved_changes(path: &Path, why: &str) -> Error {
     Error::usage(format!("{} was not written by `diff --output`{why}", path_for_display(path)))
 }
 
-/// The current changes in both forms that `--check` needs.
+/// The current changes in the forms that `--check` needs. Each list has one item for each stack.
 #[derive(Default)]
-pub(super) struct CurrentChanges<T> {
+pub(super) struct CurrentChanges {
     /// The form that `--output` saves.
-    pub masked: T,
+    pub masked: Vec<ComparedStack>,
     /// The form with the real values, which is only compared.
-    pub unmasked: T,
+    pub unmasked: Vec<ComparedStack>,
+    pub new_objects: Vec<NewObjects>,
+}
+
+/// The [`CurrentChanges`] as JSON.
+struct CurrentDocuments {
+    /// The text that `--output` saves.
+    masked: String,
+    /// The real values, with what is sent for new objects.
+    unmasked: Value,
 }
 
 /// Verifies the changes of the `stacks` against the `expected` ones of `--check`, and then writes them atomically to
@@ -64,7 +78,7 @@ pub(super) struct CurrentChanges<T> {
 pub(super) fn check_and_save(
     args: &Arguments,
     expected: Option<SavedChanges>,
-    stacks: CurrentChanges<Vec<ComparedStack>>,
+    stacks: CurrentChanges,
     shape: JsonShape,
 ) -> Result<bool, Error> {
     // If Docker rejects the only stack, there is nothing to save, and the report says why.
@@ -89,15 +103,14 @@ pub(super) fn check_and_save(
     Ok(true)
 }
 
-/// Returns the text to save: the masked `document`, with a hash of the new values that it hides, if there are any.
-fn with_hash_of_hidden_values(document: &CurrentChanges<String>) -> io::Result<String> {
+/// Returns the text to save: the masked `document`, with a hash of the new values that it does not show, if there are any.
+fn with_hash_of_hidden_values(document: &CurrentDocuments) -> io::Result<String> {
     let mut masked: Value = serde_json::from_str(&document.masked)?;
-    let unmasked: Value = serde_json::from_str(&document.unmasked)?;
 
     // A later `--check` collects the values in the same way.
     let mut comparison = SavedComparison::new(true);
     differences(
-        &Counterparts { saved: &masked, masked: &masked, unmasked: &unmasked },
+        &Counterparts { saved: &masked, masked: &masked, unmasked: &document.unmasked },
         &mut comparison,
     )?;
     if comparison.hidden_values.is_empty() {
@@ -105,7 +118,7 @@ fn with_hash_of_hidden_values(document: &CurrentChanges<String>) -> io::Result<S
     }
 
     masked[hidden_values::FIELD] =
-        serde_json::to_value(HiddenValuesHash::new(&comparison.hidden_values)?)?;
+        serde_json::to_value(HiddenValuesHash::new(comparison.hidden_values)?)?;
     let mut text = NoColor::new(Vec::new());
     write_json(&mut text, &masked)?;
     String::from_utf8(text.into_inner()).map_err(io::Error::other)
@@ -133,11 +146,10 @@ pub(super) fn tip_for_report(args: &Arguments) -> Option<String> {
 /// values, which must not be printed.
 fn differences_from_saved(
     SavedChanges { path, document: saved }: SavedChanges,
-    document: &CurrentChanges<String>,
+    document: &CurrentDocuments,
 ) -> Result<Vec<String>, Error> {
     let not_a_saved_diff = || not_saved_changes(&path, "");
     let masked: Value = serde_json::from_str(&document.masked).unwrap_or_default();
-    let unmasked: Value = serde_json::from_str(&document.unmasked).unwrap_or_default();
     let hash = Option::<HiddenValuesHash>::deserialize(&saved[hidden_values::FIELD])
         .map_err(|_| not_a_saved_diff())?;
     let saved = as_one_of_several(&saved, &masked).unwrap_or(saved);
@@ -154,12 +166,14 @@ fn differences_from_saved(
         )]);
     }
 
-    let documents = Counterparts { saved: &saved, masked: &masked, unmasked: &unmasked };
+    let documents = Counterparts { saved: &saved, masked: &masked, unmasked: &document.unmasked };
     let mut comparison = SavedComparison::new(hash.is_some());
     // Serde's message could quote a secret.
     let mut messages = differences(&documents, &mut comparison).map_err(|_| not_a_saved_diff())?;
-    if messages.is_empty() && hash.is_some_and(|it| !it.is_of(&comparison.hidden_values)) {
-        messages.push(format!("{OTHER_CHANGES}: a hidden value has changed"));
+    if messages.is_empty()
+        && let Some(difference) = hash.and_then(|it| it.difference(comparison.hidden_values))
+    {
+        messages.push(format!("{OTHER_CHANGES}: {difference}"));
     }
     Ok(messages)
 }
@@ -248,15 +262,23 @@ pub(super) fn unmasked<'a>(reviewed: &ReviewedComparison<'a>) -> ReviewedCompari
 }
 
 /// Returns the documents with the changes of some stacks.
-fn render(
-    stacks: CurrentChanges<Vec<ComparedStack>>,
-    shape: JsonShape,
-) -> Result<CurrentChanges<String>, Error> {
+fn render(stacks: CurrentChanges, shape: JsonShape) -> Result<CurrentDocuments, Error> {
     let text = |stacks| {
         let mut out = NoColor::new(Vec::new());
         let change = ComparedChange { stacks, shape, ..ComparedChange::default() };
         change.write_json(&mut out).map(|()| String::from_utf8_lossy(out.get_ref()).into_owned())
     };
     let masked = stream::without_secrets(&text(stacks.masked)?).into_owned();
-    Ok(CurrentChanges { masked, unmasked: text(stacks.unmasked)? })
+
+    let mut unmasked: Value =
+        serde_json::from_str(&text(stacks.unmasked)?).map_err(io::Error::from)?;
+    let diffs: Vec<&mut Value> = if unmasked["stacks"].is_array() {
+        items(&mut unmasked, "stacks").map(|it| &mut it["diff"]).collect()
+    } else {
+        vec![&mut unmasked]
+    };
+    for (diff, new_objects) in diffs.into_iter().zip(stacks.new_objects) {
+        new_objects.add_to(diff);
+    }
+    Ok(CurrentDocuments { masked, unmasked })
 }
