@@ -1,11 +1,17 @@
 //! `swarm-plan unused`: lists the objects of a swarm that nothing uses, and the commands that
 //! remove them.
 
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+use std::time::Duration;
+
 use clap::Args;
 use serde_json::Value;
 use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::{Object, Step, verdict};
-use swarm_plan_core::unused::{Declared, ObjectUsers, Swarm, removable};
+use swarm_plan_core::unused::{
+    BranchAdditions, Declared, MAX_BRANCH_AGE, ObjectUsers, SpareReason, Swarm, Unused, removable,
+};
 
 use crate::cli::args::{GlobalArgs, ListFormat};
 use crate::cli::error::Error;
@@ -15,7 +21,7 @@ use crate::cli::swarm_args::EngineArgs;
 use crate::cli::terminal::{self, Terminal};
 use crate::output::UnusedReport;
 use crate::remote::engine::{List, Session};
-use crate::repository::disk::Disk;
+use crate::repository::disk::{Disk, branches, clock, is_yaml};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -26,6 +32,16 @@ pub(super) struct Arguments {
     pub format: ListFormat,
 }
 
+/// What the repository says about the objects of the swarm.
+struct RepositoryObjects {
+    root: PathBuf,
+    declared: Declared,
+    /// The number of stacks.
+    stacks: usize,
+    /// Those of their files that are not named like YAML, relative to the root.
+    stack_files: BTreeSet<String>,
+}
+
 /// Runs `unused`: prints the configs, secrets and networks of a swarm that neither its services nor the repository's
 /// stack files use, with the commands that remove them. Fails if the manager cannot be read.
 pub(super) fn run(
@@ -33,7 +49,7 @@ pub(super) fn run(
     global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let (declared, stacks) = declared_objects(global)?;
+    let repository = declared_objects(global)?;
 
     let target = args.engine.target()?;
     let mut session = Session::open(&target)?;
@@ -53,7 +69,7 @@ pub(super) fn run(
         terminal::complain(&format!("cannot read the {list}: {place} forbids GET /{list}"));
     }
 
-    let mut users = ObjectUsers::new(&swarm, &nodes, &declared, session.now());
+    let mut users = ObjectUsers::new(&swarm, &nodes, &repository.declared, session.now());
     let mut unused = removable(&swarm);
     // A failing service may be reverted to a version that needs an object. `kept` is a note about such objects.
     let kept = UnusedReport::kept_for_reverts(&unused, &users);
@@ -72,9 +88,19 @@ pub(super) fn run(
         }
     }
 
+    // The manager's clock has stamped the objects. A fixed time counts only if it is later, because builds set it to
+    // that of their last commit.
+    let now = Duration::from_millis(session.now()).max(clock::fixed_time().unwrap_or_default());
+    spare_objects_of_coming_deploys(&mut unused, &repository, now);
+
     let nodes = host_names(&nodes);
-    let report =
-        UnusedReport { source: &place, unused: &unused, unknown: &unknown, nodes: &nodes, stacks };
+    let report = UnusedReport {
+        source: &place,
+        unused: &unused,
+        unknown: &unknown,
+        nodes: &nodes,
+        stacks: repository.stacks,
+    };
     let swarm = args.engine.selection();
     match args.format {
         ListFormat::Json => {
@@ -91,13 +117,37 @@ pub(super) fn run(
     Ok(Outcome::Clean)
 }
 
+/// Marks the objects that no command should remove, because they are new at the time `now`, or a branch adds them.
+fn spare_objects_of_coming_deploys(
+    unused: &mut [Unused],
+    repository: &RepositoryObjects,
+    now: Duration,
+) {
+    let mut additions = BranchAdditions::default();
+    if unused.iter().any(|it| !it.is_new(now)) {
+        let files: Vec<&str> = repository.stack_files.iter().map(String::as_str).collect();
+        let since = now.saturating_sub(MAX_BRANCH_AGE).as_secs();
+        for edit in branches::recent_edits(&repository.root, &files, since) {
+            additions.add(edit.branch, edit.old, edit.new);
+        }
+    }
+
+    for object in unused {
+        object.spared = if object.is_new(now) {
+            Some(SpareReason::New)
+        } else {
+            additions.branch_with(object).map(|it| SpareReason::Branch(it.to_owned()))
+        };
+    }
+}
+
 /// Reads the objects, and the services and tasks that can use them.
 fn read_swarm(session: &mut Session) -> Result<Swarm, Error> {
     // Read the objects before their users, so that one that is created in between is never listed
     // as unused.
-    let configs = session.ask(List::Configs)?;
-    let secrets = session.ask(List::Secrets)?;
-    let networks = session.ask(List::Networks)?;
+    let configs = session.ask(List::DatedConfigs)?;
+    let secrets = session.ask(List::DatedSecrets)?;
+    let networks = session.ask(List::DatedNetworks)?;
 
     // Without the services or the tasks, any object could be in use.
     let services = session.need(List::Services)?;
@@ -119,10 +169,10 @@ fn host_names(nodes: &[Value]) -> Vec<String> {
     names
 }
 
-/// Returns the objects that the stack files of the repository declare, and the number of stacks.
+/// Returns the objects that the stack files of the repository declare.
 ///
 /// The next deploy may need an object that no running service uses, such as a secret that was created in advance.
-fn declared_objects(global: &GlobalArgs) -> Result<(Declared, usize), Error> {
+fn declared_objects(global: &GlobalArgs) -> Result<RepositoryObjects, Error> {
     let mut projects = OpenProjects::new(global)?;
     let here = projects.current_dir.clone();
     let project = projects.project_containing(&here, SearchDepth::Whole)?;
@@ -150,5 +200,9 @@ fn declared_objects(global: &GlobalArgs) -> Result<(Declared, usize), Error> {
             }
         }
     }
-    Ok((declared, stacks.len()))
+
+    // Git finds the YAML files by a pattern, which keeps its command line short.
+    let files = stacks.iter().flat_map(|it| &it.files);
+    let stack_files = files.filter(|it| !is_yaml(it.as_ref())).cloned().collect();
+    Ok(RepositoryObjects { root, declared, stacks: stacks.len(), stack_files })
 }

@@ -1,7 +1,7 @@
 //! The output of `unused`: the commands that remove unused objects, as text or JSON. The JSON types
 //! and their comments generate `schemas/unused.schema.json`.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 
 use serde::Serialize;
@@ -15,7 +15,7 @@ use crate::output::schema;
 use crate::rules::advice::SuggestedAction;
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::stack::Object;
-use swarm_plan_core::unused::{ObjectUsers, Unused};
+use swarm_plan_core::unused::{MIN_AGE, ObjectUsers, SpareReason, Unused};
 
 use crate::masking::escape::write_json;
 use crate::output::status_symbols::StatusSymbol;
@@ -56,7 +56,7 @@ struct Document<'a> {
     /// The number of stacks in the repository. Objects that their files declare are not unused.
     stacks: usize,
     unused: Vec<Entry<'a>>,
-    /// The commands that remove everything in `unused`, in order.
+    /// The commands that remove everything in `unused` that is not `spared`, in order.
     commands: Vec<String>,
     /// The lists that the manager, or a proxy in front of it, does not show.
     #[cfg_attr(test, schemars(extend("items" = { "type": "string", "enum": KINDS.map(list) })))]
@@ -73,6 +73,9 @@ struct Entry<'a> {
     name: &'a str,
     /// The stack that created it, or null.
     stack: Option<&'a str>,
+    /// Why no command removes it, such as `it is younger than 24 hours`. Absent if a command does.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    spared: Option<String>,
 }
 
 /// Each node has its own volumes: the command lists the unused ones of one node.
@@ -124,6 +127,7 @@ impl UnusedReport<'_> {
             id: &it.id,
             name: &it.name,
             stack: it.stack.as_deref(),
+            spared: it.spared.as_ref().map(|reason| explain(reason, 1)),
         });
         let document = Document {
             schema: SCHEMA,
@@ -169,12 +173,7 @@ impl UnusedReport<'_> {
             let verb = if self.unused.len() == 1 { "is" } else { "are" };
             page.verdict(status, &format!("{counts} {verb} unused"))?;
             kept.iter().try_for_each(|it| page.line(2, &format!("Another {it}.")))?;
-
-            page.blank()?;
-            page.line(0, "To remove everything that is unused:")?;
-            for command in self.commands(swarm) {
-                page.command(2, &command)?;
-            }
+            self.write_removal(swarm, page)?;
         }
 
         page.blank()?;
@@ -196,8 +195,33 @@ impl UnusedReport<'_> {
         page.line(0, "An unused volume might still hold the data of a service that moved to a different node.")
     }
 
+    /// Writes which objects are spared and why, and then the commands that remove the others.
+    fn write_removal(&self, swarm: &SwarmSelection, page: &mut TerminalPage) -> io::Result<()> {
+        let mut spared: BTreeMap<&SpareReason, Vec<String>> = BTreeMap::new();
+        for object in self.unused {
+            if let Some(reason) = &object.spared {
+                let name = format!("{} {}", object.object.word(), object.name);
+                spared.entry(reason).or_default().push(name);
+            }
+        }
+        for (reason, names) in &spared {
+            let why = explain(reason, names.len());
+            page.line(2, &format!("Keep {}, because {why}.", join_abbreviated(names)))?;
+        }
+
+        let commands = self.commands(swarm);
+        if commands.is_empty() {
+            return Ok(());
+        }
+        let subject = if spared.is_empty() { "everything that is unused" } else { "the rest" };
+        page.blank()?;
+        page.line(0, &format!("To remove {subject}:"))?;
+        commands.iter().try_for_each(|it| page.command(2, it))
+    }
+
+    /// Returns the objects of one kind that a command removes.
     fn of(&self, kind: Object) -> impl Iterator<Item = &Unused> {
-        self.unused.iter().filter(move |it| it.object == kind)
+        self.unused.iter().filter(move |it| it.object == kind && it.spared.is_none())
     }
 
     /// Returns an `rm` command for each kind. The objects do not depend on each other, so any order
@@ -215,6 +239,19 @@ impl UnusedReport<'_> {
             Some(removal.arguments(names).into())
         };
         KINDS.iter().filter_map(command).collect()
+    }
+}
+
+/// Returns the clause that says why this `count` of objects is spared.
+fn explain(reason: &SpareReason, count: usize) -> String {
+    const SECONDS_PER_HOUR: u64 = 3600;
+
+    let (subject, object) = if count == 1 { ("it is", "it") } else { ("they are", "them") };
+    match reason {
+        SpareReason::New => {
+            format!("{subject} younger than {} hours", MIN_AGE.as_secs() / SECONDS_PER_HOUR)
+        }
+        SpareReason::Branch(name) => format!("the branch {name} adds {object} to a stack file"),
     }
 }
 

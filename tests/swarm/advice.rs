@@ -62,7 +62,7 @@ fn the_commands_for_services_do_what_they_promise() {
     // Without the job, nothing uses these objects.
     user.swarm.docker(&["service", "rm", "shop_migrate"]).unwrap();
     user.write(&[("api", "init: true")], "");
-    let report = user.ask("unused", "");
+    let report = user.ask_unused();
     for (words, path, name) in [("secret rm", "/secrets", "key"), ("config rm", "/configs", "page")]
     {
         user.follow(&report, words);
@@ -267,7 +267,7 @@ fn the_commands_for_objects_do_what_they_promise() {
     user.shell(&format!("git init -q && {commit} && git rm -q stack.yml deploy.sh")).exits(0);
     user.follow(&user.shell("COLUMNS=1000 swarm-plan diff --git HEAD").out, "stack rm");
     assert_eq!(list(&user.swarm.get("/services")).count(), 0);
-    user.follow(&user.ask("unused", ""), "network rm");
+    user.follow(&user.ask_unused(), "network rm");
     eventually("the network is gone", || !user.has("/networks", "edge"));
 
     // The lab has no CSI plugin, so the manager only records the cluster volume.

@@ -2,10 +2,16 @@
 //! nothing.
 
 use std::process::Command;
+use std::time::{Duration, SystemTime};
 
 use serde_json::Value;
 
 use crate::swarm::docker::{Swarm, list, text};
+
+/// Returns a value for `SOURCE_DATE_EPOCH` at which `unused` no longer spares the objects that a test has just created.
+pub fn in_two_days() -> String {
+    (SystemTime::UNIX_EPOCH.elapsed().unwrap() + Duration::from_hours(48)).as_secs().to_string()
+}
 
 /// Returns a stack that has a new config, secret and network in each version.
 fn stack(version: usize) -> String {
@@ -38,7 +44,7 @@ fn removing_unused_objects_keeps_rollback_working() {
     let unused = || -> Value {
         let mut command = Command::new(env!("CARGO_BIN_EXE_swarm-plan"));
         command.args(["unused", "--format", "json", "-H", &host]).current_dir(empty.path());
-        let done = command.output().unwrap();
+        let done = command.env("SOURCE_DATE_EPOCH", in_two_days()).output().unwrap();
         assert!(done.status.success(), "{done:?}");
         serde_json::from_slice(&done.stdout).unwrap()
     };

@@ -53,6 +53,14 @@ impl User {
         self.shell(&format!("COLUMNS=1000 swarm-plan {command} -H {host} {rest} 2>&1")).out
     }
 
+    /// Returns what `unused` prints once the objects of the lab are no longer new.
+    pub fn ask_unused(&self) -> String {
+        let host = self.swarm.host();
+        let later = crate::swarm::unused::in_two_days();
+        let variables = format!("COLUMNS=1000 SOURCE_DATE_EPOCH={later}");
+        self.shell(&format!("{variables} swarm-plan unused -H {host} 2>&1")).out
+    }
+
     pub fn ask_live(&self, command: &str) -> String {
         self.ask(command, "--live --images=false --resolve-image never -c stack.yml shop")
     }

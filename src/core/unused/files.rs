@@ -20,7 +20,7 @@ pub struct Declared {
 }
 
 /// The placeholder for the value of an unknown variable.
-const GAP: char = '\0';
+pub(super) const GAP: char = '\0';
 
 impl Declared {
     /// Adds the objects that the stack `name` declares.
@@ -90,14 +90,19 @@ fn parts(name: &Text, sources: &Sources, environment: &Environment) -> Vec<Strin
     let written = sources.get(span.source).text.get(span.range()).unwrap_or_default();
     let written = written.trim_matches(['"', '\'']);
     let lookup = |it: &str| environment.get(it).cloned().or_else(|| Some(GAP.to_string()));
+    known_parts(written, &lookup)
+}
+
+/// Interpolates a `written` name, and splits it at the variables for which `lookup` returns [`GAP`].
+pub(super) fn known_parts(written: &str, lookup: &dyn Fn(&str) -> Option<String>) -> Vec<String> {
     // If interpolation fails, the pattern matches every name.
-    let known = substitute(written, &lookup).result.unwrap_or_else(|_| GAP.to_string());
+    let known = substitute(written, lookup).result.unwrap_or_else(|_| GAP.to_string());
     known.split(GAP).map(str::to_owned).collect()
 }
 
 /// Returns whether a name starts with the first part, ends with the last, and contains the others
 /// in order.
-fn fits(parts: &[String], name: &str) -> bool {
+pub(super) fn fits(parts: &[String], name: &str) -> bool {
     let [first, between @ .., last] = parts else { return parts.iter().any(|it| it == name) };
     let Some(mut rest) = name.strip_prefix(first.as_str()) else { return false };
     for it in between {

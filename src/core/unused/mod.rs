@@ -2,19 +2,23 @@
 //! task or stack file.
 //!
 //! `removable` lists the candidates, and `ObjectUsers` says which of them are needed. `files` collects the names that
-//! stack files declare, and `reverts` the objects that a failing service may need again.
+//! stack files declare, and `reverts` the objects that a failing service may need again. `spared` has the reasons
+//! to keep an object that nothing needs yet.
 
 mod files;
 mod reverts;
+mod spared;
 
 pub use files::Declared;
+pub use spared::{BranchAdditions, MAX_BRANCH_AGE, MIN_AGE, SpareReason};
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use serde_json::Value;
 
 use crate::cluster::TaskState;
-use crate::cluster::running::{TaskActivity, activity};
+use crate::cluster::running::{TaskActivity, activity, unix_millis};
 use crate::stack::Object;
 use crate::swarm::convert::NAMESPACE_LABEL;
 use crate::unused::reverts::FailingService;
@@ -43,6 +47,10 @@ pub struct Unused {
     pub stack: Option<String>,
     /// Whether another object of this kind has the same name, so that a command must use the ID.
     pub is_ambiguous: bool,
+    /// The time of its creation since 1970, if the manager says it.
+    pub created: Option<Duration>,
+    /// Why no command removes it, if there is such a reason.
+    pub spared: Option<SpareReason>,
 }
 
 /// All that can need a config, a secret or a network.
@@ -172,12 +180,15 @@ fn described(object: Object, it: &Value) -> Unused {
     let text = |path: &str| it.pointer(path).and_then(Value::as_str).map(str::to_owned);
     let label =
         |labels: &str| it.pointer(labels)?.get(NAMESPACE_LABEL)?.as_str().map(str::to_owned);
+    let created = text("/CreatedAt").or_else(|| text("/Created"));
     Unused {
         object,
         id: text("/ID").or_else(|| text("/Id")).unwrap_or_default(),
         name: text("/Spec/Name").or_else(|| text("/Name")).unwrap_or_default(),
         stack: label("/Spec/Labels").or_else(|| label("/Labels")),
         is_ambiguous: false,
+        created: created.as_deref().and_then(unix_millis).map(Duration::from_millis),
+        spared: None,
     }
 }
 

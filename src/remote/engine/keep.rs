@@ -154,6 +154,20 @@ pub(super) static CONFIG: JsonSelection = Of(&[
     ("Spec", Of(&[("Name", All), ("Labels", All), ("Data", All), ("Templating", All)])),
 ]);
 
+/// A config or a secret that might be unused, with its age.
+pub(super) static DATED_OBJECT: JsonSelection =
+    Of(&[("ID", All), ("CreatedAt", All), ("Spec", Of(&[("Name", All), ("Labels", All)]))]);
+
+/// Like [`DATED_OBJECT`], for a network.
+pub(super) static DATED_NETWORK: JsonSelection = Of(&[
+    ("Id", All),
+    ("Name", All),
+    ("Created", All),
+    ("Scope", All),
+    ("Ingress", All),
+    ("Labels", All),
+]);
+
 /// Parses JSON, with only the fields in `keep`.
 pub(super) fn pruned(json: &[u8], keep: &JsonSelection) -> serde_json::Result<Value> {
     let mut deserializer = serde_json::Deserializer::from_slice(json);

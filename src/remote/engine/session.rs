@@ -9,7 +9,8 @@ use crate::remote::engine::answer::UnsuccessfulResponse;
 use crate::remote::engine::error::{EngineErrorKind, Error};
 use crate::remote::engine::http::EngineHttpClient;
 use crate::remote::engine::keep::{
-    CONFIG, FOLLOWED_SERVICE, JsonSelection, NETWORK, NODE, SECRET, SERVICE, TASK_IN_FULL,
+    CONFIG, DATED_NETWORK, DATED_OBJECT, FOLLOWED_SERVICE, JsonSelection, NETWORK, NODE, SECRET,
+    SERVICE, TASK_IN_FULL,
 };
 use crate::remote::engine::logs::{self, LogError};
 use crate::remote::engine::manager_time::ManagerTime;
@@ -39,6 +40,10 @@ pub(crate) enum List<'a> {
     Networks,
     Secrets,
     Configs,
+    /// Like `Networks`, with their ages instead of their settings.
+    DatedNetworks,
+    DatedSecrets,
+    DatedConfigs,
 }
 
 impl<'a> Session<'a> {
@@ -139,6 +144,9 @@ impl List<'_> {
             Self::Networks => ("networks", &NETWORK),
             Self::Secrets => ("secrets", &SECRET),
             Self::Configs => ("configs", &CONFIG),
+            Self::DatedNetworks => ("networks", &DATED_NETWORK),
+            Self::DatedSecrets => ("secrets", &DATED_OBJECT),
+            Self::DatedConfigs => ("configs", &DATED_OBJECT),
         }
     }
 

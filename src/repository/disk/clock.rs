@@ -13,7 +13,10 @@ pub(crate) fn today() -> Day {
 
 /// Like [`today`], as the time since the Unix epoch.
 pub(super) fn now() -> Duration {
-    let epoch = env::var("SOURCE_DATE_EPOCH").ok().and_then(|it| it.parse().ok());
-    let by_clock = || SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default();
-    epoch.map_or_else(by_clock, Duration::from_secs)
+    fixed_time().unwrap_or_else(|| SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default())
+}
+
+/// Returns the time since the Unix epoch that `SOURCE_DATE_EPOCH` gives, if it is set.
+pub(crate) fn fixed_time() -> Option<Duration> {
+    env::var("SOURCE_DATE_EPOCH").ok()?.parse().ok().map(Duration::from_secs)
 }

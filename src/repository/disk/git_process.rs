@@ -24,6 +24,19 @@ pub(super) fn output(git: &mut Command) -> io::Result<Output> {
     output
 }
 
+/// Like [`output`], with this text on standard input.
+pub(super) fn output_for(mut git: Command, input: &str) -> io::Result<Output> {
+    let (reader, mut writer) = io::pipe()?;
+    thread::scope(|scope| {
+        // Git answers while it reads, so one thread could block on a full pipe. Its status shows if it missed some input.
+        scope.spawn(move || writer.write_all(input.as_bytes()));
+        let result = output(git.stdin(reader));
+        // This closes our end of the pipe, which stops the writer if Git has ended early.
+        drop(git);
+        result
+    })
+}
+
 /// A Git process that answers one request after another, such as `git cat-file --batch`.
 pub(super) struct BatchProcess {
     child: Child,

@@ -3,13 +3,14 @@
 //!
 //! Start with `checkout`, which has the tree that a command judges. For the work tree, `walk` lists the files,
 //! using `ignores`. For a commit or the index, `revision` takes the paths from `listing` and the contents from
-//! `objects`. `history` asks about commits, and `git_process` starts Git.
+//! `objects`. `history` asks about commits, `branches` about unmerged work, and `git_process` starts Git.
 //!
 //! `file_cache`, `checkout_cache`, `work_tree_cache` and `metadata_cache` avoid repeated reads, and `recorded` tells
 //! whether an earlier result still holds.
 
 pub(crate) mod base;
 pub(crate) mod boundary;
+pub(crate) mod branches;
 pub(crate) mod changes;
 mod checkout;
 mod checkout_cache;

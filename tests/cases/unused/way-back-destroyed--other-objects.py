@@ -1,5 +1,5 @@
 """While a service fails, no secret is listed, nor a config that its lost version might have had. Old crashes hold nothing back."""
-from mocks import Engine, record, run
+from mocks import MONTH, Engine, record, run
 from releases import crash_loop, past_task
 
 engine = Engine()
@@ -7,7 +7,7 @@ engine.deploy("services: {till: {image: 'example/till:1.1'}}", running=False)
 crash_loop(engine, "shop_till")
 for stack in ("shop", "blog"):
     labels = {"com.docker.stack.namespace": stack}
-    engine.configs.append(record(f"config {stack}", {"Name": f"{stack}_site_v1", "Labels": labels, "Data": "eA=="}))
+    engine.configs.append(record(f"config {stack}", {"Name": f"{stack}_site_v1", "Labels": labels, "Data": "eA=="}, MONTH))
     engine.add_secret(f"{stack}_key_v1", labels)
 
 report = run("unused").exits(0).says("config rm blog_site_v1").lacks("shop_site_v1|secret rm")
