@@ -17,6 +17,7 @@ use crate::deploy::inventory_update::{self, UpdateRefusal};
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::output;
 use crate::repository::discovery::SkippedInventory;
+use crate::repository::disk::history;
 
 /// The most inventories that an error lists.
 const MAX_NAMED: usize = 10;
@@ -86,8 +87,10 @@ fn update(
     let snapshot = live::snapshot(&args.engine, global)?;
     let unmasked = live::cluster(&snapshot)?;
     let snapshot = if args.written.show_secrets { snapshot } else { snapshot.without_secrets() };
-    let updated = inventory_update::update(&text, live::cluster(&snapshot)?, &unmasked)
-        .map_err(|it| explain(&it, &path, args))?;
+    let committed = history::committed_text(&path);
+    let updated =
+        inventory_update::update(&text, live::cluster(&snapshot)?, &unmasked, committed.as_deref())
+            .map_err(|it| explain(&it, &path, args))?;
 
     let is_changed = updated.text.trim_end() != text.trim_end();
     if is_changed {

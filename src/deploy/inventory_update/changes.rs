@@ -30,6 +30,13 @@ pub(super) fn between(before: &Comparison, after: &Comparison) -> Vec<String> {
     lines
 }
 
+/// Returns the line for a node that stays in the file although the swarm lacks it.
+pub(super) fn of_kept_node(name: &str) -> String {
+    format!(
+        "! node {name} is not in the swarm, but is kept because the last commit doesn't have it"
+    )
+}
+
 fn of_nodes(before: &Comparison, after: &Comparison) -> Vec<String> {
     let mut lines = Vec::new();
     for (index, node) in before.file.nodes.iter().enumerate() {

@@ -12,8 +12,8 @@ mod nodes;
 mod objects;
 
 use swarm_plan_core::cluster::pairing::{ManualSettings, pair_nodes};
-use swarm_plan_core::cluster::{Cluster, Kind, export, inventory};
-use swarm_plan_core::source::{Source, SourceId, Span};
+use swarm_plan_core::cluster::{Cluster, Kind, Node, export, inventory};
+use swarm_plan_core::source::{Named, Source, SourceId, Span};
 use swarm_plan_core::yaml;
 use thiserror::Error;
 
@@ -137,6 +137,22 @@ impl Comparison {
         Ok(())
     }
 
+    /// Returns the nodes that neither the swarm nor the `committed` text of the file has. They probably haven't joined
+    /// yet, and nothing could restore their entries.
+    fn uncommitted_absent_nodes(&self, committed: &str) -> Vec<Named<Node>> {
+        let (committed, _) = inventory::read(SourceId::default(), committed);
+        let is_committed = |node: &Named<Node>| {
+            // Without an `id`, the name stands in for it.
+            let has_id = node.id.value != node.name.value;
+            committed.nodes.iter().any(|it| {
+                it.hostname.value == node.hostname.value || (has_id && it.id.value == node.id.value)
+            })
+        };
+
+        let absent = self.file.nodes.iter().zip(&self.pairs).filter(|(_, pair)| pair.is_none());
+        absent.map(|(node, _)| node).filter(|it| !is_committed(it)).cloned().collect()
+    }
+
     /// Fails if a node with manual keys might only have been renamed.
     fn require_certain_removals(&self) -> Result<(), UpdateRefusal> {
         let gone = self.file.nodes.iter().zip(&self.lost_keys).find(|(_, keys)| !keys.is_empty());
@@ -166,6 +182,9 @@ impl Comparison {
 
 /// Updates the `text` of an inventory to the `live` swarm. `unmasked` is the same swarm before its secrets were hashed.
 ///
+/// `committed` is the text of the file in `HEAD`, if Git tracks it. A node that the swarm lacks is then only removed if
+/// that text has it.
+///
 /// # Errors
 ///
 /// If the file describes another swarm, or cannot be edited safely.
@@ -173,13 +192,21 @@ pub(crate) fn update(
     text: &str,
     mut live: Cluster,
     unmasked: &Cluster,
+    committed: Option<&str>,
 ) -> Result<UpdatedInventory, UpdateRefusal> {
     let file = read_editable(text)?;
     keep_plain_labels(&file, &mut live, unmasked);
 
-    let before = Comparison::of(text, &live);
+    let mut before = Comparison::of(text, &live);
+    let mut kept = Vec::new();
     if !has_assumed_nodes(text, &file) {
         before.require_same_swarm()?;
+        kept = committed.map_or_default(|it| before.uncommitted_absent_nodes(it));
+        if !kept.is_empty() {
+            // As nodes of the swarm, they stay, and no edit of an anchor can change them unnoticed.
+            live.nodes.extend(kept.iter().cloned());
+            before = Comparison::of(text, &live);
+        }
         before.require_certain_removals()?;
     }
 
@@ -195,7 +222,9 @@ pub(crate) fn update(
             if !current.keeps_manual_settings_of(&before) {
                 return Err(UpdateRefusal::WrongResult);
             }
-            return Ok(UpdatedInventory { text, changes: changes::between(&before, &current) });
+            let mut changes = changes::between(&before, &current);
+            changes.extend(kept.iter().map(|it| changes::of_kept_node(&it.name.value)));
+            return Ok(UpdatedInventory { text, changes });
         };
         text = edited;
     }

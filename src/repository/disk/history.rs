@@ -7,11 +7,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::source::decode_lossy;
 use swarm_plan_core::value::day::Day;
 use swarm_plan_core::value::shell;
 
 use crate::models::running_commit::CommitLabel;
-use crate::repository::disk::git::{answer, command, folder};
+use crate::repository::disk::git::{answer, command, folder, is_in_index};
 use crate::repository::disk::listing::TreeChanges;
 use crate::repository::disk::{clock, git_process, read_regular};
 use crate::rules;
@@ -214,6 +215,18 @@ pub(crate) fn committed_lines(root: &Path, files: &[PathBuf]) -> FxHashSet<Strin
         log_of_files(root, LOG, &format!("--max-count={MAX_LOOK_BACK}"), files).unwrap_or_default();
     let lines = log.lines().filter_map(|it| it.strip_prefix(['+', '-']));
     lines.map(|it| it.trim_end_matches('\r').to_owned()).collect()
+}
+
+/// Returns the text that `HEAD` has for a file, or `None` if Git doesn't track it. It is empty if the file is only staged.
+pub(crate) fn committed_text(path: &Path) -> Option<String> {
+    let path = path.canonicalize().ok()?;
+    let object = format!("HEAD:./{}", path.file_name()?.to_string_lossy());
+    let mut git = command(path.parent()?);
+    let output = git_process::output(git.args(["cat-file", "blob", &object]));
+    match output {
+        Ok(output) if output.status.success() => Some(decode_lossy(&output.stdout)),
+        _ => is_in_index(&path).then(String::new),
+    }
 }
 
 /// Whether any commit up to `HEAD` has a `text` in one of the `files`. Returns `None` if Git fails.
