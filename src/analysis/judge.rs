@@ -283,6 +283,7 @@ impl<'a> Trial<'a, '_> {
         // If Compose also runs them, a fix must not remove a key that it needs.
         super::tool_findings::adjust_findings(&mut findings, stack);
         super::tool_findings::name_deploy_command(&mut findings, prepared.context.command_location);
+        super::lost_comments::mark_fixes_unsafe(&mut findings, stack, sources);
         rules::warn_about_kept_values(&mut findings, stack);
         // Creating a missing secret in the swarm does not clear its finding while the inventory still lacks it, so a
         // note names that file.

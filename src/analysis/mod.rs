@@ -35,6 +35,7 @@ pub(crate) mod inventory;
 pub(crate) mod judge;
 mod lasting_problems;
 pub(crate) mod library;
+mod lost_comments;
 mod lost_defaults;
 mod manual_changes;
 pub(crate) mod match_findings;

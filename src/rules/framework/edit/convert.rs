@@ -1,7 +1,7 @@
 //! Edits that restructure YAML: moving an entry, and collapsing or converting a collection.
 
-use swarm_plan_core::source::Span;
-use swarm_plan_core::yaml::{Entry, Node, Value};
+use swarm_plan_core::source::{SourceId, Span};
+use swarm_plan_core::yaml::{self, Entry, Node, Value};
 
 use crate::rules::framework::diagnostic::Edit;
 use crate::rules::framework::edit::site::{own_entries, written};
@@ -178,7 +178,7 @@ impl YamlCursor<'_> {
     }
 
     /// Adds the edits that turn one entry of a block mapping into a list item with just its key. For example,
-    /// `db: {condition: service_started}` under `depends_on` becomes `- db`.
+    /// `db: {condition: service_started}` under `depends_on` becomes `- db`. Comments in the value stay below the item.
     ///
     /// Returns `None` if the entry's layout doesn't allow that. `edits` may then be incomplete, and must be discarded.
     fn key_to_item(&self, entry: &Entry, edits: &mut Vec<Edit>) -> Option<()> {
@@ -203,11 +203,22 @@ impl YamlCursor<'_> {
             let below = layout::next_line(self.text, key.end());
             let lines = layout::lines_below(self.text, below, end, indent.len());
             replace(key.end(), colon_end, "");
-            replace(lines.start, lines.end, "");
+            replace(lines.start, lines.end, &self.only_comments(self.text.get(lines.clone())?));
         } else {
             return None;
         }
         Some(())
+    }
+
+    /// Returns the comments of some whole `lines`, each on a line of its own with the indentation that its line had.
+    fn only_comments(&self, lines: &str) -> String {
+        let line_break = layout::line_break(self.text);
+        let mut kept = String::new();
+        for comment in yaml::parse(SourceId::default(), lines).comments {
+            let (indent, _) = layout::line(lines, layout::line_start(lines, comment.span.start()));
+            kept.extend([&*" ".repeat(indent), lines[comment.span.range()].trim_end(), line_break]);
+        }
+        kept
     }
 
     /// Returns the offset after the colon of a key, if only spaces are between them.

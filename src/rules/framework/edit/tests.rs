@@ -207,7 +207,7 @@ fn converts_a_mapping_to_a_list_of_keys() {
     let as_list = |text: &str| edited(text, "d", listed);
     assert_eq!(
         as_list("d:\n  a:  # one\n    x: 1  # two\n  'b': {x: 1}\n  c:\n# end\n").as_deref(),
-        Some("d:\n  - a  # one\n  - 'b'\n  - c\n# end\n")
+        Some("d:\n  - a  # one\n    # two\n  - 'b'\n  - c\n# end\n")
     );
     assert_eq!(as_list("d: {a: {x: 1}, b: }\n").as_deref(), Some("d: [a, b]\n"));
 }
