@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::conflict::{MARKER, first_line};
-use swarm_plan_core::source::{SourceId, Sources, Span, decode};
+use swarm_plan_core::source::{FileKind, SourceId, Sources, Span};
 use swarm_plan_core::stack::Stack;
 
 use crate::analysis::DeployContext;
@@ -33,7 +33,10 @@ pub(super) fn find(
     // These are the files of the other configs. Having a hash shows that they are readable and small.
     let configs = stack.context.hashes.keys().filter(|it| !contents.contains_key(*it));
     for path in configs.map(Path::new).chain(env_files.iter().map(PathBuf::as_path)) {
-        let Ok(Ok(text)) = context.request.disk.read(path).map(|it| decode(&it)) else { continue };
+        let Ok(Ok(text)) = context.request.disk.read(path).map(|it| FileKind::Other.decode(&it))
+        else {
+            continue;
+        };
         marker_line_by_path.extend(first_line(&text).map(|line| (path.to_owned(), line)));
     }
 

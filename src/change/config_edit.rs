@@ -6,6 +6,7 @@ use rustc_hash::FxHashMap;
 use similar::DiffTag;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::private::config;
+use swarm_plan_core::source::{FileKind, has_replaced_bytes, utf8_mark};
 use swarm_plan_core::swarm::spec::Data;
 
 use crate::change::old_state::OldState;
@@ -24,6 +25,8 @@ pub(crate) struct ConfigEdit {
     pub lines: Vec<ChangedLine>,
     /// The number of those that it may not show, because no commit is known to have them.
     pub withheld: usize,
+    /// The number of those that it doesn't show, because they have invalid bytes and might be parts of a binary key.
+    pub undecodable: usize,
 }
 
 /// A line that a config gains or loses.
@@ -119,7 +122,11 @@ impl ConfigVersions<'_> {
                 let is_under_review = self.is_under_review();
                 let masked = [&old_text, &new_text].map(|it| config::masked_lines(it));
                 for (is_added, at) in changed {
-                    if (is_added && is_under_review) || committed.contains(line(is_added, at)) {
+                    if has_replaced_bytes(line(is_added, at)) {
+                        edit.undecodable += 1;
+                    } else if (is_added && is_under_review)
+                        || committed.contains(line(is_added, at))
+                    {
                         edit.lines.push(shown(is_added, at, &masked[usize::from(is_added)][at]));
                     } else {
                         edit.withheld += 1;
@@ -142,7 +149,9 @@ impl ConfigVersions<'_> {
         };
 
         let text = |data: &Data| {
-            let text = String::from_utf8(data.bytes()?).ok().filter(|it| !it.contains('\0'))?;
+            let bytes = data.bytes()?;
+            // The mark is a part of the first line, for the program and for Git.
+            let text = utf8_mark(&bytes).to_owned() + &FileKind::Other.decode(&bytes).ok()?;
             let mut secrets = specs.secrets.iter().chain(&self.old.specs().secrets);
             (!secrets.any(|it| it.data == *data)).then_some(text)
         };

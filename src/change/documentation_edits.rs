@@ -2,6 +2,8 @@
 
 use std::path::Path;
 
+use swarm_plan_core::source::{FileKind, has_replaced_bytes};
+
 use crate::repository::discovery::{Origin, deployed_by};
 
 /// Whether the commands in a file are only examples.
@@ -12,10 +14,16 @@ pub(crate) fn is_document(path: &Path) -> bool {
 
 /// Whether two versions of a document differ only in their prose.
 pub(crate) fn has_same_commands(old: &[u8], new: &[u8]) -> bool {
-    let (Ok(old), Ok(new)) = (str::from_utf8(old), str::from_utf8(new)) else { return false };
+    let (Ok(old), Ok(new)) = (FileKind::Other.decode(old), FileKind::Other.decode(new)) else {
+        return false;
+    };
+    // Two different bytes can have the same replacement.
+    if commands(&old).any(has_replaced_bytes) {
+        return false;
+    }
     // This word decides whether a `docker compose up` counts.
     let has_both = |it: &str| it.contains("compose ") && it.to_ascii_lowercase().contains("swarm");
-    commands(old).eq(commands(new)) && has_both(old) == has_both(new)
+    commands(&old).eq(commands(&new)) && has_both(&old) == has_both(&new)
 }
 
 /// Returns the lines of a document that may have a command: those in fenced or indented code blocks, and those that

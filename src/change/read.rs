@@ -4,7 +4,7 @@ use std::io::{self, ErrorKind};
 use std::path::Path;
 
 use log::debug;
-use swarm_plan_core::source::{Files, decode};
+use swarm_plan_core::source::{FileKind, Files};
 
 use crate::deploy::InputError;
 use crate::repository::disk::path_for_display;
@@ -53,10 +53,11 @@ pub(super) fn bytes(tree: &dyn Files, path: &Path) -> Option<Vec<u8>> {
     if_readable(tree.read(path), path)
 }
 
-/// Like [`bytes`], for a text file.
+/// Like [`bytes`], for a text file. Invalid bytes are replaced.
 pub(super) fn text(tree: &dyn Files, path: &Path) -> Option<String> {
-    decode(&bytes(tree, path)?)
-        .inspect_err(|_| debug!("{} is not text, so it is not analyzed", path_for_display(path)))
+    FileKind::Other
+        .decode(&bytes(tree, path)?)
+        .inspect_err(|_| debug!("{} is binary, so it is not analyzed", path_for_display(path)))
         .ok()
 }
 

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
-use swarm_plan_core::source::{Files, normalize_path};
+use swarm_plan_core::source::{Files, has_replaced_bytes, normalize_path};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::unknown::PartialStack;
@@ -541,5 +541,7 @@ fn differs_only_in_comments(path: &Path, old: &dyn Files, new: &dyn Files) -> bo
         Some(content.lines().map(str::trim_end).filter(is_significant).map(str::to_owned).collect())
     };
 
-    settings(old).is_some_and(|before| Some(before) == settings(new))
+    // Two different bytes can have the same replacement.
+    let known = settings(old).filter(|lines| !lines.iter().any(|it| has_replaced_bytes(it)));
+    known.is_some_and(|before| Some(before) == settings(new))
 }

@@ -38,7 +38,8 @@ fn add_declared(
     workspace: &Workspace,
 ) {
     // Loading the stack reports a file that cannot be read.
-    let read = |path: &Path| source::decode(&workspace.files.read_hint(path).ok()?).ok();
+    let read =
+        |path: &Path| source::FileKind::Other.decode(&workspace.files.read_hint(path).ok()?).ok();
     let stack_texts = deploy
         .source
         .files

@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::pairing::ManualSettings;
-use swarm_plan_core::source::{Files, SourceId, Sources, decode, utf8_mark};
+use swarm_plan_core::source::{FileKind, Files, SourceId, Sources, utf8_mark};
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::swarm::convert::Existing;
@@ -82,7 +82,9 @@ impl Workspace {
             return read_from(path, files).map(Some);
         }
         // A buffer can start with a byte order mark, which the editor's positions count.
-        let with_mark = |bytes: Vec<u8>| Some(utf8_mark(&bytes).to_owned() + &decode(&bytes).ok()?);
+        let with_mark = |bytes: Vec<u8>| {
+            Some(utf8_mark(&bytes).to_owned() + &FileKind::Stack.decode(&bytes).ok()?)
+        };
         let text = files.read(path).ok().and_then(with_mark);
         if text.is_none() {
             log::debug!(
@@ -396,7 +398,8 @@ pub(crate) fn read_mark(path: &Path) -> &'static str {
 }
 
 fn read_from(path: &Path, files: &dyn Files) -> Result<String, InputError> {
-    decode(&read_bytes(path, files)?)
+    FileKind::Stack
+        .decode(&read_bytes(path, files)?)
         .map_err(|source| InputError::Decode { path: path.to_owned(), source })
 }
 

@@ -3,7 +3,7 @@
 //! The user *names* an env file with `--env-file` or in the settings. A deploy script *sources* or *loads* one, as in
 //! `. ./prod.env`. Lines that we cannot interpret are collected as [`UnreadFilePart`], and reported under "Not checked".
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::env;
 use std::ffi::OsString;
 use std::io::ErrorKind;
@@ -12,7 +12,8 @@ use std::sync::{Arc, OnceLock};
 
 use swarm_plan_core::private::TextOrigin;
 use swarm_plan_core::source::{
-    Files, SourceId, Sources, Span, decode, decode_lossy, has_byte_order_mark, normalize_path,
+    FileKind, Files, SourceId, Sources, Span, has_byte_order_mark, has_replaced_bytes,
+    normalize_path,
 };
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::{DeployScript, Environment};
@@ -82,7 +83,15 @@ pub(super) fn of_deploy(
         deploy.source.files.iter().position(|it| full_path(it) == part)
     });
     let environment = environment.with_script(script).with_joined_texts(joined_texts);
-    Ok((with_env_placeholders(environment, deploy, workspace)?, unread_lines))
+    let environment = with_env_placeholders(environment, deploy, workspace)?;
+    Ok((without_replaced_bytes(environment), unread_lines))
+}
+
+/// Makes the variables unknown whose values are not valid UTF-8, such as `CITY=Köln` in Windows-1252.
+fn without_replaced_bytes(environment: Environment) -> Environment {
+    let replaced = environment.iter().filter(|(_, value)| has_replaced_bytes(value));
+    let names: BTreeSet<String> = replaced.map(|(name, _)| name.clone()).collect();
+    if names.is_empty() { environment } else { environment.with_unknown_values(&names) }
 }
 
 /// Returns what is unknown about the inputs of a deploy, including the name of its stack.
@@ -258,7 +267,7 @@ impl DeployInputs {
 
     /// Returns the assignments of an env file in order, without those that the user's shell overrides.
     fn assignments_in(&self, path: &Path) -> Vec<(String, EnvFileLocation)> {
-        let text = script_text(path, self.tree())
+        let text = text(path, self.tree())
             .inspect_err(|error| error.log("values are not traced to an env file"))
             .unwrap_or_default();
         let is_of_compose = self.deploy.source.method.is_rendered_by_compose();
@@ -456,7 +465,7 @@ impl Reader<'_> {
             self.read(path, Some(given_up))?;
         } else if self.workspace.editor.is_none() {
             // The values of the script count only if the file is text.
-            script_text(path, &*self.workspace.files)?;
+            text(path, &*self.workspace.files)?;
         }
         Ok(())
     }
@@ -666,7 +675,7 @@ impl Reader<'_> {
         if !file.keeps_cr {
             return None;
         }
-        let text = script_text(path, &*self.workspace.files).ok()?;
+        let text = text(path, &*self.workspace.files).ok()?;
         if !text.contains('\r') || !disk::is_stored_with_cr(&self.deploy.source.root, &file.path) {
             return None;
         }
@@ -705,7 +714,7 @@ fn variables_lost_to_bom(file: &LoadedFile, path: &Path, files: &dyn Files) -> O
     if !has_byte_order_mark(&bytes) {
         return None;
     }
-    let lines = shell_file::as_meant(&decode(&bytes).ok()?).assignments;
+    let lines = shell_file::as_meant(&FileKind::Other.decode(&bytes).ok()?).assignments;
     Some(lines.into_iter().filter(|it| it.line == 1).map(|it| it.name).collect())
 }
 
@@ -717,15 +726,11 @@ fn may_set_variables(line: &str) -> bool {
         || matches!(command, "." | "source" | "eval" | "if" | "case" | "for" | "read" | "unset")
 }
 
+/// Reads an env file. Docker never does, and neither a shell nor Compose needs it to be UTF-8.
 fn text(path: &Path, files: &dyn Files) -> Result<String, InputError> {
-    decode(&bytes(path, files)?)
+    FileKind::Other
+        .decode(&bytes(path, files)?)
         .map_err(|source| InputError::Decode { path: path.to_owned(), source })
-}
-
-/// Like [`text`], for a file that a shell reads, which needs no UTF-8. Only a NUL is an error.
-fn script_text(path: &Path, files: &dyn Files) -> Result<String, InputError> {
-    let lossy = decode_lossy(&bytes(path, files)?);
-    if lossy.contains('\0') { text(path, files) } else { Ok(lossy) }
 }
 
 fn bytes(path: &Path, files: &dyn Files) -> Result<Vec<u8>, InputError> {

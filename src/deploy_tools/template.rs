@@ -29,7 +29,7 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     };
 
     let values = input.disk.read(&loader.root.join(values_file)).ok();
-    let values = values.and_then(|it| source::decode(&it).ok()).unwrap_or_default();
+    let values = values.and_then(|it| source::FileKind::Stack.decode(&it).ok()).unwrap_or_default();
     let rendered = render(&sources.get(file).text, &values);
     sources.replace(file, rendered.text);
 

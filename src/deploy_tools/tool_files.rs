@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use swarm_plan_core::source::{Files, normalize_path};
+use swarm_plan_core::source::{FileKind, Files, has_replaced_bytes, normalize_path};
 use swarm_plan_core::stack::environment::Environment;
 
 use crate::deploy_tools::compose::template::VariableReference;
@@ -60,11 +60,17 @@ pub(super) struct ComposeEnvFiles<'a> {
 
 impl Files for ComposeEnvFiles<'_> {
     fn read(&self, path: &Path) -> io::Result<Vec<u8>> {
-        Ok(match String::from_utf8(self.disk.read(path)?) {
-            Ok(text) if self.raw.borrow().contains(&normalize_path(path)) => text.into_bytes(),
-            Ok(text) => translate(&text, self.environment).into_bytes(),
-            Err(error) => error.into_bytes(),
-        })
+        let bytes = self.disk.read(path)?;
+        if self.raw.borrow().contains(&normalize_path(path)) {
+            return Ok(bytes);
+        }
+
+        // Compose skips a comment in any encoding. If a value has an invalid byte, or the file is in UTF-16, Docker's
+        // parser gets the bytes and reports them.
+        let text = FileKind::Other.decode(&bytes).ok().filter(|_| !bytes.contains(&0));
+        let translated = text.map(|it| translate(&it, self.environment));
+        let is_valid = |it: &String| str::from_utf8(&bytes).is_ok() || !has_replaced_bytes(it);
+        Ok(translated.filter(is_valid).map_or(bytes, String::into_bytes))
     }
 
     fn read_hint(&self, path: &Path) -> io::Result<Vec<u8>> {

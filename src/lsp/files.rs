@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use gen_lsp_types::TextDocumentContentChangeEvent;
-use swarm_plan_core::source::{Files, decode};
+use swarm_plan_core::source::{FileKind, Files};
 
 use crate::lsp::burst::EditBurst;
 use crate::lsp::convert::{ColumnEncoding, LineStarts, normalize_path};
@@ -41,7 +41,7 @@ impl OpenDocument {
 
     /// Whether the file on disk has the same text.
     pub(super) fn is_on_disk(&self) -> bool {
-        let text = Disk.read(&self.path).ok().and_then(|it| decode(&it).ok());
+        let text = Disk.read(&self.path).ok().and_then(|it| FileKind::Stack.decode(&it).ok());
         text.is_some_and(|it| it == self.text.trim_start_matches('\u{feff}'))
     }
 
@@ -117,10 +117,19 @@ impl EditorFiles {
         Some(copy)
     }
 
-    /// Returns the contents of a file as the user sees them, or `None` if it cannot be read.
+    /// Returns the contents of a stack file or of the settings as the user sees them, or `None` if it cannot be read.
     pub(super) fn text(&self, path: &Path) -> Option<Arc<String>> {
+        self.text_of_kind(path, FileKind::Stack)
+    }
+
+    /// Like [`Self::text`], for an env file that a deploy loads.
+    pub(super) fn env_text(&self, path: &Path) -> Option<Arc<String>> {
+        self.text_of_kind(path, FileKind::Other)
+    }
+
+    fn text_of_kind(&self, path: &Path, kind: FileKind) -> Option<Arc<String>> {
         let open = self.texts.get(&normalize_path(path)).map(|it| Arc::clone(&it.current));
-        open.or_else(|| decode(&self.disk.read(path).ok()?).ok().map(Arc::new))
+        open.or_else(|| kind.decode(&self.disk.read(path).ok()?).ok().map(Arc::new))
     }
 
     /// Returns the open documents under `folder`, as relative paths separated by `/`.

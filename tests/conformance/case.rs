@@ -132,7 +132,9 @@ impl Case {
             working_dir.get_or_insert_with(|| path.parent().unwrap().to_path_buf());
             match bytes {
                 Ok(bytes) => {
-                    let text = source::decode(&bytes).map_err(|it| format!("{name}: {it}"))?;
+                    let text = source::FileKind::Stack
+                        .decode(&bytes)
+                        .map_err(|it| format!("{name}: {it}"))?;
                     ids.push(sources.add(name.clone(), text));
                 }
                 Err(error) => {

@@ -44,7 +44,7 @@ fn conformance_corpus() {
 
 fn config(path: &Path) -> Result<String, String> {
     let mut sources = Sources::default();
-    let text = source::decode(&fs::read(path).unwrap()).unwrap();
+    let text = source::FileKind::Stack.decode(&fs::read(path).unwrap()).unwrap();
     let file = sources.add("stack.yml", text);
     let environment = Environment::new().with_release(Release::V28);
     let stack = stack::load(

@@ -38,7 +38,8 @@ fn corpus_files_stay_accepted_when_fixed() {
     let mut verified = 0;
     for entry in &verdicts {
         let file = entry["file"].as_str().unwrap();
-        let text = source::decode(&std::fs::read(folder.join(file)).unwrap()).unwrap();
+        let text =
+            source::FileKind::Stack.decode(&std::fs::read(folder.join(file)).unwrap()).unwrap();
         let mut case = Case::of(&text).all_rules();
         case.environment = case.environment.with_release(Release::V28);
         let before = case.check();

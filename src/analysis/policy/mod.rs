@@ -83,7 +83,8 @@ fn read_schema(
         let help = "write the path of a local file, relative to the settings file";
         declaration.error(&format!("cannot be read: {}", Unreadable::from(&error)), Some(help))
     })?;
-    source::decode(&bytes)
+    source::FileKind::Own
+        .decode(&bytes)
         .map_err(|error| declaration.error(&format!("cannot be read: {error}"), None))
 }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::Path;
 
-use swarm_plan_core::source::{Files, decode};
+use swarm_plan_core::source::{FileKind, Files};
 
 use crate::analysis::not_checked::{Gap, GapKind, GapWeight, NotChecked};
 use crate::cli::args::StackArgs;
@@ -76,7 +76,7 @@ fn is_minor(file: &SkippedFile) -> bool {
 
 /// Whether the report of a change names a skipped file that the change edits.
 pub(in crate::cli) fn is_worth_naming(file: &SkippedFile, files: &dyn Files) -> bool {
-    let text = || decode(&files.read(Path::new(&file.path)).ok()?).ok();
+    let text = || FileKind::Other.decode(&files.read(Path::new(&file.path)).ok()?).ok();
     !is_minor(file) || text().is_some_and(|it| resembles_stack(&file.path, &it))
 }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use swarm_plan_core::source::FileKind;
 use swarm_plan_core::watch::Service;
 
 use crate::cli::args::{GlobalArgs, StackArgs};
@@ -137,7 +138,7 @@ impl Scripts {
             return None;
         }
 
-        let text = std::fs::read_to_string(&path).ok()?;
+        let text = FileKind::Other.decode(&std::fs::read(&path).ok()?).ok()?;
         Some((path.parent()?.to_owned(), text))
     }
 

@@ -1,4 +1,4 @@
-//! Turns the bytes of a file into text.
+//! Turns the bytes of a file into text. The [`FileKind`] chooses how.
 //!
 //! The text never starts with the file's byte order mark. Code that cares about the mark, such as a rule about
 //! shells or the writer of a fix, looks for it in the bytes.
@@ -13,29 +13,57 @@ pub struct NotText {
     pub line: usize,
 }
 
-/// Decodes a file as Docker decodes a stack file: as UTF-8, or as UTF-16 if it starts with a byte order mark.
-///
-/// A NUL is an error too. UTF-16 without a mark can be valid UTF-8, and masks can't find a secret between its NULs.
-pub fn decode(bytes: &[u8]) -> Result<String, NotText> {
-    let (text, _, had_errors) = UTF_8.decode(bytes);
-    let first_fault =
-        if had_errors { text.find(['\0', char::REPLACEMENT_CHARACTER]) } else { text.find('\0') };
-    match first_fault {
-        Some(offset) => Err(NotText { line: text[..offset].split('\n').count() }),
-        None => Ok(text.into_owned()),
+/// What a file is to the program that reads it. This decides whether an invalid byte is an error.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FileKind {
+    /// A stack file, or other YAML that a deploy parses. Docker rejects invalid bytes in it.
+    Stack,
+    /// One of our formats, such as settings, an inventory or a baseline. It is read like a stack file.
+    Own,
+    /// The `env_file` of a service. Docker accepts NULs in it, but only UTF-8.
+    ServiceEnv,
+    /// A configuration file of Traefik, which leaves NULs to its parser.
+    Traefik,
+    /// A file whose reader doesn't mind a comment in Windows-1252, such as a script, an env file that a shell loads,
+    /// or `nginx.conf`. Also any file that is only searched for hints.
+    ///
+    /// Invalid bytes are replaced, so only a binary file is an error. The text is for checking, and must not be
+    /// written back. A value that [`has_replaced_bytes`] is unknown.
+    Other,
+}
+
+impl FileKind {
+    /// Decodes a file as UTF-8, or as UTF-16 if it starts with a byte order mark and its kind allows that.
+    ///
+    /// For most kinds, a NUL is an error. UTF-16 without a mark can be valid UTF-8, and masks can't find a secret between
+    /// its NULs.
+    pub fn decode(self, bytes: &[u8]) -> Result<String, NotText> {
+        let (text, had_errors) = if self == Self::ServiceEnv {
+            UTF_8.decode_with_bom_removal(bytes)
+        } else {
+            let (text, _, had_errors) = UTF_8.decode(bytes);
+            (text, had_errors)
+        };
+
+        let rejects_nul = matches!(self, Self::Stack | Self::Own | Self::Other);
+        let first_nul = rejects_nul.then(|| text.find('\0')).flatten();
+        let is_invalid = had_errors && self != Self::Other;
+        let first_invalid = is_invalid.then(|| text.find(char::REPLACEMENT_CHARACTER)).flatten();
+        match first_nul.into_iter().chain(first_invalid).min() {
+            Some(offset) => Err(NotText { line: text[..offset].split('\n').count() }),
+            None => Ok(text.into_owned()),
+        }
     }
 }
 
-/// Like [`decode`], but keeps NULs and replaces invalid bytes with U+FFFD. A shell or nginx doesn't mind a comment in
-/// Latin-1.
+/// Decodes a file like [`FileKind::Other`], but keeps NULs, for a search that is harmless in a binary file.
 pub fn decode_lossy(bytes: &[u8]) -> String {
     UTF_8.decode(bytes).0.into_owned()
 }
 
-/// Decodes a file that must be UTF-8, such as an `env_file`. It can have NULs.
-pub fn decode_utf8(bytes: &[u8]) -> Option<String> {
-    let (text, had_errors) = UTF_8.decode_with_bom_removal(bytes);
-    (!had_errors).then(|| text.into_owned())
+/// Whether a text has the character that replaces invalid bytes, so that its real bytes are unknown.
+pub fn has_replaced_bytes(text: &str) -> bool {
+    text.contains(char::REPLACEMENT_CHARACTER)
 }
 
 /// Whether a file starts with the byte order mark of UTF-8 or UTF-16.
@@ -51,7 +79,7 @@ pub fn utf8_mark(bytes: &[u8]) -> &'static str {
 
 #[cfg(test)]
 mod tests {
-    use super::{NotText, decode, decode_lossy, decode_utf8};
+    use super::{FileKind, NotText, decode_lossy};
 
     #[test]
     fn decodes_utf_8_and_utf_16_with_a_byte_order_mark() {
@@ -61,7 +89,7 @@ mod tests {
             (b"\xff\xfea\0:\0\n\0", "a:\n"),
             (b"\xfe\xff\xd8\x3d\xde\x00", "😀"),
         ] {
-            assert_eq!(decode(bytes).as_deref(), Ok(text));
+            assert_eq!(FileKind::Stack.decode(bytes).as_deref(), Ok(text));
         }
     }
 
@@ -77,14 +105,20 @@ mod tests {
             (b"\xff\xfe\x00\xd8", 1),
             (b"\xff\xfe\0\0a\0\0\0", 1),
         ] {
-            assert_eq!(decode(bytes), Err(NotText { line }), "{bytes:?}");
+            assert_eq!(FileKind::Stack.decode(bytes), Err(NotText { line }), "{bytes:?}");
         }
     }
 
     #[test]
-    fn the_other_decoders_drop_the_mark_too() {
-        assert_eq!(decode_lossy(b"\xef\xbb\xbfK\xe4se"), "K\u{fffd}se");
-        assert_eq!(decode_utf8(b"\xef\xbb\xbfA=\0").as_deref(), Some("A=\0"));
-        assert_eq!(decode_utf8(b"\xff\xfeA\0"), None);
+    fn an_env_file_of_a_service_is_utf_8_and_can_have_nuls() {
+        assert_eq!(FileKind::ServiceEnv.decode(b"\xef\xbb\xbfA=\0").as_deref(), Ok("A=\0"));
+        assert_eq!(FileKind::ServiceEnv.decode(b"\xff\xfeA\0"), Err(NotText { line: 1 }));
+    }
+
+    #[test]
+    fn other_files_fail_only_if_they_are_binary() {
+        assert_eq!(FileKind::Other.decode(b"\xef\xbb\xbfK\xe4se").as_deref(), Ok("K\u{fffd}se"));
+        assert_eq!(FileKind::Other.decode(b"\xe4\n\0"), Err(NotText { line: 2 }));
+        assert_eq!(decode_lossy(b"\xef\xbb\xbf\xe4\0"), "\u{fffd}\0");
     }
 }

@@ -15,7 +15,9 @@ use std::num::NonZeroU32;
 use std::ops::{Deref, Range};
 use std::sync::Arc;
 
-pub use encoding::{NotText, decode, decode_lossy, decode_utf8, has_byte_order_mark, utf8_mark};
+pub use encoding::{
+    FileKind, NotText, decode_lossy, has_byte_order_mark, has_replaced_bytes, utf8_mark,
+};
 pub use files::{Files, NoFiles, Unreadable, go_error, is_ours, normalize_path, without_number};
 pub use json::read_json;
 

@@ -139,7 +139,8 @@ struct FileOutline {
 
 impl FileOutline {
     fn read(root: &Path, path: &str, disk: &dyn Files) -> Self {
-        let text = source::decode(&disk.read_hint(&root.join(path)).unwrap_or_default())
+        let text = source::FileKind::Other
+            .decode(&disk.read_hint(&root.join(path)).unwrap_or_default())
             .unwrap_or_default();
         let document = yaml::parse(SourceId::default(), &text);
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use serde::Deserialize;
-use swarm_plan_core::source::{Files, decode, read_json};
+use swarm_plan_core::source::{FileKind, Files, read_json};
 
 use crate::analysis::match_findings::{FindingTally, TallyEntry};
 use crate::deploy::report::StackReport;
@@ -116,7 +116,8 @@ impl Baseline {
         let bytes = files
             .read(&full_path(path))
             .map_err(|source| InputError::Read { path: path.to_owned(), source })?;
-        let text = decode(&bytes)
+        let text = FileKind::Own
+            .decode(&bytes)
             .map_err(|source| InputError::Decode { path: path.to_owned(), source })?;
 
         let not_a_report = |why: String| {

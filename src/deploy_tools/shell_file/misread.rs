@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use swarm_plan_core::memo::Memo;
 use swarm_plan_core::secret;
-use swarm_plan_core::source::{Sources, Span, decode, has_byte_order_mark};
+use swarm_plan_core::source::{FileKind, Sources, Span, has_byte_order_mark, has_replaced_bytes};
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::loader::{MisreadLine, Misreading, ToolEffects};
 
@@ -38,8 +38,8 @@ impl MisreadFile {
     ) -> Vec<Self> {
         let files = loaded.files.iter().filter_map(|loading| {
             let (name, bytes) = read(&loading.path)?;
-            let log = |error: &_| log::debug!("the lines of {name} are not checked: {error}");
-            let text = decode(&bytes).inspect_err(log).ok()?;
+            // Reading the variables reports a binary file.
+            let text = FileKind::Other.decode(&bytes).ok()?;
             // A shell that sources the file takes a byte order mark for a part of the first name, which spoils that
             // line.
             let has_mark = loading.is_sourced() && has_byte_order_mark(&bytes);
@@ -85,6 +85,8 @@ impl MisreadFile {
         let span = |range: Range<usize>| Span::new(source, range.start, range.end);
 
         let referenced = referenced_names(text);
+        // A fix saves the whole text, which would destroy the bytes that were replaced.
+        let is_editable = !has_replaced_bytes(text);
 
         for (line, cause) in self.misread(text, environment) {
             let name = text[line.name.clone()].trim_end();
@@ -101,7 +103,8 @@ impl MisreadFile {
             // it doesn't remove a byte order mark.
             let can_repair_value =
                 self.syntax == EnvFileSyntax::Shell && cause != Misreading::ByteOrderMark;
-            let edits = if can_repair_value { repair(&line, text) } else { Vec::new() };
+            let edits =
+                if can_repair_value && is_editable { repair(&line, text) } else { Vec::new() };
             tool.misread_lines.push(MisreadLine {
                 name: name.to_owned(),
                 span: span(line.name.start..line.name.start + name.len()),

@@ -162,7 +162,7 @@ impl Server {
             .flat_map(|it| it.deploy.all_env_files().cloned().collect::<Vec<_>>())
             .collect();
         paths.push(self.projects.folder_of(path).join(".env"));
-        let texts = paths.iter().filter_map(|it| files.text(it));
+        let texts = paths.iter().filter_map(|it| files.env_text(it));
         let mut names: Vec<String> = texts
             .flat_map(|it| env_file::parse(it.as_bytes()).unwrap_or_default())
             .map(|it| it.name)

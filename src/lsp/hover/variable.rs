@@ -44,7 +44,7 @@ pub(in crate::lsp) fn definitions(
     let jobs = server.projects.stacks_of(path, &files);
     let env_files: BTreeSet<_> = jobs.iter().flat_map(|it| it.deploy.all_env_files()).collect();
     let found = env_files.into_iter().filter_map(|file| {
-        let all = shell_file::as_meant(&files.text(file)?).assignments;
+        let all = shell_file::as_meant(&files.env_text(file)?).assignments;
         Some((file.clone(), all.into_iter().rfind(|it| it.name == used.written)?.range))
     });
     Some(found.collect::<Vec<_>>()).filter(|it| !it.is_empty())
@@ -118,7 +118,7 @@ struct VariableValue {
 fn value_in_files(name: &str, jobs: &[CheckJob], files: &EditorFiles) -> Option<VariableValue> {
     let mut env_files = jobs.iter().flat_map(|it| it.deploy.all_env_files().rev());
     env_files.find_map(|file| {
-        let text = files.text(file)?;
+        let text = files.env_text(file)?;
         let parsed = shell_file::as_meant(&text);
         let values = parsed.values(|_, earlier| earlier.cloned());
         let (_, value) = values.into_iter().rfind(|(assignment, _)| assignment.name == name)?;

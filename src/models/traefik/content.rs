@@ -188,8 +188,7 @@ impl Reader<'_> {
             return self.refuse(1, "is in UTF-16", "save the file as UTF-8");
         }
 
-        // A NUL in valid UTF-8 is left to the parser, as it is in Traefik.
-        match source::decode_utf8(bytes).map_or_else(|| source::decode(bytes), Ok) {
+        match source::FileKind::Traefik.decode(bytes) {
             Ok(text) => self.parse_text(&text),
             // It may be encrypted.
             Err(_) if bytes.contains(&0) => PathContent::Unknown,

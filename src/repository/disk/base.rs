@@ -3,7 +3,7 @@
 
 use std::path::{Path, PathBuf};
 
-use swarm_plan_core::source::{Files, SourceId, decode};
+use swarm_plan_core::source::{FileKind, Files, SourceId};
 use swarm_plan_core::yaml::{self, Node};
 
 use crate::repository::disk::Disk;
@@ -26,7 +26,7 @@ pub(crate) fn base_of(path: &Path) -> Option<PathBuf> {
     let mut siblings =
         ["yml", "yaml"].map(|it| path.with_file_name(format!("{base}.{it}"))).into_iter();
     let base = siblings.find(|it| it.is_file())?;
-    lacks_images(&decode(&Disk.read(path).ok()?).ok()?).then_some(base)
+    lacks_images(&FileKind::Other.decode(&Disk.read(path).ok()?).ok()?).then_some(base)
 }
 
 fn lacks_images(text: &str) -> bool {

@@ -3,6 +3,8 @@
 use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
+use swarm_plan_core::source::FileKind;
+
 use crate::repository::disk::{git, normalize_path, read_regular, write};
 
 /// The folder in which npm puts the programs of a project's packages.
@@ -123,7 +125,7 @@ fn classify(folder: &Path, root: &Path, git_folder: &Path) -> HookFolder {
 }
 
 fn read_text(path: &Path) -> Option<String> {
-    String::from_utf8(read_regular(path).ok()?).ok()
+    FileKind::Other.decode(&read_regular(path).ok()?).ok()
 }
 
 #[cfg(unix)]

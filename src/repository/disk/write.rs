@@ -9,7 +9,7 @@ use std::sync::{Arc, LazyLock};
 
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::{flag, low_level};
-use swarm_plan_core::source::{Files, decode, utf8_mark};
+use swarm_plan_core::source::{FileKind, Files, utf8_mark};
 use tempfile::{Builder, NamedTempFile};
 
 use crate::repository::disk::{Disk, boundary};
@@ -29,7 +29,7 @@ pub(crate) fn replace(path: &Path, read: &str, text: &str) -> io::Result<()> {
 
     let before = Disk.read(&path)?;
     let bytes = encode(text, &before);
-    if decode(&before).ok().as_deref() != Some(read) {
+    if FileKind::Stack.decode(&before).ok().as_deref() != Some(read) {
         return Err(io::Error::other(
             "another process changed it in the meantime; run the command again",
         ));

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use swarm_plan_core::secret::LeakSeverity;
 use swarm_plan_core::shell::CommandLine;
-use swarm_plan_core::source::{Files, Sources};
+use swarm_plan_core::source::{FileKind, Files, Sources};
 use swarm_plan_core::stack::exposure::Exposure;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
@@ -73,6 +73,6 @@ fn start_scripts(
     started.filter_map(move |reference| {
         let config =
             stack.configs.iter().find(|it| it.name.value == text(reference.source.as_ref()))?;
-        String::from_utf8(disk.read(Path::new(&config.file.as_ref()?.value)).ok()?).ok()
+        FileKind::Other.decode(&disk.read(Path::new(&config.file.as_ref()?.value)).ok()?).ok()
     })
 }

@@ -65,7 +65,7 @@ use std::path::Path;
 
 use swarm_plan_core::image::program::Reload;
 use swarm_plan_core::plan::diff::Diff;
-use swarm_plan_core::source::{Files, Named, SourceId, decode};
+use swarm_plan_core::source::{FileKind, Files, Named, SourceId};
 use swarm_plan_core::stack::field::could_be_anything;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
@@ -240,8 +240,12 @@ impl MountedFile<'_> {
     }
 
     fn is_yaml_list(&self) -> bool {
-        let text =
-            self.tree.read(self.path).ok().and_then(|it| decode(&it).ok()).unwrap_or_default();
+        let text = self
+            .tree
+            .read(self.path)
+            .ok()
+            .and_then(|it| FileKind::Other.decode(&it).ok())
+            .unwrap_or_default();
         yaml::parse(SourceId::default(), &text).root.as_list().is_some()
     }
 

@@ -5,9 +5,7 @@ use std::collections::HashMap;
 use std::io;
 use std::path::Path;
 
-use crate::source::{
-    SourceId, SourceMapping, Span, Spanned, Unreadable, ValueLocation, decode_utf8,
-};
+use crate::source::{FileKind, SourceId, SourceMapping, Span, Spanned, Unreadable, ValueLocation};
 use crate::stack::decode::fields::scalar_text;
 use crate::stack::decode::{FieldsToDecode, StackDecoder, key_text};
 use crate::stack::env_placeholders::EnvTemplate;
@@ -112,8 +110,10 @@ impl StackDecoder<'_> {
             Some(template) => env_file::parse(&template.without_statements(&bytes)),
             None => env_file::parse(&bytes),
         };
-        // Register the file even if a line is invalid, so that it is still searched for secrets.
-        let source = decode_utf8(&bytes).map(|text| self.env_source(&path, text));
+        // Register the file even if a line is invalid, so that it is still searched for secrets. `parse` reports invalid
+        // bytes.
+        let source =
+            FileKind::ServiceEnv.decode(&bytes).ok().map(|text| self.env_source(&path, text));
         let lines = match lines {
             Ok(lines) => lines,
             Err(bad) => {

@@ -8,7 +8,7 @@ use rustc_hash::FxHashSet;
 
 use super::{Exposure, Section, has_shape, in_file};
 use crate::secret::{LeakSeverity, is_sample};
-use crate::source::{Files, Sources, decode, decode_lossy};
+use crate::source::{FileKind, Files, Sources, decode_lossy, has_replaced_bytes};
 use crate::stack::Stack;
 use crate::stack::environment::Environment;
 
@@ -70,7 +70,9 @@ fn search(
         return Vec::new();
     }
 
-    let Ok(Ok(text)) = disk.read(path).map(|it| decode(&it)) else { return Vec::new() };
+    let Ok(Ok(text)) = disk.read(path).map(|it| FileKind::Other.decode(&it)) else {
+        return Vec::new();
+    };
     let known = stack.exposures.iter().map(|it| it.span);
     let known: BTreeSet<_> = known.filter(|it| sources.get(it.source).name == name).collect();
     let known_source = known.first().map(|it| it.source);
@@ -89,9 +91,12 @@ fn search(
         // An `assumed` variable comes from a `.env` file that the deploy is not known to read.
         let loaded = environment.filter(|it| !it.assumed().contains(variable));
         // The final value must still contain the secret, because a later file can replace it, and a shell can compute it.
-        let is_passed_on =
-            loaded.and_then(|it| it.get(variable)).is_some_and(|it| it.contains(secret))
-                && of_services.contains(variable);
+        // One with a replaced byte is unknown, so it is assumed to.
+        let has_secret = |variables: &Environment| match variables.get(variable) {
+            Some(value) => value.contains(secret),
+            None => has_replaced_bytes(secret),
+        };
+        let is_passed_on = loaded.is_some_and(has_secret) && of_services.contains(variable);
         let is_reminder = loaded.is_none() && (is_instruction(secret) || is_crossed_out(secret));
         !known.contains(&exposure.span)
             && (is_passed_on || (is_real_key(exposure, secret) && !is_reminder && is_used()))

@@ -11,7 +11,10 @@ pub(in crate::stack) fn is_harmless(key: &str, content: &[u8], stack: &Stack) ->
     if is_encrypted(content) {
         return true;
     }
-    let Ok(value) = source::decode(content) else { return false };
+    let Ok(value) = source::FileKind::Other.decode(content) else { return false };
+    if source::has_replaced_bytes(&value) {
+        return false;
+    }
     let value = value.trim();
     if is_instruction(value) || (!value.contains(char::is_whitespace) && is_published_key(value)) {
         return true;

@@ -81,7 +81,7 @@ pub(in crate::deploy_tools::compose) fn read_source(
         message: format!("cannot read {name}: {why}"),
     };
     let bytes = disk.read(path).map_err(|it| unread(go_error(&it)))?;
-    let text = source::decode(&bytes).map_err(|it| unread(it.to_string()))?;
+    let text = source::FileKind::Stack.decode(&bytes).map_err(|it| unread(it.to_string()))?;
 
     let known = sources.all().find(|(_, source)| source.name == name).map(|(id, _)| id);
     Ok(known.unwrap_or_else(|| sources.add(name, text)))

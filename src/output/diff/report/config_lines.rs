@@ -34,6 +34,7 @@ pub(super) fn lines(edit: &ConfigEdit, mask: &Mask) -> Vec<EditLine> {
     let left_out = [
         (edit.lines.len().saturating_sub(MOST_LINES), "the edit is too long"),
         (edit.withheld, "no commit is known to have that text"),
+        (edit.undecodable, "that text is not UTF-8"),
     ];
     let left_out = left_out.into_iter().filter(|(count, _)| *count > 0).map(|(count, reason)| {
         let text = format!("{} not shown, because {reason}", format_count(count, "line"));

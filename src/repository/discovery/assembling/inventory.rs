@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use rustc_hash::FxHashMap;
 use swarm_plan_core::cluster::{Cluster, Kind, Problem, inventory, snapshot};
-use swarm_plan_core::source::{Files, SourceId, Unreadable, decode, decode_lossy};
+use swarm_plan_core::source::{FileKind, Files, SourceId, Unreadable, decode_lossy};
 
 use crate::repository::discovery::reading::settings::{SettingsFile, is_repository};
 use crate::repository::disk::{absolute, is_handed_over, is_yaml};
@@ -153,7 +153,8 @@ impl Inventories {
 /// other tools use that file name, so any other content is ignored without a message.
 fn inspect_output_in(folder: &Path, files: &dyn Files) -> Option<PathBuf> {
     let path = folder.join(INSPECT_OUTPUT);
-    let text = decode(&files.size(&path).and_then(|_| files.read(&path)).ok()?).ok()?;
+    let text =
+        FileKind::Other.decode(&files.size(&path).and_then(|_| files.read(&path)).ok()?).ok()?;
     let docker_fields = ["\"Spec\"", "\"Role\"", "\"Availability\""];
     docker_fields.iter().all(|it| text.contains(it)).then_some(path)
 }
@@ -166,7 +167,9 @@ fn has_node_table(path: &Path, files: &dyn Files) -> bool {
     }
 
     let bytes = files.size(path).and_then(|_| files.read(path));
-    bytes.is_ok_and(|it| decode(&it).is_ok_and(|text| inventory::is_node_table(&text)))
+    bytes.is_ok_and(|it| {
+        FileKind::Other.decode(&it).is_ok_and(|text| inventory::is_node_table(&text))
+    })
 }
 
 /// Like [`classify`], for a file that the user passes where stack files are expected. Returns `None` if it may be one.
@@ -182,7 +185,7 @@ fn among_stacks(path: &Path, files: &dyn Files) -> Nearest {
         return None;
     }
 
-    let (cluster, _) = inventory::read(SourceId::default(), &decode(&bytes).ok()?);
+    let (cluster, _) = inventory::read(SourceId::default(), &FileKind::Other.decode(&bytes).ok()?);
     classify(path.to_owned(), files)
         .filter(|it| is_named_inventory(path) || (it.is_ok() && !cluster.nodes.is_empty()))
 }

@@ -25,13 +25,13 @@ impl<'a> Tree<'a> {
         Self { root, files, texts, asked: BTreeSet::new() }
     }
 
-    /// Returns the contents of a file, even if it is not listed, or `None` if it cannot be read as
-    /// text.
+    /// Returns the contents of a file, even if it is not listed, or `None` if it is binary or cannot be read.
+    /// Invalid bytes are replaced. In a stack file, loading it reports them.
     pub fn text(&self, path: &str) -> Option<String> {
-        source::decode(&self.bytes(path)?).ok()
+        source::FileKind::Other.decode(&self.bytes(path)?).ok()
     }
 
-    /// Like [`Self::text`], but replaces invalid bytes instead of failing.
+    /// Like [`Self::text`], also for a file with NULs.
     pub(crate) fn lossy_text(&self, path: &str) -> Option<String> {
         Some(source::decode_lossy(&self.bytes(path)?))
     }

@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-use swarm_plan_core::source::{Files, decode};
+use swarm_plan_core::source::{FileKind, Files};
 
 use crate::repository::discovery::base::path;
 use crate::repository::discovery::choosing::siblings::prefix_neighbor;
@@ -28,7 +28,7 @@ pub(crate) enum Completeness {
 ///
 /// A file also counts as an override if one of its services has no image.
 pub(crate) fn with_base(file: &str, known: Completeness, disk: &dyn Files) -> Vec<String> {
-    let text = |path: &str| decode(&disk.read_hint(Path::new(path)).ok()?).ok();
+    let text = |path: &str| FileKind::Other.decode(&disk.read_hint(Path::new(path)).ok()?).ok();
     let lacking = services_where(&text(file).unwrap_or_default(), |it| !it.has_image);
     let is_override = known == Completeness::Override || !lacking.is_empty();
     if !is_override && known == Completeness::Unknown {

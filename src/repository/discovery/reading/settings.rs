@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
-use swarm_plan_core::source::{Files, NotText, Sources, Spanned, decode};
+use swarm_plan_core::source::{FileKind, Files, NotText, Sources, Spanned};
 
 use crate::analysis::policy;
 use crate::analysis::settings::{
@@ -79,7 +79,7 @@ impl SettingsFile {
             return Err(io::Error::new(ErrorKind::FileTooLarge, text).into());
         }
 
-        let text = decode(&bytes)?;
+        let text = FileKind::Own.decode(&bytes)?;
         let mut sources = Sources::default();
         let id = sources.add(path.display().to_string(), text);
         let (settings, deploys, mut mistakes) = settings::parse_all(id, &sources.get(id).text);
