@@ -6,6 +6,7 @@ use std::fmt::Debug;
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, changed_paths};
 use swarm_plan_core::private::PrivateText;
+use swarm_plan_core::stack::committed_value::CommittedValue;
 use swarm_plan_core::stack::name_variables::NameVariable;
 use swarm_plan_core::stack::running_text::RunningTexts;
 
@@ -26,6 +27,9 @@ pub(crate) trait RevisionHistory: Debug + Sync {
 
     /// Whether an image or a host already had this `variable` when the running `services` that use it were last deployed.
     fn has_deployed(&self, variable: &NameVariable, services: &[String]) -> bool;
+
+    /// Returns the values that the last few commits give to the variables of the service with this `key`.
+    fn recent_values(&self, key: &str) -> BTreeSet<CommittedValue>;
 
     /// Whether there is a repository, and it is no shallow clone.
     fn is_complete(&self) -> bool;

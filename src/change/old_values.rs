@@ -38,9 +38,9 @@ impl OldValue {
 /// A running value, and the parts of it that its commit doesn't explain.
 struct ExplainedValue {
     text: String,
-    /// What a variable has supplied that has another value today, or none.
+    /// What a variable has supplied that now has another value, or that the field no longer uses.
     private: Vec<Range<usize>>,
-    /// What a variable has supplied that still has this value. It is masked as on the new side.
+    /// What a variable still supplies to the field. It is masked as on the new side.
     unchanged: Vec<Range<usize>>,
 }
 
@@ -49,7 +49,7 @@ pub(super) fn of(judged: ReportableChange, show_secrets: bool) -> OldValues {
     let histories = judged.outcome.report.change.iter().flat_map(|it| it.histories.values());
     let committed: BTreeSet<&CommittedValue> =
         histories.flat_map(|it| &it.committed_values).collect();
-    let Some(diff) = judged.outcome.diff.as_ref().filter(|_| !committed.is_empty()) else {
+    let Some(diff) = judged.outcome.diff.as_ref().filter(|it| it.running.is_real_swarm()) else {
         return OldValues::new();
     };
     let mask = LazyCell::new(|| {
@@ -61,10 +61,14 @@ pub(super) fn of(judged: ReportableChange, show_secrets: bool) -> OldValues {
     for change in diff.changes() {
         for field in &change.fields {
             let Some((name, running)) = running_variable(field) else { continue };
-            let fitting =
-                committed.iter().filter(|it| it.name.as_ref().is_none_or(|own| own == name));
-            let explained = fitting.filter_map(|it| explain(it, running, judged));
-            let Some(best) = explained.min_by_key(ExplainedValue::private_bytes) else { continue };
+            let best = best_match(committed.iter().copied(), field, judged).or_else(|| {
+                // A hash fits any text with an unknown variable, so the search for the running commit stops too early.
+                let is_stopped = StoredHash::read(running).is_some()
+                    && variables_in(field, judged).next().is_some();
+                let history = judged.prepared.context.history.filter(|_| is_stopped)?;
+                best_match(history.recent_values(change.key.as_ref()?).iter(), field, judged)
+            });
+            let Some(best) = best else { continue };
 
             let place = FieldPlace::of(field, name);
             let [for_person, for_program] = [Reader::Person, Reader::Program]
@@ -86,16 +90,43 @@ fn running_variable(field: &Field) -> Option<(&str, &str)> {
     Some((name, field.old.as_ref().and_then(Value::as_str)?))
 }
 
-/// Matches a `running` value with a `committed` one.
+/// Returns the names of the variables that the stack file has in a field.
+fn variables_in<'a>(
+    field: &Field,
+    judged: ReportableChange<'a>,
+) -> impl Iterator<Item = &'a String> {
+    let span = field.span.filter(|_| field.new.is_some());
+    judged
+        .prepared
+        .stack
+        .variables
+        .iter()
+        .filter(move |it| span == Some(it.place.span))
+        .map(|it| &it.name)
+}
+
+/// Explains the running value of a `field` with the `committed` value that leaves the least of it private.
+fn best_match<'c>(
+    committed: impl Iterator<Item = &'c CommittedValue>,
+    field: &Field,
+    judged: ReportableChange,
+) -> Option<ExplainedValue> {
+    let (name, running) = running_variable(field)?;
+    let fitting = committed.filter(|it| it.name.as_ref().is_none_or(|own| own == name));
+    fitting
+        .filter_map(|it| explain(it, running, field, judged))
+        .min_by_key(ExplainedValue::private_bytes)
+}
+
+/// Matches the `running` value of a `field` with a `committed` one.
 fn explain(
     committed: &CommittedValue,
     running: &str,
+    field: &Field,
     judged: ReportableChange,
 ) -> Option<ExplainedValue> {
-    let prepared = judged.prepared;
     let today = |variable: &CommittedVariable| {
-        let value = prepared.context.request.environment.get(&variable.name)?;
-        prepared.stack.variables.iter().any(|it| it.name == variable.name).then_some(value)
+        judged.prepared.context.request.environment.get(&variable.name)
     };
 
     let text = match StoredHash::read(running) {
@@ -119,8 +150,9 @@ fn explain(
         if is_public || value.is_empty() {
             continue;
         }
-        let is_unchanged =
-            today(variable).is_some_and(|it| it == value) && !is_secret_name(&variable.name);
+        let is_unchanged = today(variable).is_some_and(|it| it == value)
+            && variables_in(field, judged).any(|it| *it == variable.name)
+            && !is_secret_name(&variable.name);
         if is_unchanged { unchanged.push(range) } else { private.push(range) }
     }
     Some(ExplainedValue { text, private, unchanged })

@@ -54,6 +54,7 @@ pub(super) fn run(
     let deploy = choose::one(args.word.as_slice(), &args.stack, &mut OpenProjects::new(global)?)?;
     // Docker treats a variable that is not in the environment as unset, so none is unknown here.
     let inputs = deploy.with_known_inputs().with_given(DeployTimeVariables::default()).read()?;
+    inputs.require_readable_values()?;
 
     // The inventory only gives the version of the client: specs do not depend on what exists.
     let request = Request { existing: &Existing::default(), cluster: None, ..inputs.request() };

@@ -265,6 +265,39 @@ impl DeployInputs {
         located.collect()
     }
 
+    /// Fails if the stack uses a variable whose value is not valid UTF-8. A printed stack is deployed, so it cannot have a
+    /// placeholder there.
+    pub(crate) fn require_readable_values(&self) -> Result<(), InputError> {
+        let unknown = &self.environment.given().names;
+        let is_used = |name: &String| {
+            unknown.contains(name) && self.sources.all().any(|(_, it)| it.text.contains(name))
+        };
+        let invalid = |input: String, name: &str| InputError::Invalid {
+            input,
+            details: format!("the value of `{name}` is not valid UTF-8"),
+        };
+
+        for (name, value) in of_process().iter() {
+            if has_replaced_bytes(value) && is_used(name) {
+                return Err(invalid("the environment".to_owned(), name));
+            }
+        }
+        if unknown.is_empty() {
+            return Ok(());
+        }
+        for path in self.deploy.all_env_files().chain(&ignored_env_files(&self.deploy, self.tree()))
+        {
+            let parsed = shell_file::as_meant(&text(path, self.tree())?);
+            for (assignment, value) in parsed.values(|_, earlier| earlier.cloned()) {
+                if has_replaced_bytes(&value) && is_used(&assignment.name) {
+                    let line = format!("{}:{}", path_for_display(path), assignment.line);
+                    return Err(invalid(line, &assignment.name));
+                }
+            }
+        }
+        Ok(())
+    }
+
     /// Returns the assignments of an env file in order, without those that the user's shell overrides.
     fn assignments_in(&self, path: &Path) -> Vec<(String, EnvFileLocation)> {
         let text = text(path, self.tree())

@@ -29,6 +29,7 @@ use crate::models::calls::ServiceCalls;
 /// Stores in the context of a `stack` what its reports may show of the values that Git doesn't have, if it has such values.
 pub(super) fn find_in_files(stack: &mut Stack, sources: &Sources, context: &DeployContext) {
     let inputs = PrivateInputs::of(stack, sources, context);
+    variables::hide_in_streams(&inputs, stack, context);
     if inputs.is_empty() {
         return;
     }

@@ -85,10 +85,16 @@ impl<'a> NameSuppliers<'a> {
             let Some(ignored) = inputs.ignored.iter().find(|it| it.name == variable.name) else {
                 continue;
             };
+            // A committed `TAG=${STRIPE_KEY}` only copies the value of another variable.
+            let own_value =
+                context.variable_origins.and_then(|it| it.ignored_values().get(&variable.name));
+            let is_own = own_value.is_some_and(|it| it.trim() == ignored.value.trim());
             // Otherwise a pull request could have any private value printed, by making it a tag.
-            let is_established =
-                || context.history.is_some_and(|it| it.has_deployed(&variable, &services));
-            let is_allowed = !sounds_secret(&variable.name) && is_established();
+            let is_established = || {
+                runs_already(&ignored.value, variable.kind, &services, running)
+                    || context.history.is_some_and(|it| it.has_deployed(&variable, &services))
+            };
+            let is_allowed = is_own && !sounds_secret(&variable.name) && is_established();
 
             let side = if is_allowed { &mut suppliers.allowed } else { &mut suppliers.refused };
             side.extend(pieces::of(&ignored.value).map(|it| (variable.kind, it)));
@@ -125,6 +131,12 @@ fn running_users(
         }
     }
     users
+}
+
+/// Whether one of these `services` already has a `value` in a name of this `kind`, as it has an unchanged host.
+fn runs_already(value: &str, kind: NameKind, services: &[String], running: &DeployedState) -> bool {
+    let specs = services.iter().filter_map(|it| running.service(it)).map(|it| &it.spec);
+    specs.flat_map(names_in).any(|(own, name)| own == kind && name.contains(value))
 }
 
 fn sounds_secret(variable: &str) -> bool {

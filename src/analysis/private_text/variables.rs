@@ -5,12 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use swarm_plan_core::private::{OutsideVariable, WithheldText, generated_pieces, pieces};
 use swarm_plan_core::secret::is_secret_name;
 use swarm_plan_core::source::{SourceId, Sources, Span};
-use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::public_names::{NamingVariables, public_names};
+use swarm_plan_core::stack::{Stack, VariableUse};
 use swarm_plan_core::value::interpolation::substitute;
 
 use crate::analysis::DeployContext;
 use crate::analysis::value_origin::VariableOrigins;
+use crate::masking::mask::stream;
 
 /// Every shell sets these. They describe the machine, whose paths a report shows anyway.
 const MACHINE_VARIABLES: [&str; 3] = ["HOME", "PWD", "USER"];
@@ -139,6 +140,29 @@ impl PrivateInputs {
     }
 }
 
+/// Hides the generated values of the shell in the text that belongs to no single stack, such as a plan. An image stays
+/// readable, even if another stack has its tag in a label.
+pub(super) fn hide_in_streams(inputs: &PrivateInputs, stack: &Stack, context: &DeployContext) {
+    let Some(origins) = context.variable_origins else { return };
+    for piece in inputs.generated.iter().flat_map(|it| generated_pieces(&it.value)) {
+        stream::add_generated_piece(piece);
+    }
+
+    let in_images =
+        stack.variables.iter().filter(|it| is_in_image(it) && origins.is_from_shell(&it.name));
+    let shown = in_images.filter(|used| inputs.ignored.iter().all(|it| it.name != used.name));
+    let values = shown.filter_map(|it| context.request.environment.get(&it.name));
+    for piece in values.flat_map(|it| generated_pieces(it)) {
+        if !origins.ignored_values().values().any(|it| it.contains(piece)) {
+            stream::show_name(piece);
+        }
+    }
+}
+
+fn is_in_image(used: &VariableUse) -> bool {
+    used.path.get(2).is_some_and(|key| key == "image")
+}
+
 /// Whether a variable has its `value` from an ignored env file. The shell can have the same, after `. ./.env`.
 fn is_from_ignored_file(name: &str, value: &str, origins: &dyn VariableOrigins) -> bool {
     let ignored = origins.ignored_values();
@@ -156,7 +180,7 @@ fn is_from_ignored_file(name: &str, value: &str, origins: &dyn VariableOrigins) 
 fn is_unrecognized_key(name: &str, value: &str, stack: &Stack) -> bool {
     let is_only_in_images = || {
         let mut uses = stack.variables.iter().filter(|it| it.name == name).peekable();
-        uses.peek().is_some() && uses.all(|it| it.path.get(2).is_some_and(|key| key == "image"))
+        uses.peek().is_some() && uses.all(is_in_image)
     };
     !MACHINE_VARIABLES.contains(&name)
         && !generated_pieces(value).is_empty()

@@ -96,7 +96,7 @@ pub(super) fn compare(version: LoadedStack, swarm: &Cluster) -> Comparisons {
 }
 
 /// Returns the `ServiceHistory::committed_values` of one version of a service.
-fn committed_values(
+pub(super) fn committed_values(
     service: &Service,
     stack: &Stack,
     inputs: &DeployInputs,

@@ -61,6 +61,9 @@ pub(super) fn run(
     // Docker treats a variable that is not in the environment as unset, so none is unknown here.
     let mut inputs =
         deploy.with_known_inputs().with_given(DeployTimeVariables::default()).read()?;
+    if !args.skip_interpolation {
+        inputs.require_readable_values()?;
+    }
     let mask = PrintedStackMask::is_needed(&args.stack).then(|| {
         let mut sources = inputs.sources.clone();
         let stack = prepare(&mut sources, inputs.context()).stack;

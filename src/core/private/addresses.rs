@@ -18,6 +18,10 @@ const ADDRESS_DIRECTIVES: &str = "proxy_pass fastcgi_pass grpc_pass uwsgi_pass s
 const HOST_SETTINGS: &str =
     "backend default_backend host hostname reverse_proxy server server_name upstream use_backend";
 
+/// The settings whose further arguments are no passwords, whatever a path among them is called.
+const PATH_SETTINGS: &str = "access_log acl alias error_log error_page handle handle_path http-request include location \
+    proxy_redirect redir Redirect respond return reverse_proxy rewrite RewriteRule root route try_files";
+
 /// The endings of host names, besides those of two letters.
 const DOMAINS: &str = "app biz cloud com dev edu example gov home info internal lan local localhost net online org \
     site tech test xyz";
@@ -131,13 +135,28 @@ fn is_address(line: &str, range: &Range<usize>) -> bool {
         return false;
     }
 
-    // The last segment can also be a command or a key with an argument, as in `/usr/bin/htpasswd -b` and
-    // `put /db/password hunter2`.
-    let name = word.rsplit('/').next().unwrap_or(word);
-    let may_take_secret = before.is_empty()
-        || (CREDENTIAL_WORD.is_match(name) && !name.contains(".log"))
+    let is_first = before.trim_matches('[').is_empty();
+    if is_first && !is_path(word) && !word.contains("://") && !is_certain_site(host, before) {
+        return false;
+    }
+
+    // A path can also be a command or a key with an argument, as in `/usr/bin/htpasswd -b` and `put /db/password hunter2`.
+    let path =
+        word.split_once("://").map_or(word, |(_, rest)| rest).split_once('/').map_or("", |it| it.1);
+    let takes_paths = line.split([' ', '\t']).next().is_some_and(|it| is_listed(PATH_SETTINGS, it));
+    let may_take_secret = is_first
+        || (SECRET_WORD.is_match(path) && !takes_paths)
+        || CREDENTIAL_WORD.is_match(host)
         || (!is_spelled_out && !has_port(word));
     !may_take_secret || !starts_with_argument(after)
+}
+
+/// Whether a `host` at the start of a line is a site, as in a Caddyfile, and no section such as `[auth.local]` or `secrets.app {`.
+fn is_certain_site(host: &str, before: &str) -> bool {
+    let name = host.split(':').next().unwrap_or(host);
+    let has_plain_domain =
+        name.rsplit('.').next().is_some_and(|it| is_listed("com lan localhost net org", it));
+    before.is_empty() && (has_plain_domain || name.matches('.').count() > 1)
 }
 
 /// Whether the `rest` of a line starts with a word that can be a password, and not with an address, a bracket or an operator.

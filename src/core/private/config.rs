@@ -350,6 +350,11 @@ mod tests {
             "etcdctl put /db/password hunter2",
             "exec /usr/bin/htpasswd -b users ann hunter2",
             "git config secret.id hunter2",
+            "consul kv put /app/api_key hunter2",
+            "exec /usr/bin/docker-login -u ann -p hunter2",
+            "curl https://auth.example.org/login -d ann:hunter2",
+            "secrets.app {\ndb hunter2\n}",
+            "[auth.local]\nann = hunter2",
             "radius server key hunter2",
             "url = https://example.org/login;password=hunter2",
             "cat > /etc/app/credentials <<END\nhunter2\nEND",
@@ -392,6 +397,7 @@ mod tests {
             "issuer = https://auth.example.org/realms/shop",
             "location / { proxy_pass http://auth:8080/token?zoom=3; }",
             "ssl_certificate_key /etc/tls/site.key;",
+            "rewrite ^/old /login permanent;",
             "ProxyPass /login http://api:8000/login",
         ] {
             assert_eq!(masked_lines(text).join("\n"), text);

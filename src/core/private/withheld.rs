@@ -22,6 +22,9 @@ const SHORTEST_REPEATED: usize = 4;
 /// A value of an ignored env file.
 #[derive(Clone)]
 struct IgnoredValue {
+    /// Without the quotes around it.
+    text: String,
+    /// In small letters.
     pieces: FxHashSet<String>,
     /// Whether its place is its own line, and not a use of its variable in a stack file.
     is_at_own_line: bool,
@@ -118,7 +121,8 @@ impl WithheldText {
 
     fn add_value(&mut self, value: &str, places: &[Span], is_at_own_line: bool) {
         let pieces = pieces::of(value).map(str::to_ascii_lowercase).collect();
-        self.values.add(IgnoredValue { pieces, is_at_own_line }, places);
+        let text = value.trim().trim_matches(['"', '\'']).to_owned();
+        self.values.add(IgnoredValue { text, pieces, is_at_own_line }, places);
     }
 
     /// Whether a source is an ignored env file.
@@ -132,69 +136,119 @@ impl WithheldText {
             && self.entries.get(name).is_some_and(|all| all.iter().any(|it| it == value))
     }
 
-    /// Returns the byte ranges of what variables have supplied to a value of the stack.
-    pub fn in_value(&self, text: &str) -> Vec<Range<usize>> {
-        if self.quotable.is_empty() {
-            return Vec::new();
-        }
+    /// Returns the byte ranges at which a value of the stack has all of an ignored variable, unless that is only a short
+    /// number or a common word.
+    pub fn whole_variables_in(&self, text: &str) -> Vec<Range<usize>> {
+        let variables = self.variables().filter(|it| telling_pieces(&it.text).next().is_some());
+        let mut found: Vec<_> = variables.flat_map(|it| self.occurrences(text, it)).collect();
+        found.extend(self.find(text, &BTreeSet::new()));
+        found
+    }
+
+    /// Returns the byte ranges of the single pieces that variables can have supplied to a value of the stack. Some can be
+    /// words such as `data`, which another value has too.
+    pub fn pieces_in_value(&self, text: &str) -> Vec<Range<usize>> {
         self.find(text, &self.supplied)
     }
 
     /// Returns the byte ranges of the withheld pieces that a `message` can be quoting. Some can be its own words.
     pub fn in_message(&self, message: &str) -> Vec<Range<usize>> {
-        if self.quotable.is_empty() {
-            return Vec::new();
-        }
         self.find(message, &self.quotable)
     }
 
-    /// Returns the byte ranges at which the `message` of a finding at these `places` repeats the ignored values there. In a
-    /// finding about a line of an ignored file, that includes short numbers and common words.
+    /// Returns the byte ranges at which the `message` of a finding at these `places` quotes an ignored value there, or a
+    /// number in the ignored line that it is about.
     pub fn in_finding(&self, message: &str, places: &[Span]) -> Vec<Range<usize>> {
-        let values = places.iter().flat_map(|it| self.values.at(*it));
-        let repeats = values.flat_map(|value| {
-            self.repeats(message, value).filter(|range| {
-                let is_quoted = message[..range.start].ends_with('`');
-                let is_telling = is_quoted || range.len() >= SHORTEST_REPEATED;
-                (value.is_at_own_line && is_telling) || !is_common(&message[range.clone()], "")
-            })
-        });
-        repeats.collect()
+        let is_telling = |range: &Range<usize>| {
+            message[..range.start].ends_with('`') || range.len() >= SHORTEST_REPEATED
+        };
+
+        let mut found = Vec::new();
+        for value in places.iter().flat_map(|it| self.values.at(*it)) {
+            // The finding about a call to `localhost` gives that value away by its mere presence.
+            let is_common_word = telling_pieces(&value.text).next().is_none();
+            if !is_common_word || (value.is_at_own_line && value.text != "localhost") {
+                found.extend(self.occurrences(message, value).filter(is_telling));
+            }
+            if value.is_at_own_line {
+                let repeats = self.repeats(message, &value.pieces).filter(is_telling);
+                found.extend(repeats.filter(|it| message[it.clone()].parse::<u32>().is_ok()));
+            }
+        }
+        found
     }
 
-    /// Returns the byte ranges at which the value of a field repeats the ignored variables that are used at its `place`,
-    /// even if they are short numbers or common words.
-    pub fn in_field(&self, text: &str, place: Span) -> Vec<Range<usize>> {
-        let repeats = self.values.at(place).into_iter().flat_map(|it| self.repeats(text, it));
-        repeats.filter(|it| it.len() >= SHORTEST_REPEATED).collect()
+    /// Returns the byte ranges at which the value of a field repeats the short numbers and common words of the ignored
+    /// variables at its `place`. In a command, which Docker splits into words, all their pieces count.
+    pub fn in_field(&self, text: &str, place: Span, is_command: bool) -> Vec<Range<usize>> {
+        let repeats =
+            self.values.at(place).into_iter().flat_map(|it| self.repeats(text, &it.pieces));
+        let counts = |it: &Range<usize>| {
+            it.len() >= SHORTEST_REPEATED && (is_command || is_common(&text[it.clone()], ""))
+        };
+        repeats.filter(counts).collect()
     }
 
     /// Returns the byte ranges of what variables have supplied to a printed stack. Its own settings have words such as
     /// `true`, so of the common pieces only numbers and options count.
     pub fn in_document(&self, text: &str) -> Vec<Range<usize>> {
-        let variables = self.values.all().iter().filter(|it| !it.is_at_own_line);
-        let mut pieces: FxHashSet<String> = FxHashSet::default();
-        for variable in variables {
-            pieces.extend(variable.pieces.iter().cloned());
-        }
+        let mut pieces = FxHashSet::default();
+        self.variables().for_each(|it| pieces.extend(it.pieces.iter().cloned()));
         pieces.retain(|it| it.len() >= SHORTEST_REPEATED && !it.starts_with(char::is_alphabetic));
-
-        let all = IgnoredValue { pieces, is_at_own_line: false };
-        self.repeats(text, &all).chain(self.in_value(text)).collect()
+        self.repeats(text, &pieces).chain(self.pieces_in_value(text)).collect()
     }
 
-    /// Returns the byte ranges of the pieces of a `text` that a `value` has too, and that are not public.
-    fn repeats(&self, text: &str, value: &IgnoredValue) -> impl Iterator<Item = Range<usize>> {
+    fn variables(&self) -> impl Iterator<Item = &IgnoredValue> {
+        self.values.all().iter().filter(|it| !it.is_at_own_line)
+    }
+
+    /// Returns the byte ranges at which a `text` has a whole `value`, unless all that it says is public.
+    fn occurrences(&self, text: &str, value: &IgnoredValue) -> impl Iterator<Item = Range<usize>> {
+        let own = &value.text;
+        let is_shown = move || {
+            let has_several = value.pieces.len() > 1;
+            pieces::ranges(own).all(|it| {
+                self.is_public(&own[it.clone()])
+                    || (has_several && is_common(&own[it.clone()], &own[it.end..]))
+            })
+        };
+        let stands_alone = |range: &Range<usize>| {
+            !text[..range.start].ends_with(char::is_alphanumeric)
+                && !text[range.end..].starts_with(char::is_alphanumeric)
+        };
+        let is_in_public_piece = move |range: &Range<usize>| {
+            let start = text[..range.start].trim_end_matches(|it| !pieces::is_separator(it)).len();
+            let end = text[range.end..]
+                .find(pieces::is_separator)
+                .map_or(text.len(), |it| range.end + it);
+            self.is_public(&text[start..end])
+        };
+
+        let places = text.match_indices(own.as_str()).map(|(at, it)| at..at + it.len());
+        places.filter(move |it| {
+            !it.is_empty() && stands_alone(it) && !is_shown() && !is_in_public_piece(it)
+        })
+    }
+
+    /// Returns the byte ranges of the pieces of a `text` that are among the `wanted` ones, and that are not public.
+    fn repeats(
+        &self,
+        text: &str,
+        wanted: &FxHashSet<String>,
+    ) -> impl Iterator<Item = Range<usize>> {
         pieces::ranges(text).filter_map(move |range| {
             let piece = text[range.clone()].to_ascii_lowercase();
-            let form =
-                pieces::quoted_forms(&piece).into_iter().find(|it| value.pieces.contains(*it))?;
+            let form = pieces::quoted_forms(&piece).into_iter().find(|it| wanted.contains(*it))?;
             (!self.public.contains(form)).then(|| range.start..range.start + form.len())
         })
     }
 
     /// Returns the byte ranges of the `wanted` pieces in a text, and of what is withheld inside its longer ones.
     fn find(&self, text: &str, wanted: &BTreeSet<String>) -> Vec<Range<usize>> {
+        if self.quotable.is_empty() {
+            return Vec::new();
+        }
+
         let mut found = Vec::new();
         for Range { start, end } in pieces::ranges(text) {
             let inside = self.find_in_piece(&text[start..end], wanted);
@@ -214,6 +268,9 @@ impl WithheldText {
             std::iter::once(0..form.len()).collect()
         } else if forms.iter().any(|it| self.longer.contains(*it)) {
             self.supplied_in(&small).collect()
+        } else if looks_generated(piece) && has_start(&self.keys, &small) {
+            // Docker's error about a size quotes the value without the letters that it takes for a unit.
+            std::iter::once(0..piece.len()).collect()
         } else if may_contain_key(piece) {
             self.places_of(&self.keys, &small).collect()
         } else {
@@ -238,9 +295,13 @@ impl WithheldText {
 
 /// Whether a set has a `piece`, or one that a message has cut off to this one, which then ends with `…`.
 pub(super) fn has_whole_or_start(set: &BTreeSet<String>, piece: &str) -> bool {
-    let Some(start) = piece.strip_suffix('…').filter(|it| !it.is_empty()) else {
-        return set.contains(piece);
-    };
+    match piece.strip_suffix('…').filter(|it| !it.is_empty()) {
+        Some(start) => has_start(set, start),
+        None => set.contains(piece),
+    }
+}
+
+fn has_start(set: &BTreeSet<String>, start: &str) -> bool {
     let mut later = set.range::<str, _>((Bound::Included(start), Bound::Unbounded));
     later.next().is_some_and(|it| it.starts_with(start))
 }

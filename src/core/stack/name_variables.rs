@@ -68,7 +68,9 @@ pub fn of_service(service: &Service, sources: &Sources) -> BTreeSet<NameVariable
         if hosts.is_empty() && is_whole_rule {
             add(NameKind::Host, value);
         }
-        hosts.into_iter().for_each(|it| add(NameKind::Host, it));
+        for host in hosts {
+            add(NameKind::Host, host);
+        }
     }
 
     let passed = service.environment.iter().filter(|it| it.from_shell || it.value.is_none());

@@ -85,10 +85,12 @@ impl Mask {
         let found = self.all_private().flat_map(|it| {
             if is_free_text(path) { it.in_free_text(text) } else { it.in_typed_field(text) }
         });
-        // A number in a label is mostly a port, which a reviewer has to see.
-        let can_have_pin = path.contains("Env[") || path.ends_with(".Image") || is_command(path);
-        let current = self.private.iter().filter(|_| can_have_pin);
-        found.chain(current.flat_map(|it| it.rule.withheld.in_field(text, span))).collect()
+        // A reviewer has to see the port to which a proxy sends requests.
+        let is_port = path.contains("Labels[") && path.trim_end_matches(']').ends_with("port");
+        let current = self.private.iter().filter(|_| !is_port);
+        found
+            .chain(current.flat_map(|it| it.rule.withheld.in_field(text, span, is_command(path))))
+            .collect()
     }
 
     /// Returns the hashes that a snapshot has in a typed field, such as a constraint. The digest of an image is no secret.

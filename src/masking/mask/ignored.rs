@@ -17,9 +17,9 @@ const SHORT_DIGEST: usize = 12;
 pub(super) struct IgnoredValues {
     /// Those of the files that a deploy script loads.
     pub loaded: SecretMatcher,
-    /// Those of the files that the user names. Unlike the others, they can be sent to a registry as a part of an image.
+    /// Those of the files that the user names, and the keys in the shell. Unlike the others, they can be sent to a registry as a part of an image.
     pub named: SecretMatcher,
-    /// The pieces of the images and hosts that a comparison with a swarm shows.
+    /// The pieces of the images and hosts that reports show.
     shown: BTreeSet<String>,
 }
 

@@ -103,13 +103,16 @@ impl Mask {
     pub(crate) fn message_at(&self, text: &str, places: &[Span]) -> String {
         let mut private = self.private_in(text, TextKind::Message);
         private.extend(self.private.iter().flat_map(|it| it.in_finding(text, places)));
-        self.with_masks(
+        let masked = self.with_masks(
             text,
             &self.secrets_in(text, TextKind::Message),
             private,
             Reader::Person,
             None,
-        )
+        );
+
+        // The stream can hide more of an ignored value. The caller has to know that, so as to offer no command with a mask.
+        if self.private.is_some() { stream::without_secrets(&masked).into_owned() } else { masked }
     }
 
     /// Masks text that has only values of the stack, so that a password is hidden even if it is one of our words.

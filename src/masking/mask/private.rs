@@ -25,7 +25,7 @@ impl PrivateMask {
     pub(super) fn in_free_text(&self, text: &str) -> Vec<Range<usize>> {
         let mut ranges = self.rule.private_parts(text);
         ranges.extend(self.rule.hashes_in(text));
-        ranges.extend(self.rule.withheld.in_value(text));
+        ranges.extend(self.withheld_in_value(text));
         ranges
     }
 
@@ -34,7 +34,7 @@ impl PrivateMask {
     pub(super) fn in_typed_field(&self, text: &str) -> Vec<Range<usize>> {
         let mut ranges = self.rule.quoted_in(text);
         ranges.retain(|it| looks_generated(&text[it.clone()]));
-        ranges.extend(self.rule.withheld.in_value(text));
+        ranges.extend(self.withheld_in_value(text));
         ranges
     }
 
@@ -50,7 +50,7 @@ impl PrivateMask {
         let withheld = self.rule.withheld.in_message(text);
         ranges.extend(withheld.into_iter().filter(|it| !self.is_in_vocabulary(text, it)));
         if kind == TextKind::Value {
-            ranges.extend(self.rule.withheld.in_value(text));
+            ranges.extend(self.withheld_in_value(text));
         }
         ranges
     }
@@ -66,6 +66,14 @@ impl PrivateMask {
     pub(super) fn in_finding(&self, message: &str, places: &[Span]) -> Vec<Range<usize>> {
         let mut ranges = self.rule.withheld.in_finding(message, places);
         ranges.retain(|it| !self.is_own_word(message, it));
+        ranges
+    }
+
+    /// Returns the byte ranges of the withheld text in a value. With `DATA=/srv/shop`, another path keeps its `srv`.
+    fn withheld_in_value(&self, text: &str) -> Vec<Range<usize>> {
+        let mut ranges = self.rule.withheld.pieces_in_value(text);
+        ranges.retain(|it| !self.is_in_vocabulary(text, it));
+        ranges.extend(self.rule.withheld.whole_variables_in(text));
         ranges
     }
 

@@ -178,6 +178,11 @@ pub(crate) fn add_named_value(value: &str) {
     with_state(|state| state.ignored.named.add_secret(value));
 }
 
+/// Hides a piece of a value from the shell that looks generated. Its fragments stay, because it can be the hash of a commit.
+pub(crate) fn add_generated_piece(piece: &str) {
+    with_state(|state| state.ignored.named.add_value(piece, false));
+}
+
 /// Shows a piece of an image or a host even if such a file has it. A secret stays hidden.
 pub(crate) fn show_name(piece: &str) {
     with_state(|state| state.ignored.show(piece));

@@ -4,6 +4,7 @@ use serde::Serialize;
 use swarm_plan_core::plan;
 use swarm_plan_core::sentence::Sentence;
 
+use crate::masking::mask::stream;
 use crate::output::plan::{SwarmPlan, wording};
 
 #[derive(Serialize)]
@@ -81,6 +82,8 @@ impl<'a> PendingJson<'a> {
                     text: planned.remedy_writer(pending.service).line(it),
                     leaves: it.leaves,
                 })
+                // A command with a mask in it would label the node with stars.
+                .filter(|it| stream::without_secrets(&it.text) == it.text)
                 .collect(),
         }
     }
