@@ -375,18 +375,12 @@ fn fixed_rejections(old: &StackReport, new: &StackReport) -> Vec<FixedError> {
     fixed.map(|(it, _)| FixedError { rule: it.rule, message: mask.message(&it.message) }).collect()
 }
 
-impl ChangeFacts {
-    /// Describes the first error that the change fixes, among those for which Docker rejected the stack.
-    pub(crate) fn fixed_error(&self) -> Option<String> {
-        self.fixed_rejections.first().map(|it| it.message.clone())
-    }
-
-    /// Whether Docker certainly rejected the previous version, and accepts this one.
-    pub(crate) fn fixes_rejection(&self) -> bool {
-        // A file that a commit lacks might still have existed when it was deployed.
-        !self.is_rejected
-            && self.fixed_rejections.iter().any(|it| {
-                ![rules::id::MISSING_FILE, rules::id::ENV_FILE_MISSING].contains(&it.rule)
-            })
-    }
+/// Whether Docker certainly rejected the previous version, and accepts this one.
+pub(crate) fn fixes_rejection(facts: &ChangeFacts) -> bool {
+    // A file that a commit lacks might still have existed when it was deployed.
+    !facts.is_rejected
+        && facts
+            .fixed_rejections
+            .iter()
+            .any(|it| ![rules::id::MISSING_FILE, rules::id::ENV_FILE_MISSING].contains(&it.rule))
 }

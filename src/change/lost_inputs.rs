@@ -185,27 +185,25 @@ fn is_in_generated_directory(command: &AbsentFile, base: &Revision, today: &Proj
     words.any(|word| Path::new(word.trim_start_matches("./")).starts_with(directory))
 }
 
-impl NotChecked {
-    /// Adds the files that broken commands lack.
-    pub(super) fn add_commands(&mut self, commands: &[BrokenCommand]) {
-        for BrokenCommand { script, line, file, stack, .. } in commands {
-            let kind = if stack.is_some() { GapKind::RemovedFiles } else { GapKind::LostInputs };
-            self.add(kind, [format!("{file} ({script}:{line})")]);
-        }
+/// Adds the files that broken commands lack.
+pub(super) fn add_broken_commands(gaps: &mut NotChecked, commands: &[BrokenCommand]) {
+    for BrokenCommand { script, line, file, stack, .. } in commands {
+        let kind = if stack.is_some() { GapKind::RemovedFiles } else { GapKind::LostInputs };
+        gaps.add(kind, [format!("{file} ({script}:{line})")]);
     }
+}
 
-    /// Adds the inputs that the stack with this `label` loses.
-    pub(crate) fn add_lost(&mut self, inputs: &[LostInput], label: &str) {
-        for input in inputs {
-            match input {
-                LostInput::File(path) | LostInput::RequiredFile(path) => {
-                    self.add(GapKind::LostInputs, [path]);
-                }
-                LostInput::Untracked(path) => self.add(GapKind::UntrackedFiles, [path]),
-                LostInput::Variable(name) => self.add(GapKind::LostInputs, [format!("${name}")]),
-                LostInput::Command(script) => {
-                    self.add(GapKind::LostInputs, [format!("the deploy of {label} in {script}")]);
-                }
+/// Adds the inputs that the stack with this `label` loses.
+pub(crate) fn add_lost_inputs(gaps: &mut NotChecked, inputs: &[LostInput], label: &str) {
+    for input in inputs {
+        match input {
+            LostInput::File(path) | LostInput::RequiredFile(path) => {
+                gaps.add(GapKind::LostInputs, [path]);
+            }
+            LostInput::Untracked(path) => gaps.add(GapKind::UntrackedFiles, [path]),
+            LostInput::Variable(name) => gaps.add(GapKind::LostInputs, [format!("${name}")]),
+            LostInput::Command(script) => {
+                gaps.add(GapKind::LostInputs, [format!("the deploy of {label} in {script}")]);
             }
         }
     }

@@ -27,7 +27,7 @@ mod context;
 mod debug_log;
 mod departed_services;
 mod destination;
-mod difference;
+pub(crate) mod difference;
 mod disputed_ports;
 pub(crate) mod documentation_edits;
 pub(crate) mod earlier;
@@ -38,7 +38,7 @@ pub(crate) mod history;
 mod indirect_inputs;
 mod local_files;
 mod loose_findings;
-mod lost_inputs;
+pub(crate) mod lost_inputs;
 pub(crate) mod not_checked;
 pub(crate) mod old_state;
 pub(crate) mod old_values;
@@ -212,7 +212,7 @@ impl RepositoryChange {
         // A file that is listed as not checked can belong to a stack that `add_bases` has added since.
         let checked_files = || today.chosen.iter().flat_map(|it| &it.source.files);
         self.gaps.remove_files(|file| checked_files().any(|it| it == file));
-        self.gaps.add_commands(&self.broken);
+        lost_inputs::add_broken_commands(&mut self.gaps, &self.broken);
 
         let compares_whole_directory = request.directory.is_some();
         if !compares_whole_directory {

@@ -8,6 +8,7 @@ use swarm_plan_core::stack::Stack;
 use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
 use crate::analysis::outcome::starts_tasks;
 use crate::change::history::FixedRejection;
+use crate::change::lost_inputs::add_lost_inputs;
 use crate::change::old_state::OldState;
 use crate::deploy::{DeployInputs, lookups};
 use crate::models::calls::ServiceCalls;
@@ -64,7 +65,7 @@ pub(crate) fn not_checked(
     let configs_not_reloaded = change.stale_configs.values().flatten();
     gaps.add(GapKind::ChangedFiles, files_with_unknown_effect);
     gaps.add(GapKind::ChangedFiles, configs_not_reloaded);
-    gaps.add_lost(&change.lost, &inputs.deploy.label());
+    add_lost_inputs(&mut gaps, &change.lost, &inputs.deploy.label());
 
     let mut reasons = change.histories.values().filter_map(|it| match &it.commit {
         RunningCommit::Unknown(reason) => reason.with_cure(),

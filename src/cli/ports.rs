@@ -27,6 +27,7 @@ use crate::output::{
     SwarmPorts, SwarmSection, Swarms,
 };
 use crate::review::planned::PlannedSwarm;
+use crate::review::planned::{swarm_name, telling_file};
 use crate::rules;
 
 #[derive(Debug, Args)]
@@ -309,7 +310,7 @@ fn judge_published_ports(
     global: &GlobalArgs,
     projects: &mut OpenProjects,
 ) -> Result<Published, Error> {
-    let (name, file) = (deploys.name(), deploys.telling_file());
+    let (name, file) = (swarm_name(&deploys), telling_file(&deploys));
     let (cluster, source) = swarm::nodes(&mut deploys, &args.stack, &args.live, projects, global)?;
     // A running swarm, or an inventory that lists services, supplies published ports even without stack files.
     if deploys.all.is_empty() && cluster.services.is_none() && !global.quiet {

@@ -176,7 +176,7 @@ impl CheckSnapshot {
         let mask = self.mask();
         let mut findings = findings.to_vec();
         for finding in &mut findings {
-            mask.finding(finding);
+            finding.mask(&mask);
         }
         findings
     }

@@ -14,6 +14,7 @@ use crate::analysis::judge::MAX_PLACED_IN_EDITOR;
 use crate::analysis::requests::InboundRoutes;
 use crate::analysis::{JudgmentScope, PlanRequest, judge, prepare};
 use crate::lsp::check::CheckSnapshot;
+use crate::output::forecast::downtime_of;
 use crate::output::forecast::rounded_duration;
 
 /// The placement of one service's tasks.
@@ -99,7 +100,10 @@ pub(super) fn of_plan(plan: &Plan, entrances: &InboundRoutes) -> Vec<PlacementSu
         let used_nodes = tasks_per_node.iter().enumerate().filter(|(_, count)| **count > 0);
 
         let update = plan.updates.iter().find(|it| it.service == index).map(|update| {
-            describe_update(update, entrances.downtime(plan, update).map(|lost| lost.to_string()))
+            describe_update(
+                update,
+                downtime_of(entrances, plan, update).map(|lost| lost.to_string()),
+            )
         });
         found.push(PlacementSummary {
             service: key.to_owned(),

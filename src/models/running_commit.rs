@@ -91,6 +91,28 @@ impl ServiceHistory {
         }
     }
 
+    /// Says where the running version of a service comes from, if that is known.
+    pub(crate) fn sentence(&self) -> Option<String> {
+        // If a value from an ignored env file differs, the commit alone did not produce what runs.
+        if self.differs_outside_git {
+            return None;
+        }
+        match &self.commit {
+            RunningCommit::Ancestor(commit)
+            | RunningCommit::Descendant(commit)
+            | RunningCommit::OtherBranch(commit) => {
+                Some(format!("It runs revision {} of {}.", commit.id, commit.day))
+            }
+            RunningCommit::NoCommit => {
+                Some("It was changed by hand: no commit has the running value.".to_owned())
+            }
+            RunningCommit::Unknown(WhyUnknown::SearchCut(count)) => {
+                Some(format!("None of the last {count} revisions has the running value."))
+            }
+            RunningCommit::Unknown(_) => None,
+        }
+    }
+
     /// Whether it runs a commit that `HEAD` doesn't contain.
     pub(crate) fn is_beyond_head(&self) -> bool {
         matches!(self.commit, RunningCommit::Descendant(_) | RunningCommit::OtherBranch(_))

@@ -79,6 +79,11 @@ fn of_stack(
     prints
 }
 
+/// Returns the fingerprint of a finding's conflict between stacks, which is the same on each side.
+pub(crate) fn conflict_fingerprint(finding: &Finding) -> Option<String> {
+    finding.conflict().map(|it| of_conflict(finding.rule, it))
+}
+
 /// Returns the fingerprint of a conflict between stacks.
 pub(super) fn of_conflict(rule: &str, conflict: &FindingSubject) -> String {
     let mut hash = Hash::new();

@@ -7,6 +7,7 @@ use serde::Serialize;
 use termcolor::WriteColor;
 
 use crate::analysis::not_checked::NotChecked;
+use crate::output::conflict_fingerprint;
 #[cfg(test)]
 use crate::output::schema;
 use crate::rules::framework::diagnostic::{Safety, Severity};
@@ -282,7 +283,7 @@ fn json_finding<'a>(
             FailureScope::Nothing => "nothing",
         }),
         stacks: is_of_deploy.then_some(&finding.listing.labels),
-        conflict: is_of_deploy.then(|| finding.conflict_fingerprint()).flatten(),
+        conflict: is_of_deploy.then(|| conflict_fingerprint(finding)).flatten(),
         subjects: is_of_deploy.then(|| subjects(stack, finding)).flatten(),
     }
 }

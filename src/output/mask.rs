@@ -11,7 +11,6 @@ use crate::analysis::vocabulary::VOCABULARY;
 use crate::masking::mask::Mask;
 use crate::output::{ReportedFinding, StackDiagnostics};
 use crate::rules;
-use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::suppression::Silenced;
 
@@ -28,7 +27,7 @@ pub(super) fn findings(stack: &StackDiagnostics) -> Option<MaskedFindings> {
         return None;
     }
 
-    let mask = Mask::of_findings(stack)?;
+    let mask = mask_of_findings(stack)?;
     let mut masked = MaskedFindings {
         diagnostics: stack.diagnostics.to_vec(),
         silenced: stack.silenced.to_vec(),
@@ -37,14 +36,14 @@ pub(super) fn findings(stack: &StackDiagnostics) -> Option<MaskedFindings> {
 
     let silenced = masked.silenced.iter_mut().map(|it| &mut it.finding);
     for finding in masked.diagnostics.iter_mut().chain(silenced).chain(&mut masked.unshown) {
-        mask.finding(finding);
+        finding.mask(&mask);
     }
     Some(masked)
 }
 
 /// Masks the secrets of a stack in a message, such as Docker's error.
 pub(crate) fn masked(stack: &StackDiagnostics, text: &str) -> String {
-    Mask::of(Some(&[*stack])).redact(text)
+    mask_of(Some(&[*stack])).redact(text)
 }
 
 /// Finds what to mask in the `text` of a settings file, which is the first of its sources.
@@ -65,51 +64,35 @@ pub(crate) fn hidden_in_settings(text: &str) -> Redactions {
     }
 }
 
-impl Mask {
-    /// Returns the mask for the versions of a stack. `None` stands for `--show-secrets`.
-    pub(crate) fn of(versions: Option<&[StackDiagnostics]>) -> Self {
-        versions.map_or_else(Self::default, |all| {
-            Self::new(all.iter().map(|it| (it.sources, it.hidden)), &VOCABULARY)
-        })
-    }
+/// Returns the mask for the versions of a stack. `None` stands for `--show-secrets`.
+pub(crate) fn mask_of(versions: Option<&[StackDiagnostics]>) -> Mask {
+    versions.map_or_else(Mask::default, |all| {
+        Mask::new(all.iter().map(|it| (it.sources, it.hidden)), &VOCABULARY)
+    })
+}
 
-    /// Returns the mask for text of a swarm that has no stack files.
-    pub(crate) fn of_private_text(private: PrivateText) -> Self {
-        let hidden = Redactions { private: Some(private.into()), ..Redactions::default() };
-        Self::new([(&Sources::default(), &hidden)].into_iter(), &VOCABULARY)
-    }
+/// Returns the mask for text of a swarm that has no stack files.
+pub(crate) fn mask_of_private_text(private: PrivateText) -> Mask {
+    let hidden = Redactions { private: Some(private.into()), ..Redactions::default() };
+    Mask::new([(&Sources::default(), &hidden)].into_iter(), &VOCABULARY)
+}
 
-    /// Returns the mask for the findings of a stack, or `None` if it has no secrets.
-    pub(crate) fn of_findings(stack: &StackDiagnostics) -> Option<Self> {
-        let Redactions { spans, values, private } = stack.hidden;
-        let has_secrets = !spans.is_empty() || !values.is_empty() || private.is_some();
-        has_secrets.then(|| Self::of(Some(&[*stack])))
-    }
+/// Returns the mask for the findings of a stack, or `None` if it has no secrets.
+pub(crate) fn mask_of_findings(stack: &StackDiagnostics) -> Option<Mask> {
+    let Redactions { spans, values, private } = stack.hidden;
+    let has_secrets = !spans.is_empty() || !values.is_empty() || private.is_some();
+    has_secrets.then(|| mask_of(Some(&[*stack])))
+}
 
-    /// Masks a finding. A rule about changes may quote the old side, whose secrets its analysis does not know.
-    pub(crate) fn reported(&self, reported: &ReportedFinding) -> ReportedFinding {
-        let mut masked = reported.clone();
-        masked.finding.mask_texts(|it| self.redact(it));
-        masked.accepted_by.take_if(|it| self.redact(it) != *it);
+impl ReportedFinding {
+    /// Returns a masked copy. A rule about changes may quote the old side, whose secrets its analysis does not know.
+    pub(crate) fn masked(&self, mask: &Mask) -> Self {
+        let mut masked = self.clone();
+        masked.finding.mask_texts(|it| mask.redact(it));
+        masked.accepted_by.take_if(|it| mask.redact(it) != *it);
         for name in masked.services.iter_mut().chain(&mut masked.names.subject) {
-            *name = self.redact(name);
+            *name = mask.redact(name);
         }
         masked
-    }
-
-    /// Masks the texts of a finding, and drops a fix that has a secret.
-    pub(crate) fn finding(&self, finding: &mut Finding) {
-        finding.service = finding.service.as_ref().map(|it| self.message(it));
-        let parts = finding.parts.iter().map(|it| it.span);
-        let related = finding.related.iter().map(|it| it.span);
-        let places: Vec<_> = related.chain(parts).chain([finding.span]).collect();
-        finding.mask_texts(|it| self.message_at(it, &places));
-        finding.fix.take_if(|it| self.is_in_fix(it, &places));
-    }
-
-    /// Whether a fix contains a secret. It cannot be masked, because a masked edit would destroy the value.
-    fn is_in_fix(&self, fix: &Fix, places: &[Span]) -> bool {
-        let edits = fix.edits.iter().map(|it| it.replacement.clone());
-        edits.chain([fix.title().to_string()]).any(|it| self.message_at(&it, places) != it)
     }
 }

@@ -39,7 +39,7 @@ mod saved_findings;
 #[cfg(test)]
 mod schema;
 mod service_note;
-mod sharing_stacks;
+
 mod short;
 mod status_symbols;
 mod style;
@@ -79,9 +79,9 @@ pub(crate) use diff::{
 };
 pub(crate) use diff::{Comparison, View};
 pub(crate) use diff::{DeployVerdict, FindingKey, GateReport, JudgedCommit, SAVED_AS_HASH, key_of};
-pub(crate) use fingerprint::Prints;
+pub(crate) use fingerprint::{Prints, conflict_fingerprint};
 pub(crate) use mask::hidden_in_settings;
-pub(crate) use mask::masked;
+pub(crate) use mask::{mask_of, mask_of_findings, mask_of_private_text, masked};
 pub(crate) use needs::required_variables;
 pub(crate) use outline::Outlines;
 pub(crate) use plan::{

@@ -5,6 +5,7 @@ use std::path::Path;
 use crate::analysis::verdict::Verdict;
 use crate::deploy::full_path;
 use crate::deploy::report::{SavedFinding, StackReport};
+use crate::output::conflict_fingerprint;
 use crate::output::{CheckOptions, CheckReport, ReportedStack, StackDiagnostics, place};
 
 /// Converts the findings of `stacks`, except copies. The paths in the fingerprints are relative to `folder`.
@@ -35,7 +36,7 @@ pub(crate) fn in_saved_form(stacks: &[StackReport], folder: &Path) -> Vec<SavedF
                 service: finding.service.clone(),
                 fingerprint,
                 key: Some(key),
-                conflict: finding.conflict_fingerprint(),
+                conflict: conflict_fingerprint(finding),
                 ..SavedFinding::default()
             };
             let start = &mut saved.range.start;

@@ -14,6 +14,7 @@ use crate::analysis::{JudgmentScope, PlanRequest};
 use crate::change::assess_problems::Scale;
 use crate::change::compare::{compare_valid_parts, judge_rejected, judge_unchanged};
 use crate::change::config_edit::LineDetail;
+use crate::change::difference::fixes_rejection;
 use crate::change::first_deploy;
 use crate::change::history::FixedRejection;
 use crate::change::not_checked::{hashed_settings, not_checked};
@@ -23,8 +24,8 @@ use crate::change::settings::WrittenStack;
 use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::{DeployInputs, digests, make_names_relative};
 use crate::deploy_tools::command::SwarmSelection;
-use crate::masking::mask::Mask;
 use crate::models::stand_ins::StandIns;
+use crate::output::mask_of;
 use crate::output::{
     Comparison, DiffReview, EffectsIfAccepted, OldSideKind, OldSpecs, RejectedComparison,
     ReviewedComparison, SafeDeployOrder, StackDiagnostics, SwarmPlan, WrittenVersions,
@@ -179,7 +180,7 @@ fn review(
 
     let was_rejected = old_specs == OldSpecs::Unavailable
         || old.fixed_rejection().is_some()
-        || change.fixes_rejection();
+        || fixes_rejection(&change);
     let has_new_rejection =
         || outcome.report.findings.iter().any(|it| it.is_new() && it.is_rejection());
 
@@ -353,7 +354,7 @@ pub(crate) fn rejection(
     RejectedComparison {
         findings,
         stand_ins,
-        mask: Mask::of(to_mask.map(|_| &versions[..])),
+        mask: mask_of(to_mask.map(|_| &versions[..])),
         effects: if written.new.is_some() {
             effects_if_accepted(inputs, old)
         } else {

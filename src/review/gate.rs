@@ -5,6 +5,7 @@ use swarm_plan_core::source::{Sources, Span};
 
 use crate::analysis::verdict::{Entry, ProblemAssessment, Verdict};
 use crate::deploy::full_path;
+use crate::output::conflict_fingerprint;
 use crate::output::{ComparedChange, FindingKey, GateReport, Problem, ReportedFinding, key_of};
 use crate::review::verdict;
 use crate::rules::framework::diagnostic::Severity;
@@ -34,7 +35,7 @@ impl CheckIndex {
         for (stack, (sources, findings)) in checked.iter().enumerate() {
             for (at, finding) in findings.iter().enumerate() {
                 let key = key_of(finding, sources);
-                if let Some(conflict) = finding.conflict_fingerprint() {
+                if let Some(conflict) = conflict_fingerprint(finding) {
                     index.conflicts.insert(conflict, key.clone());
                 }
                 index.positions.entry(key).or_default().push(Position { stack, at });

@@ -5,7 +5,7 @@
 //! reviews, such as the findings (`status_findings`), the calls (`connections`) and a deploy in steps (`order`, `steps`
 //! and `step_hazards`). Every verdict comes from `verdict`; `compared`, `commits`, `gate` and `supplied` weigh what it is given.
 
-mod about;
+pub(crate) mod about;
 pub(crate) mod commits;
 pub(crate) mod compare;
 pub(crate) mod compared;

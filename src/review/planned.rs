@@ -29,20 +29,17 @@ use crate::rules;
 use crate::rules::framework::duplicates::first_holders;
 use crate::rules::framework::finding::FindingOrigin;
 
-impl SwarmDeploys {
-    /// Names the swarm after the labels of its chosen stacks.
-    pub(crate) fn name(&self) -> String {
-        join_abbreviated(&self.chosen().map(StackDeploy::label).collect::<Vec<_>>())
-    }
+/// Names the swarm after the labels of its chosen stacks.
+pub(crate) fn swarm_name(deploys: &SwarmDeploys) -> String {
+    join_abbreviated(&deploys.chosen().map(StackDeploy::label).collect::<Vec<_>>())
+}
 
-    /// Returns the last file of the only chosen stack, if other stacks share its name and its label lacks that file.
-    pub(crate) fn telling_file(&self) -> Option<String> {
-        let [deploy] = self.chosen().collect::<Vec<_>>()[..] else { return None };
-        let file = deploy.source.files.last()?;
-        let is_in_label =
-            deploy.source.qualifier.as_ref()?.text.contains(file.file_name()?.to_str()?);
-        (!is_in_label).then(|| file.display().to_string())
-    }
+/// Returns the last file of the only chosen stack, if other stacks share its name and its label lacks that file.
+pub(crate) fn telling_file(deploys: &SwarmDeploys) -> Option<String> {
+    let [deploy] = deploys.chosen().collect::<Vec<_>>()[..] else { return None };
+    let file = deploy.source.files.last()?;
+    let is_in_label = deploy.source.qualifier.as_ref()?.text.contains(file.file_name()?.to_str()?);
+    (!is_in_label).then(|| file.display().to_string())
 }
 
 /// A chosen stack that Docker accepts.

@@ -14,6 +14,8 @@ use crate::deploy::{DeployInputs, make_names_relative};
 use crate::masking::mask::Mask;
 use crate::models::stand_ins::StandIns;
 use crate::output::finding::{FindingLocation, OwnNames};
+use crate::output::mask_of;
+use crate::output::mask_of_findings;
 use crate::output::{self, Outlines, ReportedFinding, StackDiagnostics};
 use crate::rules::framework::finding::Finding;
 
@@ -82,7 +84,7 @@ pub(super) fn weighed(
     }
 
     let mask = hidden.and_then(|hidden| {
-        Mask::of_findings(&StackDiagnostics { hidden, ..StackDiagnostics::new(sources, &[]) })
+        mask_of_findings(&StackDiagnostics { hidden, ..StackDiagnostics::new(sources, &[]) })
     });
 
     let mut sources = sources.clone();
@@ -111,7 +113,7 @@ pub(super) fn restore_placeholders(
     }
     let versions =
         hidden.map(|hidden| [StackDiagnostics { hidden, ..StackDiagnostics::new(sources, &[]) }]);
-    let mask = Mask::of(versions.as_ref().map(|it| &it[..]));
+    let mask = mask_of(versions.as_ref().map(|it| &it[..]));
     for reported in findings {
         for text in reported.finding.printed_texts_mut().chain(&mut reported.names.subject) {
             stand_ins.restore(text);
@@ -135,7 +137,7 @@ fn to_reported_finding(
     let sources = stack.sources;
     let mut finding = original.clone();
     if let Some(mask) = mask {
-        mask.finding(&mut finding);
+        finding.mask(mask);
     }
 
     let FindingLocation { path, line, column } = FindingLocation::of(sources, finding.span);

@@ -10,6 +10,7 @@ use crate::analysis::outcome::starts_tasks;
 use crate::analysis::{self, DeployAnalysis, PreparedDeploy};
 use crate::change::age::running::SwarmEdits;
 use crate::change::age::{age_in_base, compare_with};
+use crate::change::age::{mark_existing, settle_age};
 use crate::change::history::FixedRejection;
 use crate::change::old_state::{OldStack, OldState};
 use crate::deploy::DeployInputs;
@@ -89,7 +90,7 @@ fn set_ages_from_edits(
         finding.lead_with(|part| matches!(age_of(part), Age::New(_)));
         // A finding of a rule about changes is new from the start, and stays so.
         let age = if finding.is_new() { finding.age } else { age_of(finding) };
-        finding.settle_age(age);
+        settle_age(finding, age);
     }
 }
 
@@ -128,7 +129,7 @@ fn compared_with_deployable<'a>(
         let are_absent = deployable.findings().locate_new(&mut findings);
         for (finding, is_absent) in findings.iter_mut().zip(are_absent) {
             if !is_absent && finding.origin == FindingOrigin::State {
-                finding.mark_existing(WhyExisting::PresentInBase);
+                mark_existing(finding, WhyExisting::PresentInBase);
             }
         }
     }
@@ -181,7 +182,7 @@ fn compare_remaining(
     let are_absent = old.findings().locate_new(findings);
     for (finding, is_absent) in findings.iter_mut().zip(are_absent) {
         if needs_comparison(finding) {
-            finding.settle_age(age_in_base(is_absent));
+            settle_age(finding, age_in_base(is_absent));
         }
     }
 }
@@ -209,7 +210,7 @@ fn adopt_new_findings(findings: &mut Vec<Finding>, decided: &[&Finding], silence
             // Keep the finding of the deploy unless it is milder, but take over what the comparison of the files has
             // found.
             Some(same) if same.highest_level() >= new_finding.severity => {
-                same.settle_age(new_finding.age);
+                settle_age(same, new_finding.age);
                 same.outages.clone_from(&new_finding.outages);
                 same.effects.clone_from(&new_finding.effects);
             }

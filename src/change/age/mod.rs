@@ -25,20 +25,18 @@ use crate::rules::framework::age::{Age, WhyExisting, WhyNew};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, FindingOrigin};
 
-impl Finding {
-    /// Records the final age. Some rules are only info for an existing stack, and get their full severity if new.
-    fn settle_age(&mut self, age: Age) {
-        self.age = age;
-        if self.is_new() {
-            self.severity = self.highest_level();
-        }
+/// Records the final age. Some rules are only info for an existing stack, and get their full severity if new.
+fn settle_age(finding: &mut Finding, age: Age) {
+    finding.age = age;
+    if finding.is_new() {
+        finding.severity = finding.highest_level();
     }
+}
 
-    /// Turns a candidate into an existing finding. If it already is one, it keeps the first reason.
-    fn mark_existing(&mut self, reason: WhyExisting) {
-        if self.is_new() {
-            self.age = Age::Existing(reason);
-        }
+/// Turns a candidate into an existing finding. If it already is one, it keeps the first reason.
+fn mark_existing(finding: &mut Finding, reason: WhyExisting) {
+    if finding.is_new() {
+        finding.age = Age::Existing(reason);
     }
 }
 
@@ -104,7 +102,7 @@ impl RepositoryChange {
             } else {
                 Age::Existing(WhyExisting::AcceptedByBaseline)
             };
-            finding.settle_age(age);
+            settle_age(finding, age);
         }
     }
 }
@@ -117,7 +115,7 @@ pub(crate) fn compare_with(earlier: &FindingTally, findings: &mut [Finding]) {
             FindingOrigin::Restart => Age::Existing(WhyExisting::CausedByAnyRestart),
             _ => age_in_base(is_absent),
         };
-        finding.settle_age(age);
+        settle_age(finding, age);
     }
 }
 
@@ -128,7 +126,7 @@ pub(super) fn of_rejected_stack(findings: &mut [Finding], old: &OldState) {
         Some(files) => compare_with(files.findings(), findings),
         None => {
             for finding in findings.iter_mut().filter(|it| it.is_rejection()) {
-                finding.settle_age(Age::New(WhyNew::BreaksRunningService));
+                settle_age(finding, Age::New(WhyNew::BreaksRunningService));
             }
         }
     }
@@ -185,7 +183,7 @@ pub(super) fn mark_never_deployed(
             && !finding.listing.is_accepted
             && finding.severity >= fail_on
         {
-            finding.settle_age(Age::New(WhyNew::NeverDeployed));
+            settle_age(finding, Age::New(WhyNew::NeverDeployed));
             highest = highest.max(Some(finding.severity));
         }
     }

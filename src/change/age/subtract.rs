@@ -6,6 +6,7 @@ use rustc_hash::FxHashSet;
 
 use crate::analysis::match_findings::{FindingTally, TallyEntry, is_of_leaks};
 use crate::change::ChangeProximity;
+use crate::change::age::mark_existing;
 use crate::change::base::{ChangeBase, Predecessor};
 use crate::deploy::report::{ReportOptions, RepositoryReport, StackReport, StacksToCheck};
 use crate::models::subject::FindingSubject;
@@ -244,7 +245,7 @@ impl ChangeBase {
                 position += 1;
 
                 if was_listed && !counts_all_findings {
-                    finding.mark_existing(WhyExisting::PresentInBase);
+                    mark_existing(finding, WhyExisting::PresentInBase);
                 }
                 // A baseline stores the location of a password but not its value, so it would also accept a new
                 // password there. Only the base can show that the value has changed.

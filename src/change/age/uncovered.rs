@@ -1,5 +1,6 @@
 //! Keeps findings old if the base had them too, but a mistake such as wrong indentation hid them.
 
+use crate::change::age::mark_existing;
 use crate::change::base::Predecessor;
 use crate::change::read::OrLog;
 use crate::change::{ChangeProximity, RepositoryChange};
@@ -42,7 +43,7 @@ impl RepositoryChange {
         if let Some(are_new) = self.added_since_deployable(stack, today) {
             for (finding, is_new) in stack.findings.iter_mut().zip(are_new) {
                 if !is_new {
-                    finding.mark_existing(WhyExisting::PresentInDeployableVersion);
+                    mark_existing(finding, WhyExisting::PresentInDeployableVersion);
                 }
             }
             return;
@@ -52,7 +53,7 @@ impl RepositoryChange {
             stack.findings.iter().map(|it| was_hidden(it, stack, malformed)).collect();
         for (finding, is_hidden) in stack.findings.iter_mut().zip(hidden) {
             if is_hidden {
-                finding.mark_existing(WhyExisting::HiddenInBase);
+                mark_existing(finding, WhyExisting::HiddenInBase);
             }
         }
     }

@@ -9,6 +9,7 @@ use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
 use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::{DeployAnalysis, PreparationDepth};
+use crate::change::difference::fixes_rejection;
 use crate::change::history::StackHistory;
 use crate::change::history::rejected::{Acceptance, FixedRejection};
 use crate::change::history::timeline::{
@@ -234,7 +235,7 @@ fn specs_before_rejected_base(
     history: &StackHistory,
     findings: &[Finding],
 ) -> Option<Specs> {
-    let is_repair = old.impact().is_some_and(|it| it.facts.fixes_rejection());
+    let is_repair = old.impact().is_some_and(|it| fixes_rejection(&it.facts));
     if !is_repair
         || !findings.iter().any(Finding::is_consequence)
         || findings.iter().any(would_fail)

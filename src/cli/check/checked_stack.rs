@@ -9,6 +9,7 @@ use crate::deploy_tools::Tool;
 use crate::output::{ReportedDeploy, ReportedStack, Secrets, StackDescription, StackDiagnostics};
 use crate::repository::discovery::{DeployEvidence, is_repository, is_spare};
 use crate::repository::disk::Disk;
+use crate::review::about;
 use crate::rules::framework::finding::Finding;
 use crate::rules::id;
 
@@ -60,7 +61,7 @@ impl CheckedStack {
 
         Self {
             report,
-            about: deploy.about(),
+            about: about::describe(deploy),
             tool: deploy.source.method.tool(),
             evidence: deploy.source.evidence,
             path_in_repository: path_in_repository(deploy),

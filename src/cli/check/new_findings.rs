@@ -5,6 +5,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use crate::analysis::not_checked::NotChecked;
+use crate::change::lost_inputs::add_lost_inputs;
 use crate::change::{ChangeProximity, ChangeRequest, Consequences, RepositoryChange};
 use crate::cli::args::GlobalArgs;
 use crate::cli::check::arguments::Arguments;
@@ -151,7 +152,7 @@ pub(super) fn mark(
             stack.not_checked.subtract(gaps);
         }
         if let Some(facts) = difference.facts.get(&stack.index) {
-            stack.not_checked.add_lost(&facts.lost, &stack.label);
+            add_lost_inputs(&mut stack.not_checked, &facts.lost, &stack.label);
         }
     }
     reduce_bystanders(report, change);

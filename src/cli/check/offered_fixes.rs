@@ -155,10 +155,11 @@ fn try_offered_fixes(
 
     // To save time, start from the analysis behind the report, unless it lacks those env files.
     let mut before = match stack.report.analyzed.take().and_then(Arc::into_inner) {
-        Some(analyzed) if env_files.is_empty() => Analysis {
-            diagnostics: all_findings(stack).cloned().collect(),
-            ..Analysis::of(analyzed)
-        },
+        Some(analyzed) if env_files.is_empty() => {
+            let mut analysis = Analysis::of(analyzed);
+            analysis.diagnostics = all_findings(stack).cloned().collect();
+            analysis
+        }
         _ => inputs.analyze(&mut inputs.sources.clone()),
     };
 

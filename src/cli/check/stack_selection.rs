@@ -25,6 +25,7 @@ use crate::output::{StackDescription, in_saved_form};
 use crate::remote::progress::TransientProgressBar;
 use crate::repository::discovery::{DeployId, SkippedFile};
 use crate::repository::phase::Phase;
+use crate::review::about;
 use crate::rules::framework::diagnostic::Severity;
 
 /// Identifies a stack by the root of its repository and its identity there.
@@ -306,7 +307,7 @@ fn describe(deploys: &[StackDeploy]) {
     let mut settings_files = BTreeSet::new();
     let mut inventories = BTreeSet::new();
     for deploy in deploys {
-        let about = StackDescription { name: deploy.label(), ..deploy.about() };
+        let about = StackDescription { name: deploy.label(), ..about::describe(deploy) };
         terminal::complain(&left_out::describe_checked(&about));
 
         if let Some(nodes) = &deploy.swarm.nodes

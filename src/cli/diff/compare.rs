@@ -36,6 +36,7 @@ use crate::output::{
     ComparedStack, DeployLikelihood, PlanFormat, ReportOptions, ReviewedComparison, StackState,
 };
 use crate::repository::disk::path_for_display;
+use crate::review::about;
 use crate::review::compare::{self, ComparisonOptions, UnchangedStackOptions};
 use crate::review::compared;
 use crate::rules::framework::finding::Finding;
@@ -260,7 +261,7 @@ impl<'a> Comparer<'a> {
         let NewSide { inputs, workspace, .. } = new;
         let unchanged_without_details = || {
             Some(Ok(ComparedStack::new(
-                inputs.deploy.about(),
+                about::describe(&inputs.deploy),
                 inputs.deploy.label(),
                 StackState::Unchanged,
             )))
@@ -329,7 +330,7 @@ impl<'a> Comparer<'a> {
         let reviewed = &ReviewedComparison { review: &review, ..*reviewed };
         self.has_differences |= !reviewed.diff.is_empty();
 
-        let about = new.inputs.deploy.about();
+        let about = about::describe(&new.inputs.deploy);
         if self.args.is_saved() {
             let options = ReportOptions {
                 format: PlanFormat::Json,
@@ -363,7 +364,7 @@ impl<'a> Comparer<'a> {
         });
         let deploy = &inputs.deploy;
         Ok(ComparedStack::of_rejected(
-            deploy.about(),
+            about::describe(deploy),
             deploy.label(),
             &rejected,
             self.options,
@@ -395,7 +396,7 @@ fn removed(old: &OldSideSource) -> Result<ComparedStack, Error> {
     Ok(ComparedStack {
         left,
         qualifier: deploy.source.qualifier.clone(),
-        ..ComparedStack::new(deploy.about(), deploy.label(), StackState::Gone)
+        ..ComparedStack::new(about::describe(deploy), deploy.label(), StackState::Gone)
     })
 }
 

@@ -25,12 +25,14 @@ use crate::cli::terminal::complain;
 use crate::deploy::StackDeploy;
 use crate::deploy::drift::{self, DriftedKeys};
 use crate::deploy_tools::command::SwarmSelection;
-use crate::masking::mask::Mask;
 use crate::models::running_commit::ServiceHistory;
+use crate::output::mask_of;
+use crate::output::mask_of_private_text;
 use crate::output::{
     ComparedChange, ComparedStack, NO_NETWORKS, ReviewedComparison, StackDescription, StackState,
     SwarmTrouble, UndeclaredObjects, join_abbreviated,
 };
+use crate::review::about;
 use crate::review::compared;
 use crate::rules;
 
@@ -104,7 +106,7 @@ impl SwarmOverview {
         let mut has_differences = false;
         for mut pair in pairs {
             let Some(deploy) = &mut pair.new else { continue };
-            let StackDescription { name, files, .. } = deploy.about();
+            let StackDescription { name, files, .. } = about::describe(deploy);
             // The deploy may have had variables that are not set here.
             deploy.options.is_deployed_elsewhere = true;
             if !deployed.contains(&name) {
@@ -207,7 +209,7 @@ impl SwarmOverview {
             }
         }
 
-        let mask = LazyCell::new(|| Mask::of(reviewed.hidden));
+        let mask = LazyCell::new(|| mask_of(reviewed.hidden));
         let own: BTreeSet<&str> =
             diff.running.services_of(diff.name).map(|(name, _)| name).collect();
         for (_, text) in self.troubles.iter_mut().filter(|(name, _)| own.contains(name.as_str())) {
@@ -232,7 +234,7 @@ impl SwarmOverview {
             if let Some(stack) = with_files {
                 private.add_running_stack(&self.running, stack);
             }
-            *text = Mask::of_private_text(private).redact(text);
+            *text = mask_of_private_text(private).redact(text);
         }
     }
 
@@ -320,7 +322,7 @@ pub(super) fn undeclared(pairs: &[StackPair]) -> UndeclaredObjects {
     let Some(running) = running(pairs) else { return UndeclaredObjects::default() };
     let mut stacks = stacks(running);
     for deploy in pairs.iter().filter_map(|it| it.new.as_ref()) {
-        stacks.remove(deploy.about().name.as_str());
+        stacks.remove(about::describe(deploy).name.as_str());
     }
 
     let standalone = running.services.values().map(|it| &it.spec);

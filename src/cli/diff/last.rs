@@ -18,7 +18,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal::Terminal;
 use crate::deploy::SharedFileSource;
-use crate::masking::mask::Mask;
+use crate::output::mask_of;
 use crate::output::{CommitVerdict, ComparedChange, LastCommits, PlanFormat, ReportOptions};
 use crate::remote::progress::TransientProgressBar;
 use crate::repository::discovery::{StackDeclarations, root_of};
@@ -235,7 +235,7 @@ impl HistoryReview<'_> {
     }
 
     fn row(&self, step: CommitChanges, compared: Result<ComparedChange, Error>) -> CommitVerdict {
-        let mask = Mask::of((!self.args.stack.show_secrets).then_some(&[]));
+        let mask = mask_of((!self.args.stack.show_secrets).then_some(&[]));
         let CommitChanges { commit, subject, .. } = step;
         let subject = mask.prose(&subject);
         match compared {

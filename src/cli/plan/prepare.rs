@@ -20,6 +20,7 @@ use crate::output::{PlanFormat, Rejection};
 use crate::repository::discovery::SkippedInventory;
 use crate::repository::phase::Phase;
 use crate::review::planned::PlannedSwarm;
+use crate::review::planned::{swarm_name, telling_file};
 
 /// A swarm that is ready for its plan.
 pub(super) struct PreparedSwarm {
@@ -51,7 +52,7 @@ pub(super) fn prepare(
     projects: &mut OpenProjects,
 ) -> Result<PreparedSwarm, Error> {
     let _phase = Phase::start("judging");
-    let (name, file) = (deploys.name(), deploys.telling_file());
+    let (name, file) = (swarm_name(&deploys), telling_file(&deploys));
     let draft_inventory = deploys.chosen().find_map(draft_inventory);
     let inventory = deploys.chosen().find_map(|it| it.swarm.nodes.as_deref()).map(path_for_display);
     // Suggested commands reach the swarm that the options name, or else the one that the deploy scripts agree on.

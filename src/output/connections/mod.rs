@@ -10,12 +10,12 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::analysis::requests::InboundRoutes;
-use crate::masking::mask::Mask;
 use crate::models::calls::incoming;
 use crate::models::calls::{Balancing, HostResolution, ServiceCall, ServiceCalls, ServiceId};
 use crate::models::proxy_networks::ProxyKind;
 use crate::models::stand_ins::StandIns;
 use crate::models::traefik::route;
+use crate::output::mask_of;
 use crate::output::{StackDiagnostics, place};
 use crate::rules::advice::dependents::{Caller, Dependents, PublicRoute};
 use crate::rules::shared::order::Dependencies;
@@ -142,7 +142,7 @@ impl Connections {
             return self;
         }
 
-        let mask = Mask::of(hidden.map(std::slice::from_ref));
+        let mask = mask_of(hidden.map(std::slice::from_ref));
         let calls = self.calls.iter_mut().flat_map(|it| [&mut it.host, &mut it.setting]);
         let routes = self.routes.iter_mut().flat_map(|it| it.path.iter_mut().chain([&mut it.host]));
         for text in calls.chain(routes) {

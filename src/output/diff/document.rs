@@ -261,7 +261,7 @@ impl<'a> DiffJson<'a> {
         let builder = StepBuilder { comparison: reviewed, mask, reader };
         let steps = diff.steps.iter().enumerate().map(|(at, step)| builder.step(at, step));
         let status_findings: Vec<_> =
-            reviewed.review.status_findings.iter().map(|it| mask.reported(it)).collect();
+            reviewed.review.status_findings.iter().map(|it| it.masked(mask)).collect();
         let counts = diff.counts().into_iter().map(|(outcome, count)| (outcome.word(), count));
 
         Self {

@@ -8,12 +8,12 @@ use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::diff::{Change, Diff, Field, Object, Outcome, Reach, Remark, Stage};
 use swarm_plan_core::plural::format_count;
 
-use crate::masking::mask::Mask;
 use crate::output::diff::report::Problem;
 use crate::output::diff::restart::RestartImpact;
 use crate::output::diff::words::top_key;
 use crate::output::diff::{ReviewedComparison, words};
 use crate::output::forecast::rounded_duration;
+use crate::output::mask_of;
 use crate::output::plan::nowhere;
 use crate::output::text::join_abbreviated;
 
@@ -34,7 +34,7 @@ impl ReviewedComparison<'_> {
         is_told: &dyn Fn(&str) -> bool,
     ) -> BTreeMap<String, String> {
         let mask = OnceCell::new();
-        let shown = |text: &str| mask.get_or_init(|| Mask::of(self.hidden)).redact(text);
+        let shown = |text: &str| mask.get_or_init(|| mask_of(self.hidden)).redact(text);
 
         let entry = |change: &Change| {
             let key = change.key.as_ref()?;

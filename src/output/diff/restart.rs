@@ -9,6 +9,7 @@ use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 use crate::analysis::requests::InboundRoutes;
 use crate::models::listening::switches_routed_port;
 use crate::output::diff::ReviewedComparison;
+use crate::output::forecast::outage_advice;
 use crate::output::forecast::{Downtime, UpdateEffect, UpdateForecast, UpdatedTasks};
 
 /// What the callers of a service notice of its restart.
@@ -79,7 +80,11 @@ impl ReviewedComparison<'_> {
             })
         };
         let losing = self.diff.changes().filter(|it| self.forecast(it).is_some_and(is_avoidable));
-        self.entrances().advice(losing.filter_map(|it| self.spec(it)), &self.diff.specs.facts)
+        outage_advice(
+            self.entrances(),
+            losing.filter_map(|it| self.spec(it)),
+            &self.diff.specs.facts,
+        )
     }
 
     pub(in crate::output) fn spec(&self, change: &diff::Change) -> Option<&ServiceSpec> {

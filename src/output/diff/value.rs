@@ -90,7 +90,7 @@ mod tests {
     use swarm_plan_core::plan::effect::Unit;
 
     use super::written;
-    use crate::masking::mask::Mask;
+    use crate::output::mask_of;
     use serde_json::json;
 
     #[test]
@@ -104,12 +104,12 @@ mod tests {
 
     #[test]
     fn possible_secrets_are_masked() {
-        let mask = Mask::of(Some(&[]));
+        let mask = mask_of(Some(&[]));
         let path = "TaskTemplate.ContainerSpec.Env[DB_PASSWORD]";
         assert_eq!(mask.value(path, "DB_PASSWORD", &json!("hunter22")), json!("********"));
         let args = json!(["serve", "--password", "hunter22"]);
         let path = "TaskTemplate.ContainerSpec.Args";
         assert_eq!(mask.value(path, "", &args), json!(["serve", "--password", "********"]));
-        assert_eq!(Mask::of(None).value(path, "", &args), args);
+        assert_eq!(mask_of(None).value(path, "", &args), args);
     }
 }

@@ -6,7 +6,6 @@ use swarm_plan_core::plan::diff::{
 use swarm_plan_core::plural::format_count;
 
 use crate::deploy::relativize_path;
-use crate::models::running_commit::{RunningCommit, ServiceHistory, WhyUnknown};
 use crate::output::plan::resumes;
 use crate::output::service_note;
 use crate::output::text::join_abbreviated;
@@ -253,30 +252,6 @@ pub(super) fn halt(diff: &Diff, halt: Halt) -> Vec<String> {
         "The deploy will stop while it updates the services."
     };
     [stop.to_owned()].into_iter().chain(changed).collect()
-}
-
-impl ServiceHistory {
-    /// Says where the running version of a service comes from, if that is known.
-    pub(crate) fn sentence(&self) -> Option<String> {
-        // If a value from an ignored env file differs, the commit alone did not produce what runs.
-        if self.differs_outside_git {
-            return None;
-        }
-        match &self.commit {
-            RunningCommit::Ancestor(commit)
-            | RunningCommit::Descendant(commit)
-            | RunningCommit::OtherBranch(commit) => {
-                Some(format!("It runs revision {} of {}.", commit.id, commit.day))
-            }
-            RunningCommit::NoCommit => {
-                Some("It was changed by hand: no commit has the running value.".to_owned())
-            }
-            RunningCommit::Unknown(WhyUnknown::SearchCut(count)) => {
-                Some(format!("None of the last {count} revisions has the running value."))
-            }
-            RunningCommit::Unknown(_) => None,
-        }
-    }
 }
 
 #[cfg(test)]

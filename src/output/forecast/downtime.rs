@@ -110,91 +110,98 @@ impl fmt::Display for Downtime {
     }
 }
 
-impl InboundRoutes {
-    /// Returns which requests fail during a simulated update, and for how long. That depends on the way in which they
-    /// reach the service: through Traefik, a port in host mode, or Swarm's virtual address.
-    ///
-    /// Returns `None` if none fail, or if the service has no clients to lose: it has no tasks before or after the
-    /// update, or is meant to exit.
-    pub(crate) fn downtime(&self, plan: &Plan, update: &Update) -> Option<Downtime> {
-        let service = &plan.services[update.service];
-        let course = &update.course;
-        if course.initial_running == 0
-            || service.wanted() == 0
-            || service.one_shot(&plan.services).is_some()
-        {
-            return None;
-        }
-        // A stuck update has no duration. It only counts here if at some point no task runs.
-        if update.never_ends() {
-            return (course.min_running == 0).then_some(Downtime::Whole(None));
-        }
-
-        let entrance = self.of(service.spec);
-        // `all` and `some` are the milliseconds in which every request fails, and in which at least some do.
-        let Some(Outage { all, some }) = entrance.outage(update, plan.assumptions) else {
-            // The outage outlasts the update, so its timeline does not matter: a proxy keeps the old addresses, or a
-            // port in host mode moves to another node. `false` leaves out the case that all tasks stop at once.
-            return Downtime::without_simulation(service.spec, &entrance, false);
-        };
-        if some == 0 {
-            // No request is known to fail, but a service without a running task is still down. `below(1)` is that time.
-            return (course.min_running == 0).then(|| Downtime::Whole(update.below(1)));
-        }
-
-        // The service counts as down if all requests fail for a while. A service with several tasks, of which one
-        // always runs, is exempt, because "down" would contradict the number of running tasks in the report.
-        let keeps_task = course.min_running > 0;
-        let is_down = all > 0 && !(keeps_task && course.initial_running > 1);
-        // Whether Traefik keeps sending requests to a task that has been told to stop.
-        let lags = entrance.lag().is_some();
-        // The first two arms name a specific cause. The others only tell a whole outage from a partial one.
-        Some(match entrance.way {
-            // Some task always runs, but a port in host mode closes on the node whose task is being replaced.
-            RequestPath::HostPort if keeps_task => Downtime::OnEachNode(Some(all)),
-            // Some task always runs and no route is stale, so the cause is a new task that gets requests too early.
-            _ if keeps_task && !lags && entrance.has_health_check == Some(false) => {
-                Downtime::Unready
-            }
-            RequestPath::Traefik { .. } if is_down => Downtime::UntilRefresh(all),
-            RequestPath::Traefik { refresh, is_default, .. } => {
-                Downtime::StaleRoutes { refresh, is_default, length: Some(some) }
-            }
-            _ if is_down => Downtime::Whole(Some(all)),
-            _ => Downtime::Partial(some),
-        })
+/// Returns which requests fail during a simulated update, and for how long. That depends on the way in which they
+/// reach the service: through Traefik, a port in host mode, or Swarm's virtual address.
+///
+/// Returns `None` if none fail, or if the service has no clients to lose: it has no tasks before or after the
+/// update, or is meant to exit.
+pub(crate) fn downtime_of(
+    routes: &InboundRoutes,
+    plan: &Plan,
+    update: &Update,
+) -> Option<Downtime> {
+    let service = &plan.services[update.service];
+    let course = &update.course;
+    if course.initial_running == 0
+        || service.wanted() == 0
+        || service.one_shot(&plan.services).is_some()
+    {
+        return None;
+    }
+    // A stuck update has no duration. It only counts here if at some point no task runs.
+    if update.never_ends() {
+        return (course.min_running == 0).then_some(Downtime::Whole(None));
     }
 
-    /// Returns help on how the updates of these services stop losing requests, such as by adding a health check. Each
-    /// item is one action, and the first names the goal. Empty if no edit would help.
-    pub(in crate::output) fn advice<'a>(
-        &self,
-        services: impl IntoIterator<Item = &'a ServiceSpec>,
-        facts: &SpecFacts,
-    ) -> Vec<String> {
-        let OutageRemedy { edits, is_partial } = self.remedy(services);
-        let mut previous = None;
-        let mut clauses = Vec::new();
-        for (edit, names) in &edits {
-            // If the previous line has listed the same services, refer to them instead of listing them again.
-            let is_repeated = previous.replace(names) == Some(names) && names.len() > 1;
-            let shown: Vec<_> = names.iter().map(|it| facts.shown_name(it)).collect();
-            let services =
-                if is_repeated { "these services".to_owned() } else { join_abbreviated(&shown) };
-            clauses.push(match edit {
-                OutageEdit::Refresh { proxy, option } => {
-                    // This line names no service, so the next one cannot refer to it.
-                    previous = None;
-                    format!("configure {} with {option}", proxy.as_deref().map_or("Traefik 3", |it| facts.shown_name(it)))
-                }
-                OutageEdit::VirtualAddress { provider } => format!("add `traefik.{provider}.lbswarm=true` to the `deploy.labels` of {services}"),
-                OutageEdit::HealthCheck => format!("add a health check to {services}"),
-                OutageEdit::StartFirst => format!("use `order: start-first` for {services}, in `update_config` and `rollback_config`"),
-            });
-        }
-
-        let goal = if is_partial { "reduce failed requests" } else { "avoid failed requests" };
-        let starts = once(format!("to {goal} during an update,")).chain(repeat("also".to_owned()));
-        starts.zip(clauses).map(|(start, clause)| format!("{start} {clause}")).collect()
+    let entrance = routes.of(service.spec);
+    // `all` and `some` are the milliseconds in which every request fails, and in which at least some do.
+    let Some(Outage { all, some }) = entrance.outage(update, plan.assumptions) else {
+        // The outage outlasts the update, so its timeline does not matter: a proxy keeps the old addresses, or a
+        // port in host mode moves to another node. `false` leaves out the case that all tasks stop at once.
+        return Downtime::without_simulation(service.spec, &entrance, false);
+    };
+    if some == 0 {
+        // No request is known to fail, but a service without a running task is still down. `below(1)` is that time.
+        return (course.min_running == 0).then(|| Downtime::Whole(update.below(1)));
     }
+
+    // The service counts as down if all requests fail for a while. A service with several tasks, of which one
+    // always runs, is exempt, because "down" would contradict the number of running tasks in the report.
+    let keeps_task = course.min_running > 0;
+    let is_down = all > 0 && !(keeps_task && course.initial_running > 1);
+    // Whether Traefik keeps sending requests to a task that has been told to stop.
+    let lags = entrance.lag().is_some();
+    // The first two arms name a specific cause. The others only tell a whole outage from a partial one.
+    Some(match entrance.way {
+        // Some task always runs, but a port in host mode closes on the node whose task is being replaced.
+        RequestPath::HostPort if keeps_task => Downtime::OnEachNode(Some(all)),
+        // Some task always runs and no route is stale, so the cause is a new task that gets requests too early.
+        _ if keeps_task && !lags && entrance.has_health_check == Some(false) => Downtime::Unready,
+        RequestPath::Traefik { .. } if is_down => Downtime::UntilRefresh(all),
+        RequestPath::Traefik { refresh, is_default, .. } => {
+            Downtime::StaleRoutes { refresh, is_default, length: Some(some) }
+        }
+        _ if is_down => Downtime::Whole(Some(all)),
+        _ => Downtime::Partial(some),
+    })
+}
+
+/// Returns help on how the updates of these services stop losing requests, such as by adding a health check. Each
+/// item is one action, and the first names the goal. Empty if no edit would help.
+pub(in crate::output) fn outage_advice<'a>(
+    routes: &InboundRoutes,
+    services: impl IntoIterator<Item = &'a ServiceSpec>,
+    facts: &SpecFacts,
+) -> Vec<String> {
+    let OutageRemedy { edits, is_partial } = routes.remedy(services);
+    let mut previous = None;
+    let mut clauses = Vec::new();
+    for (edit, names) in &edits {
+        // If the previous line has listed the same services, refer to them instead of listing them again.
+        let is_repeated = previous.replace(names) == Some(names) && names.len() > 1;
+        let shown: Vec<_> = names.iter().map(|it| facts.shown_name(it)).collect();
+        let services =
+            if is_repeated { "these services".to_owned() } else { join_abbreviated(&shown) };
+        clauses.push(match edit {
+            OutageEdit::Refresh { proxy, option } => {
+                // This line names no service, so the next one cannot refer to it.
+                previous = None;
+                format!(
+                    "configure {} with {option}",
+                    proxy.as_deref().map_or("Traefik 3", |it| facts.shown_name(it))
+                )
+            }
+            OutageEdit::VirtualAddress { provider } => format!(
+                "add `traefik.{provider}.lbswarm=true` to the `deploy.labels` of {services}"
+            ),
+            OutageEdit::HealthCheck => format!("add a health check to {services}"),
+            OutageEdit::StartFirst => format!(
+                "use `order: start-first` for {services}, in `update_config` and `rollback_config`"
+            ),
+        });
+    }
+
+    let goal = if is_partial { "reduce failed requests" } else { "avoid failed requests" };
+    let starts = once(format!("to {goal} during an update,")).chain(repeat("also".to_owned()));
+    starts.zip(clauses).map(|(start, clause)| format!("{start} {clause}")).collect()
 }

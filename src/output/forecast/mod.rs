@@ -5,7 +5,8 @@
 mod downtime;
 mod method;
 
-pub(crate) use downtime::Downtime;
+pub(in crate::output) use downtime::outage_advice;
+pub(crate) use downtime::{Downtime, downtime_of};
 pub(crate) use method::UpdateMethod;
 
 use swarm_plan_core::amount::format_duration;
@@ -73,7 +74,7 @@ impl UpdateForecast {
 
         let one_shot = service.one_shot(&plan.services);
         let mut forecast = Self::configured(service.spec, tasks, one_shot, entrances);
-        forecast.effect = forecast.effect_with(one_shot, entrances.downtime(plan, update));
+        forecast.effect = forecast.effect_with(one_shot, downtime_of(entrances, plan, update));
         if let Some(length) = update.course.done_at {
             forecast.length = UpdateLength::Simulated(length);
         }

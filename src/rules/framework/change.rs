@@ -177,6 +177,11 @@ pub(crate) struct NewDestination {
 }
 
 impl ChangeFacts {
+    /// Describes the first error that the change fixes, among those for which Docker rejected the stack.
+    pub(crate) fn fixed_error(&self) -> Option<String> {
+        self.fixed_rejections.first().map(|it| it.message.clone())
+    }
+
     /// Whether they give a rule something to report, even if the specs stay the same.
     pub(crate) fn has_impact(&self) -> bool {
         !self.lost.is_empty() || self.destination.is_some()

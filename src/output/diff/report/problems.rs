@@ -112,7 +112,7 @@ pub(super) fn of_comparison(
     mask: &Mask,
 ) -> Vec<Problem> {
     let findings = reviewed.review.status_findings.iter();
-    let mut problems: Vec<_> = findings.map(|it| Problem::of(mask.reported(it))).collect();
+    let mut problems: Vec<_> = findings.map(|it| Problem::of(it.masked(mask))).collect();
     // The steps are printed, so no note needs to say how to see them.
     if reviewed.review.order.shows_steps {
         for problem in &mut problems {

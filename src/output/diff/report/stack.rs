@@ -31,6 +31,7 @@ use crate::output::diff::report::{
 use crate::output::diff::{
     OldSideKind, RejectedComparison, ReviewedComparison, View, leftover_objects, words,
 };
+use crate::output::mask_of;
 use crate::output::needs;
 use crate::output::plan::{UpdateChart, left_out, lost_managers, placement_table};
 use crate::output::table::ColumnTable;
@@ -158,7 +159,7 @@ impl ComparedStack {
         settle: impl FnOnce(&mut Self) -> DeployVerdict,
     ) -> io::Result<Self> {
         let review = reviewed.review;
-        let mask = Mask::of(reviewed.hidden);
+        let mask = mask_of(reviewed.hidden);
         // Every format needs the JSON document, because the rows and problems take their masked values from it.
         let reader =
             if options.format == PlanFormat::Json { Reader::Program } else { Reader::Person };
@@ -221,7 +222,7 @@ impl ComparedStack {
         let writer = EditWriter { versions: written, sources, mask, shows_locations };
 
         let mut problems: Vec<_> =
-            rejected.findings.iter().map(|it| Problem::of(mask.reported(it))).collect();
+            rejected.findings.iter().map(|it| Problem::of(it.masked(mask))).collect();
         problems.extend(rejected.unexplained.iter().map(|(weight, error)| {
             let message = format!("Docker will reject the file: {error}");
             Problem::without_finding(*weight, message, problems::SEE_CHECK)

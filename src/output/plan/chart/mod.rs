@@ -13,6 +13,7 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::analysis::requests::InboundRoutes;
 use crate::output::forecast::Downtime;
+use crate::output::forecast::downtime_of;
 use crate::output::plan::chart::bar::Handover;
 use crate::output::plan::wording;
 use crate::output::text::comma_list_abbreviated;
@@ -117,8 +118,7 @@ impl ChartService {
         let notes = [
             (omitted > 0).then(|| format!("and {}", format_count(omitted, "more task"))),
             // The bars cannot show this, because requests can fail while tasks are running.
-            entrances
-                .downtime(plan, update)
+            downtime_of(entrances, plan, update)
                 .filter(|it| matches!(it, Downtime::StaleRoutes { .. }))
                 .map(|it| format!("Effect on clients: {it}.")),
             wording::delay(spec),

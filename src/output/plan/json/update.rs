@@ -6,6 +6,7 @@ use swarm_plan_core::rollout::{DeadEndKind, UpdateState};
 use swarm_plan_core::sentence::Sentence;
 
 use crate::analysis::requests::{InboundRoutes, RequestPath};
+use crate::output::forecast::downtime_of;
 use crate::output::plan::{SwarmPlan, wording};
 
 #[derive(Serialize)]
@@ -72,7 +73,7 @@ fn requests(plan: &Plan, entrances: &InboundRoutes, update: &plan::Update) -> Op
 
     let (all_fail_ms, some_fail_ms) =
         entrance.outage(update, plan.assumptions).map(|it| (it.all, it.some)).unzip();
-    let text = entrances.downtime(plan, update).map(|it| it.to_string());
+    let text = downtime_of(entrances, plan, update).map(|it| it.to_string());
     Some(Requests { way, all_fail_ms, some_fail_ms, health_check: entrance.has_health_check, text })
 }
 

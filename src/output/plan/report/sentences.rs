@@ -10,6 +10,7 @@ use crate::analysis::outcome::DeployStatus;
 use crate::analysis::requests::{RequestPath, can_overlap, stops_all_tasks};
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::doubts::sentence;
+use crate::output::forecast::outage_advice;
 use crate::output::plan::report::{ServiceRow, ServiceTable, SwarmSummary};
 use crate::output::plan::{SwarmPlan, wording};
 use crate::output::text::join_abbreviated;
@@ -218,8 +219,11 @@ impl SwarmSummary<'_> {
         }
 
         let interrupted = || self.services.rows().filter(|it| it.downtime.is_some());
-        let edits =
-            planned.entrances.advice(interrupted().map(|it| it.service.spec), planned.plan.facts);
+        let edits = outage_advice(
+            &planned.entrances,
+            interrupted().map(|it| it.service.spec),
+            planned.plan.facts,
+        );
         if !edits.is_empty() {
             return edits.iter().map(|it| sentence(it)).collect();
         }

@@ -1,5 +1,6 @@
 //! The place of a finding in the report of a repository, where other stacks can have copies of it and a baseline can accept it.
 
+use swarm_plan_core::plural::join_abbreviated;
 use swarm_plan_core::source::Sources;
 
 use crate::models::subject::FindingSubject;
@@ -27,6 +28,19 @@ pub(crate) struct Listing {
 }
 
 impl Finding {
+    /// Returns the list of the stacks that have it, if other stacks use its file without having it.
+    pub(crate) fn only_in(&self) -> Option<String> {
+        self.listing.is_partial.then(|| join_abbreviated(&self.listing.labels))
+    }
+
+    /// Adds a note with that list.
+    pub(crate) fn with_note_on_stacks(mut self) -> Self {
+        if let Some(stacks) = self.only_in() {
+            self.essential_note(format!("This applies to {stacks}."));
+        }
+        self
+    }
+
     /// Lists it for the one stack with this label.
     pub(crate) fn listed_under(mut self, label: &str) -> Self {
         let labels = vec![label.to_owned()];

@@ -6,6 +6,7 @@ use std::fmt::Display;
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::Span;
 
+use crate::masking::mask::Mask;
 use crate::rules::framework::diagnostic::{Fix, Label, docker_note};
 use crate::rules::framework::finding::{Finding, FindingCause, Help};
 
@@ -121,6 +122,20 @@ impl Finding {
             .chain(helps.flat_map(Help::texts_mut))
             .chain(&mut self.effects)
             .chain(&mut self.outages)
+    }
+
+    /// Masks its texts, and drops a fix that has a secret, because a masked edit would destroy the value.
+    pub(crate) fn mask(&mut self, mask: &Mask) {
+        self.service = self.service.as_ref().map(|it| mask.message(it));
+        let parts = self.parts.iter().map(|it| it.span);
+        let related = self.related.iter().map(|it| it.span);
+        let places: Vec<_> = related.chain(parts).chain([self.span]).collect();
+        self.mask_texts(|it| mask.message_at(it, &places));
+
+        self.fix.take_if(|fix| {
+            let edits = fix.edits.iter().map(|it| it.replacement.clone());
+            edits.chain([fix.title().to_string()]).any(|it| mask.message_at(&it, &places) != it)
+        });
     }
 
     /// Passes each of those texts through `mask`, also in the findings that it stands for. A comment or a command with a
