@@ -17,6 +17,20 @@ use crate::output::join_at_most;
 use crate::repository::disk::boundary::{self, NamedPaths};
 use crate::repository::disk::path_for_display;
 
+/// The schemas whose field names and values must survive in JSON.
+const SCHEMAS: [&str; 10] = [
+    include_str!("../../schemas/check.schema.json"),
+    include_str!("../../schemas/diff.schema.json"),
+    include_str!("../../schemas/diffs.schema.json"),
+    include_str!("../../schemas/maintenance.schema.json"),
+    include_str!("../../schemas/nodes.schema.json"),
+    include_str!("../../schemas/plan.schema.json"),
+    include_str!("../../schemas/ports.schema.json"),
+    include_str!("../../schemas/stack.schema.json"),
+    include_str!("../../schemas/unused.schema.json"),
+    include_str!("../../schemas/watch.schema.json"),
+];
+
 /// The options that name a stack or its settings, as positional arguments do.
 const PROJECT_OPTIONS: [&str; 2] = ["files", "settings"];
 
@@ -49,7 +63,9 @@ pub(super) fn start(arguments: &Arguments) -> Terminal {
     // The command line and the current directory are public, so their words are never masked.
     let words: Vec<_> =
         env::args_os().chain(env::current_dir().map(Into::into)).map(text).collect();
-    stream::enable(variables, &words.join(" "), &VOCABULARY, || COMMAND_LINE.shows_secrets);
+    stream::enable(variables, &words.join(" "), &VOCABULARY, &SCHEMAS, || {
+        COMMAND_LINE.shows_secrets
+    });
 
     boundary::enforce(|| NamedPaths {
         projects: COMMAND_LINE.paths.projects.clone(),

@@ -19,19 +19,8 @@ const MAX_SEARCHES: usize = 10_000;
 /// The most bytes on each side of a match that belong to its name or its quotation.
 const MAX_CONTEXT: usize = 128;
 
-/// The schemas whose field names and values must survive in JSON.
-const SCHEMAS: [&str; 10] = [
-    include_str!("../../../schemas/check.schema.json"),
-    include_str!("../../../schemas/diff.schema.json"),
-    include_str!("../../../schemas/diffs.schema.json"),
-    include_str!("../../../schemas/maintenance.schema.json"),
-    include_str!("../../../schemas/nodes.schema.json"),
-    include_str!("../../../schemas/plan.schema.json"),
-    include_str!("../../../schemas/ports.schema.json"),
-    include_str!("../../../schemas/stack.schema.json"),
-    include_str!("../../../schemas/unused.schema.json"),
-    include_str!("../../../schemas/watch.schema.json"),
-];
+/// The schemas whose field names and values must survive in JSON. Only the command-line program has any.
+static SCHEMAS: OnceLock<&[&str]> = OnceLock::new();
 
 /// The markup of the other formats.
 const MARKUP: &str = "true false null notice title endLine endColumn details summary testsuites \
@@ -42,6 +31,11 @@ const MARKUP: &str = "true false null notice title endLine endColumn details sum
 
 /// The names of the objects of all loaded stacks. Only the command-line program has any.
 static NAMES: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
+
+/// Makes the words of the output's `schemas` public. They are indexed at the first match.
+pub(super) fn add_schemas(schemas: &'static [&'static str]) {
+    SCHEMAS.get_or_init(|| schemas);
+}
 
 /// Makes the names of objects public for all masks.
 pub(super) fn add_names(names: Vec<String>) {
@@ -155,7 +149,8 @@ impl PublicText {
 
         let index = OWN_WORDS.get_or_init(|| {
             let mut index = Index::default();
-            for text in SCHEMAS.into_iter().chain([MARKUP, self.vocabulary.as_str()]) {
+            let schemas = SCHEMAS.get().copied().unwrap_or_default();
+            for text in schemas.iter().copied().chain([MARKUP, self.vocabulary.as_str()]) {
                 index.add(text);
             }
             Mutex::new(index)

@@ -85,14 +85,16 @@ pub(crate) fn shows_secrets() -> bool {
 }
 
 /// Turns masking on. Of the process's `variables`, only unmistakable secrets are hidden from the start,
-/// because there is no stack yet to show which words are public. `arguments` are public, and so is
-/// the `vocabulary`.
+/// because there is no stack yet to show which words are public. `arguments` are public, and so are
+/// the `vocabulary` and the words of the `schemas`.
 pub(crate) fn enable(
     variables: impl Iterator<Item = (String, String)>,
     arguments: &str,
     vocabulary: Vocabulary,
+    schemas: &'static [&'static str],
     shows_secrets: fn() -> bool,
 ) {
+    public::add_schemas(schemas);
     let mut state = State::new(vocabulary);
     for (name, value) in variables {
         for secret in secrets(&name, &value).filter(|it| matcher::is_unique(it)) {
