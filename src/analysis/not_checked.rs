@@ -8,7 +8,6 @@ use swarm_plan_core::limit::Limit;
 
 /// An input that a report lacks. The order is that of the JSON output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum GapKind {
     /// Whether external networks exist. The names are their keys in the stack file.
@@ -262,19 +261,13 @@ impl Serialize for Gap {
 /// Names are recorded as written in the stack file, before interpolation, so they cannot contain
 /// the secret value of a variable. Paths are masked.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-#[cfg_attr(test, schemars(description = "The checks that would matter and could not be made."))]
-pub(crate) struct NotChecked(
-    #[cfg_attr(test, schemars(with = "Vec<Entry>"))] BTreeMap<GapKind, BTreeSet<Gap>>,
-);
+pub(crate) struct NotChecked(BTreeMap<GapKind, BTreeSet<Gap>>);
 
 /// A check that could not be made, and the things that it would cover.
 #[derive(serde::Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
 struct Entry<'a> {
     /// New kinds can be added.
     kind: GapKind,
-    #[cfg_attr(test, schemars(with = "BTreeSet<String>"))]
     names: &'a BTreeSet<Gap>,
     /// How to make the check.
     remedy: &'static str,

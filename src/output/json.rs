@@ -36,6 +36,7 @@ struct Check<'a> {
     findings: Vec<JsonFinding<'a>>,
     summary: Summary,
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, schemars(with = "Option<schema::findings::NotCheckedSchema>"))]
     not_checked: Option<&'a NotChecked>,
 }
 
@@ -49,10 +50,11 @@ struct Stack<'a> {
     label: Option<&'a str>,
     /// The program that deploys the stack.
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, schemars(extend("enum" = crate::analysis::settings::schema::tool_names())))]
+    #[cfg_attr(test, schemars(extend("enum" = schema::settings::tool_names())))]
     deployed_with: Option<&'static str>,
     /// How sure it is that the stack exists. `from` has the place.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, schemars(with = "Option<schema::findings::DeployEvidenceSchema>"))]
     evidence: Option<DeployEvidence>,
 }
 
@@ -95,6 +97,7 @@ struct JsonFinding<'a> {
     conflict: Option<String>,
     /// What the finding is about. A baseline accepts it as long as these stay the same.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, schemars(with = "Option<Vec<schema::findings::SavedSubjectSchema>>"))]
     subjects: Option<Vec<SavedSubject>>,
 }
 

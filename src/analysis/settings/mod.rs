@@ -8,8 +8,6 @@ mod declare;
 mod deploys;
 mod read;
 mod rendering;
-#[cfg(test)]
-pub(crate) mod schema;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;

@@ -80,7 +80,6 @@ pub(crate) enum RouteFault {
 
 /// What happens to an address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum RouteEvent {
     Goes,
@@ -93,7 +92,6 @@ pub(crate) enum RouteEvent {
 
 /// A change of an address that Traefik serves.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(crate) struct RouteChange {
     /// The host and the path, such as `shop.example.org/api`, or `tcp://*:5432`. `*` is any host.
     pub address: String,

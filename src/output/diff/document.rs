@@ -68,6 +68,7 @@ pub(super) struct DiffJson<'a> {
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     earlier_findings: Vec<StatusFindingJson>,
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
+    #[cfg_attr(test, schemars(with = "schema::findings::NotCheckedSchema"))]
     not_checked: &'a NotChecked,
     #[serde(flatten)]
     connections: &'a Connections,
@@ -77,6 +78,7 @@ pub(super) struct DiffJson<'a> {
     safe_order: &'a [Vec<String>],
     /// What the deploy does to the addresses that Traefik serves, the losses first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, schemars(with = "Vec<schema::findings::RouteChangeSchema>"))]
     pub(super) route_changes: Vec<RouteChange>,
     /// The version of each running service, if known.
     versions: BTreeMap<&'a str, u64>,

@@ -39,6 +39,7 @@ struct Document<'a> {
     /// Services with a port in host mode whose number Docker chooses when a task starts.
     unforeseen: &'a BTreeSet<&'a str>,
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
+    #[cfg_attr(test, schemars(with = "schema::findings::NotCheckedSchema"))]
     not_checked: &'a NotChecked,
     /// Whether the nodes are assumed, because there is no inventory.
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]

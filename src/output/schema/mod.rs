@@ -3,6 +3,8 @@
 //! Doc comments become descriptions, so they are written for the users of a format. A test next to
 //! each document type fails if the file is stale, and `UPDATE=1 cargo test --lib schema` rewrites it.
 
+pub(super) mod findings;
+pub(super) mod settings;
 mod snapshot;
 
 use std::path::Path;
@@ -13,7 +15,7 @@ use schemars::transform::RecursiveTransform;
 use schemars::{JsonSchema, Schema};
 use serde_json::{Map, Value};
 
-use crate::analysis::settings::schema::SettingsSchema;
+use crate::output::schema::settings::SettingsSchema;
 
 /// The values of `verdict` in the outputs of `plan` and `diff`.
 pub(super) const VERDICTS: [&str; 3] = ["good", "doubtful", "bad"];

@@ -56,7 +56,6 @@ pub(crate) enum IdentityPrivacy {
 
 /// One thing that a finding is about, as hashes. None of them is computed from a secret.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(crate) struct SavedSubject {
     /// Identifies the key of a service, the name or the conflict.
     id: String,

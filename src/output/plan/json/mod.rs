@@ -49,6 +49,7 @@ struct Document<'a> {
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     labels: &'a [&'a str],
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, schemars(with = "Option<schema::findings::NotCheckedSchema>"))]
     not_checked: Option<&'a NotChecked>,
     /// The findings of `check` that affect the verdict.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]

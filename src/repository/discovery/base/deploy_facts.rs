@@ -58,7 +58,6 @@ pub(crate) struct ListedEntry {
 
 /// The evidence for a stack, from the weakest to the strongest.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 pub(crate) enum DeployEvidence {
     /// The file has the name of a stack file, or a key that only Swarm reads.

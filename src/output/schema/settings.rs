@@ -13,6 +13,7 @@ use serde_json::{Value, json};
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::value::client::DockerClient;
 
+use crate::analysis::settings;
 use crate::deploy_tools::Tool;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
@@ -23,7 +24,7 @@ const POLICY_ID: &str = "^[a-z][a-z0-9-]*$";
 /// The settings of swarm-plan.
 #[derive(JsonSchema)]
 #[schemars(rename_all = "kebab-case", deny_unknown_fields, transform = restrict_rule_ids)]
-pub(crate) struct SettingsSchema {
+pub(super) struct SettingsSchema {
     /// The lowest severity that makes the command fail (default: `error`).
     #[schemars(extend("enum" = Severity::ALL.map(Severity::word)))]
     fail_on: Option<String>,
@@ -174,7 +175,7 @@ struct OverrideTable {
 }
 
 /// Returns the values of `deployed-with`.
-pub(crate) fn tool_names() -> Vec<&'static str> {
+pub(in crate::output) fn tool_names() -> Vec<&'static str> {
     Tool::ALL.iter().map(|it| it.name()).collect()
 }
 
@@ -234,7 +235,8 @@ fn the_schema_has_the_keys_that_the_reader_accepts() {
         ("[[overrides]]", schema_for!(OverrideTable)),
     ] {
         // The error for an unknown key lists the known ones.
-        let (_, mistakes) = super::parse(SourceId::default(), &format!("{header}\nzzzzzz = 1\n"));
+        let (_, mistakes) =
+            settings::parse(SourceId::default(), &format!("{header}\nzzzzzz = 1\n"));
         let error = mistakes[0].help.as_ref().unwrap_or(&mistakes[0].message);
         let (_, keys) = error.split_once("one of ").expect("a list of keys");
         let accepted: BTreeSet<_> = keys.split(", ").map(|it| it.trim_matches('`')).collect();
