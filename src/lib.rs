@@ -128,7 +128,7 @@ mod masking;
 
 mod deploy_tools;
 
-mod models;
+mod behavior;
 
 mod rules;
 

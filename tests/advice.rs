@@ -46,7 +46,7 @@ fn plain_help_is_never_destructive() {
         ["volume rm"]
     );
     let mut wrong = Vec::new();
-    let sources = [files("src/models"), files("src/rules")].concat();
+    let sources = [files("src/behavior"), files("src/rules")].concat();
     for path in
         sources.iter().filter(|path| path.extension().is_some_and(|extension| extension == "rs"))
     {

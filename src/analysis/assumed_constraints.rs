@@ -16,7 +16,7 @@ use swarm_plan_core::value::constraint;
 
 use crate::analysis::simulation::SimulatedStack;
 use crate::analysis::swarm::SwarmMember;
-use crate::models::constraints::constraints;
+use crate::behavior::constraints::constraints;
 
 /// The most combinations of values that are tried.
 const MAX_TRIALS: usize = 64;

@@ -12,8 +12,8 @@ use swarm_plan_core::stack::{Object, Problem, Stack, StackProblemDetails, Step, 
 use swarm_plan_core::yaml::Node;
 
 use crate::analysis::lasting_problems;
+use crate::behavior::subject::FindingSubject;
 use crate::deploy_tools::shell_file::env_assignment;
-use crate::models::subject::FindingSubject;
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Safety, Severity};

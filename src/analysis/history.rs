@@ -11,9 +11,9 @@ use swarm_plan_core::stack::name_variables::NameVariable;
 use swarm_plan_core::stack::running_text::RunningTexts;
 
 use crate::analysis::{JudgmentScope, PreparedDeploy, RulesToRun};
-use crate::models::manual_change::{IMAGE_PATH, candidates};
-use crate::models::revert::{Revert, Reverts, recent_update};
-use crate::models::running_commit::ServiceHistories;
+use crate::behavior::manual_change::{IMAGE_PATH, candidates};
+use crate::behavior::revert::{Revert, Reverts, recent_update};
+use crate::behavior::running_commit::ServiceHistories;
 use crate::rules;
 
 /// The other revisions of a stack.

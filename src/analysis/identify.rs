@@ -8,7 +8,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::model::text;
 
-use crate::models::subject::{FindingSubject, step};
+use crate::behavior::subject::{FindingSubject, step};
 use crate::rules;
 use crate::rules::framework::finding::{Finding, FindingCause, PasswordStrength};
 use crate::rules::framework::identity::{FindingIdentity, MarkedText, MountPaths};

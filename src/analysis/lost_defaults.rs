@@ -12,8 +12,8 @@ use swarm_plan_core::value::interpolation;
 use crate::analysis::PreparedDeploy;
 use crate::analysis::emptied_secrets::emptied_variables;
 use crate::analysis::history::ImageSource;
-use crate::models::manual_change::{IMAGE_PATH, is_same_image, tag_of};
-use crate::models::revert::Reverts;
+use crate::behavior::manual_change::{IMAGE_PATH, is_same_image, tag_of};
+use crate::behavior::revert::Reverts;
 use crate::rules::framework::change::LostImageVariable;
 
 /// Returns the variables that gave a running service its image, and that this deploy lacks.

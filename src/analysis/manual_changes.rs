@@ -2,8 +2,8 @@
 
 use swarm_plan_core::plan::diff::{Diff, FieldNote, Outcome};
 
-use crate::models::manual_change::REPLICAS_PATH;
-use crate::models::running_commit::ServiceHistories;
+use crate::behavior::manual_change::REPLICAS_PATH;
+use crate::behavior::running_commit::ServiceHistories;
 
 /// Notes for each changed number of replicas whether the running one was set manually.
 pub(super) fn note_scaling(diff: &mut Diff, histories: &ServiceHistories) {

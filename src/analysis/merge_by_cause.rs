@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 use indexmap::IndexMap;
 use swarm_plan_core::plural::format_count;
 
-use crate::models::subject::FindingSubject;
-use crate::models::traefik::route_change::{RouteChange, RouteEvent};
+use crate::behavior::subject::FindingSubject;
+use crate::behavior::traefik::route_change::{RouteChange, RouteEvent};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, FindingOrigin, Help};

@@ -7,8 +7,8 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::config::mounts::ContainerMounts;
-use crate::models::mounts::file_extension;
+use crate::behavior::calls::config::mounts::ContainerMounts;
+use crate::behavior::mounts::file_extension;
 
 /// The keys of a service that can send something to another port.
 const KEYS_WITH_PORTS: [&str; 7] =

@@ -6,7 +6,7 @@ use swarm_plan_core::stack::Stack;
 use crate::analysis::judge::decide_all;
 use crate::analysis::settings::Levels;
 use crate::analysis::suppressions::directives;
-use crate::models::subject::FindingSubject;
+use crate::behavior::subject::FindingSubject;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, FindingOrigin};

@@ -31,13 +31,13 @@ use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
 use crate::analysis::swarm::{StackInSwarm, SwarmMember};
 use crate::analysis::value_origin::VariableOrigins;
 use crate::analysis::{Request, adapt_specs, defaults, private_text, removed_services};
+use crate::behavior::calls::{self, ServiceCalls};
+use crate::behavior::stand_ins::add_written_names;
+use crate::behavior::traefik::polling::RunningProxies;
 use crate::deploy_tools::Tool;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::deploy_tools::compose::mounted_file;
 use crate::deploy_tools::{DeployFlags, DeployMethod};
-use crate::models::calls::{self, ServiceCalls};
-use crate::models::stand_ins::add_written_names;
-use crate::models::traefik::polling::RunningProxies;
 use crate::rules;
 
 /// The argument of [`prepare`]: the borrowed inputs of a deploy, and the options for one analysis of it.
@@ -366,7 +366,7 @@ fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
         has_working_command: stack.context.has_working_command,
         path_origin: context.method.working_dir.clone(),
         is_deployed_by_powershell: context.method.is_in_powershell,
-        mounted_texts: crate::models::mounted_texts::read(stack, request.disk),
+        mounted_texts: crate::behavior::mounted_texts::read(stack, request.disk),
         // These were set by `read_configs`.
         config_contents: std::mem::take(&mut stack.context.config_contents),
         unread_configs: std::mem::take(&mut stack.context.unread_configs),
@@ -404,8 +404,8 @@ fn read_configs(stack: &mut Stack, context: &DeployContext) {
     stack_name.clone_into(&mut stack.context.stack_name);
     // These steps depend on each other through `stack.context`. `traefik::files` takes from `routing` the paths of the
     // files that Traefik loads. `config::contents` needs those to find such a file if only its directory is mounted.
-    stack.context.routing = crate::models::traefik::read(stack, &context.method.builds, disk);
-    stack.context.config_targets = crate::models::traefik::files(stack);
+    stack.context.routing = crate::behavior::traefik::read(stack, &context.method.builds, disk);
+    stack.context.config_targets = crate::behavior::traefik::files(stack);
     // `marked_configs` are the files that start with a byte order mark.
     (stack.context.config_contents, stack.context.unread_configs, stack.context.marked_configs) =
         calls::config::contents(stack, disk);

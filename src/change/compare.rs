@@ -14,6 +14,9 @@ use crate::analysis::swarm::StackInSwarm;
 use crate::analysis::{
     self, ContentLoading, DeployAnalysis, DeployContext, JudgmentScope, PlanRequest, PreparedDeploy,
 };
+use crate::behavior::calls::stale;
+use crate::behavior::traefik;
+use crate::behavior::traefik::route_change::{self, RouteChange};
 use crate::change::age::deploy::set_ages;
 use crate::change::context::ChangedDeploy;
 use crate::change::history::FixedRejection;
@@ -24,9 +27,6 @@ use crate::change::{age, debug_log, repair};
 use crate::deploy::DeployInputs;
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::rejected_files::RejectedFiles;
-use crate::models::calls::stale;
-use crate::models::traefik;
-use crate::models::traefik::route_change::{self, RouteChange};
 use crate::rules;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;

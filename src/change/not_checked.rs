@@ -7,16 +7,16 @@ use swarm_plan_core::stack::Stack;
 
 use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
 use crate::analysis::outcome::starts_tasks;
+use crate::behavior::calls::ServiceCalls;
+use crate::behavior::listening::may_set_port;
+use crate::behavior::program_settings::ProgramSetting;
+use crate::behavior::running_commit::RunningCommit;
+use crate::behavior::service_update::ServiceUpdate;
+use crate::behavior::traefik::is_traefik;
 use crate::change::history::FixedRejection;
 use crate::change::lost_inputs::add_lost_inputs;
 use crate::change::old_state::OldState;
 use crate::deploy::{DeployInputs, lookups};
-use crate::models::calls::ServiceCalls;
-use crate::models::listening::may_set_port;
-use crate::models::program_settings::ProgramSetting;
-use crate::models::running_commit::RunningCommit;
-use crate::models::service_update::ServiceUpdate;
-use crate::models::traefik::is_traefik;
 use crate::remote::engine::may_hide_objects;
 use crate::rules::framework::change::ChangeFacts;
 

@@ -7,10 +7,10 @@ use swarm_plan_core::image;
 use swarm_plan_core::source::normalize_path;
 use swarm_plan_core::stack::{Service, Stack, placeholder};
 
+use crate::behavior::services::known_replica_count;
 use crate::change::StackImpact;
 use crate::deploy::{DeployInputs, Workspace, full_path};
 use crate::deploy_tools::ResolveImage;
-use crate::models::services::known_replica_count;
 use crate::repository::disk::discover;
 
 impl StackImpact {

@@ -5,16 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::neighbors::Neighbors;
 
+use crate::behavior::proxy_networks::ProxyKind;
+use crate::behavior::traefik;
+use crate::behavior::traefik::route_change::{self, RouteChange};
+use crate::behavior::traefik::swarm_state::RoutingState;
 use crate::change::ChangeProximity;
 use crate::change::base::{ChangeBase, Predecessor};
 use crate::change::read::OrLog;
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
 use crate::deploy::{StackDeploy, Workspace};
-use crate::models::proxy_networks::ProxyKind;
-use crate::models::traefik;
-use crate::models::traefik::route_change::{self, RouteChange};
-use crate::models::traefik::swarm_state::RoutingState;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::FailureScope;
 

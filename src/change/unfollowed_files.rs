@@ -15,13 +15,13 @@ use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::unknown::PartialStack;
 use swarm_plan_core::value::keyword::MountType;
 
+use crate::behavior::message_format::backticked_short_list;
+use crate::behavior::recreated_objects::refused_removals;
 use crate::change::context::ChangedDeploy;
 use crate::change::debug_log;
 use crate::change::indirect_inputs::{DeployUnknowns, ReloadKind, ScriptedReloads};
 use crate::change::read;
 use crate::deploy_tools::jinja;
-use crate::models::message_format::backticked_short_list;
-use crate::models::recreated_objects::refused_removals;
 use crate::repository::discovery::base::path;
 use crate::repository::discovery::{DeployEvidence, Origin};
 use crate::repository::disk;

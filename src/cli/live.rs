@@ -6,13 +6,13 @@ use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::cluster::{Cluster, Kind, Problem};
 use swarm_plan_core::source::SourceId;
 
+use crate::behavior::traefik::polling::RunningProxies;
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::swarm_args::{EngineArgs, LiveArgs};
 use crate::cli::terminal;
 use crate::deploy::{LiveSwarm, ParsedNodes};
 use crate::masking::mask::stream;
-use crate::models::traefik::polling::RunningProxies;
 use crate::remote::engine;
 
 /// The running swarm, if `--live` asks for it.

@@ -15,8 +15,8 @@ use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::swarm::SwarmMember;
 use crate::analysis::{DeployContext, prepare};
+use crate::behavior::traefik;
 use crate::deploy::{DeployInputs, StackDeploy, Workspace};
-use crate::models::traefik;
 
 /// The size of the largest stack that is kept in memory after it was loaded for its neighbors.
 const MAX_KEPT_BYTES: usize = 32 << 10;

@@ -15,12 +15,12 @@ use swarm_plan_core::swarm::validate::CONFIG_LIMIT;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::not_checked::{Gap, GapKind, GapWeight, NotChecked};
+use crate::behavior::calls;
+use crate::behavior::constraints::parsed_constraints;
+use crate::behavior::message_format::unreadable;
+use crate::behavior::traefik;
 use crate::deploy::lookups;
 use crate::deploy::{DeployInputs, relativize_path};
-use crate::models::calls;
-use crate::models::constraints::parsed_constraints;
-use crate::models::message_format::unreadable;
-use crate::models::traefik;
 use crate::repository::discovery::SkippedInventory;
 use crate::rules::inventory::required_port_closed;
 use crate::rules::shared::engines;

@@ -7,9 +7,9 @@ use std::path::Path;
 use swarm_plan_core::source::{Files, Sources};
 use swarm_plan_core::stack::unknown::Doubt;
 
+use crate::behavior::message_format::is_misspelling;
 use crate::deploy::StackDeploy;
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::message_format::is_misspelling;
 use crate::repository::discovery::base::path;
 use crate::repository::discovery::{
     Completeness, DeployEvidence, Origin, looks_like_mark, suspected_marks, with_base,

@@ -9,9 +9,9 @@ use swarm_plan_core::cluster::{Cluster, Problem, export, inventory};
 use swarm_plan_core::source::{Source, SourceId, Sources};
 use swarm_plan_core::value::inventory_facts::InventoryFacts;
 
+use crate::behavior::traefik::polling::RunningProxies;
 use crate::deploy::parse_cache::ParseCache;
 use crate::deploy_tools::command::SwarmSelection;
-use crate::models::traefik::polling::RunningProxies;
 
 /// A parsed inventory, snapshot or live swarm.
 #[derive(Debug)]

@@ -10,6 +10,7 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 
 use crate::analysis::PreparationDepth;
+use crate::behavior::traefik::route_change::OtherStacks;
 use crate::change::consequences;
 use crate::change::earlier::EarlierProject;
 use crate::change::excuses::unexcused_rejections;
@@ -19,7 +20,6 @@ use crate::deploy::{InputError, SharedFileSource, StackDeploy};
 use crate::lsp::check::CheckSnapshot;
 use crate::lsp::lock;
 use crate::lsp::project::{CheckJobKey, ProjectCache};
-use crate::models::traefik::route_change::OtherStacks;
 use crate::repository::discovery::{Project, is_repository, root_of};
 use crate::repository::disk::{AccessRecord, Disk, FileAccess, Head, RecordingFiles};
 use crate::rules::framework::finding::Finding;

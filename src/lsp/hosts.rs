@@ -8,11 +8,11 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::neighborhood::StackName;
 
 use crate::analysis;
+use crate::behavior::calls::{NameKind, ServiceCall, ServiceId};
 use crate::deploy::{StackDeploy, Workspace};
 use crate::lsp::convert::normalize_path;
 use crate::lsp::neighbors::RelatedStacks;
 use crate::lsp::server::Server;
-use crate::models::calls::{NameKind, ServiceCall, ServiceId};
 
 /// A host in a file, as one service uses it. Several services can share one through an anchor or a file.
 #[derive(Clone, Debug)]

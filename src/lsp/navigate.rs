@@ -10,6 +10,7 @@ use gen_lsp_types::{
     ReferenceParams, TextDocumentPositionParams,
 };
 
+use crate::behavior::calls::ServiceId;
 use crate::lsp::convert::{LineStarts, path_of};
 use crate::lsp::hosts::{HostMention, StacksAroundFile};
 use crate::lsp::hover::variable;
@@ -17,7 +18,6 @@ use crate::lsp::server::Server;
 use crate::lsp::symbols::{self, Symbol, SymbolCategory};
 use crate::lsp::traefik;
 use crate::lsp::trees::ParsedStackFile;
-use crate::models::calls::ServiceId;
 
 /// A position in a stack file, and what is written there.
 pub(super) struct NavigationCursor {

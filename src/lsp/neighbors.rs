@@ -6,12 +6,12 @@ use std::sync::{Arc, Mutex};
 
 use swarm_plan_core::stack::environment::Environment;
 
+use crate::behavior::subject::FindingSubject;
 use crate::deploy::report::StackReport;
 use crate::deploy::{StackDeploy, Workspace, neighbors};
 use crate::lsp::files::EditorFiles;
 use crate::lsp::lock;
 use crate::lsp::project::{CheckJob, CheckJobKey, ProjectCache};
-use crate::models::subject::FindingSubject;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::FailureScope;

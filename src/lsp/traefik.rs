@@ -8,12 +8,12 @@ use swarm_plan_core::image::traefik::{TraefikKey, TraefikKeyType, TraefikValueKi
 use swarm_plan_core::source::{SourceId, Span};
 use swarm_plan_core::stack::Stack;
 
+use crate::behavior::traefik::{
+    self, ProxyView, TraefikLocation, TraefikProtocol, TraefikSection, matchers,
+};
 use crate::lsp::cursor;
 use crate::lsp::hosts::StacksAroundFile;
 use crate::lsp::server::Server;
-use crate::models::traefik::{
-    self, ProxyView, TraefikLocation, TraefikProtocol, TraefikSection, matchers,
-};
 
 /// A key of Traefik in a stack file. It is found in the text of its line, which need not be valid YAML yet.
 pub(super) struct TraefikSetting<'t> {

@@ -3,7 +3,7 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::models::subject::FindingSubject;
+use crate::behavior::subject::FindingSubject;
 use crate::output::outline::Outlines;
 use crate::output::{CheckReport, StackDiagnostics};
 use crate::rules;

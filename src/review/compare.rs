@@ -11,6 +11,7 @@ use crate::analysis::not_checked::GapKind;
 use crate::analysis::verdict::ProblemAssessment;
 use crate::analysis::vocabulary::VOCABULARY;
 use crate::analysis::{JudgmentScope, PlanRequest};
+use crate::behavior::stand_ins::StandIns;
 use crate::change::assess_problems::Scale;
 use crate::change::compare::{compare_valid_parts, judge_rejected, judge_unchanged};
 use crate::change::config_edit::LineDetail;
@@ -24,7 +25,6 @@ use crate::change::settings::WrittenStack;
 use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::{DeployInputs, digests, make_names_relative};
 use crate::deploy_tools::command::SwarmSelection;
-use crate::models::stand_ins::StandIns;
 use crate::output::mask_of;
 use crate::output::{
     Comparison, DiffReview, EffectsIfAccepted, OldSideKind, OldSpecs, RejectedComparison,

@@ -8,7 +8,7 @@ use swarm_plan_core::cluster::running::Content;
 use swarm_plan_core::plan::diff::{Diff, Object};
 use swarm_plan_core::swarm::spec::{Data, ServiceSpec};
 
-use crate::models::message_format::backticked_short_list;
+use crate::behavior::message_format::backticked_short_list;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::shared::init_scripts::{INIT_DIRECTORY, script_name, skips_init_scripts};
 

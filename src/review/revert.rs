@@ -6,8 +6,8 @@ use std::time::Duration;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plural::{format_count, join_abbreviated};
 
-use crate::models::manual_change::has_overwritten;
-use crate::models::revert::{NoRevert, Revert, Reverts};
+use crate::behavior::manual_change::has_overwritten;
+use crate::behavior::revert::{NoRevert, Revert, Reverts};
 use crate::rules::framework::change::ChangeFacts;
 
 /// Returns the sentences that say how a deploy relates to the last one. A change by hand and a stale job have findings

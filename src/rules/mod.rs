@@ -239,7 +239,7 @@ pub(crate) fn has_check(id: &str, matches: impl Fn(&framework::rule::Check) -> b
 }
 
 /// The candidate that is closest to a misspelled word.
-pub(crate) use crate::models::message_format::closest_spelling as near;
+pub(crate) use crate::behavior::message_format::closest_spelling as near;
 
 /// The id of the rule that is closest to a misspelled name.
 pub(crate) fn nearest(name: &str) -> Option<&'static str> {

@@ -7,7 +7,7 @@ use std::ops::RangeInclusive;
 use swarm_plan_core::plural::format_count;
 
 use crate::analysis::indentation::outline::{Alignment, Row, indent_of, parent};
-use crate::models::message_format::{backticked, backticked_sorted_list};
+use crate::behavior::message_format::{backticked, backticked_sorted_list};
 
 /// The most places at which the shifts that start at one row can end.
 const MAX_ENDS: usize = 40;

@@ -23,8 +23,8 @@ use crate::analysis::outcome::DeployFindings;
 use crate::analysis::private_text::variables::{PrivateInputs, located, used_variables};
 use crate::analysis::vocabulary::VOCABULARY;
 use crate::analysis::{DeployContext, PreparedDeploy, running_values};
+use crate::behavior::calls::ServiceCalls;
 use crate::masking::mask::{Mask, stream};
-use crate::models::calls::ServiceCalls;
 
 /// Stores in the context of a `stack` what its reports may show of the values that Git doesn't have, if it has such values.
 pub(super) fn find_in_files(stack: &mut Stack, sources: &Sources, context: &DeployContext) {

@@ -20,10 +20,10 @@ use swarm_plan_core::swarm::lifetime::has_health_check;
 use swarm_plan_core::swarm::spec::{PortConfig, ServiceSpec};
 
 use crate::analysis::PreparedDeploy;
-use crate::models::calls::{DnsAnswer, ServiceId};
-use crate::models::traefik::fault::FaultEffect;
-use crate::models::traefik::polling::{Polling, RunningProxies};
-use crate::models::traefik::{self, ProxyView, TraefikLabels};
+use crate::behavior::calls::{DnsAnswer, ServiceId};
+use crate::behavior::traefik::fault::FaultEffect;
+use crate::behavior::traefik::polling::{Polling, RunningProxies};
+use crate::behavior::traefik::{self, ProxyView, TraefikLabels};
 use crate::rules;
 
 /// Traefik's default time between two readings of the tasks, in milliseconds.

@@ -10,8 +10,8 @@ use swarm_plan_core::stack::derived::DerivedCache;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::analysis::PreparedDeploy;
-use crate::models::calls::{Balancing, CallSource, ConfiguredProgram, ServiceCall};
-use crate::models::traefik;
+use crate::behavior::calls::{Balancing, CallSource, ConfiguredProgram, ServiceCall};
+use crate::behavior::traefik;
 
 /// The hosts and the proxies in the files of one stack.
 #[derive(Debug)]

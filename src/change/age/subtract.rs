@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use rustc_hash::FxHashSet;
 
 use crate::analysis::match_findings::{FindingTally, TallyEntry, is_of_leaks};
+use crate::behavior::subject::FindingSubject;
 use crate::change::ChangeProximity;
 use crate::change::age::mark_existing;
 use crate::change::base::{ChangeBase, Predecessor};
 use crate::deploy::report::{ReportOptions, RepositoryReport, StackReport, StacksToCheck};
-use crate::models::subject::FindingSubject;
 use crate::rules::framework::age::WhyExisting;
 use crate::rules::framework::finding::Finding;
 

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::stack::committed_value::CommittedValue;
 
+use crate::behavior::running_commit::{RunningCommit, ServiceHistory, WhyUnknown};
 use crate::change::history::comparison::{CommitComparison, ImageMatch};
-use crate::models::running_commit::{RunningCommit, ServiceHistory, WhyUnknown};
 
 /// The commits so far that are most like a running service or config.
 #[derive(Default)]

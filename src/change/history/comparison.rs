@@ -15,11 +15,11 @@ use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::analysis::{DeployContext, PreparationDepth, PreparedDeploy, prepare};
+use crate::behavior::manual_change::{IMAGE_PATH, is_same_image, is_setting};
 use crate::change::history::filled_keys;
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::outside_values::text_at;
 use crate::deploy::{DeployInputs, drift};
-use crate::models::manual_change::{IMAGE_PATH, is_same_image, is_setting};
 
 /// A swarm that commits are compared with.
 pub(super) struct ComparedSwarm<'a> {

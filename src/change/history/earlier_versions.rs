@@ -6,10 +6,10 @@ use std::time::Duration;
 use swarm_plan_core::plan::diff::changed_paths;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
+use crate::behavior::revert::RECENT;
+use crate::behavior::running_commit::{CommitLabel, EarlierVersion};
 use crate::change::history::comparison::ComparedSwarm;
 use crate::change::history::versions::{CommittedVersion, StackVersions};
-use crate::models::revert::RECENT;
-use crate::models::running_commit::{CommitLabel, EarlierVersion};
 use crate::repository::disk::history::CommitRange;
 
 /// Returns the versions of the service with this `name` before each recent commit up to the `running` one, newest first.

@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 
+use crate::behavior::running_commit::{CommitLabel, WhyUnknown};
 use crate::deploy::StackDeploy;
-use crate::models::running_commit::{CommitLabel, WhyUnknown};
 use crate::repository::discovery;
 use crate::repository::disk::history::{self, CommitRange};
 use crate::repository::disk::{self, Disk};

@@ -7,11 +7,11 @@ use std::sync::{Arc, Mutex, PoisonError};
 use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::environment::Environment;
 
+use crate::behavior::running_commit::CommitLabel;
 use crate::change::history::commits::{OpenCommit, OpenCommits, deploy_files, input_files};
 use crate::change::read::{self, OrLog};
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::{DeployInputs, SharedFileSource, StackDeploy, Workspace, full_path};
-use crate::models::running_commit::CommitLabel;
 use crate::repository::discovery;
 use crate::repository::disk::Disk;
 use crate::repository::disk::history::{CommitRange, commits_changing};

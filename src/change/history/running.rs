@@ -9,13 +9,13 @@ use swarm_plan_core::stack::name_variables::NameVariable;
 use swarm_plan_core::stack::running_text::RunningTexts;
 
 use crate::analysis::history::{AskedService, ImageSource, RevisionHistory};
+use crate::behavior::running_commit::ServiceHistories;
 use crate::change::history::comparison::committed_values;
 use crate::change::history::head::HeadCommit;
 use crate::change::history::versions::StackVersions;
 use crate::change::history::{deployed_variables, running_commit, running_text, supplied_image};
 use crate::deploy::DeployInputs;
 use crate::deploy::footprint::LoadedStack;
-use crate::models::running_commit::ServiceHistories;
 
 /// The number of versions in which the text of a hashed value is looked for. Each takes as long to load as the stack itself.
 const RECENT_VERSIONS: usize = 4;

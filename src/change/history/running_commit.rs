@@ -12,6 +12,10 @@ use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::RunningService;
 
 use crate::analysis::history::AskedService;
+use crate::behavior::manual_change::IMAGE_PATH;
+use crate::behavior::running_commit::{
+    CommitLabel, RunningCommit, ServiceHistories, ServiceHistory, WhyUnknown,
+};
 use crate::change::history::best_match::BestMatch;
 use crate::change::history::comparison::{CommitComparison, ComparedSwarm};
 use crate::change::history::earlier_versions::before_recent_commits;
@@ -21,10 +25,6 @@ use crate::change::history::tagged::TaggedCommit;
 use crate::change::history::update_dates::UpdateDates;
 use crate::change::history::versions::{CommittedVersion, StackVersions};
 use crate::deploy::StackDeploy;
-use crate::models::manual_change::IMAGE_PATH;
-use crate::models::running_commit::{
-    CommitLabel, RunningCommit, ServiceHistories, ServiceHistory, WhyUnknown,
-};
 use crate::repository::disk::history::CommitRange;
 
 /// A commit that a service might run, and the stack as it deploys it.

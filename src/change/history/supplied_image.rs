@@ -6,10 +6,10 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::text;
 
 use crate::analysis::history::ImageSource;
+use crate::behavior::manual_change::{is_same_image, tag_of};
+use crate::behavior::running_commit::WhyUnknown;
 use crate::change::history::versions::{CommittedVersion, StackVersions};
 use crate::deploy::StackDeploy;
-use crate::models::manual_change::{is_same_image, tag_of};
-use crate::models::running_commit::WhyUnknown;
 
 /// Returns whether a commit of a `deploy` gives the service with this `key` the `running` image even if none of the
 /// `variables` comes from outside Git.

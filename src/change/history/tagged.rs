@@ -6,9 +6,9 @@ use std::sync::Arc;
 use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 
+use crate::behavior::manual_change::tag_of;
+use crate::behavior::running_commit::RunningCommit;
 use crate::change::history::versions::{CommittedVersion, StackVersions};
-use crate::models::manual_change::tag_of;
-use crate::models::running_commit::RunningCommit;
 use crate::repository::disk::history::{commits_with_prefixes, is_referenced, shared_commits};
 
 /// The length to which Git abbreviates a hash.

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
+use crate::behavior::running_commit::CommitLabel;
 use crate::change::history::head::HeadCommit;
 use crate::deploy::StackDeploy;
-use crate::models::running_commit::CommitLabel;
 
 /// When a service was last updated, and when `HEAD` was committed, as the times since 1970.
 #[derive(Clone, Copy)]

@@ -15,6 +15,7 @@ use swarm_plan_core::stack::{VariableUse, exposure};
 
 use crate::analysis::running_values::{texts_with_unknown, written_texts};
 use crate::analysis::{DeployContext, PreparationDepth, prepare};
+use crate::behavior::running_commit::{CommitLabel, WhyUnknown};
 use crate::change::history::commits::deploy_files;
 use crate::change::history::comparison::{ComparedSwarm, Comparisons, compare, literal_values};
 use crate::change::history::head::HeadCommit;
@@ -22,7 +23,6 @@ use crate::change::history::recent::{MAX_REVISIONS, RecentVersions, SearchedRepo
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::outside_values::text_at;
 use crate::deploy::{DeployInputs, StackDeploy, full_path};
-use crate::models::running_commit::{CommitLabel, WhyUnknown};
 use crate::repository::disk::history::{
     CommitRange, EditedLines, commits_changing, ever_had, recent_edits, stashed_commits,
 };

@@ -18,14 +18,14 @@ use crate::analysis::contents::running;
 use crate::analysis::swarm::StackInSwarm;
 use crate::analysis::swarm::earlier::EarlierSwarm;
 use crate::analysis::{self, ContentLoading, DeployContext};
+use crate::behavior::calls;
+use crate::behavior::traefik::route_change::OtherStacks;
 use crate::change::StackImpact;
 use crate::change::history::FixedRejection;
 use crate::change::old_state::{OldStack, free_ports_of_removed_stacks};
 use crate::deploy::DeployInputs;
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::rejected_files::RejectedFiles;
-use crate::models::calls;
-use crate::models::traefik::route_change::OtherStacks;
 
 /// The result of deploying earlier stack files, such as those of a revision.
 #[derive(Debug)]

@@ -14,6 +14,8 @@ use crate::analysis::PreparationDepth;
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::vocabulary::VOCABULARY;
 use crate::analysis::{DeployContext, PlanRequest, prepare};
+use crate::behavior::services::known_replica_count;
+use crate::behavior::stand_ins::{StandIns, shown_mark};
 use crate::change::StackImpact;
 use crate::change::old_state::{OldFiles, OldState, OldSwarm};
 use crate::change::swarm_values::RealSwarm;
@@ -30,8 +32,6 @@ use crate::deploy::outside_values::ReleaseVariable;
 use crate::deploy::rejected_files::RejectedFiles;
 use crate::deploy::{DeployInputs, Workspace, full_path};
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::services::known_replica_count;
-use crate::models::stand_ins::{StandIns, shown_mark};
 use crate::output::{
     ComparedStack, DeployLikelihood, PlanFormat, ReportOptions, ReviewedComparison, StackState,
 };

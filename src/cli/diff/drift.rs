@@ -15,6 +15,7 @@ use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::analysis::history::AskedService;
 use crate::analysis::verdict::Policy;
+use crate::behavior::running_commit::ServiceHistory;
 use crate::change::history::running_commit;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::compare::Comparer;
@@ -25,7 +26,6 @@ use crate::cli::terminal::complain;
 use crate::deploy::StackDeploy;
 use crate::deploy::drift::{self, DriftedKeys};
 use crate::deploy_tools::command::SwarmSelection;
-use crate::models::running_commit::ServiceHistory;
 use crate::output::mask_of;
 use crate::output::mask_of_private_text;
 use crate::output::{

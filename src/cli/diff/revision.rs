@@ -7,6 +7,7 @@ use swarm_plan_core::plural::format_count;
 use swarm_plan_core::value::shell;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
+use crate::behavior::stand_ins::shown_mark;
 use crate::change::{ChangeProximity, ChangeRequest, RepositoryChange, StackImpact, skipped_stack};
 use crate::cli::args::GlobalArgs;
 use crate::cli::diff::arguments::{Arguments, PathSide};
@@ -16,7 +17,6 @@ use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{check, choose, terminal};
 use crate::deploy::report::{ReportOptions, StacksToCheck};
 use crate::deploy::{StackDeploy, Workspace};
-use crate::models::stand_ins::shown_mark;
 use crate::output::{DeployLikelihood, in_saved_form};
 use crate::repository::discovery::{Reason, SkippedFile, root_of};
 use crate::repository::disk::revision::{Revision, TreeSource};

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::source::normalize_path;
 
+use crate::behavior::traefik::polling::RunningProxies;
 use crate::change::swarm_values::RealSwarm;
 use crate::cli::args::GlobalArgs;
 use crate::cli::diff::arguments::{Arguments, PathSide};
@@ -19,7 +20,6 @@ use crate::cli::{check, choose, live};
 use crate::deploy::lookups;
 use crate::deploy::report::{Baseline, StacksToCheck};
 use crate::deploy::{self, LiveSwarm, StackDeploy, Workspace, neighbors};
-use crate::models::traefik::polling::RunningProxies;
 use crate::output::{PlanFormat, in_saved_form};
 use crate::repository::discovery::root_of;
 use crate::repository::disk::Disk;

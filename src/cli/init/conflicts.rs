@@ -7,10 +7,10 @@ use std::sync::Arc;
 
 use swarm_plan_core::source::Files;
 
+use crate::behavior::subject::FindingSubject;
 use crate::deploy::report::{ReportOptions, StacksToCheck};
 use crate::deploy::shared_simulation::proposed_nodes;
 use crate::deploy::{StackDeploy, Workspace, neighbors};
-use crate::models::subject::FindingSubject;
 use crate::rules::framework::diagnostic::Severity;
 
 /// An error or a warning about something that several stacks claim, such as a port.

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::value::namespace::Namespace;
 
+use crate::behavior::message_format::{backticked, backticked_short_list, closest_spelling};
 use crate::cli::error::Error;
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::{StackDeploy, Workspace};
-use crate::models::message_format::{backticked, backticked_short_list, closest_spelling};
 
 /// A service of one of the chosen stacks.
 struct Candidate {

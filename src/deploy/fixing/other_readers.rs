@@ -14,11 +14,11 @@ use swarm_plan_core::stack::model::Deploy;
 
 use crate::analysis::Analysis;
 use crate::analysis::fix::Refusal;
+use crate::behavior::message_format::backticked;
 use crate::deploy::fixing::FixSafetyGuard;
 use crate::deploy::fixing::safety::real_path;
 use crate::deploy::{DeployInputs, StackDeploy};
 use crate::deploy_tools::shell_file::misread::referenced_names;
-use crate::models::message_format::backticked;
 use crate::rules::framework::finding::Finding;
 use crate::rules::{self, id};
 

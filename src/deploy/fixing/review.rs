@@ -9,6 +9,7 @@ use swarm_plan_core::source::{SourceId, Sources, Span};
 
 use crate::analysis::Analysis;
 use crate::analysis::fix::{AnalyzedSources, FixReview, FixTrial, Objection, Refusal};
+use crate::behavior::message_format::backticked;
 use crate::deploy::DeployInputs;
 use crate::deploy::fixing::RepositoryFixer;
 use crate::deploy::fixing::health::{Health, ProblemCounts, is_announced};
@@ -17,7 +18,6 @@ use crate::deploy::fixing::passwords::{
     PasswordChanges, RemovedPassword, Version, external_secrets,
 };
 use crate::deploy::fixing::safety::AffectedStack;
-use crate::models::message_format::backticked;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Group;
 use crate::rules::{self, id};

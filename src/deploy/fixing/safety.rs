@@ -18,8 +18,8 @@ use crate::analysis::fix::safety::{
     DeployResult, has_safe_fix, is_rejection, may_change_own_stack, require_same_specs,
 };
 use crate::analysis::{self, DeployContext, PreparationDepth, Request, prepare};
+use crate::behavior::message_format::backticked;
 use crate::deploy::{DeployInputs, StackDeploy, Workspace, full_path};
-use crate::models::message_format::backticked;
 use crate::rules::framework::finding::Finding;
 
 /// The known stacks of a repository, which no safe fix may change.

@@ -3,10 +3,10 @@
 //! The user deletes the saved password afterwards. A plain `docker secret create` goes to the current context, which
 //! could put the password of staging into production.
 
+use crate::behavior::message_format::backticked;
 use crate::deploy::StackDeploy;
 use crate::deploy_tools::Tool;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
-use crate::models::message_format::backticked;
 use crate::repository::discovery::Origin;
 
 /// A swarm that needs a new secret, and how the user reaches it.

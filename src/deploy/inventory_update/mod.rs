@@ -17,8 +17,8 @@ use swarm_plan_core::source::{Named, Source, SourceId, Span};
 use swarm_plan_core::yaml;
 use thiserror::Error;
 
+use crate::behavior::message_format::backticked_short_list;
 use crate::deploy::inventory_update::editor::Editor;
-use crate::models::message_format::backticked_short_list;
 use crate::repository::discovery::{has_assumed_nodes, without_assumed_mark};
 use crate::rules::framework::edit::YamlCursor;
 

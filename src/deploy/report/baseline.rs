@@ -8,9 +8,9 @@ use serde::Deserialize;
 use swarm_plan_core::source::{FileKind, Files, read_json};
 
 use crate::analysis::match_findings::{FindingTally, TallyEntry};
+use crate::behavior::subject::step;
 use crate::deploy::report::StackReport;
 use crate::deploy::{InputError, StackDeploy, directory_of, full_path, relativize_path};
-use crate::models::subject::step;
 use crate::repository::disk::path_for_display;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;

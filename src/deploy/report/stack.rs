@@ -13,9 +13,9 @@ use swarm_plan_core::value::constraint::Role;
 
 use crate::analysis::AnalyzedDeploy;
 use crate::analysis::not_checked::{Gap, GapKind, GapWeight, NotChecked};
+use crate::behavior::traefik;
+use crate::behavior::traefik::swarm_state;
 use crate::deploy::{DeployInputs, make_names_relative};
-use crate::models::traefik;
-use crate::models::traefik::swarm_state;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::suppression::Silenced;

@@ -2,9 +2,9 @@
 
 use swarm_plan_core::cluster::{Kind, Problem};
 
+use crate::behavior::message_format;
 use crate::lsp::actions::ExtraEffect;
 use crate::lsp::actions::{ActionContext, EditorAction};
-use crate::models::message_format;
 use crate::rules::framework::diagnostic::Edit;
 use crate::rules::id;
 

@@ -10,11 +10,11 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::analysis::requests::InboundRoutes;
-use crate::models::calls::incoming;
-use crate::models::calls::{Balancing, HostResolution, ServiceCall, ServiceCalls, ServiceId};
-use crate::models::proxy_networks::ProxyKind;
-use crate::models::stand_ins::StandIns;
-use crate::models::traefik::route;
+use crate::behavior::calls::incoming;
+use crate::behavior::calls::{Balancing, HostResolution, ServiceCall, ServiceCalls, ServiceId};
+use crate::behavior::proxy_networks::ProxyKind;
+use crate::behavior::stand_ins::StandIns;
+use crate::behavior::traefik::route;
 use crate::output::mask_of;
 use crate::output::{StackDiagnostics, place};
 use crate::rules::advice::dependents::{Caller, Dependents, PublicRoute};

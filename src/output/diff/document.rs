@@ -11,8 +11,8 @@ use termcolor::NoColor;
 
 use crate::analysis::not_checked::NotChecked;
 use crate::analysis::verdict::Verdict;
+use crate::behavior::traefik::route_change::RouteChange;
 use crate::masking::mask::{FieldPlace, Mask, Reader};
-use crate::models::traefik::route_change::RouteChange;
 use crate::output::diff::documents::{FailureJson, SwarmTrouble};
 use crate::output::diff::routes;
 use crate::output::diff::value::{SAVED_AS_HASH, is_saved_as_hash};

@@ -7,7 +7,7 @@ use swarm_plan_core::scheduler::TaskDisposition;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::analysis::requests::InboundRoutes;
-use crate::models::listening::switches_routed_port;
+use crate::behavior::listening::switches_routed_port;
 use crate::output::diff::ReviewedComparison;
 use crate::output::forecast::outage_advice;
 use crate::output::forecast::{Downtime, UpdateEffect, UpdateForecast, UpdatedTasks};

@@ -10,15 +10,15 @@ use swarm_plan_core::value::shared_paths::SharedPaths;
 
 use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::analysis::verdict::ProblemAssessment;
+use crate::behavior::calls::stale::StaleCall;
+use crate::behavior::stand_ins::StandIns;
+use crate::behavior::traefik::route_change::RouteChange;
 use crate::change::config_edit::ConfigEdit;
 use crate::change::old_values::OldValues;
 use crate::deploy::ChangedVariable;
 use crate::deploy::outside_values::ReleaseVariable;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::masking::mask::Mask;
-use crate::models::calls::stale::StaleCall;
-use crate::models::stand_ins::StandIns;
-use crate::models::traefik::route_change::RouteChange;
 use crate::output::SinglePoints;
 use crate::output::diff::{
     Comparison, EffectsIfAccepted, ExternalObject, ReplacedContent, SafeDeployOrder,

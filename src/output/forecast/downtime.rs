@@ -11,7 +11,7 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use crate::analysis::requests::{
     Entrance, InboundRoutes, Outage, OutageEdit, OutageRemedy, RequestPath,
 };
-use crate::models::calls::stale::StaleCall;
+use crate::behavior::calls::stale::StaleCall;
 use crate::output::text::join_abbreviated;
 
 /// The requests that an update loses. A length is `None` if the update was not simulated.

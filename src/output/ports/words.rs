@@ -7,7 +7,7 @@ use swarm_plan_core::ports::{DYNAMIC_PORTS, Matrix, Purpose, Row};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::analysis::verdict::severity_of_blocked_port;
-use crate::models::constraints::with_spaces;
+use crate::behavior::constraints::with_spaces;
 use crate::output::finding::FindingBlock;
 use crate::output::ports::{PortsNodes, SwarmPorts};
 use crate::output::table::{ColumnTable, TableCell};

@@ -10,7 +10,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::not_checked::GapKind;
-use crate::models::calls::route::RouteEvent;
+use crate::behavior::calls::route::RouteEvent;
 use crate::repository::discovery::DeployEvidence;
 
 /// The checks that would matter and could not be made.

@@ -11,7 +11,7 @@ use swarm_plan_core::source::decode_lossy;
 use swarm_plan_core::value::day::Day;
 use swarm_plan_core::value::shell;
 
-use crate::models::running_commit::CommitLabel;
+use crate::behavior::running_commit::CommitLabel;
 use crate::repository::disk::git::{answer, command, folder, is_in_index};
 use crate::repository::disk::listing::TreeChanges;
 use crate::repository::disk::{clock, git_process, read_regular};

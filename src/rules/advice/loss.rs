@@ -5,7 +5,7 @@ use std::fmt;
 use swarm_plan_core::plural::{format_count, plural};
 use swarm_plan_core::stack::Object;
 
-use crate::models::message_format::{backticked, backticked_path, backticked_short_list};
+use crate::behavior::message_format::{backticked, backticked_path, backticked_short_list};
 use crate::rules::advice::dependents;
 use crate::rules::framework::finding::{CostRole, Help};
 

@@ -38,14 +38,14 @@ use swarm_plan_core::unused::{ObjectUsers, Unused};
 use swarm_plan_core::value::shared_paths::SharedPaths;
 use swarm_plan_core::watch::{Progress, ProgressDetails};
 
-use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
-use crate::models::calls::broken::lost_names;
-use crate::models::calls::published::{PortNeed, PortUser, PublishedPort};
-use crate::models::calls::{ServiceCall, incoming};
-use crate::models::message_format::{backticked, backticked_short_list};
-use crate::models::services::{
+use crate::behavior::calls::broken::lost_names;
+use crate::behavior::calls::published::{PortNeed, PortUser, PublishedPort};
+use crate::behavior::calls::{ServiceCall, incoming};
+use crate::behavior::message_format::{backticked, backticked_short_list};
+use crate::behavior::services::{
     known_replica_count, may_be_global, may_skip_virtual_ip, may_start_first,
 };
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::rules::framework::finding::{CostRole, Help, with_clause};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::engines::UPDATES_ALIASES_SINCE;

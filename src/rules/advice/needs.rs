@@ -6,8 +6,8 @@ use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::UpdateOrder;
 
-use crate::models::mounts::has_one_writer;
-use crate::models::services::{known_replica_count, recognized_image, start_first_setting};
+use crate::behavior::mounts::has_one_writer;
+use crate::behavior::services::{known_replica_count, recognized_image, start_first_setting};
 use crate::rules::advice::ActionCost;
 
 const STOP_FIRST: &str = "`order: stop-first`";

@@ -7,9 +7,9 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::constraint::Role;
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
+use crate::behavior::constraints::constraints;
+use crate::behavior::message_format::{backticked_path, closest_spelling};
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
-use crate::models::constraints::constraints;
-use crate::models::message_format::{backticked_path, closest_spelling};
 use crate::rules::advice::dependents::{AffectedDependents, Dependents};
 use crate::rules::advice::workload::data_in_task;
 use crate::rules::advice::{ActionCost, Workload};

@@ -6,8 +6,8 @@ use swarm_plan_core::plan::{Fix, Plan, Remedy, Service};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
+use crate::behavior::constraints::constraints;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
-use crate::models::constraints::constraints;
 use crate::rules::advice::{
     NodeChange, SuggestedAction, Workload, label_command, misspelled_label,
 };

@@ -9,9 +9,9 @@ use swarm_plan_core::value::interpolation::{self, VariableUse};
 use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::yaml::Node;
 
-use crate::models::message_format::{backticked, backticked_snippet};
-use crate::models::mounts::{bind_source, path_contains};
-use crate::models::services::recognized_image;
+use crate::behavior::message_format::{backticked, backticked_snippet};
+use crate::behavior::mounts::{bind_source, path_contains};
+use crate::behavior::services::recognized_image;
 use crate::rules::advice::ActionCost;
 
 /// The words that mark a variable as a version, as in `SITE_REV`.

@@ -6,8 +6,8 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 
-use crate::models::traefik::route::{self, Route};
-use crate::models::traefik::route_change::public_name;
+use crate::behavior::traefik::route::{self, Route};
+use crate::behavior::traefik::route_change::public_name;
 use crate::rules::advice::ActionCost;
 
 /// Returns the routes in the labels of a service.

@@ -10,11 +10,11 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::{self, Mode, ServiceSpec};
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
-use crate::models::constraints::{constraints, pins};
-use crate::models::mounts::{
+use crate::behavior::constraints::{constraints, pins};
+use crate::behavior::mounts::{
     file_extension, find_volume_declaration, host_path, is_read_only, volume_option, volume_source,
 };
-use crate::models::services::{host_port, recognized_image};
+use crate::behavior::services::{host_port, recognized_image};
 use crate::rules::advice::ActionCost;
 use crate::rules::shared::data::{DataDirectory, storage};
 

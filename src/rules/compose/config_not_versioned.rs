@@ -52,7 +52,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::beside::DIGITS;
 use swarm_plan_core::stack::model::{FileObject, Text, is_true, text};
 
-use crate::models::message_format::{backticked, backticked_snippet};
+use crate::behavior::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};

@@ -35,7 +35,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::node::{HOST_GATEWAY, is_address};
 use swarm_plan_core::value::extra_host::from_item;
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 

@@ -49,8 +49,8 @@ use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
 
-use crate::models::constraints::has_unknown_constraint;
-use crate::models::message_format::{
+use crate::behavior::constraints::has_unknown_constraint;
+use crate::behavior::message_format::{
     backticked, backticked_sorted_list, closest_spelling, did_you_mean_help, spelling_fix_title,
 };
 use crate::rules::framework::assumption::Assumption;

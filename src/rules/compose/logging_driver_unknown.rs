@@ -41,7 +41,7 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
 
-use crate::models::message_format::{
+use crate::behavior::message_format::{
     backticked, closest_spelling, did_you_mean_help, spelling_fix_title,
 };
 use crate::rules::framework::assumption::Assumption;

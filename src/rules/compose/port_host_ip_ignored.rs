@@ -41,7 +41,7 @@
 use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::Problem;
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::advice::{SuggestedAction, USE_FIREWALL, keep_port_for_daemon};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

@@ -42,7 +42,7 @@ use swarm_plan_core::secret::is_secret_name;
 use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::Stack;
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::compose::command_in_one_word::shell;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;

@@ -34,10 +34,10 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::{
+use crate::behavior::message_format::{
     backticked, backticked_sorted_list, closest_spelling, did_you_mean_help, spelling_fix_title,
 };
-use crate::models::services::backticked_name;
+use crate::behavior::services::backticked_name;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -35,8 +35,8 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::path::is_windows_absolute;
 
-use crate::models::message_format::backticked_snippet;
-use crate::models::services::backticked_name;
+use crate::behavior::message_format::backticked_snippet;
+use crate::behavior::services::backticked_name;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -7,10 +7,10 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::{Stack, VariableUse};
 use swarm_plan_core::swarm::spec::Specs;
 
-use crate::models::calls::route::RouteChange;
-use crate::models::calls::stale::StaleCall;
-use crate::models::revert::Reverts;
-use crate::models::running_commit::ServiceHistories;
+use crate::behavior::calls::route::RouteChange;
+use crate::behavior::calls::stale::StaleCall;
+use crate::behavior::revert::Reverts;
+use crate::behavior::running_commit::ServiceHistories;
 use crate::rules::framework::unchecked_reason::UncheckedReason;
 
 /// The facts about the change of one stack that its [`Diff`](swarm_plan_core::plan::diff::Diff) cannot show.

@@ -8,7 +8,7 @@ use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{Span, Spanned, ValueLocation};
 use swarm_plan_core::stack::problem::Problem;
 
-use crate::models::calls::{CallSource, ServiceCall};
+use crate::behavior::calls::{CallSource, ServiceCall};
 
 /// The severity of a finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

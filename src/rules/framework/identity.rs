@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::models::subject::{FindingSubject, step};
+use crate::behavior::subject::{FindingSubject, step};
 
 /// The hashes that identify a finding of a rule at one of its subjects. They are the same on every machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -7,7 +7,7 @@ use swarm_plan_core::source::{SourceId, Sources, Span};
 use swarm_plan_core::stack::{File, Stack};
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::models::subject::step;
+use crate::behavior::subject::step;
 use crate::rules::framework::identity::{IdentityPrivacy, MarkedText};
 
 /// Finds the paths of spans in the files of one stack.

@@ -5,7 +5,7 @@
 
 use indexmap::{IndexMap, IndexSet};
 
-use crate::models::message_format::backticked_short_list;
+use crate::behavior::message_format::backticked_short_list;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Fix, Label};
 use crate::rules::framework::finding::{Finding, Note, NoteRole};
 

@@ -31,8 +31,8 @@ use swarm_plan_core::image::ended_by;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::services::resolved_image_text;
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::resolved_image_text;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};

@@ -60,8 +60,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::services::{
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{
     is_official, parsed_image_reference, recognized_image, resolved_image_text,
 };
 use crate::rules::framework::diagnostic::Severity;

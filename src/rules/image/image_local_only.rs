@@ -40,8 +40,8 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::nodes::{HoldsOnNodes, SwarmNodes};
 use swarm_plan_core::stack::{Service, Stack, VariableUse, placeholder};
 
-use crate::models::message_format::backticked;
-use crate::models::services::{
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{
     backticked_name, may_be_global, may_be_job, needs_several_nodes, parsed_image_reference,
 };
 use crate::rules::advice::{SuggestedAction, Workload};

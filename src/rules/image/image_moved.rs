@@ -42,9 +42,9 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::image::Image;
 
-use crate::models::execution::direct_start;
-use crate::models::message_format::backticked;
-use crate::models::services::{command_line, known_env_value, parsed_image_reference};
+use crate::behavior::execution::direct_start;
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{command_line, known_env_value, parsed_image_reference};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::{CostRole, Help};

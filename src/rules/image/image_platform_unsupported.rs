@@ -58,9 +58,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::images;
 
-use crate::models::constraints::has_unknown_constraint;
-use crate::models::message_format::backticked_short_list;
-use crate::models::services::{backticked_name, known_replica_count, service_report_location};
+use crate::behavior::constraints::has_unknown_constraint;
+use crate::behavior::message_format::backticked_short_list;
+use crate::behavior::services::{backticked_name, known_replica_count, service_report_location};
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

@@ -31,9 +31,9 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::behavior::message_format::{backticked, backticked_snippet};
+use crate::behavior::services::parsed_image_reference;
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::message_format::{backticked, backticked_snippet};
-use crate::models::services::parsed_image_reference;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 

@@ -35,8 +35,8 @@ use swarm_plan_core::image::facts::Access;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::services::parsed_image_reference;
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::parsed_image_reference;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 

@@ -44,8 +44,8 @@ use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::image::Image;
 
-use crate::models::message_format::backticked;
-use crate::models::services::parsed_image_reference;
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::parsed_image_reference;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

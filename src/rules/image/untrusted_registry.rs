@@ -41,8 +41,8 @@ use swarm_plan_core::image::{full_name, image_repository_name};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::services::resolved_image_text;
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::resolved_image_text;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

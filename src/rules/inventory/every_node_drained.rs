@@ -27,8 +27,8 @@
 
 use swarm_plan_core::cluster::{Availability, NodeStatus};
 
+use crate::behavior::message_format::backticked;
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 

@@ -29,7 +29,7 @@
 use swarm_plan_core::cluster::{Kind, Problem, inventory};
 use swarm_plan_core::source::Sources;
 
-use crate::models::message_format::{backticked, backticked_sorted_list, did_you_mean};
+use crate::behavior::message_format::{backticked, backticked_sorted_list, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

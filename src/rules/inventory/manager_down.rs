@@ -37,7 +37,7 @@
 use swarm_plan_core::cluster::NodeStatus;
 use swarm_plan_core::plan::Quorum;
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::inventory_facts::managers;

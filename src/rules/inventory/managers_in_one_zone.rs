@@ -43,7 +43,7 @@ use std::collections::BTreeSet;
 use swarm_plan_core::cluster::quorum::{FailureDomain, WeakSpot, tolerated};
 use swarm_plan_core::plan::Quorum;
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 

@@ -64,11 +64,11 @@ use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::calls::{CallTarget, ServiceCall, ServiceId, TASKS, incoming};
-use crate::models::message_format::{backticked, backticked_short_list};
-use crate::models::proxy_networks::known_name;
-use crate::models::services::attached_network_keys;
-use crate::models::subject::FindingSubject;
+use crate::behavior::calls::{CallTarget, ServiceCall, ServiceId, TASKS, incoming};
+use crate::behavior::message_format::{backticked, backticked_short_list};
+use crate::behavior::proxy_networks::known_name;
+use crate::behavior::services::attached_network_keys;
+use crate::behavior::subject::FindingSubject;
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity, Spot};
 use crate::rules::framework::finding::Help;

@@ -38,9 +38,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::ConfiguredProgram;
-use crate::models::calls::config::{ProxyConfigFile, config_files};
-use crate::models::services::{known_env_value, published_port_location};
+use crate::behavior::calls::ConfiguredProgram;
+use crate::behavior::calls::config::{ProxyConfigFile, config_files};
+use crate::behavior::services::{known_env_value, published_port_location};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

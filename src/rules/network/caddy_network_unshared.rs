@@ -53,11 +53,11 @@ use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::networks::{DEFAULT_NETWORK, SwarmName, has_key, swarm_name};
-use crate::models::execution;
-use crate::models::message_format::{backticked, backticked_sorted_list};
-use crate::models::proxy_networks::{PeerService, ProxyKind, described_name, is_called};
-use crate::models::services::{
+use crate::behavior::calls::networks::{DEFAULT_NETWORK, SwarmName, has_key, swarm_name};
+use crate::behavior::execution;
+use crate::behavior::message_format::{backticked, backticked_sorted_list};
+use crate::behavior::proxy_networks::{PeerService, ProxyKind, described_name, is_called};
+use crate::behavior::services::{
     attached_network_keys, backticked_name, known_env_value, service_report_location,
 };
 use crate::rules::advice::SuggestedAction;

@@ -36,8 +36,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::services::recognized_image;
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::recognized_image;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};

@@ -47,8 +47,10 @@ use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::execution::serves_data_on;
-use crate::models::services::{command_line, host_port, published_port_location, recognized_image};
+use crate::behavior::execution::serves_data_on;
+use crate::behavior::services::{
+    command_line, host_port, published_port_location, recognized_image,
+};
 use crate::rules::advice::{SuggestedAction, keep_port_for_daemon};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -52,10 +52,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::{AddressRole, HostResolution, ServiceCall};
-use crate::models::message_format::backticked;
-use crate::models::services::{backticked_name, command_line, image_basename};
-use crate::models::traefik::{TraefikProxy, proxy_of};
+use crate::behavior::calls::{AddressRole, HostResolution, ServiceCall};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{backticked_name, command_line, image_basename};
+use crate::behavior::traefik::{TraefikProxy, proxy_of};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};

@@ -38,7 +38,7 @@ use swarm_plan_core::source::ValueLocation;
 use swarm_plan_core::stack::model::{Flag, is_true};
 use swarm_plan_core::stack::{Network, Stack};
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlCursor};
 use crate::rules::framework::finding::Help;

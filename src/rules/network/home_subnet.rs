@@ -37,7 +37,7 @@ use swarm_plan_core::cluster::subnet::Subnet;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::field::FieldValue;
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

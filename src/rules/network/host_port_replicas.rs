@@ -43,8 +43,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::services::{has_one_node, host_port, known_replica_count};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{has_one_node, host_port, known_replica_count};
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

@@ -44,8 +44,8 @@ use swarm_plan_core::image::program::Role;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::services::{backticked_name, resolved_image_text};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{backticked_name, resolved_image_text};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

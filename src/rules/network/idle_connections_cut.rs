@@ -37,8 +37,8 @@ use swarm_plan_core::image::Kind;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::services::{may_skip_virtual_ip, recognized_image, service_report_location};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{may_skip_virtual_ip, recognized_image, service_report_location};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 

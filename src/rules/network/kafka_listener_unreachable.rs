@@ -43,9 +43,9 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Port, Text, Variable};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::{HostResolution, ServiceCall};
-use crate::models::message_format::backticked;
-use crate::models::services::published_port_location;
+use crate::behavior::calls::{HostResolution, ServiceCall};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::published_port_location;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::listening::kafka_setting;

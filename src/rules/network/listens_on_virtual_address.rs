@@ -37,9 +37,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::{AddressRole, DnsAnswer};
-use crate::models::message_format::backticked;
-use crate::models::services::{backticked_name, known_env_value};
+use crate::behavior::calls::{AddressRole, DnsAnswer};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{backticked_name, known_env_value};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -1,8 +1,8 @@
 //! Rules for networks, published ports and reverse proxies.
 //!
 //! Each module is one rule, except `mesh`, which finds the ports in the routing mesh. Start with
-//! `no_common_network` for the calls between services, which come from `models/calls/`. The rules about Traefik
-//! read the routing table of `models/traefik/`, and share `rules/shared/traefik/`.
+//! `no_common_network` for the calls between services, which come from `behavior/calls/`. The rules about Traefik
+//! read the routing table of `behavior/traefik/`, and share `rules/shared/traefik/`.
 
 mod mesh;
 

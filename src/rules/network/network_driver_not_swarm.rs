@@ -37,8 +37,8 @@
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::{Text, is_true};
 
-use crate::models::message_format::backticked;
-use crate::models::services::users;
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::users;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;

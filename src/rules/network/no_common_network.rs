@@ -48,10 +48,10 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::networks::attached_network_keys;
-use crate::models::calls::{CallTarget, NameKind, ServiceCall};
-use crate::models::message_format::{backticked, backticked_sorted_list};
-use crate::models::proxy_networks::is_proxy_network;
+use crate::behavior::calls::networks::attached_network_keys;
+use crate::behavior::calls::{CallTarget, NameKind, ServiceCall};
+use crate::behavior::message_format::{backticked, backticked_sorted_list};
+use crate::behavior::proxy_networks::is_proxy_network;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

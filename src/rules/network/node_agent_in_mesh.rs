@@ -45,7 +45,7 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{backticked_name, published_port_location};
+use crate::behavior::services::{backticked_name, published_port_location};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

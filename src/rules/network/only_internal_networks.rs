@@ -47,10 +47,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::networks::{attached_network_keys, is_internal};
-use crate::models::calls::{CallSource, HostResolution, ServiceCall};
-use crate::models::message_format::backticked;
-use crate::models::services::{
+use crate::behavior::calls::networks::{attached_network_keys, is_internal};
+use crate::behavior::calls::{CallSource, HostResolution, ServiceCall};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{
     backticked_name, command_line, has_unknown_network, host_port, published_port_location,
 };
 use crate::rules::framework::diagnostic::Severity;

@@ -42,9 +42,9 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::stack::Stack;
 
-use crate::models::calls::config::record_types;
-use crate::models::calls::{CallSource, ConfiguredProgram, HostResolution, TASKS};
-use crate::models::message_format::backticked;
+use crate::behavior::calls::config::record_types;
+use crate::behavior::calls::{CallSource, ConfiguredProgram, HostResolution, TASKS};
+use crate::behavior::message_format::backticked;
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -58,11 +58,11 @@
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::calls::route::Presence;
-use crate::models::message_format::backticked_short_list;
-use crate::models::revert::Reverts;
-use crate::models::subject::FindingSubject;
-use crate::models::traefik::route_change::{RouteChange, RouteEvent};
+use crate::behavior::calls::route::Presence;
+use crate::behavior::message_format::backticked_short_list;
+use crate::behavior::revert::Reverts;
+use crate::behavior::subject::FindingSubject;
+use crate::behavior::traefik::route_change::{RouteChange, RouteEvent};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{

@@ -45,8 +45,8 @@ use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::{Labels, Text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::first_host;
-use crate::models::message_format::backticked;
+use crate::behavior::calls::first_host;
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -53,7 +53,7 @@
 //!
 //! [EntryPoints](https://doc.traefik.io/traefik/routing/entrypoints/)
 
-use crate::models::traefik::FaultTopic;
+use crate::behavior::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Absence, ChangeRole, Check, Group, Rule, RuleImpact};
 use crate::rules::shared::traefik::{report, report_further_routers};

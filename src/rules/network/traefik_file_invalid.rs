@@ -52,7 +52,7 @@
 //!
 //! Measured with Traefik 2.11.2 and 3.7.1.
 
-use crate::models::traefik::FaultTopic;
+use crate::behavior::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 use crate::rules::shared::traefik::report;

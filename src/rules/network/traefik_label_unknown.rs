@@ -43,7 +43,7 @@
 //!
 //! Traefik's manual, FAQ: "What does the 'field not found' error mean?"
 
-use crate::models::traefik::FaultTopic;
+use crate::behavior::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 use crate::rules::shared::traefik::report;

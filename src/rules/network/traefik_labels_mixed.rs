@@ -53,8 +53,8 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::backticked_name;
-use crate::models::traefik::{FaultTopic, labels_of};
+use crate::behavior::services::backticked_name;
+use crate::behavior::traefik::{FaultTopic, labels_of};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -36,7 +36,7 @@
 //!
 //! Traefik's manual, "Docker Swarm" provider, "Port Detection"; traefik/traefik#5732.
 
-use crate::models::traefik::FaultTopic;
+use crate::behavior::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleImpact};
 use crate::rules::shared::traefik::report;

@@ -61,10 +61,10 @@
 
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::proxy_networks::{PeerService, ProxyKind, add_network_label};
-use crate::models::services::attached_network_keys;
-use crate::models::traefik::{TraefikProxy, labels_of, traefik_routing_table};
+use crate::behavior::message_format::backticked;
+use crate::behavior::proxy_networks::{PeerService, ProxyKind, add_network_label};
+use crate::behavior::services::attached_network_keys;
+use crate::behavior::traefik::{TraefikProxy, labels_of, traefik_routing_table};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};

@@ -53,11 +53,11 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::networks::has_key;
-use crate::models::message_format::backticked;
-use crate::models::proxy_networks::{PeerService, ProxyKind, described_name, is_called};
-use crate::models::services::{attached_network_keys, network};
-use crate::models::traefik::{is_traefik, labels_of, proxy_of};
+use crate::behavior::calls::networks::has_key;
+use crate::behavior::message_format::backticked;
+use crate::behavior::proxy_networks::{PeerService, ProxyKind, described_name, is_called};
+use crate::behavior::services::{attached_network_keys, network};
+use crate::behavior::traefik::{is_traefik, labels_of, proxy_of};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 

@@ -65,10 +65,10 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::neighbors::is_certain;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::{backticked, backticked_sorted_list};
-use crate::models::proxy_networks::{PeerService, ProxyKind, add_network_label, is_called};
-use crate::models::services::{attached_network_keys, backticked_name, known_replica_count};
-use crate::models::traefik::{
+use crate::behavior::message_format::{backticked, backticked_sorted_list};
+use crate::behavior::proxy_networks::{PeerService, ProxyKind, add_network_label, is_called};
+use crate::behavior::services::{attached_network_keys, backticked_name, known_replica_count};
+use crate::behavior::traefik::{
     ProxyView, TraefikLabels, TraefikNode, labels_of, traefik_routing_table,
 };
 use crate::rules::advice::SuggestedAction;

@@ -42,7 +42,7 @@
 //! Traefik's manual, "Configuration Introduction": the 3 ways to define static configuration "are mutually
 //! exclusive".
 
-use crate::models::traefik::FaultTopic;
+use crate::behavior::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 use crate::rules::shared::traefik::report;

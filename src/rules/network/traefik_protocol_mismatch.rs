@@ -44,9 +44,9 @@ use swarm_plan_core::image::{program_for_image, serving};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::listening::may_name_port;
-use crate::models::services::backticked_name;
-use crate::models::traefik::{self, TraefikSection, labels_of};
+use crate::behavior::listening::may_name_port;
+use crate::behavior::services::backticked_name;
+use crate::behavior::traefik::{self, TraefikSection, labels_of};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -40,7 +40,7 @@
 //!
 //! Traefik's "v2 to v3 migration" guide, and its reference of install configuration.
 
-use crate::models::traefik::FaultTopic;
+use crate::behavior::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
 use crate::rules::shared::traefik::report;

@@ -50,7 +50,7 @@
 //! "the service … does not exist", "middleware … does not exist" or "cannot be linked automatically with
 //! multiple Services".
 
-use crate::models::traefik::FaultTopic;
+use crate::behavior::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleImpact};
 use crate::rules::shared::traefik::report;

@@ -57,12 +57,12 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::neighbors::is_certain;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked_sorted_list;
-use crate::models::mounts::{could_mount, path_contains};
-use crate::models::services::{
+use crate::behavior::message_format::backticked_sorted_list;
+use crate::behavior::mounts::{could_mount, path_contains};
+use crate::behavior::services::{
     backticked_name, command_line, has_unknown_variable, recognized_image, resolved_image_text,
 };
-use crate::models::traefik::{TraefikNode, TraefikProxy, labels_of, proxy_of};
+use crate::behavior::traefik::{TraefikNode, TraefikProxy, labels_of, proxy_of};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{

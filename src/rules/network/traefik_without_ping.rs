@@ -35,8 +35,8 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::has_unknown_variable;
-use crate::models::traefik::{OptionsSyntax, proxy_of};
+use crate::behavior::services::has_unknown_variable;
+use crate::behavior::traefik::{OptionsSyntax, proxy_of};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};

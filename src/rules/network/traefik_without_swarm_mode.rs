@@ -50,8 +50,8 @@
 use swarm_plan_core::stack::neighbors::SameSwarmEvidence;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::route::RouteFault;
-use crate::models::traefik::{
+use crate::behavior::calls::route::RouteFault;
+use crate::behavior::traefik::{
     TraefikLabels, TraefikProxy, is_label, is_traefik, labels_of, proxy_of, traefik_routing_table,
 };
 use crate::rules::framework::assumption::Assumption;

@@ -62,12 +62,12 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::{
+use crate::behavior::calls::{
     Balancing, CallSource, CallTarget, ConfiguredProgram, DnsAnswer, ServiceCall, TASKS,
 };
-use crate::models::message_format::backticked;
-use crate::models::services::{backticked_name, has_several_tasks, may_skip_virtual_ip};
-use crate::models::traefik::{TraefikNode, labels_of};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{backticked_name, has_several_tasks, may_skip_virtual_ip};
+use crate::behavior::traefik::{TraefikNode, labels_of};
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

@@ -44,8 +44,8 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Text;
 
-use crate::models::constraints::has_unknown_constraint;
-use crate::models::message_format::backticked;
+use crate::behavior::constraints::has_unknown_constraint;
+use crate::behavior::message_format::backticked;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

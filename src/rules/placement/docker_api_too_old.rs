@@ -56,11 +56,11 @@ use swarm_plan_core::stack::nodes::SwarmNodes;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::release::Version;
 
-use crate::models::execution;
-use crate::models::services::{
+use crate::behavior::execution;
+use crate::behavior::services::{
     backticked_name, has_unknown_variable, recognized_image, service_report_location,
 };
-use crate::models::traefik::effective_startup_options;
+use crate::behavior::traefik::effective_startup_options;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};

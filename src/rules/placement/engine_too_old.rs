@@ -56,9 +56,9 @@ use swarm_plan_core::swarm::newer;
 use swarm_plan_core::value::constraint::Role;
 use swarm_plan_core::value::release::Version;
 
-use crate::models::constraints::has_unknown_constraint;
-use crate::models::message_format::{backticked, backticked_sorted_list};
-use crate::models::services::service_report_location;
+use crate::behavior::constraints::has_unknown_constraint;
+use crate::behavior::message_format::{backticked, backticked_sorted_list};
+use crate::behavior::services::service_report_location;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};

@@ -47,7 +47,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
-use crate::models::message_format::{backticked, closest_spelling, did_you_mean_help};
+use crate::behavior::message_format::{backticked, closest_spelling, did_you_mean_help};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::placing::{

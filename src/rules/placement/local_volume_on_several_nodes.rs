@@ -48,10 +48,10 @@ use swarm_plan_core::image::Kind;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
-use crate::models::constraints::has_unread_constraint;
-use crate::models::message_format::backticked;
-use crate::models::mounts::{data_mount, is_writable, local_volume};
-use crate::models::services::{known_replica_count, recognized_image};
+use crate::behavior::constraints::has_unread_constraint;
+use crate::behavior::message_format::backticked;
+use crate::behavior::mounts::{data_mount, is_writable, local_volume};
+use crate::behavior::services::{known_replica_count, recognized_image};
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

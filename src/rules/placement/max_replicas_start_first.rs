@@ -48,7 +48,7 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::field::FieldValue;
 
-use crate::models::services::{backticked_name, known_replica_count, start_first_setting};
+use crate::behavior::services::{backticked_name, known_replica_count, start_first_setting};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

@@ -52,8 +52,8 @@ use swarm_plan_core::plan::{Breach, Cause, Plan};
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Service;
 
-use crate::models::message_format::backticked;
-use crate::models::services::{
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{
     host_port, may_be_global, may_have_one_per_node, may_start_first, recognized_image,
 };
 use crate::rules::framework::diagnostic::Severity;

@@ -53,7 +53,7 @@ use swarm_plan_core::source::Spanned;
 use swarm_plan_core::stack::model::{Network, is_true};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;

@@ -50,11 +50,11 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::value::keyword::ServiceMode;
 
-use crate::models::constraints::parsed_constraints;
-use crate::models::message_format::backticked;
-use crate::models::proxy_networks::{PeerService, ProxyKind};
-use crate::models::services::backticked_name;
-use crate::models::services::needs_several_nodes;
+use crate::behavior::constraints::parsed_constraints;
+use crate::behavior::message_format::backticked;
+use crate::behavior::proxy_networks::{PeerService, ProxyKind};
+use crate::behavior::services::backticked_name;
+use crate::behavior::services::needs_several_nodes;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

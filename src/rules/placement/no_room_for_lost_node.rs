@@ -46,8 +46,8 @@
 
 use swarm_plan_core::plan::{Lost, Plan};
 
-use crate::models::message_format::backticked;
-use crate::models::services::{has_one_node, service_report_location};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{has_one_node, service_report_location};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::SimulationView;
 use crate::rules::framework::rule::{

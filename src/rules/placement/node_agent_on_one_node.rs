@@ -37,9 +37,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::mounts::{bind_source, host_path, path_contains};
-use crate::models::services::{host_port, may_be_global, resolved_image_text};
+use crate::behavior::message_format::backticked;
+use crate::behavior::mounts::{bind_source, host_path, path_contains};
+use crate::behavior::services::{host_port, may_be_global, resolved_image_text};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

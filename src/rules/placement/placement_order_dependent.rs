@@ -69,7 +69,7 @@ use std::collections::BTreeMap;
 use swarm_plan_core::plan::Cause;
 use swarm_plan_core::plan::Shortage;
 
-use crate::models::message_format::{backticked, backticked_short_list};
+use crate::behavior::message_format::{backticked, backticked_short_list};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::tried_help::tried_help;

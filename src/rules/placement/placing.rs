@@ -14,9 +14,9 @@ use swarm_plan_core::stack::model::{GenericResource, Resource};
 use swarm_plan_core::swarm::spec::Mode;
 use swarm_plan_core::value::constraint::{Key, Operator};
 
-use crate::models::constraints::{ParsedConstraint, parsed_constraints};
-use crate::models::message_format::backticked;
-use crate::models::services::has_one_node;
+use crate::behavior::constraints::{ParsedConstraint, parsed_constraints};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::has_one_node;
 use crate::rules::framework::rule::StackOnCluster;
 use crate::rules::image::image_platform_unsupported::excludes_all_nodes;
 use crate::rules::placement::constraint_unsatisfiable::has_static_error;

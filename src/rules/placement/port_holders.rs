@@ -10,7 +10,7 @@ use swarm_plan_core::scheduler::{
 use swarm_plan_core::stack::neighbors::Neighbors;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::models::message_format::{backticked, backticked_short_list};
+use crate::behavior::message_format::{backticked, backticked_short_list};
 use crate::rules::advice::{SuggestedAction, remove_service};
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};

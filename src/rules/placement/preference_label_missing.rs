@@ -46,8 +46,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::known_items;
 
+use crate::behavior::message_format::{backticked, did_you_mean};
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::message_format::{backticked, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::placing::label_in_other_case;

@@ -36,8 +36,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::services::{
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{
     host_port, known_replica_count, recognized_image, service_report_location,
 };
 use crate::rules::framework::diagnostic::Severity;

@@ -61,8 +61,8 @@ use swarm_plan_core::stack::neighborhood::NeighborKey;
 use swarm_plan_core::stack::neighbors::NeighborStack;
 use swarm_plan_core::stack::neighbors::SameSwarmEvidence;
 
-use crate::models::message_format::backticked;
-use crate::models::scripted_networks::scripted_networks;
+use crate::behavior::message_format::backticked;
+use crate::behavior::scripted_networks::scripted_networks;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

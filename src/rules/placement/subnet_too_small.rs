@@ -67,8 +67,8 @@ use swarm_plan_core::stack::neighbors::NeighborStack;
 use swarm_plan_core::stack::nodes::SwarmNodes;
 use swarm_plan_core::stack::{Network, Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::services::{known_replica_count, may_skip_virtual_ip};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{known_replica_count, may_skip_virtual_ip};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

@@ -38,10 +38,10 @@ use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::{Constraint, Key, Operator};
 
-use crate::models::constraints::parsed_constraints;
-use crate::models::execution;
-use crate::models::message_format::backticked;
-use crate::models::services::{has_unknown_option, resolved_image_text, service_report_location};
+use crate::behavior::constraints::parsed_constraints;
+use crate::behavior::execution;
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{has_unknown_option, resolved_image_text, service_report_location};
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};

@@ -4,7 +4,7 @@ use swarm_plan_core::plan::{Fix, Shortage};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
-use crate::models::constraints::has_unknown_constraint;
+use crate::behavior::constraints::has_unknown_constraint;
 use crate::rules::advice::RemedyWriter;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};

@@ -8,7 +8,7 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::swarm::unknown::pins_to_one_node;
 
-use crate::models::constraints::has_unknown_constraint;
+use crate::behavior::constraints::has_unknown_constraint;
 
 /// Whether the number of a service's tasks is unknown.
 pub(super) fn has_unknown_count(service: &Service) -> bool {

@@ -55,7 +55,7 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::{Port, Resource};
 
-use crate::models::message_format::{backticked, backticked_sorted_list, tried_orders};
+use crate::behavior::message_format::{backticked, backticked_sorted_list, tried_orders};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::SimulationView;

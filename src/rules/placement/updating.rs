@@ -13,7 +13,7 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::swarm::spec::Mode;
 use swarm_plan_core::value::keyword::UpdateOrder;
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;

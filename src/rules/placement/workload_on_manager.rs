@@ -35,8 +35,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::{Key, Operator};
 
-use crate::models::constraints::parsed_constraints;
-use crate::models::message_format::backticked;
+use crate::behavior::constraints::parsed_constraints;
+use crate::behavior::message_format::backticked;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};

@@ -66,10 +66,10 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::swarm::spec::PortConfig;
 
-use crate::models::calls::published::{PortNeed, PublishedPort};
-use crate::models::message_format::{backticked, backticked_short_list};
-use crate::models::services::{attached_network_keys, services_key_span};
-use crate::models::subject::FindingSubject;
+use crate::behavior::calls::published::{PortNeed, PublishedPort};
+use crate::behavior::message_format::{backticked, backticked_short_list};
+use crate::behavior::services::{attached_network_keys, services_key_span};
+use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{

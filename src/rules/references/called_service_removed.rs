@@ -70,10 +70,10 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
-use crate::models::calls::broken::{LostName, lost_names};
-use crate::models::calls::{AddressRole, ServiceCall, incoming};
-use crate::models::message_format::backticked;
-use crate::models::services::services_key_span;
+use crate::behavior::calls::broken::{LostName, lost_names};
+use crate::behavior::calls::{AddressRole, ServiceCall, incoming};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::services_key_span;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{

@@ -42,10 +42,10 @@ use swarm_plan_core::shell::ProgramInvocation;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::execution::commands;
-use crate::models::files::{config_path, secret_path};
-use crate::models::message_format::backticked_path;
-use crate::models::services::resolved_image_text;
+use crate::behavior::execution::commands;
+use crate::behavior::files::{config_path, secret_path};
+use crate::behavior::message_format::backticked_path;
+use crate::behavior::services::resolved_image_text;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::built::unmodified_image_assumption;

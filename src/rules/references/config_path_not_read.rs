@@ -45,10 +45,10 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{FileReference, Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::files::{config_path, secret_path};
-use crate::models::message_format::backticked_path;
-use crate::models::mounts::{data_mount, file_extension, has_unknown_target, path_contains};
-use crate::models::services::{command_line, recognized_image, resolved_image_text};
+use crate::behavior::files::{config_path, secret_path};
+use crate::behavior::message_format::backticked_path;
+use crate::behavior::mounts::{data_mount, file_extension, has_unknown_target, path_contains};
+use crate::behavior::services::{command_line, recognized_image, resolved_image_text};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment, to_yaml_scalar};
 use crate::rules::framework::finding::Finding;

@@ -43,7 +43,7 @@
 use swarm_plan_core::shell::deploy::{CommandRefusal, option_names};
 use swarm_plan_core::stack::Stack;
 
-use crate::models::message_format::{backticked, closest_spelling};
+use crate::behavior::message_format::{backticked, closest_spelling};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 

@@ -61,12 +61,12 @@ use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Span;
 
-use crate::models::files::mention;
-use crate::models::message_format::{
+use crate::behavior::files::mention;
+use crate::behavior::message_format::{
     backticked, backticked_path, backticked_short_list, backticked_snippet,
 };
-use crate::models::services::services_key_span;
-use crate::models::subject::FindingSubject;
+use crate::behavior::services::services_key_span;
+use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::change::{LostImageVariable, LostInput};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, FindingCause, Help};

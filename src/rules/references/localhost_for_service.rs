@@ -40,9 +40,9 @@ use swarm_plan_core::image::{Kind, RecognizedImage};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::{AddressRole, CallSource, HostResolution, ServiceCall};
-use crate::models::message_format::backticked;
-use crate::models::services::{
+use crate::behavior::calls::{AddressRole, CallSource, HostResolution, ServiceCall};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{
     attached_network_keys, backticked_name, image_basename, recognized_image,
 };
 use crate::rules::advice::with_file_edit_caveat;

@@ -41,9 +41,9 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::{AddressRole, HostResolution, ServiceCall};
-use crate::models::message_format::{backticked, did_you_mean_help, edit_distance_within};
-use crate::models::services::{image_basename, recognized_image};
+use crate::behavior::calls::{AddressRole, HostResolution, ServiceCall};
+use crate::behavior::message_format::{backticked, did_you_mean_help, edit_distance_within};
+use crate::behavior::services::{image_basename, recognized_image};
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

@@ -1,7 +1,7 @@
 //! Rules for references to things that do not exist, and for unused definitions.
 //!
 //! Each module is one rule, except `unused`, which the four `unused_*` rules share. For the rules about hosts,
-//! start with `unknown_host`, which reads the calls that `models/calls/` finds.
+//! start with `unknown_host`, which reads the calls that `behavior/calls/` finds.
 
 pub(super) mod called_port_closed;
 pub(super) mod called_service_removed;

@@ -61,9 +61,9 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::{CallTarget, DnsAnswer, ServiceCall};
-use crate::models::message_format::backticked;
-use crate::models::services::{backticked_name, command_line, may_skip_virtual_ip};
+use crate::behavior::calls::{CallTarget, DnsAnswer, ServiceCall};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{backticked_name, command_line, may_skip_virtual_ip};
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -70,10 +70,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::{CallSource, ConfiguredProgram, HostResolution, ServiceCall};
-use crate::models::files::config_path;
-use crate::models::message_format::backticked;
-use crate::models::services::{
+use crate::behavior::calls::{CallSource, ConfiguredProgram, HostResolution, ServiceCall};
+use crate::behavior::files::config_path;
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{
     backticked_name, command_line, known_replica_count, resolved_image_text,
 };
 use crate::rules::advice::{SuggestedAction, with_file_edit_caveat};

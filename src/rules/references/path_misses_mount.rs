@@ -44,13 +44,13 @@ use swarm_plan_core::stack::field::{has_unknown, known_items};
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::files::{config_path, may_exist};
-use crate::models::message_format::{backticked, backticked_path};
-use crate::models::mounts::{bind_source, file_extension, path_contains};
-use crate::models::program_settings::name_words;
-use crate::models::service_update::ServiceUpdate;
-use crate::models::services::{backticked_name, command_line};
-use crate::models::unmounted_paths::UnmountedPath;
+use crate::behavior::files::{config_path, may_exist};
+use crate::behavior::message_format::{backticked, backticked_path};
+use crate::behavior::mounts::{bind_source, file_extension, path_contains};
+use crate::behavior::program_settings::name_words;
+use crate::behavior::service_update::ServiceUpdate;
+use crate::behavior::services::{backticked_name, command_line};
+use crate::behavior::unmounted_paths::UnmountedPath;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{

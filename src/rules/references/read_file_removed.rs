@@ -72,10 +72,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::ContainerSpec;
 
-use crate::models::files::may_exist;
-use crate::models::message_format::{backticked, backticked_path};
-use crate::models::services::{backticked_name, resolved_image_text};
-use crate::models::subject::FindingSubject;
+use crate::behavior::files::may_exist;
+use crate::behavior::message_format::{backticked, backticked_path};
+use crate::behavior::services::{backticked_name, resolved_image_text};
+use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

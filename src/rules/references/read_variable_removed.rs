@@ -59,10 +59,10 @@ use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::file_support::file_support;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::execution::{commands, shell_script};
-use crate::models::message_format::backticked;
-use crate::models::services::backticked_name;
-use crate::models::subject::FindingSubject;
+use crate::behavior::execution::{commands, shell_script};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::backticked_name;
+use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

@@ -46,10 +46,10 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::execution::{ExecutedFile, direct_start, programs};
-use crate::models::files::{config_path, may_exist, secret_path};
-use crate::models::message_format::{backticked, backticked_path};
-use crate::models::services::{command_line, recognized_image, resolved_image_text};
+use crate::behavior::execution::{ExecutedFile, direct_start, programs};
+use crate::behavior::files::{config_path, may_exist, secret_path};
+use crate::behavior::message_format::{backticked, backticked_path};
+use crate::behavior::services::{command_line, recognized_image, resolved_image_text};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};

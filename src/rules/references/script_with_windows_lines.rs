@@ -52,12 +52,12 @@ use swarm_plan_core::image::{has_role, wants_executable};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::config::marked_for_nginx;
-use crate::models::execution::runs_file;
-use crate::models::files::config_path;
-use crate::models::message_format::backticked_path;
-use crate::models::mounts::file_extension;
-use crate::models::services::resolved_image_text;
+use crate::behavior::calls::config::marked_for_nginx;
+use crate::behavior::execution::runs_file;
+use crate::behavior::files::config_path;
+use crate::behavior::message_format::backticked_path;
+use crate::behavior::mounts::file_extension;
+use crate::behavior::services::resolved_image_text;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

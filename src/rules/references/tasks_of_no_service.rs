@@ -41,8 +41,8 @@
 
 use swarm_plan_core::stack::Stack;
 
-use crate::models::calls::{AddressRole, HostResolution, TASKS};
-use crate::models::message_format::{backticked, closest_spelling, did_you_mean_help};
+use crate::behavior::calls::{AddressRole, HostResolution, TASKS};
+use crate::behavior::message_format::{backticked, closest_spelling, did_you_mean_help};
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

@@ -44,9 +44,9 @@
 
 use swarm_plan_core::stack::Stack;
 
-use crate::models::calls::{HostResolution, ServiceCall};
-use crate::models::message_format::backticked;
-use crate::models::subject::FindingSubject;
+use crate::behavior::calls::{HostResolution, ServiceCall};
+use crate::behavior::message_format::backticked;
+use crate::behavior::subject::FindingSubject;
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

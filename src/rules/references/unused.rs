@@ -10,7 +10,7 @@ use swarm_plan_core::stack::{Stack, StackProblemDetails};
 use swarm_plan_core::value::name::is_in;
 use swarm_plan_core::yaml::Node;
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;

@@ -44,7 +44,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::{Text, is_true};
 use swarm_plan_core::stack::problem::Object;
 
-use crate::models::mounts::drive;
+use crate::behavior::mounts::drive;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{
     Absence, Check, Group, Grouping, Mark, Rule, RuleContext, RuleImpact,

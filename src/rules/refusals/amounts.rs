@@ -2,7 +2,7 @@
 
 use swarm_plan_core::source::Span;
 
-use crate::models::message_format::spelling_fix_title;
+use crate::behavior::message_format::spelling_fix_title;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;

@@ -5,7 +5,7 @@ use swarm_plan_core::stack::keys::SERVICE;
 use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::{Problem, Stack, StackProblemDetails};
 
-use crate::models::message_format::{closest_spelling, nearest_object};
+use crate::behavior::message_format::{closest_spelling, nearest_object};
 use crate::rules::refusals::{is_compose_only, meant_key, specification};
 
 /// Whether a problem is the misspelling of a known key or of a declared name.

@@ -9,11 +9,11 @@ use swarm_plan_core::stack::problem::Object;
 use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::value::{cpus, env_file, mount, shlex};
 
-use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::message_format::{
+use crate::behavior::message_format::{
     backticked, backticked_snippet, closest_spelling, did_you_mean, spelling_fix_title,
 };
-use crate::models::subject::FindingSubject;
+use crate::behavior::subject::FindingSubject;
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;

@@ -6,8 +6,8 @@ use swarm_plan_core::stack::model::{FileObject, Text, is_true};
 use swarm_plan_core::stack::nodes::SwarmNodes;
 use swarm_plan_core::stack::{Object, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::scripted_networks::scripted_networks;
+use crate::behavior::message_format::backticked;
+use crate::behavior::scripted_networks::scripted_networks;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::refusals::table;

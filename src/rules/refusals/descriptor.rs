@@ -3,7 +3,7 @@
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Stack, StackProblemDetails};
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 

@@ -5,14 +5,14 @@ use swarm_plan_core::source::{Span, Unreadable};
 use swarm_plan_core::stack::problem::Object;
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::files::is_same_secret;
-use crate::models::message_format::backticked_short_list;
-use crate::models::message_format::{
+use crate::behavior::files::is_same_secret;
+use crate::behavior::message_format::backticked_short_list;
+use crate::behavior::message_format::{
     self as word, backticked, did_you_mean_help, did_you_mean_of_swarm, nearest_object,
     spelling_fix_title, unreadable,
 };
-use crate::models::misspelled_file::meant_name;
+use crate::behavior::misspelled_file::meant_name;
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::Patch;

@@ -5,7 +5,7 @@ use std::ptr;
 use swarm_plan_core::stack::check::ViolationKind;
 use swarm_plan_core::stack::{Problem, StackProblemDetails};
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::compose::not_a_stack_file::{PASS_STACK_FILE, program_of};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::is_compose_only;

@@ -3,7 +3,7 @@
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::value::image::Reason;
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::{FindingWording, words};

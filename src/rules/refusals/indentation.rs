@@ -12,7 +12,7 @@ use swarm_plan_core::stack::keys::{NEWEST, Record, SERVICE, places};
 use swarm_plan_core::stack::{Problem, StackProblemDetails};
 use swarm_plan_core::yaml::{Entry, Node};
 
-use crate::models::message_format::{backticked, backticked_sorted_list};
+use crate::behavior::message_format::{backticked, backticked_sorted_list};
 use crate::rules::framework::edit::{Patch, YamlCursor};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::expected::{Keys, has_mostly_keys_of, path_of, resembles};

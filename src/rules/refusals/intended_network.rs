@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::CallTarget;
-use crate::models::calls::networks::{DEFAULT_NETWORK, SwarmName, swarm_name};
-use crate::models::message_format::backticked_short_list;
+use crate::behavior::calls::CallTarget;
+use crate::behavior::calls::networks::{DEFAULT_NETWORK, SwarmName, swarm_name};
+use crate::behavior::message_format::backticked_short_list;
 use crate::rules::framework::rule::RuleContext;
 
 /// The networks that lead to the services which the users of an undeclared network call, but cannot reach.

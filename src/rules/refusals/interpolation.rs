@@ -2,7 +2,7 @@
 
 use swarm_plan_core::source::Span;
 
-use crate::models::message_format::{backticked, backticked_snippet};
+use crate::behavior::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;

@@ -5,9 +5,9 @@ use swarm_plan_core::stack::keys::SERVICE;
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::yaml::Node;
 
+use crate::behavior::message_format::{backticked, did_you_mean_help};
+use crate::behavior::subject::FindingSubject;
 use crate::deploy_tools::convert::{CPU_PERIOD, MOVED_KEYS};
-use crate::models::message_format::{backticked, did_you_mean_help};
-use crate::models::subject::FindingSubject;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment};
 use crate::rules::framework::finding::Help;

@@ -11,8 +11,8 @@ use swarm_plan_core::swarm::unknown::UNKNOWN_PORT_NUMBER;
 use swarm_plan_core::value::constraint::{self, Reason};
 use swarm_plan_core::value::image;
 
-use crate::models::constraints::{RESERVE, is_resource};
-use crate::models::message_format::backticked;
+use crate::behavior::constraints::{RESERVE, is_resource};
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;

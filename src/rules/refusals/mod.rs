@@ -44,8 +44,8 @@ use swarm_plan_core::stack::check::ViolationKind;
 use swarm_plan_core::stack::fact::{Other, StackProblemDetails};
 use swarm_plan_core::stack::problem::Problem;
 
-use crate::models::message_format::backticked;
-use crate::models::subject::FindingSubject;
+use crate::behavior::message_format::backticked;
+use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::finding::Help;

@@ -3,7 +3,7 @@
 use swarm_plan_core::plural;
 use swarm_plan_core::source::Span;
 
-use crate::models::message_format::{backticked, backticked_snippet};
+use crate::behavior::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::{FindingWording, words};
 

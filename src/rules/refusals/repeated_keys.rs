@@ -6,7 +6,7 @@ use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::keys::ROOT;
 use swarm_plan_core::value::client::ClientEvidence;
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::edit::{Patch, YamlCursor};
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;

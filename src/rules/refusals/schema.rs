@@ -6,7 +6,7 @@ use swarm_plan_core::stack::keys::{Names, Type};
 use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::yaml::Node;
 
-use crate::models::message_format::{
+use crate::behavior::message_format::{
     backticked, backticked_sorted_list, did_you_mean, spelling_fix_title,
 };
 use crate::rules::framework::edit::{Patch, YamlCursor};

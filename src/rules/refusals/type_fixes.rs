@@ -3,7 +3,7 @@
 use swarm_plan_core::stack::check::{Segment, Violation};
 use swarm_plan_core::stack::keys::Type;
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::{Patch, YamlCursor, to_yaml_scalar};
 

@@ -4,7 +4,7 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::check::{Segment, Violation};
 use swarm_plan_core::stack::keys::{self, NEWEST, Record, SERVICE};
 
-use crate::models::message_format::{
+use crate::behavior::message_format::{
     backticked, backticked_sorted_list, did_you_mean_help, spelling_fix_title,
 };
 use crate::rules::framework::edit::{Patch, YamlCursor};

@@ -34,7 +34,7 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::node::LEAST_MEMORY;
 
-use crate::models::services::may_be_on_windows;
+use crate::behavior::services::may_be_on_windows;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 

@@ -42,8 +42,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::execution;
-use crate::models::services::{backticked_name, known_env_value};
+use crate::behavior::execution;
+use crate::behavior::services::{backticked_name, known_env_value};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 

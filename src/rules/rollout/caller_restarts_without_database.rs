@@ -88,9 +88,9 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::message_format::{backticked, backticked_sorted_list};
-use crate::models::revert::{Reverts, has_failed_update, replaces_last_update};
-use crate::models::services::{
+use crate::behavior::message_format::{backticked, backticked_sorted_list};
+use crate::behavior::revert::{Reverts, has_failed_update, replaces_last_update};
+use crate::behavior::services::{
     backticked_name, command_line, has_known_healthcheck, may_be_job, rolls_back,
     start_first_setting, update_config_of,
 };

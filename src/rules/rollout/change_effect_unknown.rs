@@ -65,11 +65,11 @@ use swarm_plan_core::plan::diff::{Change, Diff, Field, Object, Outcome, Remark};
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::{Stack, VariableUse};
 
-use crate::models::files::mention;
-use crate::models::message_format::{backticked, backticked_path, backticked_short_list};
-use crate::models::recreated_objects::refused_removals;
-use crate::models::services::services_key_span;
-use crate::models::subject::FindingSubject;
+use crate::behavior::files::mention;
+use crate::behavior::message_format::{backticked, backticked_path, backticked_short_list};
+use crate::behavior::recreated_objects::refused_removals;
+use crate::behavior::services::services_key_span;
+use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::change::{ChangeDoubt, LostInput, ScriptError, UncheckedFile};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, FindingCause};

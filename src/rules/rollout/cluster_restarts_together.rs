@@ -52,7 +52,7 @@
 use rustc_hash::FxHashSet;
 use swarm_plan_core::plan::diff::Diff;
 
-use crate::models::message_format::backticked_sorted_list;
+use crate::behavior::message_format::backticked_sorted_list;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{

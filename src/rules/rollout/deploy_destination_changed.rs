@@ -43,8 +43,8 @@
 
 use swarm_plan_core::plan::diff::Diff;
 
-use crate::models::message_format::{backticked, backticked_path};
-use crate::models::services::services_key_span;
+use crate::behavior::message_format::{backticked, backticked_path};
+use crate::behavior::services::services_key_span;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{

@@ -74,9 +74,9 @@ use swarm_plan_core::cluster::running::{RunningService, RunningTask};
 use swarm_plan_core::cluster::{Cluster, NodeStatus};
 use swarm_plan_core::plan::diff::Diff;
 
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{backticked_name, known_replica_count, may_be_job};
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::message_format::backticked;
-use crate::models::services::{backticked_name, known_replica_count, may_be_job};
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::PartialRelease;

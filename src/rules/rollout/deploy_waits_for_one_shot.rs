@@ -42,7 +42,7 @@
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::lifetime::{Lifetime, cron_label, is_restarted_server};
 
-use crate::models::services::{backticked_name, known_replica_count, may_be_job};
+use crate::behavior::services::{backticked_name, known_replica_count, may_be_job};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::lifetime::{self, JobRecipe, awaited, is_called, restarts_on_failure};

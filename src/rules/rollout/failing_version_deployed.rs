@@ -95,9 +95,9 @@ use swarm_plan_core::plan::diff::{Change, Diff, RetryKind};
 use swarm_plan_core::plan::undo::UndoTarget;
 use swarm_plan_core::swarm::lifetime::Lifetime;
 
-use crate::models::manual_change::without_digest;
-use crate::models::message_format::{backticked, backticked_snippet};
-use crate::models::services::known_replica_count;
+use crate::behavior::manual_change::without_digest;
+use crate::behavior::message_format::{backticked, backticked_snippet};
+use crate::behavior::services::known_replica_count;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::PartialRelease;

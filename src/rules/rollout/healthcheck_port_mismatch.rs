@@ -37,9 +37,9 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::CallSource;
-use crate::models::listening::published_targets;
-use crate::models::message_format::backticked;
+use crate::behavior::calls::CallSource;
+use crate::behavior::listening::published_targets;
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 

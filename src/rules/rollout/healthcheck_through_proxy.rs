@@ -45,9 +45,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::HostResolution;
-use crate::models::message_format::backticked;
-use crate::models::traefik::{TraefikObject, TraefikSection, labels_of};
+use crate::behavior::calls::HostResolution;
+use crate::behavior::message_format::backticked;
+use crate::behavior::traefik::{TraefikObject, TraefikSection, labels_of};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::health::{HealthCommand, health_calls};

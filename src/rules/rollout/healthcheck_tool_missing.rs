@@ -43,8 +43,8 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Healthcheck, Text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::services::{command_line, resolved_image_text, service_report_location};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{command_line, resolved_image_text, service_report_location};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -42,8 +42,10 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::UpdateOrder;
 
-use crate::models::message_format::backticked;
-use crate::models::services::{has_one_node, host_port, known_replica_count, start_first_setting};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{
+    has_one_node, host_port, known_replica_count, start_first_setting,
+};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

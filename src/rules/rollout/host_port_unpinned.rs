@@ -55,8 +55,8 @@ use swarm_plan_core::stack::nodes::{HoldsOnNodes, NodeSigns, SwarmNodes};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
-use crate::models::constraints::has_unread_constraint;
-use crate::models::services::{
+use crate::behavior::constraints::has_unread_constraint;
+use crate::behavior::services::{
     backticked_name, host_port, known_replica_count, published_port_location, start_first_setting,
 };
 use crate::rules::framework::diagnostic::Severity;

@@ -61,8 +61,8 @@
 use swarm_plan_core::image::facts::Access;
 use swarm_plan_core::plan::diff::{Change, Diff, Remark};
 
-use crate::models::manual_change::{IMAGE_PATH, is_same_image, overwritten, without_digest};
-use crate::models::message_format::{backticked, backticked_snippet};
+use crate::behavior::manual_change::{IMAGE_PATH, is_same_image, overwritten, without_digest};
+use crate::behavior::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{

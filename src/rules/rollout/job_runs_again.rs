@@ -42,7 +42,7 @@
 
 use swarm_plan_core::plan::diff::{Diff, Remark};
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

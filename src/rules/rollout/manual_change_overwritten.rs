@@ -83,8 +83,8 @@
 use indexmap::IndexSet;
 use swarm_plan_core::plan::diff::Diff;
 
-use crate::models::manual_change::{IMAGE_PATH, REPLICAS_PATH, overwritten};
-use crate::models::message_format::{backticked, backticked_short_list};
+use crate::behavior::manual_change::{IMAGE_PATH, REPLICAS_PATH, overwritten};
+use crate::behavior::message_format::{backticked, backticked_short_list};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,

@@ -50,8 +50,8 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::{cron_label, ending_word, is_restarted_server};
 
-use crate::models::execution::{command_words, commands};
-use crate::models::services::{
+use crate::behavior::execution::{command_words, commands};
+use crate::behavior::services::{
     backticked_name, command_line, known_replica_count, may_be_job, resolved_image_text,
 };
 use crate::rules::framework::diagnostic::Severity;

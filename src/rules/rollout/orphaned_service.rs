@@ -45,10 +45,10 @@ use swarm_plan_core::plural::joined;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
+use crate::behavior::message_format::backticked;
+use crate::behavior::running_commit::ServiceHistory;
+use crate::behavior::services::{services_key_span, unconfirmed_stack_name};
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
-use crate::models::message_format::backticked;
-use crate::models::running_commit::ServiceHistory;
-use crate::models::services::{services_key_span, unconfirmed_stack_name};
 use crate::rules::advice::{SuggestedAction, remove_service};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Help};

@@ -7,9 +7,9 @@ use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
 use swarm_plan_core::source::{Named, Spanned};
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::behavior::message_format::{backticked, backticked_sorted_list};
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::deploy_tools::{DeployFlags, ResolveImage};
-use crate::models::message_format::{backticked, backticked_sorted_list};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Help, PartialRelease};
 use crate::rules::framework::rule::{FailureScope, RuleContext};

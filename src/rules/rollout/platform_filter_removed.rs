@@ -73,8 +73,8 @@ use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 use swarm_plan_core::swarm::spec::{Placement, ServiceSpec};
 use swarm_plan_core::value::constraint;
 
-use crate::models::constraints::has_unknown_constraint;
-use crate::models::message_format::{backticked, backticked_short_list};
+use crate::behavior::constraints::has_unknown_constraint;
+use crate::behavior::message_format::{backticked, backticked_short_list};
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};

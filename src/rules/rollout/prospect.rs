@@ -11,7 +11,7 @@ use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::lifetime::{calls, is_migration};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::rule::RuleContext;
 
 /// The end of the help for a warning that the user may know to be outdated.

@@ -44,8 +44,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::services::{
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{
     has_known_healthcheck, known_replica_count, recognized_image, service_report_location,
     update_config_of,
 };

@@ -46,8 +46,8 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::Lifetime;
 
-use crate::models::message_format::backticked;
-use crate::models::services::may_be_job;
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::may_be_job;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::finding::{Finding, Help};

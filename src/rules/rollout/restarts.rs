@@ -4,7 +4,7 @@ use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{may_be_job, may_start_first};
+use crate::behavior::services::{may_be_job, may_start_first};
 
 /// The last line in the help of these rules. A report that shows the steps leaves it out.
 pub(crate) const SEE_STEPS: &str = "add `--show steps` to your `diff` command to see how";

@@ -38,8 +38,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::UpdateOrder;
 
-use crate::models::message_format::backticked;
-use crate::models::services::{rolls_back, start_first_setting};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{rolls_back, start_first_setting};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::rule::{Absence, Check, Group, Preset, Rule, RuleContext, RuleImpact};

@@ -59,8 +59,8 @@
 
 use swarm_plan_core::plan::diff::{Diff, FieldNote};
 
-use crate::models::manual_change::{REPLICAS_PATH, overwritten};
-use crate::models::message_format::backticked;
+use crate::behavior::manual_change::{REPLICAS_PATH, overwritten};
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,

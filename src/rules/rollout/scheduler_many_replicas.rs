@@ -35,8 +35,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::execution;
-use crate::models::services::{backticked_name, known_replica_count};
+use crate::behavior::execution;
+use crate::behavior::services::{backticked_name, known_replica_count};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 

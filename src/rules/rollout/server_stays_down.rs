@@ -50,8 +50,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::{Lifetime, has_health_check, stops_cleanly};
 
+use crate::behavior::services::{backticked_name, may_be_job};
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::services::{backticked_name, may_be_job};
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;

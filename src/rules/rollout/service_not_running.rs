@@ -70,8 +70,8 @@
 use swarm_plan_core::plan::diff::{Change, Diff, Outcome, Remark, RetryKind};
 use swarm_plan_core::plural::format_count;
 
+use crate::behavior::message_format::backticked;
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::message_format::backticked;
 use crate::rules::advice::force_restart_advice;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

@@ -35,8 +35,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::execution::{ShellScript, commands, shell_script};
-use crate::models::services::may_be_job;
+use crate::behavior::execution::{ShellScript, commands, shell_script};
+use crate::behavior::services::may_be_job;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};

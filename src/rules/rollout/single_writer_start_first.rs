@@ -61,12 +61,12 @@ use swarm_plan_core::value::constraint::{Key, Operator};
 use swarm_plan_core::value::keyword::UpdateOrder;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::constraints::parsed_constraints;
-use crate::models::message_format::backticked;
-use crate::models::mounts::{
+use crate::behavior::constraints::parsed_constraints;
+use crate::behavior::message_format::backticked;
+use crate::behavior::mounts::{
     builtin_sqlite_path, data_mount, has_one_writer, innermost_mount, is_writable,
 };
-use crate::models::services::{
+use crate::behavior::services::{
     self, has_unknown_variable, known_replica_count, start_first_setting, unconfirmed_stack_name,
 };
 use crate::rules::advice::{SuggestedAction, remove_service};

@@ -46,8 +46,8 @@ use swarm_plan_core::plan::diff::{Diff, Remark};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::is_true;
 
-use crate::models::message_format::{backticked, backticked_short_list};
-use crate::models::services::{attached_network_keys, network};
+use crate::behavior::message_format::{backticked, backticked_short_list};
+use crate::behavior::services::{attached_network_keys, network};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{FindingCause, Help};

@@ -40,9 +40,9 @@ use swarm_plan_core::image::RecognizedImage;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::mounts::data_mount;
-use crate::models::services::{recognized_image, service_report_location};
+use crate::behavior::message_format::backticked;
+use crate::behavior::mounts::data_mount;
+use crate::behavior::services::{recognized_image, service_report_location};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Absence, Check, Group, Preset, Rule, RuleContext, RuleImpact};
 

@@ -43,9 +43,9 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Mount;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::mounts::is_writable;
-use crate::models::services::may_start_first;
+use crate::behavior::message_format::backticked;
+use crate::behavior::mounts::is_writable;
+use crate::behavior::services::may_start_first;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 

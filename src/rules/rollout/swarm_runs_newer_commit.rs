@@ -95,11 +95,11 @@ use swarm_plan_core::plural::plural;
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::models::help::Help;
-use crate::models::manual_change::{has_overwritten, tag_of};
-use crate::models::message_format::backticked_short_list;
-use crate::models::revert::NoRevert;
-use crate::models::services::services_key_span;
+use crate::behavior::help::Help;
+use crate::behavior::manual_change::{has_overwritten, tag_of};
+use crate::behavior::message_format::backticked_short_list;
+use crate::behavior::revert::NoRevert;
+use crate::behavior::services::services_key_span;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 

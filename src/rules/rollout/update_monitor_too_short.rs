@@ -35,7 +35,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{
+use crate::behavior::services::{
     has_known_healthcheck, is_official, may_start_first, resolved_image_text, rolls_back,
     update_config_of,
 };

@@ -36,8 +36,8 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::services::{known_replica_count, may_be_job, update_config_of};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{known_replica_count, may_be_job, update_config_of};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::rule::{Absence, Check, Group, Preset, Rule, RuleContext, RuleImpact};

@@ -40,8 +40,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::services::{known_replica_count, may_start_first};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{known_replica_count, may_start_first};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{

@@ -53,8 +53,8 @@ use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
 use swarm_plan_core::plan::moved::may_run_on;
 use swarm_plan_core::swarm::spec::Mode;
 
+use crate::behavior::message_format::backticked;
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 

@@ -55,8 +55,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::ends_with_queue_worker;
 
-use crate::models::built_start::BuiltStart;
-use crate::models::services::{backticked_name, command_line, known_replica_count};
+use crate::behavior::built_start::BuiltStart;
+use crate::behavior::services::{backticked_name, command_line, known_replica_count};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

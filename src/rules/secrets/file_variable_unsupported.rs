@@ -49,8 +49,8 @@ use swarm_plan_core::stack::model::Variable;
 use swarm_plan_core::stack::placeholder;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::{backticked, backticked_snippet};
-use crate::models::services::{command_line, has_unknown_variable, resolved_image_text};
+use crate::behavior::message_format::{backticked, backticked_snippet};
+use crate::behavior::services::{command_line, has_unknown_variable, resolved_image_text};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;

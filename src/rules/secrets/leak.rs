@@ -5,8 +5,8 @@ use swarm_plan_core::stack::exposure::{Exposure, Section};
 use swarm_plan_core::stack::file_support::file_support;
 use swarm_plan_core::stack::{Stack, VariableUse};
 
-use crate::models::message_format::backticked;
-use crate::models::message_format::backticked_snippet;
+use crate::behavior::message_format::backticked;
+use crate::behavior::message_format::backticked_snippet;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{

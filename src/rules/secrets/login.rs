@@ -10,8 +10,8 @@ use swarm_plan_core::source::{Named, Span};
 use swarm_plan_core::stack::file_support::file_support;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::ServiceCall;
-use crate::models::services::{known_env_value, recognized_image};
+use crate::behavior::calls::ServiceCall;
+use crate::behavior::services::{known_env_value, recognized_image};
 use crate::rules::framework::rule::RuleContext;
 
 /// The ends of the names of passwords, with the longest first.

@@ -6,8 +6,8 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::exposure::Exposure;
 use swarm_plan_core::stack::model::text;
 
-use crate::models::mounts::data_mount;
-use crate::models::services::recognized_image;
+use crate::behavior::mounts::data_mount;
+use crate::behavior::services::recognized_image;
 use crate::rules::framework::finding::{CostRole, Help};
 use crate::rules::secrets::names::PasswordNames;
 use crate::rules::shared::first_start::{FirstValues, first_value_of};

@@ -55,9 +55,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Object, Service, Stack};
 
-use crate::models::files::secret_path;
-use crate::models::message_format::backticked;
-use crate::models::services::{backticked_name, resolved_image_text};
+use crate::behavior::files::secret_path;
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{backticked_name, resolved_image_text};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

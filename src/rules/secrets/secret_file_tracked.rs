@@ -54,8 +54,8 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::value::shell::argument;
 
-use crate::models::files::as_typed;
-use crate::models::message_format::{backticked, backticked_snippet};
+use crate::behavior::files::as_typed;
+use crate::behavior::message_format::{backticked, backticked_snippet};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

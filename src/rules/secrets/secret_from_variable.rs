@@ -46,8 +46,8 @@ use swarm_plan_core::stack::model::{Variable, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::interpolation::{VariableUse, substitute};
 
+use crate::behavior::message_format::{backticked, backticked_snippet};
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{FindingCause, Help, PassedSecret};
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};

@@ -57,9 +57,9 @@ use swarm_plan_core::stack::file_support::{FileReader, file_support};
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::files::secret_path;
-use crate::models::message_format::backticked;
-use crate::models::services::recognized_image;
+use crate::behavior::files::secret_path;
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::recognized_image;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;

@@ -45,9 +45,9 @@ use swarm_plan_core::stack::file_support::file_reader;
 use swarm_plan_core::stack::model::{FileReference, Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::files::secret_path;
-use crate::models::message_format::backticked;
-use crate::models::services::backticked_name;
+use crate::behavior::files::secret_path;
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::backticked_name;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::finding::{Finding, Help};

@@ -39,9 +39,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{FileReference, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::files::{config_path, secret_path};
-use crate::models::message_format::backticked;
-use crate::models::services::command_line;
+use crate::behavior::files::{config_path, secret_path};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::command_line;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 

@@ -7,8 +7,8 @@ use swarm_plan_core::stack::file_support::{FileReader, FileSupport, file_reader,
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::{backticked, backticked_short_list, backticked_snippet};
-use crate::models::services::{command_line, recognized_image};
+use crate::behavior::message_format::{backticked, backticked_short_list, backticked_snippet};
+use crate::behavior::services::{command_line, recognized_image};
 use crate::rules::advice::{STILL_INSPECTABLE, untrack_env_files};
 use crate::rules::framework::finding::{CostRole, Help};
 use crate::rules::framework::rule::RuleContext;

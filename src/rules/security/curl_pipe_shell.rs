@@ -33,8 +33,8 @@ use swarm_plan_core::shell::{ProgramInvocation, WrapperTarget};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::execution::commands;
-use crate::models::services::{backticked_name, command_line};
+use crate::behavior::execution::commands;
+use crate::behavior::services::{backticked_name, command_line};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 

@@ -51,9 +51,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::execution::{commands, serves_data_on};
-use crate::models::files::may_exist;
-use crate::models::services::{
+use crate::behavior::execution::{commands, serves_data_on};
+use crate::behavior::files::may_exist;
+use crate::behavior::services::{
     command_line, has_unknown_option, has_unknown_variable, published_port_location,
     recognized_image, resolved_image_text,
 };

@@ -56,11 +56,11 @@ use swarm_plan_core::stack::file_support::{FileSupport, file_support};
 use swarm_plan_core::stack::model::{Port, is_true};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::services::{
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{
     backticked_name, has_unknown_option, published_port_location, resolved_image_text,
 };
-use crate::models::traefik::{
+use crate::behavior::traefik::{
     TraefikLabels, TraefikNode, TraefikSection, arguments, effective_startup_options, labels_of,
     proxy_of, traefik_routing_table,
 };

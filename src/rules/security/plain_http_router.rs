@@ -42,8 +42,8 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::traefik::{TraefikProtocol, TraefikSection, labels_of, traefik_routing_table};
+use crate::behavior::message_format::backticked;
+use crate::behavior::traefik::{TraefikProtocol, TraefikSection, labels_of, traefik_routing_table};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Absence, Check, Group, Preset, Rule, RuleContext, RuleImpact};
 

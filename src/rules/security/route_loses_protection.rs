@@ -67,9 +67,9 @@ use indexmap::IndexSet;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plural::joined;
 
-use crate::models::message_format::backticked;
-use crate::models::subject::FindingSubject;
-use crate::models::traefik::route_change::{RouteChange, RouteEvent};
+use crate::behavior::message_format::backticked;
+use crate::behavior::subject::FindingSubject;
+use crate::behavior::traefik::route_change::{RouteChange, RouteEvent};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,

@@ -59,10 +59,10 @@ use swarm_plan_core::image::is_open_page;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::{backticked, backticked_snippet};
-use crate::models::mounts::has_unknown_target;
-use crate::models::services::{has_unknown_option, has_unknown_variable, resolved_image_text};
-use crate::models::traefik::{
+use crate::behavior::message_format::{backticked, backticked_snippet};
+use crate::behavior::mounts::has_unknown_target;
+use crate::behavior::services::{has_unknown_option, has_unknown_variable, resolved_image_text};
+use crate::behavior::traefik::{
     ProxyView, TraefikDefinition, TraefikProtocol, TraefikSection, traefik_routing_table,
 };
 use crate::rules::framework::diagnostic::Severity;

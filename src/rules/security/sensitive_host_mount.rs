@@ -34,9 +34,9 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::mounts::{host_path, is_read_only, is_writable, path_contains};
-use crate::models::services::backticked_name;
+use crate::behavior::message_format::backticked;
+use crate::behavior::mounts::{host_path, is_read_only, is_writable, path_contains};
+use crate::behavior::services::backticked_name;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -34,9 +34,9 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::mounts::{host_path, is_read_only};
-use crate::models::services::backticked_name;
+use crate::behavior::message_format::backticked;
+use crate::behavior::mounts::{host_path, is_read_only};
+use crate::behavior::services::backticked_name;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 use crate::rules::security::sensitive_host_mount::is_system;

@@ -3,7 +3,7 @@
 pub(crate) use swarm_plan_core::plural::format_count;
 use swarm_plan_core::plural::{NAMED, comma_list_at_most, plural};
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 
 /// Returns `node` or `nodes` with the first three names, and counts the rest.
 pub(crate) fn format_node_list<'a>(names: impl IntoIterator<Item = &'a str>) -> String {

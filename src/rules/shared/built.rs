@@ -4,8 +4,8 @@ use swarm_plan_core::image::{self, RecognizedImage};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack, placeholder};
 
-use crate::models::mounts::is_writable;
-use crate::models::services::recognized_image;
+use crate::behavior::mounts::is_writable;
+use crate::behavior::services::recognized_image;
 use crate::rules::framework::assumption::Assumption;
 
 /// Whether the stack, a script or a workflow builds the image of a service.

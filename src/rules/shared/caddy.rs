@@ -2,7 +2,7 @@
 
 use swarm_plan_core::stack::Stack;
 
-use crate::models::proxy_networks::{PeerService, ProxyKind};
+use crate::behavior::proxy_networks::{PeerService, ProxyKind};
 
 /// Whether the name of a label is `caddy` or `caddy_NUMBER`, or is below one of them. The text can
 /// continue with `=` and the value.

@@ -1,6 +1,6 @@
 //! Reports a port or a name that two stacks claim.
 
-use crate::models::subject::FindingSubject;
+use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Spot;
 use crate::rules::framework::finding::Finding;

@@ -11,7 +11,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::services::{command_line, known_replica_count, may_be_job};
+use crate::behavior::services::{command_line, known_replica_count, may_be_job};
 use crate::rules::storage::replicas_unconnected::has_links;
 
 /// The members of a cluster, in the order of the stack.

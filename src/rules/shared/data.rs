@@ -12,7 +12,7 @@ use swarm_plan_core::plan::{host_directory, moved_directory};
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
 use swarm_plan_core::value::day::Day;
 
-use crate::models::mounts::path_contains;
+use crate::behavior::mounts::path_contains;
 
 /// The directory in which a known program keeps its data.
 pub(crate) struct DataDirectory<'a> {

@@ -7,8 +7,8 @@ use swarm_plan_core::stack::model::{Text, Variable};
 use swarm_plan_core::stack::{Stack, VariableUse};
 use swarm_plan_core::value::shell::is_shell;
 
-use crate::models::execution::shell_script;
-use crate::models::message_format::backticked;
+use crate::behavior::execution::shell_script;
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
 

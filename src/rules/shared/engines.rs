@@ -5,7 +5,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::value::release::Version;
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::assumption::Assumption;
 
 /// The newest release that the tables about Docker cover, with all its patch releases. They have its faults,

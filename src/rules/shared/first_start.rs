@@ -9,8 +9,8 @@ use swarm_plan_core::source::{Named, Span, Spanned};
 use swarm_plan_core::stack::model::{Mount, Variable};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::mounts::{data_mount, innermost_mount};
+use crate::behavior::message_format::backticked;
+use crate::behavior::mounts::{data_mount, innermost_mount};
 use crate::rules::framework::finding::{Finding, FirstStartVariable};
 use crate::rules::shared::built::known_or_base;
 use crate::rules::{compose, secrets, variables, yaml};

@@ -6,8 +6,8 @@ use swarm_plan_core::shell::{CommandLine, ProgramInvocation, program_name};
 use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::ServiceCall;
-use crate::models::services::service_report_location;
+use crate::behavior::calls::ServiceCall;
+use crate::behavior::services::service_report_location;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::variables::needs_variable;
 

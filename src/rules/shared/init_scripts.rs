@@ -3,7 +3,7 @@
 use swarm_plan_core::image::{Kind, recognize_image};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::models::mounts::{file_extension, path_contains};
+use crate::behavior::mounts::{file_extension, path_contains};
 use crate::rules::shared::data::{DataDirectory, gets_same_data, reaches_next_task};
 
 /// The directory of such scripts in the images of PostgreSQL, MySQL, MariaDB, MongoDB and others.

@@ -8,7 +8,7 @@ use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Network, Service};
 use swarm_plan_core::value::constraint::Role;
 
-use crate::models::message_format::backticked_short_list;
+use crate::behavior::message_format::backticked_short_list;
 use crate::rules::advice::{NodeChange, SuggestedAction};
 use crate::rules::framework::rule::StackOnCluster;
 use std::collections::BTreeMap;

@@ -13,8 +13,8 @@ use swarm_plan_core::swarm::lifetime::Lifetime;
 use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::yaml::{Entry, Node};
 
-use crate::models::calls::{CallTarget, ServiceCall, ServiceId, incoming};
-use crate::models::services::update_config_of;
+use crate::behavior::calls::{CallTarget, ServiceCall, ServiceId, incoming};
+use crate::behavior::services::update_config_of;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::{Patch, YamlFragment};

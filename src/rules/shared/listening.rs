@@ -4,8 +4,8 @@ use swarm_plan_core::image::program::Program;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::model::Variable;
 
-use crate::models::listening::has_files;
-use crate::models::services::command_line;
+use crate::behavior::listening::has_files;
+use crate::behavior::services::command_line;
 
 /// Whether the settings of a service may turn on TLS.
 pub(crate) fn may_use_tls(service: &Service, program: &Program) -> bool {

@@ -6,12 +6,12 @@ use swarm_plan_core::image::facts::ImageConfig;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::config::mounts::ContainerMounts;
-use crate::models::execution::runs_file;
-use crate::models::files::may_exist;
-use crate::models::mounted_texts::{self, MountedText};
-use crate::models::mounts::file_extension;
-use crate::models::services::command_line;
+use crate::behavior::calls::config::mounts::ContainerMounts;
+use crate::behavior::execution::runs_file;
+use crate::behavior::files::may_exist;
+use crate::behavior::mounted_texts::{self, MountedText};
+use crate::behavior::mounts::file_extension;
+use crate::behavior::services::command_line;
 
 /// The directory in which Docker mounts secrets.
 pub(crate) const SECRETS: &str = "/run/secrets/";

@@ -5,8 +5,8 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::Text;
 
-use crate::models::mounts::bind_source;
-use crate::models::services::recognized_image;
+use crate::behavior::mounts::bind_source;
+use crate::behavior::services::recognized_image;
 
 /// The paths that show the state of a node.
 const OF_NODE: &[&str] =

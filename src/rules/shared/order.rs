@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::lifetime::is_migration;
 
-use crate::models::calls::{
+use crate::behavior::calls::{
     AddressRole, Balancing, CallSource, CallTarget, ServiceCall, ServiceId,
 };
 use crate::rules::shared::clusters::{clusters, store};

@@ -9,8 +9,8 @@ use swarm_plan_core::stack::exposure::Exposure;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::execution::{commands, runs_file};
-use crate::models::files::config_path;
+use crate::behavior::execution::{commands, runs_file};
+use crate::behavior::files::config_path;
 
 /// Words that could be a weak password elsewhere, but mark a placeholder in a variable that is overwritten.
 const MARKERS: &[&str] =

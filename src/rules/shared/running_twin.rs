@@ -2,9 +2,9 @@
 
 use swarm_plan_core::stack::Stack;
 
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::services_key_span;
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::message_format::backticked;
-use crate::models::services::services_key_span;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::RuleContext;
 

@@ -3,8 +3,8 @@
 use swarm_plan_core::image::program::Start;
 use swarm_plan_core::stack::Service;
 
-use crate::models::message_format::backticked_snippet;
-use crate::models::services::{command_line, recognized_image};
+use crate::behavior::message_format::backticked_snippet;
+use crate::behavior::services::{command_line, recognized_image};
 
 fn image_start(service: &Service) -> Option<&'static Start> {
     recognized_image(service)?.start()

@@ -8,7 +8,7 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::lifetime::is_migration;
 
-use crate::models::services::has_unknown_variable;
+use crate::behavior::services::has_unknown_variable;
 use crate::rules::shared::clusters::store;
 
 /// The parts of a name such as `DATABASE_URL` that show that its value is an address.

@@ -4,7 +4,7 @@ use swarm_plan_core::shell::{CommandLine, ProgramInvocation};
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{command_line, has_unknown_variable};
+use crate::behavior::services::{command_line, has_unknown_variable};
 
 /// Returns whether a shell expands the variable `name` without a default, and the command does not set it itself.
 /// `line` is the text that was `parsed`.

@@ -48,9 +48,9 @@ use swarm_plan_core::stack::model::{Mount, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
 
-use crate::models::message_format::{backticked, backticked_snippet};
-use crate::models::mounts::{could_mount, data_paths, find_volume_declaration, path_contains};
-use crate::models::services::{known_replica_count, recognized_image, service_report_location};
+use crate::behavior::message_format::{backticked, backticked_snippet};
+use crate::behavior::mounts::{could_mount, data_paths, find_volume_declaration, path_contains};
+use crate::behavior::services::{known_replica_count, recognized_image, service_report_location};
 use crate::rules::advice::{SuggestedAction, mount_volume_at};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

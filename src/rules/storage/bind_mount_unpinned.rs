@@ -48,9 +48,9 @@ use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
 
-use crate::models::message_format::backticked_path;
-use crate::models::mounts::{data_mount, host_path, path_contains};
-use crate::models::services::{
+use crate::behavior::message_format::backticked_path;
+use crate::behavior::mounts::{data_mount, host_path, path_contains};
+use crate::behavior::services::{
     backticked_name, known_replica_count, may_be_global, recognized_image,
 };
 use crate::rules::framework::diagnostic::Severity;

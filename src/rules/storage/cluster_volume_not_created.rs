@@ -43,9 +43,9 @@ use swarm_plan_core::stack::model::{Mount, is_true};
 use swarm_plan_core::stack::{Object, Service, Stack, Volume};
 use swarm_plan_core::value::keyword::MountType;
 
+use crate::behavior::message_format::backticked;
+use crate::behavior::mounts::find_volume_declaration;
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::message_format::backticked;
-use crate::models::mounts::find_volume_declaration;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 

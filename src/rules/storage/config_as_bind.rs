@@ -38,9 +38,9 @@ use swarm_plan_core::stack::model::{Text, is_true};
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked_path;
-use crate::models::mounts::{bind_source, file_extension};
-use crate::models::services::backticked_name;
+use crate::behavior::message_format::backticked_path;
+use crate::behavior::mounts::{bind_source, file_extension};
+use crate::behavior::services::backticked_name;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 

@@ -54,12 +54,12 @@ use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::files::may_exist;
-use crate::models::message_format::backticked;
-use crate::models::mounts::{
+use crate::behavior::files::may_exist;
+use crate::behavior::message_format::backticked;
+use crate::behavior::mounts::{
     could_mount, drives, has_one_writer, has_unknown_target, path_contains,
 };
-use crate::models::services::{
+use crate::behavior::services::{
     backticked_name, command_line, has_unknown_option, has_unknown_variable, known_env_value,
     recognized_image, service_report_location,
 };

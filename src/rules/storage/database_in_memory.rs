@@ -46,9 +46,9 @@ use swarm_plan_core::stack::model::Mount;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
 
-use crate::models::message_format::backticked;
-use crate::models::mounts::{find_volume_declaration, path_contains};
-use crate::models::services::recognized_image;
+use crate::behavior::message_format::backticked;
+use crate::behavior::mounts::{find_volume_declaration, path_contains};
+use crate::behavior::services::recognized_image;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{ChangeRole, Check, Group, Rule, RuleContext, RuleImpact};

@@ -45,9 +45,9 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Text, Variable};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::files::may_exist;
-use crate::models::message_format::{backticked, backticked_snippet};
-use crate::models::services::{
+use crate::behavior::files::may_exist;
+use crate::behavior::message_format::{backticked, backticked_snippet};
+use crate::behavior::services::{
     command_line, has_unknown_variable, recognized_image, resolved_image_text,
     service_report_location,
 };

@@ -38,9 +38,9 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::mounts::{bind_source, path_contains};
-use crate::models::services::backticked_name;
+use crate::behavior::message_format::backticked;
+use crate::behavior::mounts::{bind_source, path_contains};
+use crate::behavior::services::backticked_name;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

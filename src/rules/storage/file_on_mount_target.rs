@@ -53,9 +53,9 @@ use swarm_plan_core::stack::model::{Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
 
-use crate::models::files::{config_path, secret_path};
-use crate::models::message_format::backticked_path;
-use crate::models::services::may_be_on_windows;
+use crate::behavior::files::{config_path, secret_path};
+use crate::behavior::message_format::backticked_path;
+use crate::behavior::services::may_be_on_windows;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

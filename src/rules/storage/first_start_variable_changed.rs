@@ -72,8 +72,8 @@ use swarm_plan_core::stack::file_support::file_support;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::swarm::spec::ContainerSpec;
 
-use crate::models::message_format::backticked;
-use crate::models::services::backticked_name;
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::backticked_name;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,

@@ -50,10 +50,10 @@ use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::mounts::{is_writable, local_volume, path_contains};
-use crate::models::services::{backticked_name, known_replica_count, may_have_one_per_node};
-use crate::models::traefik::{effective_startup_options, is_traefik};
+use crate::behavior::message_format::backticked;
+use crate::behavior::mounts::{is_writable, local_volume, path_contains};
+use crate::behavior::services::{backticked_name, known_replica_count, may_have_one_per_node};
+use crate::behavior::traefik::{effective_startup_options, is_traefik};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

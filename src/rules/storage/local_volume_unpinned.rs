@@ -49,11 +49,11 @@ use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::nodes::SwarmNodes;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::constraints::has_invalid_constraint;
-use crate::models::message_format::backticked;
-use crate::models::mounts::{data_mount, is_writable, local_volume};
-use crate::models::mounts::{find_volume_declaration, may_be_per_task, volume_source};
-use crate::models::services::{backticked_name, known_replica_count, recognized_image};
+use crate::behavior::constraints::has_invalid_constraint;
+use crate::behavior::message_format::backticked;
+use crate::behavior::mounts::{data_mount, is_writable, local_volume};
+use crate::behavior::mounts::{find_volume_declaration, may_be_per_task, volume_source};
+use crate::behavior::services::{backticked_name, known_replica_count, recognized_image};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

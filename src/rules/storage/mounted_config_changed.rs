@@ -71,13 +71,13 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::yaml;
 
-use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::message_format::{backticked_path, backticked_short_list};
-use crate::models::mounts::file_extension;
-use crate::models::services::{
+use crate::behavior::message_format::{backticked_path, backticked_short_list};
+use crate::behavior::mounts::file_extension;
+use crate::behavior::services::{
     backticked_name, command_line, known_replica_count, unconfirmed_stack_name,
 };
-use crate::models::traefik::proxy_of;
+use crate::behavior::traefik::proxy_of;
+use crate::deploy_tools::command::SuggestedCommand;
 use crate::rules::advice::{SuggestedAction, Workload, stack_placeholder_hint};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

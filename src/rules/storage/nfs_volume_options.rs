@@ -60,8 +60,8 @@ use swarm_plan_core::stack::Volume;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{Text, is_true, text};
 
-use crate::models::message_format::backticked;
-use crate::models::mounts::{is_read_only, is_writable, volume_source};
+use crate::behavior::message_format::backticked;
+use crate::behavior::mounts::{is_read_only, is_writable, volume_source};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;

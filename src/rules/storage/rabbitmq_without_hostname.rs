@@ -40,9 +40,9 @@ use swarm_plan_core::image::program::Role;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked_snippet;
-use crate::models::mounts::data_mount;
-use crate::models::services::{backticked_name, recognized_image};
+use crate::behavior::message_format::backticked_snippet;
+use crate::behavior::mounts::data_mount;
+use crate::behavior::services::{backticked_name, recognized_image};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::rule::{ChangeRole, Check, Group, Rule, RuleContext, RuleImpact};

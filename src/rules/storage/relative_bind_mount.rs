@@ -57,9 +57,9 @@ use swarm_plan_core::stack::nodes::{HoldsOnNodes, SwarmNodes};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
 
-use crate::models::message_format::backticked_path;
-use crate::models::mounts::{bound_directory, file_extension, path_contains};
-use crate::models::services::may_be_global;
+use crate::behavior::message_format::backticked_path;
+use crate::behavior::mounts::{bound_directory, file_extension, path_contains};
+use crate::behavior::services::may_be_global;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;

@@ -43,8 +43,8 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::files::may_exist;
-use crate::models::services::{
+use crate::behavior::files::may_exist;
+use crate::behavior::services::{
     backticked_name, command_line, has_several_tasks, has_unknown_variable, recognized_image,
     service_report_location,
 };

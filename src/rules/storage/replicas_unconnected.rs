@@ -36,8 +36,8 @@ use swarm_plan_core::stack::field::{FieldValue, could_be_anything};
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::mounts::has_unknown_target;
-use crate::models::services::{
+use crate::behavior::mounts::has_unknown_target;
+use crate::behavior::services::{
     backticked_name, has_unknown_option, has_unknown_variable, known_replica_count,
     may_skip_virtual_ip, recognized_image, service_report_location,
 };

@@ -46,10 +46,10 @@ use swarm_plan_core::stack::field::could_be_anything;
 use swarm_plan_core::stack::model::Mount;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::mounts::{
+use crate::behavior::mounts::{
     data_mount, find_volume_declaration, has_one_writer, is_writable, local_volume, may_be_per_task,
 };
-use crate::models::services::{
+use crate::behavior::services::{
     backticked_name, known_replica_count, may_have_one_per_node, recognized_image,
 };
 use crate::rules::advice::SuggestedAction;

@@ -47,9 +47,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Mount, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::mounts::host_path;
-use crate::models::mounts::{builtin_sqlite_path, innermost_mount, is_writable, volume_option};
-use crate::models::services::backticked_name;
+use crate::behavior::mounts::host_path;
+use crate::behavior::mounts::{builtin_sqlite_path, innermost_mount, is_writable, volume_option};
+use crate::behavior::services::backticked_name;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

@@ -61,13 +61,13 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Mount, Text, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::built_start::BuiltStart;
-use crate::models::calls::config::mounts::ContainerMounts;
-use crate::models::message_format::{backticked, backticked_path};
-use crate::models::mounts::{
+use crate::behavior::built_start::BuiltStart;
+use crate::behavior::calls::config::mounts::ContainerMounts;
+use crate::behavior::message_format::{backticked, backticked_path};
+use crate::behavior::mounts::{
     find_volume_declaration, has_unknown_target, innermost_mount, is_writable, local_volume,
 };
-use crate::models::services::{backticked_name, command_line};
+use crate::behavior::services::{backticked_name, command_line};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -52,8 +52,8 @@
 use rustc_hash::FxHashSet;
 use swarm_plan_core::plan::diff::{Diff, FieldNote};
 
-use crate::models::message_format::backticked;
-use crate::models::mounts::{find_volume_declaration, volume_source};
+use crate::behavior::message_format::backticked;
+use crate::behavior::mounts::{find_volume_declaration, volume_source};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};

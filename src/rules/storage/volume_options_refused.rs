@@ -45,7 +45,7 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::{Text, is_true, text};
 use swarm_plan_core::stack::{Stack, Volume};
 
-use crate::models::message_format::{backticked, did_you_mean};
+use crate::behavior::message_format::{backticked, did_you_mean};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -53,10 +53,10 @@ use swarm_plan_core::stack::model::{Mount, is_true, text};
 use swarm_plan_core::stack::nodes::{HoldsOnNodes, SwarmNodes};
 use swarm_plan_core::value::constraint::{Constraint, Key, Operator};
 
-use crate::models::constraints::parsed_constraints;
-use crate::models::message_format::{backticked, backticked_short_list};
-use crate::models::mounts::{is_writable, local_volume};
-use crate::models::services::{may_be_global, needs_several_nodes};
+use crate::behavior::constraints::parsed_constraints;
+use crate::behavior::message_format::{backticked, backticked_short_list};
+use crate::behavior::mounts::{is_writable, local_volume};
+use crate::behavior::services::{may_be_global, needs_several_nodes};
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

@@ -31,7 +31,7 @@
 //!
 //! "Ignoring findings" in the swarm-plan manual.
 
-use crate::models::message_format::closest_spelling;
+use crate::behavior::message_format::closest_spelling;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;

@@ -26,7 +26,7 @@
 //!
 //! "Ignoring findings" in the swarm-plan manual.
 
-use crate::models::message_format::{backticked, did_you_mean_help, spelling_fix_title};
+use crate::behavior::message_format::{backticked, did_you_mean_help, spelling_fix_title};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;

@@ -56,7 +56,7 @@
 
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
 
-use crate::models::message_format::{backticked, backticked_short_list};
+use crate::behavior::message_format::{backticked, backticked_short_list};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 

@@ -2,7 +2,7 @@
 
 use swarm_plan_core::plan::diff::{Diff, Field, FieldNote, Object, Outcome};
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::advice::{ObjectNames, new_name};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};

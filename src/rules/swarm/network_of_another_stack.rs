@@ -49,8 +49,8 @@ use swarm_plan_core::stack::neighborhood::NeighborKey;
 use swarm_plan_core::stack::neighbors::{NeighborStack, SameSwarmEvidence, created};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::message_format::backticked;
-use crate::models::subject::FindingSubject;
+use crate::behavior::message_format::backticked;
+use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

@@ -4,9 +4,9 @@ use swarm_plan_core::image::build::RecreatedObject;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::{Object, Stack};
 
-use crate::models::message_format::{backticked, backticked_path, backticked_short_list};
-use crate::models::recreated_objects::{RefusedRemoval, refused_removals};
-use crate::models::subject::FindingSubject;
+use crate::behavior::message_format::{backticked, backticked_path, backticked_short_list};
+use crate::behavior::recreated_objects::{RefusedRemoval, refused_removals};
+use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::RuleContext;

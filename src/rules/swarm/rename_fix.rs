@@ -4,7 +4,7 @@ use swarm_plan_core::plan::diff::{Change, Diff};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::yaml::Node;
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::advice::ObjectRename;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment, to_yaml_scalar};

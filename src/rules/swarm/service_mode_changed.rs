@@ -42,9 +42,9 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plan::{self, Cause};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::unconfirmed_stack_name;
 use crate::deploy_tools::command::SwarmSelection;
-use crate::models::message_format::backticked;
-use crate::models::services::unconfirmed_stack_name;
 use crate::rules::advice::{SuggestedAction, remove_service};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

@@ -47,8 +47,8 @@ use swarm_plan_core::stack::loader::VariableLoss;
 use swarm_plan_core::stack::{Stack, VariableUse};
 use swarm_plan_core::value::shell::argument;
 
-use crate::models::files::as_typed;
-use crate::models::message_format::{backticked, backticked_snippet};
+use crate::behavior::files::as_typed;
+use crate::behavior::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -53,8 +53,8 @@ use std::collections::BTreeSet;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::loader::{MisreadLine, Misreading};
 
-use crate::models::message_format::backticked;
-use crate::models::subject::FindingSubject;
+use crate::behavior::message_format::backticked;
+use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::diagnostic::{Edit, Severity};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

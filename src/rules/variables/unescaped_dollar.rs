@@ -40,7 +40,7 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::{Stack, StackProblemDetails, VariableUse};
 use swarm_plan_core::value::interpolation::substitute;
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;

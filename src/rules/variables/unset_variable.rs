@@ -51,10 +51,10 @@ use swarm_plan_core::source::{Span, ValueLocation};
 use swarm_plan_core::stack::loader::VariableLoss;
 use swarm_plan_core::stack::{Stack, StackProblemDetails, VariableUse};
 
-use crate::models::message_format::{
+use crate::behavior::message_format::{
     backticked, did_you_mean_help, is_misspelling, spelling_fix_title,
 };
-use crate::models::subject::FindingSubject;
+use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};

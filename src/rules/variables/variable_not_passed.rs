@@ -60,8 +60,8 @@ use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 use swarm_plan_core::stack::{Stack, VariableUse};
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::models::message_format::{backticked, backticked_sorted_list};
-use crate::models::subject::FindingSubject;
+use crate::behavior::message_format::{backticked, backticked_sorted_list};
+use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};

@@ -46,7 +46,7 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::yaml::{Map, Node, Value};
 
-use crate::models::message_format::{backticked, backticked_short_list};
+use crate::behavior::message_format::{backticked, backticked_short_list};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
 

@@ -7,7 +7,7 @@ use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::analysis::requests::RequestPath;
-use crate::models::calls::stale::{LostAddress, StaleCall};
+use crate::behavior::calls::stale::{LostAddress, StaleCall};
 use crate::output::diff::report::subject::ExistsIn;
 use crate::output::diff::restart::{RestartImpact, parallelism};
 use crate::output::diff::words::top_key;

@@ -8,10 +8,10 @@ use swarm_plan_core::stack::keys::{self, Usage};
 use swarm_plan_core::stack::placeholder;
 use swarm_plan_core::value::namespace::Namespace;
 
+use crate::behavior::calls::ServiceId;
+use crate::behavior::traefik::route_change::{RouteChange, RouteEvent};
 use crate::change::settings::SECTIONS;
 use crate::masking::mask::Mask;
-use crate::models::calls::ServiceId;
-use crate::models::traefik::route_change::{RouteChange, RouteEvent};
 use crate::output::diff::document::{DiffJson, JsonChange};
 use crate::output::diff::report::ReportOptions;
 use crate::output::diff::report::edits::{self, EditWriter};

@@ -8,7 +8,7 @@ use swarm_plan_core::rollout::DeadEndKind;
 use swarm_plan_core::swarm::unknown::pins_to_one_node;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::constraints::with_spaces;
+use crate::behavior::constraints::with_spaces;
 use crate::output::ReportedFinding;
 use crate::output::forecast::{Downtime, UpdateEffect, UpdateForecast, UpdatedTasks};
 use crate::output::plan::report::needs::node_needs;

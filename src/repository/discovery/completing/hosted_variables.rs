@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 
-use crate::models::message_format::edit_distance_within;
+use crate::behavior::message_format::edit_distance_within;
 use crate::repository::discovery::completing::stack_inputs::is_always_set;
 use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
 use crate::repository::discovery::reading::marks::used;

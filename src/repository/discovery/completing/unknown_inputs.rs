@@ -9,7 +9,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::stack::candidates::{Candidates, RepositoryStackFiles};
 use swarm_plan_core::stack::unknown::{Elsewhere, PartialStack, UnknownDeployInputs};
 
-use crate::models::message_format::is_misspelling;
+use crate::behavior::message_format::is_misspelling;
 use crate::repository::discovery::base::deploy_facts::DeployEvidence;
 use crate::repository::discovery::base::path::{self, is_template};
 use crate::repository::discovery::base::script_format::{ScriptFile, ScriptFormat};

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 
-use crate::models::message_format::edit_distance_within;
+use crate::behavior::message_format::edit_distance_within;
 
 /// The maximum number of marks that one command yields in one file.
 pub(crate) const MAX_MARKS: usize = 200;

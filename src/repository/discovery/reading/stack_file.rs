@@ -10,8 +10,8 @@ use swarm_plan_core::stack::keys::SERVICE;
 use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::yaml::{self, Entry, Map, Node, Value};
 
+use crate::behavior::message_format::closest_spelling;
 use crate::deploy_tools::jinja;
-use crate::models::message_format::closest_spelling;
 use crate::repository::discovery::base::path;
 use crate::repository::discovery::base::purpose::is_named_for_swarm;
 use crate::repository::discovery::base::stack_definition::is_stack_name;

@@ -4,8 +4,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::execution::{ShellScript, shell_script};
-use crate::models::message_format::backticked;
+use crate::behavior::execution::{ShellScript, shell_script};
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts;

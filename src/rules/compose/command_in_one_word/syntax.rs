@@ -5,8 +5,8 @@ use swarm_plan_core::stack::field::known_start;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::services::{is_official, resolved_image_text};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{is_official, resolved_image_text};
 use crate::rules::framework::finding::{CostRole, Help};
 use crate::rules::framework::rule::{FailureScope, RuleContext};
 use crate::rules::shared::start::{image_entrypoint, lacks_shell};

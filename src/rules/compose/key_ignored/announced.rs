@@ -4,7 +4,7 @@ use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::yaml::Node;
 
-use crate::models::message_format::{backticked, backticked_snippet};
+use crate::behavior::message_format::{backticked, backticked_snippet};
 use crate::rules::advice::{SuggestedAction, remove_key};
 use crate::rules::compose::key_ignored::{is_default, is_replaced};
 use crate::rules::framework::diagnostic::{Fix, Severity};

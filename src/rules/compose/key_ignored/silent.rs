@@ -5,7 +5,7 @@ use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::yaml::{Node, Value};
 
-use crate::models::message_format::{backticked, backticked_snippet};
+use crate::behavior::message_format::{backticked, backticked_snippet};
 use crate::rules::advice::remove_key;
 use crate::rules::compose::key_ignored::{is_default, is_replaced};
 use crate::rules::framework::diagnostic::{Fix, Severity};

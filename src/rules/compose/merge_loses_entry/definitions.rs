@@ -3,7 +3,7 @@
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::yaml::Node;
 
-use crate::models::message_format::{backticked, backticked_short_list};
+use crate::behavior::message_format::{backticked, backticked_short_list};
 use crate::rules::compose::merge_loses_entry::files::{entries, pairs};
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;

@@ -6,7 +6,7 @@ use swarm_plan_core::stack::model::{Port, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::yaml::Node;
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::compose::merge_loses_entry::files::{both, entries, items, pairs};
 use crate::rules::framework::rule::RuleContext;
 

@@ -4,7 +4,7 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::yaml::Node;
 
-use crate::models::message_format::{backticked, backticked_snippet};
+use crate::behavior::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::rule::RuleContext;
 
 pub(super) fn check(stack: &Stack, context: &mut RuleContext) {

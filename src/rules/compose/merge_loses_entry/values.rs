@@ -4,7 +4,7 @@ use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::{Stack, show};
 use swarm_plan_core::yaml::{Map, Node, parse};
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::compose::merge_loses_entry::files::{entries, is_zero};
 use crate::rules::framework::rule::RuleContext;
 

@@ -3,7 +3,7 @@
 use swarm_plan_core::stack::fact::StackProblemDetails;
 use swarm_plan_core::stack::problem::Problem;
 
-use crate::models::message_format::{
+use crate::behavior::message_format::{
     backticked, closest_spelling, did_you_mean, spelling_fix_title,
 };
 use crate::rules::advice::remove_key;

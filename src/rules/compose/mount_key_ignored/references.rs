@@ -2,7 +2,7 @@
 
 use swarm_plan_core::stack::Stack;
 
-use crate::models::message_format::{backticked, did_you_mean};
+use crate::behavior::message_format::{backticked, did_you_mean};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts::{self, KeyOrText};
 

@@ -1,6 +1,6 @@
 //! The causes of findings that a later step treats in a way of their own.
 
-use crate::models::subject::FindingSubject;
+use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::finding::{ExposedPassword, PassedSecret};
 

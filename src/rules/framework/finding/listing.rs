@@ -3,7 +3,7 @@
 use swarm_plan_core::plural::join_abbreviated;
 use swarm_plan_core::source::Sources;
 
-use crate::models::subject::FindingSubject;
+use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::duplicates::{CopyKeys, InFile};
 use crate::rules::framework::finding::{Finding, FindingCause};
 

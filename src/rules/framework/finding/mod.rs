@@ -14,7 +14,7 @@ mod listing;
 mod password;
 mod text;
 
-pub(crate) use crate::models::help::{CostRole, Help, HelpAlternative, with_clause};
+pub(crate) use crate::behavior::help::{CostRole, Help, HelpAlternative, with_clause};
 pub(crate) use cause::FindingCause;
 pub(crate) use listing::Listing;
 pub(crate) use password::{ExposedPassword, PassedSecret, PasswordKind, PasswordStrength};
@@ -25,9 +25,9 @@ use std::sync::Arc;
 use swarm_plan_core::hidden::StackSecrets;
 use swarm_plan_core::source::Span;
 
+use crate::behavior::calls::route::RouteFault;
+use crate::behavior::subject::FindingSubject;
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::models::calls::route::RouteFault;
-use crate::models::subject::FindingSubject;
 use crate::rules::framework::age::Age;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Fix, Label, Severity};

@@ -4,9 +4,9 @@ use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::stack::VariableUse;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 
-use crate::models::calls::ServiceCall;
-use crate::models::calls::route::RouteFault;
-use crate::models::subject::FindingSubject;
+use crate::behavior::calls::ServiceCall;
+use crate::behavior::calls::route::RouteFault;
+use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::diagnostic::{Severity, Spot};

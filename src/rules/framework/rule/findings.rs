@@ -11,9 +11,9 @@ use swarm_plan_core::stack::unknown::UnknownValues;
 use swarm_plan_core::stack::{File, Search, Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
+use crate::behavior::calls::{ServiceCall, ServiceCalls};
+use crate::behavior::proxy_networks::known_name;
 use crate::deploy_tools::command::SwarmSelection;
-use crate::models::calls::{ServiceCall, ServiceCalls};
-use crate::models::proxy_networks::known_name;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::diagnostic::{Severity, Spot};

@@ -7,7 +7,7 @@ use swarm_plan_core::cluster;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 
-use crate::models::calls::ServiceCalls;
+use crate::behavior::calls::ServiceCalls;
 use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::finding::FindingOrigin;
 use crate::rules::framework::suppression::Directive;

@@ -8,9 +8,9 @@ use swarm_plan_core::shell::CommandLine;
 use swarm_plan_core::stack::field::has_unknown;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
-use crate::models::mounted_texts::{self, MountedText};
-use crate::models::mounts::{file_extension, path_contains};
-use crate::models::services::{command_line, resolved_image_text};
+use crate::behavior::mounted_texts::{self, MountedText};
+use crate::behavior::mounts::{file_extension, path_contains};
+use crate::behavior::services::{command_line, resolved_image_text};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};

@@ -84,8 +84,8 @@ use swarm_plan_core::stack::field::has_unknown;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::models::mounts::data_mount;
-use crate::models::services;
+use crate::behavior::mounts::data_mount;
+use crate::behavior::services;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;

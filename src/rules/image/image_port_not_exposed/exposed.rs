@@ -3,9 +3,9 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::listening::{PortUse, mentions_port, routed_ports};
-use crate::models::message_format::backticked_short_list;
-use crate::models::services::recognized_image;
+use crate::behavior::listening::{PortUse, mentions_port, routed_ports};
+use crate::behavior::message_format::backticked_short_list;
+use crate::behavior::services::recognized_image;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 

@@ -6,17 +6,17 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::config::config_files;
-use crate::models::calls::config::mounts::ContainerMounts;
-use crate::models::calls::hide::HiddenPlaces;
-use crate::models::calls::{self, ServiceCall, ServiceId, incoming};
-use crate::models::listening::{
+use crate::behavior::calls::config::config_files;
+use crate::behavior::calls::config::mounts::ContainerMounts;
+use crate::behavior::calls::hide::HiddenPlaces;
+use crate::behavior::calls::{self, ServiceCall, ServiceId, incoming};
+use crate::behavior::listening::{
     ListenerSource, MovedSide, PortChange, PortMismatch, PortUse, ServicePorts, StockServer,
     UseKind, has_number,
 };
-use crate::models::program_settings::ProgramSetting;
-use crate::models::service_update::ServiceUpdate;
-use crate::models::services::{has_unknown_variable, known_replica_count};
+use crate::behavior::program_settings::ProgramSetting;
+use crate::behavior::service_update::ServiceUpdate;
+use crate::behavior::services::{has_unknown_variable, known_replica_count};
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::image::image_port_not_exposed::served;

@@ -7,13 +7,13 @@ use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::listening::{
+use crate::behavior::listening::{
     PortUse, UseKind, ignored_port_variable, lacks_port, may_name_port, published_targets,
     routed_ports,
 };
-use crate::models::message_format::backticked;
-use crate::models::services::{backticked_name, recognized_image};
-use crate::models::traefik::{TraefikSection, proxy_of, traefik_routing_table};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{backticked_name, recognized_image};
+use crate::behavior::traefik::{TraefikSection, proxy_of, traefik_routing_table};
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::RuleContext;

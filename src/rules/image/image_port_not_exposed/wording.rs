@@ -3,11 +3,11 @@
 use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::Service;
 
-use crate::models::calls::ServiceId;
-use crate::models::calls::hide::HiddenPlaces;
-use crate::models::listening::{Listener, ListenerSource, MovedSide, PortMismatch, UseKind};
-use crate::models::message_format::backticked;
-use crate::models::services::backticked_name;
+use crate::behavior::calls::ServiceId;
+use crate::behavior::calls::hide::HiddenPlaces;
+use crate::behavior::listening::{Listener, ListenerSource, MovedSide, PortMismatch, UseKind};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::backticked_name;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;

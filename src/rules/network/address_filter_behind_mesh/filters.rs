@@ -8,10 +8,10 @@ use swarm_plan_core::stack::field::{FieldValue, known_items};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::Address;
 
-use crate::models::calls::ConfiguredProgram;
-use crate::models::calls::config::{ProxyConfigFile, config_files};
-use crate::models::listening::listen_port;
-use crate::models::traefik::{ProxyView, TraefikDefinition, TraefikNode, traefik_routing_table};
+use crate::behavior::calls::ConfiguredProgram;
+use crate::behavior::calls::config::{ProxyConfigFile, config_files};
+use crate::behavior::listening::listen_port;
+use crate::behavior::traefik::{ProxyView, TraefikDefinition, TraefikNode, traefik_routing_table};
 use crate::rules::shared::caddy;
 
 /// An address in Docker's default ingress network.

@@ -59,9 +59,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Port;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::proxy_networks::{PeerService, ProxyKind};
-use crate::models::services::backticked_name;
-use crate::models::traefik::traefik_routing_table;
+use crate::behavior::proxy_networks::{PeerService, ProxyKind};
+use crate::behavior::services::backticked_name;
+use crate::behavior::traefik::traefik_routing_table;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};

@@ -6,8 +6,8 @@ use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::ServiceMode;
 
-use crate::models::constraints::has_unknown_constraint;
-use crate::models::services::has_one_node;
+use crate::behavior::constraints::has_unknown_constraint;
+use crate::behavior::services::has_one_node;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;

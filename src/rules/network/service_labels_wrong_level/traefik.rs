@@ -4,9 +4,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::route::RouteFault;
-use crate::models::services::known_replica_count;
-use crate::models::traefik::{
+use crate::behavior::calls::route::RouteFault;
+use crate::behavior::services::known_replica_count;
+use crate::behavior::traefik::{
     ReleaseRange, TraefikLabels, TraefikNode, TraefikProxy, arguments, is_label, is_traefik,
     traefik_routing_table,
 };

@@ -3,9 +3,9 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::services::has_several_tasks;
-use crate::models::traefik::{effective_startup_options, is_traefik};
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::has_several_tasks;
+use crate::behavior::traefik::{effective_startup_options, is_traefik};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;

@@ -3,8 +3,8 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::services::{backticked_name, has_several_tasks};
-use crate::models::traefik::labels_of;
+use crate::behavior::services::{backticked_name, has_several_tasks};
+use crate::behavior::traefik::labels_of;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{FailureScope, RuleContext};
 

@@ -4,8 +4,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::Key;
 
-use crate::models::constraints::parsed_constraints;
-use crate::models::message_format::backticked;
+use crate::behavior::constraints::parsed_constraints;
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::placement::constraint_unsatisfiable::pattern::has_wildcard;
 

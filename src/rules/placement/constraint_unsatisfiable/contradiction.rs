@@ -4,8 +4,8 @@ use swarm_plan_core::limit::Limit;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::constraints::{ParsedConstraint, parsed_constraints};
-use crate::models::message_format::backticked;
+use crate::behavior::constraints::{ParsedConstraint, parsed_constraints};
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::rule::RuleContext;
 
 pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {

@@ -4,8 +4,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::constraint::{KEYS, Key};
 
-use crate::models::constraints::{ParsedConstraint, RESERVE, is_resource, parsed_constraints};
-use crate::models::message_format::{backticked, did_you_mean_help, spelling_fix_title};
+use crate::behavior::constraints::{ParsedConstraint, RESERVE, is_resource, parsed_constraints};
+use crate::behavior::message_format::{backticked, did_you_mean_help, spelling_fix_title};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::engines::complete_tables_assumption;

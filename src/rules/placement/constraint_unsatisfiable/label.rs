@@ -4,8 +4,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::value::constraint::Operator;
 
-use crate::models::constraints::{ParsedConstraint, parsed_constraints};
-use crate::models::message_format::backticked;
+use crate::behavior::constraints::{ParsedConstraint, parsed_constraints};
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};

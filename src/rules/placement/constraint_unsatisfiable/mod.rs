@@ -107,7 +107,7 @@ mod unknown_value;
 use swarm_plan_core::cluster::inventory::reported_architecture;
 use swarm_plan_core::value::constraint::{Key, Operator};
 
-use crate::models::constraints::ParsedConstraint;
+use crate::behavior::constraints::ParsedConstraint;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{Check, FailureScope, Group, Rule, RuleContext, RuleImpact};

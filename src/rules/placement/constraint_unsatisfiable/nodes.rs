@@ -10,13 +10,13 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::constraint::{Key, Operator, Role};
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
-use crate::models::constraints::with_spaces;
-use crate::models::constraints::{ParsedConstraint, parsed_constraints};
-use crate::models::message_format::backticked_short_list;
-use crate::models::message_format::{
+use crate::behavior::constraints::with_spaces;
+use crate::behavior::constraints::{ParsedConstraint, parsed_constraints};
+use crate::behavior::message_format::backticked_short_list;
+use crate::behavior::message_format::{
     backticked, backticked_sorted_list, closest_spelling, did_you_mean_help, spelling_fix_title,
 };
-use crate::models::services::may_be_global;
+use crate::behavior::services::may_be_global;
 use crate::rules::advice::RemedyWriter;
 use crate::rules::advice::{Workload, label_command, misspelled_label};
 use crate::rules::framework::diagnostic::Severity;

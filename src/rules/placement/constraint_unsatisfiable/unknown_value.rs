@@ -4,8 +4,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::field::known_start;
 
-use crate::models::message_format::backticked;
-use crate::models::services::may_be_global;
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::may_be_global;
 use crate::rules::advice::{Workload, label_command};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;

@@ -4,9 +4,9 @@ use swarm_plan_core::plan::diff::{Diff, Outcome, Remark};
 use swarm_plan_core::swarm::spec::Mode;
 use swarm_plan_core::value::release::Version;
 
-use crate::models::message_format::backticked;
-use crate::models::service_update::ServiceUpdate;
-use crate::models::services::{backticked_name, may_skip_virtual_ip};
+use crate::behavior::message_format::backticked;
+use crate::behavior::service_update::ServiceUpdate;
+use crate::behavior::services::{backticked_name, may_skip_virtual_ip};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};

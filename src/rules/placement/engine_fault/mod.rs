@@ -82,9 +82,9 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::value::release::Version;
 
-use crate::models::calls::{AddressRole, ServiceCall};
-use crate::models::message_format::backticked_short_list;
-use crate::models::services::{
+use crate::behavior::calls::{AddressRole, ServiceCall};
+use crate::behavior::message_format::backticked_short_list;
+use crate::behavior::services::{
     attached_network_keys, known_replica_count, network, published_port_location,
     resolved_image_text, service_report_location, start_first_setting,
 };

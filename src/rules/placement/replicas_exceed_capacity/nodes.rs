@@ -4,8 +4,8 @@ use swarm_plan_core::plan::Shortage;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 
-use crate::models::message_format::backticked;
-use crate::models::services::has_one_node;
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::has_one_node;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::placement::placing::{

@@ -3,9 +3,9 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::services::backticked_name;
-use crate::models::subject::FindingSubject;
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::backticked_name;
+use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{FailureScope, RuleContext};

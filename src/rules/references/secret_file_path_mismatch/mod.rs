@@ -63,10 +63,10 @@ use swarm_plan_core::stack::file_support::file_reader;
 use swarm_plan_core::stack::model::{Text, Variable, text};
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::files::{is_same_secret, may_exist, secret_path};
-use crate::models::message_format::backticked;
-use crate::models::mounts::path_contains;
-use crate::models::services::{backticked_name, command_line, is_official, resolved_image_text};
+use crate::behavior::files::{is_same_secret, may_exist, secret_path};
+use crate::behavior::message_format::backticked;
+use crate::behavior::mounts::path_contains;
+use crate::behavior::services::{backticked_name, command_line, is_official, resolved_image_text};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;

@@ -12,10 +12,10 @@ use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::calls::TASKS;
-use crate::models::listening::has_number;
-use crate::models::message_format::{backticked, backticked_short_list};
-use crate::models::services::{backticked_name, known_env_value};
+use crate::behavior::calls::TASKS;
+use crate::behavior::listening::has_number;
+use crate::behavior::message_format::{backticked, backticked_short_list};
+use crate::behavior::services::{backticked_name, known_env_value};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::rollout::healthcheck_misread::names::NAMES_NOTE;

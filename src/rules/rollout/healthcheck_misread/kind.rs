@@ -4,7 +4,7 @@ use swarm_plan_core::source::{Named, Span};
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;

@@ -8,9 +8,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::calls::{CallSource, DnsAnswer, ServiceCall};
-use crate::models::message_format::{backticked, backticked_short_list};
-use crate::models::services::{known_replica_count, recognized_image};
+use crate::behavior::calls::{CallSource, DnsAnswer, ServiceCall};
+use crate::behavior::message_format::{backticked, backticked_short_list};
+use crate::behavior::services::{known_replica_count, recognized_image};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::rollout::healthcheck_misread::kafka;

@@ -3,8 +3,8 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::{backticked, backticked_snippet};
-use crate::models::services::{backticked_name, known_env_value};
+use crate::behavior::message_format::{backticked, backticked_snippet};
+use crate::behavior::services::{backticked_name, known_env_value};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::health::HealthCommand;

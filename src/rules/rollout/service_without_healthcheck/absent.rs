@@ -5,8 +5,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::services::{
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::{
     is_official, known_replica_count, may_be_job, recognized_image, resolved_image_text,
     rolls_back, start_first_setting, update_config_of,
 };

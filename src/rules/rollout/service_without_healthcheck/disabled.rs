@@ -3,7 +3,7 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::rollout::service_without_healthcheck::absent::relies_on_health;
 

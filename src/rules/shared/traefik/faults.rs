@@ -3,14 +3,14 @@
 use swarm_plan_core::source::{Spanned, ValueLocation};
 use swarm_plan_core::stack::Stack;
 
-use crate::models::calls::config::traefik::tree::{TraefikLocation, TraefikOrigin};
-use crate::models::calls::hide::HiddenPlaces;
-use crate::models::calls::route::RouteFault;
-use crate::models::message_format::spelling_fix_title;
-use crate::models::subject::FindingSubject;
-use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
-use crate::models::traefik::tables::{faults, traefik_routing_table};
-use crate::models::traefik::version::shown;
+use crate::behavior::calls::config::traefik::tree::{TraefikLocation, TraefikOrigin};
+use crate::behavior::calls::hide::HiddenPlaces;
+use crate::behavior::calls::route::RouteFault;
+use crate::behavior::message_format::spelling_fix_title;
+use crate::behavior::subject::FindingSubject;
+use crate::behavior::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
+use crate::behavior::traefik::tables::{faults, traefik_routing_table};
+use crate::behavior::traefik::version::shown;
 use crate::rules::advice::{ActionCost, SuggestedAction};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;

@@ -7,9 +7,9 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::models::traefik::fault::{FaultTopic, TraefikFault};
-use crate::models::traefik::labels::written;
-use crate::models::traefik::tables::faults;
+use crate::behavior::traefik::fault::{FaultTopic, TraefikFault};
+use crate::behavior::traefik::labels::written;
+use crate::behavior::traefik::tables::faults;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::shared::traefik::faults::report_among;
 

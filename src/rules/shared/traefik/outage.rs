@@ -4,13 +4,13 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
 
-use crate::models::calls::ServiceId;
-use crate::models::calls::route::RouteFault;
-use crate::models::message_format::backticked_short_list;
-use crate::models::services::services_key_span;
-use crate::models::traefik::labels::{is_label, written};
-use crate::models::traefik::route_change::{RouteChange, RouteEvent, public_name};
-use crate::models::traefik::swarm_state::RoutingState;
+use crate::behavior::calls::ServiceId;
+use crate::behavior::calls::route::RouteFault;
+use crate::behavior::message_format::backticked_short_list;
+use crate::behavior::services::services_key_span;
+use crate::behavior::traefik::labels::{is_label, written};
+use crate::behavior::traefik::route_change::{RouteChange, RouteEvent, public_name};
+use crate::behavior::traefik::swarm_state::RoutingState;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::network::{

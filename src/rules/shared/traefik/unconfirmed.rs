@@ -11,13 +11,13 @@ use swarm_plan_core::stack::neighborhood::NeighborKey;
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::calls::config::traefik::tree::{TraefikNode, has_unknown_part};
-use crate::models::message_format::{backticked, closest_spelling, is_misspelling};
-use crate::models::traefik::ReleaseRange;
-use crate::models::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
-use crate::models::traefik::labels::{TraefikLabels, TraefikProtocol, TraefikSection};
-use crate::models::traefik::tables::{faults, traefik_routing_table};
-use crate::models::traefik::view::{ProviderEntry, ProxyView, VisibleProxy};
+use crate::behavior::calls::config::traefik::tree::{TraefikNode, has_unknown_part};
+use crate::behavior::message_format::{backticked, closest_spelling, is_misspelling};
+use crate::behavior::traefik::ReleaseRange;
+use crate::behavior::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
+use crate::behavior::traefik::labels::{TraefikLabels, TraefikProtocol, TraefikSection};
+use crate::behavior::traefik::tables::{faults, traefik_routing_table};
+use crate::behavior::traefik::view::{ProviderEntry, ProxyView, VisibleProxy};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::traefik::faults::report_among;
 

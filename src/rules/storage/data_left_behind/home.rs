@@ -13,8 +13,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
-use crate::models::message_format::{backticked, backticked_sorted_list};
-use crate::models::services::backticked_name;
+use crate::behavior::message_format::{backticked, backticked_sorted_list};
+use crate::behavior::services::backticked_name;
 use crate::rules::framework::acceptance;
 use crate::rules::framework::finding::{Finding, Help};
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};

@@ -8,10 +8,10 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::spec::{Mode, Mount, ServiceSpec};
 use swarm_plan_core::value::constraint::{Constraint, Operator};
 
-use crate::models::constraints::{constraints, pins};
-use crate::models::message_format::backticked;
-use crate::models::mounts::{data_mount, host_path, local_volume};
-use crate::models::services;
+use crate::behavior::constraints::{constraints, pins};
+use crate::behavior::message_format::backticked;
+use crate::behavior::mounts::{data_mount, host_path, local_volume};
+use crate::behavior::services;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::shared::data::is_scratch;

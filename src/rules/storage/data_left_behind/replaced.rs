@@ -11,10 +11,10 @@ use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
 
-use crate::models::message_format::{backticked, backticked_path};
-use crate::models::mounts::path_contains;
-use crate::models::service_update::ServiceUpdate;
-use crate::models::unmounted_paths::UnmountedPath;
+use crate::behavior::message_format::{backticked, backticked_path};
+use crate::behavior::mounts::path_contains;
+use crate::behavior::service_update::ServiceUpdate;
+use crate::behavior::unmounted_paths::UnmountedPath;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;

@@ -11,8 +11,8 @@ use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
-use crate::models::message_format::backticked;
-use crate::models::services::backticked_name;
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::backticked_name;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 

@@ -7,8 +7,8 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::models::message_format::backticked;
-use crate::models::services::backticked_name;
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::backticked_name;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 
 /// Reports a deploy that moves a service with a local volume back to a node on which it ran before, as when a

@@ -3,7 +3,7 @@
 use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::models::revert::previous_in_use;
+use crate::behavior::revert::previous_in_use;
 use crate::rules::shared::data::before_failed_release;
 
 /// The change of storage that a deploy reverts.

@@ -3,8 +3,8 @@
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::mounts::{drive, find_volume_declaration};
+use crate::behavior::message_format::backticked;
+use crate::behavior::mounts::{drive, find_volume_declaration};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{FailureScope, RuleContext};

@@ -4,9 +4,9 @@ use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::{Service, Stack};
 
-use crate::models::message_format::backticked;
-use crate::models::mounts::bind_source;
-use crate::models::services::may_be_on_windows;
+use crate::behavior::message_format::backticked;
+use crate::behavior::mounts::bind_source;
+use crate::behavior::services::may_be_on_windows;
 use crate::rules::framework::rule::RuleContext;
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {

@@ -8,7 +8,7 @@ use swarm_plan_core::stack::Service;
 use swarm_plan_core::swarm::spec::PortConfig;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::advice::{SuggestedAction, remove_service};
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::shared::inventory_facts::published_places;

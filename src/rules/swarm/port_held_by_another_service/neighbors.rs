@@ -9,9 +9,9 @@ use swarm_plan_core::stack::neighbors::{NeighborStack, SameSwarmEvidence};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::models::message_format::backticked;
-use crate::models::services::known_replica_count;
-use crate::models::subject::FindingSubject;
+use crate::behavior::message_format::backticked;
+use crate::behavior::services::known_replica_count;
+use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{FailureScope, RuleContext, StackOnCluster};
 use crate::rules::placement::placing::nodes_matching_constraints;

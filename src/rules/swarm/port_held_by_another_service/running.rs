@@ -3,7 +3,7 @@
 use swarm_plan_core::plan::diff::{Change, Diff, Remark};
 use swarm_plan_core::swarm::spec::{PortConfig, ServiceSpec};
 
-use crate::models::message_format::backticked;
+use crate::behavior::message_format::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{FailureScope, RuleContext, StackOnCluster};

@@ -4,8 +4,8 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::beside::Placeholders;
 use swarm_plan_core::stack::model::{is_true, text};
 
-use crate::models::files::config_path;
-use crate::models::traefik::proxy_of;
+use crate::behavior::files::config_path;
+use crate::behavior::traefik::proxy_of;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::rule::RuleContext;
 
@@ -26,7 +26,7 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
             site.and_then(|it| it.insert(&["template_driver"], YamlFragment::text("golang")));
         let message = format!(
             "Swarm does not replace the template placeholders in {}",
-            crate::models::message_format::backticked_path(written)
+            crate::behavior::message_format::backticked_path(written)
         );
         context
             .report(file, message)

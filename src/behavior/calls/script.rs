@@ -1,0 +1,173 @@
+//! Finds the addresses in shell scripts and in the commands of health checks.
+
+use memchr::memmem;
+
+use crate::behavior::calls::address::{
+    AddressRanges, ExpectedValue, MAX_ADDRESSES, addresses, range_in,
+};
+
+/// Programs whose arguments are hosts. Scripts with names such as `wait-for` count too.
+const CLIENTS: &[&str] =
+    &["curl", "dig", "getent", "nc", "ncat", "netcat", "nslookup", "ping", "telnet", "wget"];
+
+/// Options whose value is not an address that the program connects to.
+const OTHER_VALUES: &[&str] = &[
+    "--data",
+    "--header",
+    "--output",
+    "--password",
+    "--referer",
+    "--user",
+    "--user-agent",
+    "-A",
+    "-H",
+    "-O",
+    "-U",
+    "-X",
+    "-a",
+    "-d",
+    "-e",
+    "-o",
+    "-u",
+];
+
+/// Programs that only print or search their arguments.
+const TEXT_TOOLS: &[&str] = &["echo", "grep", "printf"];
+
+/// Reads a command word by word.
+#[derive(Default)]
+pub(super) struct CommandScanner<'a> {
+    previous: &'a str,
+    /// Whether the current command is one of the [`CLIENTS`].
+    is_client: bool,
+    /// Whether it is one of the [`TEXT_TOOLS`].
+    is_text: bool,
+}
+
+/// Cuts a line before its trailing comment.
+fn without_comment(line: &str) -> &str {
+    memmem::find(line.as_bytes(), b" #").map_or(line, |start| &line[..start])
+}
+
+/// Skips a command that yields the password of a URL, such as `:$(cat /run/secrets/db)`, if `rest` starts with one.
+fn after_substitution(rest: &str) -> &str {
+    let substitutions = [(":$(", ')'), (":`", '`')];
+    let skip = |(start, end): (&str, char)| Some(rest.strip_prefix(start)?.split_once(end)?.1);
+    substitutions.into_iter().find_map(skip).unwrap_or(rest)
+}
+
+impl<'a> CommandScanner<'a> {
+    /// Returns the addresses in the next part of the command, each with the option that it follows.
+    pub(super) fn read(&mut self, text: &'a str) -> Vec<(&'a str, AddressRanges)> {
+        let mut found = Vec::new();
+        let lines = text.lines().filter(|line| !line.starts_with('#')).map(without_comment);
+        for command in lines.flat_map(|line| line.split([';', '|', '&', '(', '`'])) {
+            // Only the first command of a part continues the one before it.
+            if range_in(text, command).start > 0 {
+                *self = Self::default();
+            }
+            self.read_command(command, text, &mut found);
+        }
+
+        // A password can contain the operators of a shell.
+        let is_user = |end: usize| {
+            let rest = after_substitution(&text[end..])
+                .split(|it: char| it.is_whitespace() || it == '/')
+                .next();
+            rest.is_some_and(|it| it.contains('@'))
+        };
+        found.truncate(MAX_ADDRESSES);
+        found.retain(|(_, address)| !is_user(address.host.end));
+        found
+    }
+
+    /// Adds the addresses of one `command` in `text`, with their ranges in that text.
+    fn read_command(
+        &mut self,
+        command: &'a str,
+        text: &str,
+        found: &mut Vec<(&'a str, AddressRanges)>,
+    ) {
+        let ends_word = |it: char| it.is_whitespace() || matches!(it, '"' | '\'' | ')' | '<' | '>');
+        for word in command.split(ends_word).filter(|it| !it.is_empty()) {
+            let (option, value) = self.word(word);
+            let start = range_in(text, value).start;
+            for mut address in self.addresses(option, value) {
+                address.host = address.host.start + start..address.host.end + start;
+                address.scheme = address.scheme.start + start..address.scheme.end + start;
+                found.push((option, address));
+            }
+        }
+    }
+
+    /// Advances by one word. Returns the option that has a value in it, and that value, which is empty if
+    /// it cannot be an address.
+    fn word(&mut self, word: &'a str) -> (&'a str, &'a str) {
+        let previous = std::mem::replace(&mut self.previous, word);
+        let program = word.rsplit('/').next().unwrap_or(word);
+        self.is_text |= TEXT_TOOLS.contains(&word);
+        // Even an empty value must be a slice of the text.
+        let no_value = &word[..0];
+
+        // `ping` is also a command of many clients.
+        let is_program = program != "ping" || matches!(previous, "" | "!" | "until" | "while");
+        let is_wait_script = program.starts_with("wait") && program != "wait";
+        let is_client = CLIENTS.contains(&program) || is_wait_script;
+        if is_program && is_client && !word.contains(':') {
+            self.is_client = true;
+            return ("", no_value);
+        }
+
+        let (option, value) = match word.split_once('=') {
+            Some(pair) if word.starts_with('-') => pair,
+            _ if previous.starts_with('-') && !previous.contains('=') => (previous, word),
+            _ => ("", word),
+        };
+        // A word that ends with a colon is the name of a header.
+        let is_other = OTHER_VALUES.contains(&option) || previous.ends_with(':');
+        (option, if is_other { no_value } else { value })
+    }
+
+    fn addresses(&self, option: &str, value: &str) -> Vec<AddressRanges> {
+        const DEVICE: &str = "/dev/tcp/";
+        if let Some((host, port)) = value.strip_prefix(DEVICE).and_then(|it| it.split_once('/')) {
+            let mut found = addresses(host, ExpectedValue::Host);
+            for it in &mut found {
+                it.host = it.host.start + DEVICE.len()..it.host.end + DEVICE.len();
+                it.port = port.parse().ok();
+            }
+            return found;
+        }
+
+        if self.is_text {
+            return Vec::new();
+        }
+        let may_be_host = self.is_client || matches!(option, "-h" | "--host");
+        addresses(value, if may_be_host { ExpectedValue::Address } else { ExpectedValue::Anything })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::CommandScanner;
+
+    #[test]
+    fn clients_and_their_options_name_hosts() {
+        for (text, expected) in [
+            ("curl -fsS http://api:8000/ready || exit 1", "api"),
+            ("until nc -z db 5432; do sleep 1; done; exec server", "db"),
+            ("pg_isready -U app -h db", "db"),
+            ("./wait-for-it.sh db:5432 && run", "db"),
+            ("sleep 5; wait web # curl http://db", ""),
+            ("mysqladmin ping --silent db", ""),
+            ("redis-cli --uri 'redis://app:12&ab@db'", ""),
+            ("exec 3<>/dev/tcp/db/5432", "db"),
+            ("curl -u app:1234 -H 'Origin: http://web' localhost/up | grep db:1", "localhost"),
+            ("# curl http://old\necho see http://web", ""),
+        ] {
+            let found = CommandScanner::default().read(text);
+            let hosts: Vec<_> = found.into_iter().map(|it| &text[it.1.host]).collect();
+            assert_eq!(hosts.join(" "), expected, "{text}");
+        }
+    }
+}

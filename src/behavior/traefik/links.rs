@@ -1,0 +1,111 @@
+//! Finds which Traefik serves which service of a swarm, and which other services each route needs.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use swarm_plan_core::plan::needs::{KnownLinks, RouteLinks};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::derived::DerivedCache;
+use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_core::value::namespace::Namespace;
+
+use crate::behavior::calls::only_host;
+use crate::behavior::traefik::view::{LabeledService, VisibleProxy};
+use crate::behavior::traefik::{
+    ProxyView, TraefikDefinition, TraefikNode, TraefikProxy, labels, tables,
+};
+
+/// Adds the routes of each Traefik in the `stacks`, which come with their names. `specs` are all services of the swarm.
+pub(crate) fn add<'a>(
+    stacks: impl Iterator<Item = (&'a str, &'a DerivedCache)>,
+    specs: &[&ServiceSpec],
+    links: &mut KnownLinks,
+) {
+    let proxies = proxies_by_name(stacks);
+    if proxies.is_empty() {
+        return;
+    }
+
+    let labels: Vec<_> = specs.iter().map(|it| labels::of_spec(&it.labels)).collect();
+    let services = specs.iter().zip(&labels).map(|(spec, labels)| LabeledService {
+        service: &spec.name,
+        stack: None,
+        labels,
+        has_tasks: true,
+        is_certainly_in_swarm: true,
+    });
+    let services: Vec<_> = services.collect();
+
+    for (name, proxy) in proxies {
+        let members = if proxy.may_read_services() { &services[..] } else { &[] };
+        let visible =
+            VisibleProxy { proxy: Arc::clone(proxy), stack: None, is_certainly_in_swarm: true };
+        let view = ProxyView::new(Some(visible), members, &Stack::default());
+        links.routes.extend(routes(&view, &name));
+        let read = view.own_entries().filter(|it| it.selection.may_be_read());
+        links.read_by_proxy.insert(name, read.map(|it| it.service.clone()).collect());
+    }
+}
+
+/// Returns the proxies by their names in the swarm. One that was exported from the swarm lacks its files, so a later
+/// description replaces an incomplete one.
+fn proxies_by_name<'a>(
+    stacks: impl Iterator<Item = (&'a str, &'a DerivedCache)>,
+) -> BTreeMap<String, &'a Arc<TraefikProxy>> {
+    let mut proxies = BTreeMap::new();
+    for (stack, routing) in stacks {
+        for proxy in tables::cached_proxies(routing) {
+            let known =
+                proxies.entry(Namespace(stack).qualify(&proxy.service.name)).or_insert(proxy);
+            if !known.is_complete() {
+                *known = proxy;
+            }
+        }
+    }
+    proxies
+}
+
+/// Returns the links of each router of the `proxy` with this view.
+fn routes(view: &ProxyView, proxy: &str) -> Vec<RouteLinks> {
+    let mut routes: Vec<_> = view.routers().map(|it| route(view, it, proxy)).collect();
+
+    // A forwardAuth address such as `https://login.example.org` leads through the proxy to a service.
+    let mut behind_host: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for (router, route) in view.routers().zip(&routes) {
+        for host in router.object.requests().into_iter().filter_map(|it| it.host) {
+            behind_host.entry(host).or_default().extend_from_slice(&route.backends);
+        }
+    }
+    for login in routes.iter_mut().flat_map(|it| &mut it.logins) {
+        if let Some([first, others @ ..]) = behind_host.get(login).map(Vec::as_slice)
+            && others.iter().all(|it| it == first)
+        {
+            login.clone_from(first);
+        }
+    }
+    routes
+}
+
+fn route(view: &ProxyView, router: TraefikDefinition, proxy: &str) -> RouteLinks {
+    let host = |node: &TraefikNode| only_host(node.written()).map(str::to_owned);
+    let parts = view.parts(router);
+
+    let mut backends = Vec::new();
+    for TraefikDefinition { object, entry } in
+        parts.known.iter().filter(|it| it.object.node.has("loadbalancer"))
+    {
+        backends.extend(entry.map(|it| it.service.clone()));
+        let servers = object.node.below("loadbalancer.servers").iter();
+        backends.extend(
+            servers.filter_map(|it| host(it.child("url").or_else(|| it.child("address"))?)),
+        );
+    }
+
+    let logins = parts.middlewares().filter(|it| it.is("forwardauth"));
+    RouteLinks {
+        proxy: proxy.to_owned(),
+        owner: router.entry.map(|it| it.service.clone()),
+        backends,
+        logins: logins.filter_map(|it| host(it.child("address")?)).collect(),
+    }
+}
