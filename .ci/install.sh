@@ -151,11 +151,13 @@ rm -rf "$CARGO_TARGET_DIR/package"
 timed "cargo package" cargo package --workspace --locked --allow-dirty --no-verify
 mkdir "$work/crates" && cd "$work/crates"
 for crate in "$CARGO_TARGET_DIR"/package/*.crate; do tar xzf "$crate"; done
-core=$(echo "$PWD"/swarm-plan-core-*)
+patches=()
+for part in core lint project; do
+    patches+=(--config "patch.crates-io.swarm-plan-$part.path='$(echo "$PWD/swarm-plan-$part"-*)'")
+done
 cd swarm-plan-[0-9]*
 # This finds a file that a crate lacks. The step `lints` has checked the dependencies in its directory.
-timed "cargo check of the crates" cargo check --offline --target-dir "$project/target/lints" \
-    --config "patch.crates-io.swarm-plan-core.path='$core'"
+timed "cargo check of the crates" cargo check --offline --target-dir "$project/target/lints" "${patches[@]}"
 cd "$work"
 
 python3 "$project/.ci/package.py" "$program" --out "$packages"
@@ -252,10 +254,10 @@ echo "the library was compiled once"
 
 if [ -n "${GATE_ALL:-}" ]; then
     cd "$project"
-    # Cargo verifies the program against the packaged core, and caches that like a published crate. A copy
+    # Cargo verifies the program against its packaged parts, and caches them like published crates. A copy
     # from an earlier run has the same version, so Cargo would use it instead of the current code.
-    rm -rf "${CARGO_HOME:-$HOME/.cargo}"/registry/{cache,src}/-*/swarm-plan-core-* \
-        "$CARGO_TARGET_DIR"/debug/build/swarm-plan-core
+    rm -rf "${CARGO_HOME:-$HOME/.cargo}"/registry/{cache,src}/-*/swarm-plan-{core,lint,project}-* \
+        "$CARGO_TARGET_DIR"/debug/build/swarm-plan-{core,lint,project}
     timed "cargo package, verified" cargo package --workspace --locked --allow-dirty
     main_job "the package for crates.io" "$CARGO_TARGET_DIR/debug/swarm-plan"
 fi

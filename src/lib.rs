@@ -124,25 +124,6 @@
 #![cfg_attr(test, expect(clippy::disallowed_methods, reason = "tests read recorded answers"))]
 
 // Each folder uses only those above it, and our own code never uses the paths of `api`. `tests/conventions/` enforces both.
-mod masking;
-
-mod deploy_tools;
-
-mod behavior;
-
-mod rules;
-
-pub mod analysis;
-
-mod repository;
-
-#[expect(clippy::disallowed_methods, reason = "requests have a time limit, and need logins")]
-mod remote;
-
-mod deploy;
-
-mod change;
-
 pub mod output;
 
 mod review;

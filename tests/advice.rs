@@ -46,7 +46,7 @@ fn plain_help_is_never_destructive() {
         ["volume rm"]
     );
     let mut wrong = Vec::new();
-    let sources = [files("src/behavior"), files("src/rules")].concat();
+    let sources = [files("src/lint/behavior"), files("src/lint/rules")].concat();
     for path in
         sources.iter().filter(|path| path.extension().is_some_and(|extension| extension == "rs"))
     {
@@ -56,16 +56,26 @@ fn plain_help_is_never_destructive() {
             );
         }
     }
-    assert!(wrong.is_empty(), "print these through an `Action` of src/rules/advice: {wrong:#?}");
+    assert!(
+        wrong.is_empty(),
+        "print these through an `Action` of src/lint/rules/advice: {wrong:#?}"
+    );
 }
 
 #[test]
 fn reports_ask_for_the_cost_of_destructive_commands() {
     let command = Regex::new(r#"Command::((remove|restart)_service|docker\([^"]*"(\w+ rm|service (rollback|scale|update)|node update))"#).unwrap();
     let asks = Regex::new(r"\.(sentence_with_caveats|if_harmless|losses)\(").unwrap();
-    let sources = ["src/analysis", "src/cli", "src/deploy", "src/lsp", "src/output", "src/review"]
-        .into_iter()
-        .flat_map(files);
+    let sources = [
+        "src/lint/analysis",
+        "src/cli",
+        "src/project/deploy",
+        "src/lsp",
+        "src/output",
+        "src/review",
+    ]
+    .into_iter()
+    .flat_map(files);
     let printing: Vec<_> = sources
         .filter(|path| {
             path.extension().is_some_and(|extension| extension == "rs")
@@ -76,7 +86,7 @@ fn reports_ask_for_the_cost_of_destructive_commands() {
     for path in printing {
         assert!(
             asks.is_match(&read(&path)),
-            "{} needs an `Action` of src/rules/advice",
+            "{} needs an `Action` of src/lint/rules/advice",
             path.display()
         );
     }

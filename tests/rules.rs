@@ -181,7 +181,8 @@ fn documented_examples_trigger_the_expected_rules() {
         for is_good in [false, true] {
             if !examples.iter().any(|(it, _)| it.is_good == is_good) {
                 let verdict = if is_good { "good" } else { "bad" };
-                writeln!(wrong, "\n{id} has no {verdict} example: see src/rules/mod.rs").unwrap();
+                writeln!(wrong, "\n{id} has no {verdict} example: see src/lint/rules/mod.rs")
+                    .unwrap();
             }
         }
         for (example, found) in examples {

@@ -191,7 +191,7 @@ jobs:
       - run: |
           python3 .ci/readme.py > "$RUNNER_TEMP/README.md"
           cp "$RUNNER_TEMP/README.md" README.md
-          for crate in swarm-plan-core swarm-plan; do
+          for crate in swarm-plan-core swarm-plan-lint swarm-plan-project swarm-plan; do
             if cargo info --registry crates-io "$crate@${GITHUB_REF_NAME#v}" > /dev/null 2>&1; then
               echo "$crate is already published"
             else

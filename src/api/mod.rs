@@ -1,8 +1,13 @@
-//! The paths of the library, apart from `analysis` and `output`. Each item is listed by name, so that nothing else is promised.
+//! The paths of the library, apart from `output`. Each item is listed by name, so that nothing else is promised.
 
 mod check_report;
 #[doc(hidden)]
 pub mod testing;
+
+/// Checks a stack. [`analyze`](analysis::analyze) prepares a deploy with Docker's defaults, and returns its findings.
+pub mod analysis {
+    pub use swarm_plan_lint::analysis::{Analysis, Request, analyze};
+}
 
 /// The nodes of a swarm, and what runs on them.
 pub mod cluster {
@@ -21,13 +26,13 @@ pub mod cluster {
 
 /// Findings and their severities.
 pub mod diagnostic {
-    pub use crate::rules::framework::diagnostic::Severity;
-    pub use crate::rules::framework::finding::Finding;
+    pub use swarm_plan_lint::rules::framework::diagnostic::Severity;
+    pub use swarm_plan_lint::rules::framework::finding::Finding;
 }
 
 /// The real file system.
 pub mod disk {
-    pub use crate::repository::disk::Disk;
+    pub use swarm_plan_project::repository::disk::Disk;
 }
 
 /// Explains the errors of Docker.
@@ -47,12 +52,12 @@ pub mod plan {
 
 /// The levels of the rules.
 pub mod settings {
-    pub use crate::analysis::settings::Levels;
+    pub use swarm_plan_lint::analysis::settings::Levels;
 }
 
 /// The old side of a comparison.
 pub mod side {
-    pub use crate::analysis::contents::running;
+    pub use swarm_plan_lint::analysis::contents::running;
 }
 
 /// Source files and locations in them.

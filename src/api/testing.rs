@@ -6,31 +6,31 @@ use std::sync::OnceLock;
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::{Problem, Stack};
+use swarm_plan_lint::deploy_tools::command::SwarmSelection;
+use swarm_plan_lint::rules::framework::collected::CollectedFindings;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::framework::rule::{Check, Options};
 use termcolor::NoColor;
 
-use crate::deploy_tools::command::SwarmSelection;
 use crate::output::{
     CheckView, PlanFormat, PlanReport, Prints, ShownSections, SwarmPlan, Swarms, WIDTH,
 };
 use crate::review::supplied;
-use crate::rules::framework::collected::CollectedFindings;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Check, Options};
 
-pub use crate::analysis::fix::{Applied, Fixed, fix};
-pub use crate::analysis::library::{Subject, analyze_all, analyze_among};
-pub use crate::analysis::settings::{Settings, parse as parse_settings};
 pub use crate::output::explain::ENTRIES;
 pub use crate::output::unified_diff::write_diff;
-pub use crate::repository::discovery::{Project, Tree, find as find_stacks};
-pub use crate::repository::disk::walk::files as walk_files;
-pub use crate::rules::framework::diagnostic::{Edit, Effect, Fix, Label, Safety};
-pub use crate::rules::framework::edit::Patch;
-pub use crate::rules::framework::found::MOST;
-pub use crate::rules::framework::rule::{Absence, Group, Preset, Rule};
-pub use crate::rules::framework::suppression::directives;
-pub use crate::rules::{BUILT_IN, GONE, GUESSING, lookup};
+pub use swarm_plan_lint::analysis::fix::{Applied, Fixed, fix};
+pub use swarm_plan_lint::analysis::library::{Subject, analyze_all, analyze_among};
+pub use swarm_plan_lint::analysis::settings::{Settings, parse as parse_settings};
+pub use swarm_plan_lint::rules::framework::diagnostic::{Edit, Effect, Fix, Label, Safety};
+pub use swarm_plan_lint::rules::framework::edit::Patch;
+pub use swarm_plan_lint::rules::framework::found::MOST;
+pub use swarm_plan_lint::rules::framework::rule::{Absence, Group, Preset, Rule};
+pub use swarm_plan_lint::rules::framework::suppression::directives;
+pub use swarm_plan_lint::rules::{BUILT_IN, GONE, GUESSING, lookup};
+pub use swarm_plan_project::repository::discovery::{Project, Tree, find as find_stacks};
+pub use swarm_plan_project::repository::disk::walk::files as walk_files;
 
 /// Runs the rules on one `problem` of the loader, and returns their findings.
 pub fn findings_of_problem(problem: &Problem, sources: &Sources) -> Vec<Finding> {

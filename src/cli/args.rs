@@ -5,11 +5,11 @@ use std::path::PathBuf;
 use clap::builder::{PathBufValueParser, TypedValueParser};
 use clap::{Args, ValueEnum};
 use swarm_plan_core::value::client::DockerClient;
+use swarm_plan_lint::deploy_tools::{DeployFlags, ResolveImage};
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::rule;
 
-use crate::deploy_tools::{DeployFlags, ResolveImage};
 use crate::output::{self, ReportFormat};
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule;
 
 /// The global options.
 #[derive(Clone, Debug, Args)]

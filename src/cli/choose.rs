@@ -5,15 +5,17 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use swarm_plan_core::value::shell;
+use swarm_plan_lint::rules::near;
+use swarm_plan_project::deploy::{self, StackDeploy};
+use swarm_plan_project::repository::discovery::{
+    Inventories, Origin, StackDefinition, is_in_label, name_of,
+};
+use swarm_plan_project::repository::disk::{self, history};
 
 use crate::cli::args::StackArgs;
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::project::{OpenProjects, SearchDepth, indexes_below};
-use crate::deploy::{self, StackDeploy};
 use crate::output::join_at_most;
-use crate::repository::discovery::{Inventories, Origin, StackDefinition, is_in_label, name_of};
-use crate::repository::disk::{self, history};
-use crate::rules::near;
 
 /// The most stacks that a message names.
 const MAX_NAMED: usize = 8;

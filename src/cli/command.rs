@@ -1,6 +1,7 @@
 //! The top-level command line and its subcommands.
 
 use clap::{Parser, Subcommand};
+use swarm_plan_lint::deploy_tools::command::Invocation;
 
 use crate::cli::add;
 use crate::cli::args::GlobalArgs;
@@ -24,7 +25,6 @@ use crate::cli::snapshot;
 use crate::cli::specs;
 use crate::cli::unused;
 use crate::cli::watch;
-use crate::deploy_tools::command::Invocation;
 
 /// Check Docker Swarm stacks before you deploy them.
 #[derive(Debug, Parser)]

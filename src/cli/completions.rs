@@ -9,13 +9,13 @@ use clap::builder::PossibleValuesParser;
 use clap::{Args, Command};
 use clap_complete::Shell;
 use clap_mangen::Man;
+use swarm_plan_lint::rules;
 
 use crate::cli::error::Error;
 use crate::cli::help;
 use crate::cli::outcome::Outcome;
 use crate::cli::schema;
 use crate::cli::terminal::Terminal;
-use crate::rules;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -6,11 +6,11 @@ use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
-use crate::deploy::StackDeploy;
-use crate::repository::discovery::{self, Tree};
-use crate::repository::disk::{self, Disk};
 use clap::{Args, ValueEnum};
 use std::path::PathBuf;
+use swarm_plan_project::deploy::StackDeploy;
+use swarm_plan_project::repository::discovery::{self, Tree};
+use swarm_plan_project::repository::disk::{self, Disk};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -5,13 +5,12 @@ use std::path::{Path, PathBuf};
 
 use thiserror::Error;
 
-use crate::deploy;
-pub(super) use crate::repository::disk::path_for_display;
-use crate::repository::disk::{self, Disk, boundary};
-use crate::rules;
 use swarm_plan_core::source::{Files, NotText, without_number};
-
-use crate::remote::engine;
+use swarm_plan_lint::rules;
+use swarm_plan_project::deploy;
+use swarm_plan_project::remote::engine;
+pub(super) use swarm_plan_project::repository::disk::path_for_display;
+use swarm_plan_project::repository::disk::{self, Disk, boundary};
 
 /// An error that stops a command. It is printed after `swarm-plan: `.
 #[derive(Debug, Error)]

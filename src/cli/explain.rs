@@ -6,6 +6,9 @@ use std::io::{self, Read};
 use swarm_plan_core::source;
 
 use serde::Serialize;
+use swarm_plan_lint::deploy_tools::command::SwarmSelection;
+use swarm_plan_lint::rules;
+use swarm_plan_project::repository::disk;
 use termcolor::WriteColor;
 
 use crate::cli::args::{GlobalArgs, ListFormat};
@@ -13,11 +16,8 @@ use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::rules as listing;
 use crate::cli::terminal::{self, Terminal};
-use crate::deploy_tools::command::SwarmSelection;
 use crate::output::explain::{Explanation, ExplanationMatch, matches};
 use crate::output::{escape_control_chars, wrap_to};
-use crate::repository::disk;
-use crate::rules;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
+use swarm_plan_project::deploy::export::Exporter;
+use swarm_plan_project::remote::engine;
 
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::{Error, path_for_display};
@@ -12,9 +14,7 @@ use crate::cli::overwrite::{self, Output};
 use crate::cli::swarm_args::EngineArgs;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{live, write};
-use crate::deploy::export::Exporter;
 use crate::output::join_abbreviated;
-use crate::remote::engine;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -3,7 +3,7 @@
 use std::io::{self, IsTerminal};
 use std::path::Path;
 
-use crate::repository::disk::history;
+use swarm_plan_project::repository::disk::history;
 
 /// Returns the suggestion, if a person reads the output and the repository around `directory` has commits.
 pub(super) fn suggestion(directory: &Path) -> Option<&'static str> {

@@ -5,15 +5,15 @@ use std::sync::Arc;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::cluster::{Cluster, Kind, Problem};
 use swarm_plan_core::source::SourceId;
+use swarm_plan_lint::behavior::traefik::polling::RunningProxies;
+use swarm_plan_lint::masking::mask::stream;
+use swarm_plan_project::deploy::{LiveSwarm, ParsedNodes};
+use swarm_plan_project::remote::engine;
 
-use crate::behavior::traefik::polling::RunningProxies;
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::swarm_args::{EngineArgs, LiveArgs};
 use crate::cli::terminal;
-use crate::deploy::{LiveSwarm, ParsedNodes};
-use crate::masking::mask::stream;
-use crate::remote::engine;
 
 /// The running swarm, if `--live` asks for it.
 pub(super) fn wanted(

@@ -3,9 +3,9 @@
 use std::env;
 
 use log::{LevelFilter, Log, Metadata, Record};
+use swarm_plan_lint::masking::escape::escape_control_chars;
 
 use crate::cli::{terminal, version};
-use crate::masking::escape::escape_control_chars;
 
 /// Turns the log on if the variable asks for it.
 pub(super) fn start() {

@@ -2,10 +2,11 @@
 
 use std::io::{self, BufReader};
 
+use swarm_plan_project::deploy::variables;
+
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
-use crate::deploy::variables;
 use crate::lsp::{self, Ending, Options};
 
 pub(super) fn run(global: &GlobalArgs) -> Result<Outcome, Error> {

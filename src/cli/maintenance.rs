@@ -1,12 +1,12 @@
 //! Simulates the maintenance of all nodes, for `plan --maintenance`.
 
 use swarm_plan_core::plan::{DisplacedTask, Service};
+use swarm_plan_lint::rules::advice::SuggestedAction;
+use swarm_plan_project::remote::engine::Session;
 
 use crate::cli::error::Error;
 use crate::cli::swarm_args::LiveArgs;
 use crate::output::{ManagerFacts, PlanFormat, SwarmMaintenance, SwarmPlan};
-use crate::remote::engine::Session;
-use crate::rules::advice::SuggestedAction;
 
 /// Plans `plan --maintenance`: the order in which to take each node of the swarm out of service, and what each step
 /// does to the services. `planned` is the swarm after the deploy.

@@ -64,14 +64,14 @@ mod write;
 use std::process::ExitCode;
 
 use clap::CommandFactory;
+use swarm_plan_project::repository::phase::Phase;
 
 use crate::cli::command::{Arguments, CliCommand};
 use crate::cli::terminal::Terminal;
-use crate::repository::phase::Phase;
 
-pub use crate::repository::disk::Disk;
 pub use error::Error;
 pub use outcome::Outcome;
+pub use swarm_plan_project::repository::disk::Disk;
 pub use version::{last_commit, set_commit};
 
 /// The exit code if a command cannot run.

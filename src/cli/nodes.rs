@@ -5,8 +5,6 @@ use swarm_plan_core::cluster::drift::drift;
 use swarm_plan_core::hidden::{self, Redactions};
 use swarm_plan_core::source::{SourceId, Sources};
 
-use crate::analysis::settings::Levels;
-use crate::analysis::verdict::{Entry, Policy};
 use crate::cli::args::{FindingsFormat, GlobalArgs, PresetArg, SeverityArg};
 use crate::cli::error::Error;
 use crate::cli::error::path_for_display;
@@ -16,21 +14,23 @@ use crate::cli::outcome::Outcome;
 use crate::cli::project::OpenProjects;
 use crate::cli::swarm_args::Compared;
 use crate::cli::terminal::{self, Terminal};
-use crate::deploy::{self, LiveSwarm, StackDeploy};
-use crate::deploy_tools::command::SuggestedCommand;
-use crate::masking::mask::stream;
 use crate::output::{
     self, CheckOptions, CheckReport, ReportFormat, ReportedStack, StackDiagnostics,
 };
-use crate::repository::discovery::SkippedInventory;
 use crate::review::verdict;
-use crate::rules;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::Group;
 use clap::{Args, Subcommand};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use swarm_plan_lint::analysis::settings::Levels;
+use swarm_plan_lint::analysis::verdict::{Entry, Policy};
+use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
+use swarm_plan_lint::masking::mask::stream;
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::framework::rule::Group;
+use swarm_plan_project::deploy::{self, LiveSwarm, StackDeploy};
+use swarm_plan_project::repository::discovery::SkippedInventory;
 
 /// The most nodes that `nodes check` lists below its findings.
 const MAX_NAMED: usize = 20;

@@ -4,6 +4,11 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use swarm_plan_core::cluster::export;
+use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
+use swarm_plan_project::deploy;
+use swarm_plan_project::deploy::inventory_update::{self, UpdateRefusal};
+use swarm_plan_project::repository::discovery::SkippedInventory;
+use swarm_plan_project::repository::disk::history;
 
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::{Error, path_for_display};
@@ -12,12 +17,7 @@ use crate::cli::project::OpenProjects;
 use crate::cli::swarm_args::{EngineArgs, Written};
 use crate::cli::terminal::Terminal;
 use crate::cli::{live, write};
-use crate::deploy;
-use crate::deploy::inventory_update::{self, UpdateRefusal};
-use crate::deploy_tools::command::SuggestedCommand;
 use crate::output;
-use crate::repository::discovery::SkippedInventory;
-use crate::repository::disk::history;
 
 /// The most inventories that an error lists.
 const MAX_NAMED: usize = 10;

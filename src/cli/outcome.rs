@@ -1,6 +1,6 @@
 //! The result of a command that ran to its end.
 
-use crate::analysis::verdict::Verdict;
+use swarm_plan_lint::analysis::verdict::Verdict;
 
 /// Whether a command found a problem, which decides the exit code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -7,15 +7,15 @@ use std::path::PathBuf;
 use std::sync::LazyLock;
 
 use clap::CommandFactory;
+use swarm_plan_lint::analysis::vocabulary::VOCABULARY;
+use swarm_plan_lint::masking::mask::stream;
+use swarm_plan_project::repository::disk::boundary::{self, NamedPaths};
+use swarm_plan_project::repository::disk::path_for_display;
 
-use crate::analysis::vocabulary::VOCABULARY;
 use crate::cli::command::{Arguments, CliCommand};
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::usage;
-use crate::masking::mask::stream;
 use crate::output::join_at_most;
-use crate::repository::disk::boundary::{self, NamedPaths};
-use crate::repository::disk::path_for_display;
 
 /// The schemas whose field names and values must survive in JSON.
 const SCHEMAS: [&str; 10] = [

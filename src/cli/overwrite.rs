@@ -4,11 +4,11 @@ use std::fs;
 use std::path::Path;
 
 use swarm_plan_core::value::sha256::sha256;
+use swarm_plan_project::deploy;
+use swarm_plan_project::deploy::export::HEADER;
+use swarm_plan_project::repository::disk::ask_git;
 
 use crate::cli::error::{Error, path_for_display};
-use crate::deploy;
-use crate::deploy::export::HEADER;
-use crate::repository::disk::ask_git;
 
 /// The start of the line of an export that shows whether the others were edited.
 const CHECKSUM: &str = "# Checksum of this export: ";

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use crate::repository::disk::{Checkout, clock, history};
+use swarm_plan_project::repository::disk::{Checkout, clock, history};
 
 /// Returns a phrase such as `planned on 2026-03-01 in the working tree of commit 3f9c21ab`.
 pub(super) fn describe(verb: &str, checkout: &Checkout) -> String {

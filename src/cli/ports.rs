@@ -6,9 +6,14 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 use swarm_plan_core::ports;
 use swarm_plan_core::swarm::spec::Specs;
+use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::outcome::DeployStatus;
+use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
+use swarm_plan_lint::rules;
+use swarm_plan_project::deploy::StackDeploy;
+use swarm_plan_project::deploy::exposed_ports::{ExposedPort, exposed_ports};
+use swarm_plan_project::deploy::judged_swarm::SwarmDeploys;
 
-use crate::analysis::not_checked::{GapKind, NotChecked};
-use crate::analysis::outcome::DeployStatus;
 use crate::cli::args::{GlobalArgs, StackArgs};
 use crate::cli::error::{self, Error};
 use crate::cli::outcome::Outcome;
@@ -17,10 +22,6 @@ use crate::cli::swarm::NodeSource;
 use crate::cli::swarm_args::LiveArgs;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{check, choose, refusal, running_stacks, swarm};
-use crate::deploy::StackDeploy;
-use crate::deploy::exposed_ports::{ExposedPort, exposed_ports};
-use crate::deploy::judged_swarm::SwarmDeploys;
-use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::finding::{FindingBlock, group_by_remedy};
 use crate::output::{
     self, Clients, Peers, PortFindings, PortsNodes, PortsReport, Rejection, ReportedFinding,
@@ -28,7 +29,6 @@ use crate::output::{
 };
 use crate::review::planned::PlannedSwarm;
 use crate::review::planned::{swarm_name, telling_file};
-use crate::rules;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -10,11 +10,11 @@ use swarm_plan_core::secret::{self, Context, Text};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::spec::{Data, Specs};
+use swarm_plan_lint::analysis::vocabulary::VOCABULARY;
+use swarm_plan_lint::masking::mask::{Mask, stream};
+use swarm_plan_project::deploy::DeployInputs;
 
-use crate::analysis::vocabulary::VOCABULARY;
 use crate::cli::args::StackArgs;
-use crate::deploy::DeployInputs;
-use crate::masking::mask::{Mask, stream};
 
 /// The mask for a printed stack.
 pub(super) struct PrintedStackMask {

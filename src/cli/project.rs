@@ -11,25 +11,25 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::{Files, SourceId, Sources};
 use swarm_plan_core::value::day::Day;
-
-use crate::analysis::not_checked::{GapKind, NotChecked, UnreadFilePart};
-use crate::analysis::settings::Mistake;
-use crate::cli::args::GlobalArgs;
-use crate::cli::error::Error;
-use crate::cli::settings_entry::SettingsEntry;
-use crate::cli::terminal;
-use crate::deploy::{self, StackDeploy};
-use crate::output::{CheckOptions, ReportFormat, StackDiagnostics};
-use crate::repository::discovery::{
+use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked, UnreadFilePart};
+use swarm_plan_lint::analysis::settings::Mistake;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::framework::invisible;
+use swarm_plan_project::deploy::{self, StackDeploy};
+use swarm_plan_project::repository::discovery::{
     self, DeployId, Failure, Inventories, Origin, Project, ProjectSettings, SettingsCache,
     SettingsFile, SkippedFile, SkippedInventory, StackDeclarations, StackDefinition, Tree,
     is_repository,
 };
-use crate::repository::disk::{Checkout, Disk, ReadAhead, Remembered};
+use swarm_plan_project::repository::disk::{Checkout, Disk, ReadAhead, Remembered};
+
+use crate::cli::args::GlobalArgs;
+use crate::cli::error::Error;
+use crate::cli::settings_entry::SettingsEntry;
+use crate::cli::terminal;
+use crate::output::{CheckOptions, ReportFormat, StackDiagnostics};
 use crate::review::supplied;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::invisible;
 
 /// The number of named files in one batch of a thread. A batch lists each directory only once.
 const BATCH_SIZE: usize = 128;

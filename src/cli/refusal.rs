@@ -7,21 +7,21 @@ use swarm_plan_core::cluster::Problem;
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack;
+use swarm_plan_lint::analysis::inventory::{is_misspelled, severity_of_mistake};
+use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::invisible::InvisibleCharacter;
+use swarm_plan_lint::rules::framework::rule::FailureScope;
+use swarm_plan_lint::rules::inventory::invalid_inventory;
+use swarm_plan_project::deploy::DeployInputs;
+use swarm_plan_project::deploy::judged_swarm::RejectedStack;
+use swarm_plan_project::deploy::rejected_files::RejectedFiles;
 use termcolor::NoColor;
 
-use crate::analysis::inventory::{is_misspelled, severity_of_mistake};
 use crate::cli::{args, terminal};
-use crate::deploy::DeployInputs;
-use crate::deploy::judged_swarm::RejectedStack;
-use crate::deploy::rejected_files::RejectedFiles;
-use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::finding::{FindingBlock, FindingLocation, group_by_remedy};
 use crate::output::{self, Rejection, ReportedFinding, StackDiagnostics};
 use crate::review::status_findings;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::invisible::InvisibleCharacter;
-use crate::rules::framework::rule::FailureScope;
-use crate::rules::inventory::invalid_inventory;
 
 /// Reports why Docker refuses a stack, and the command that shows all of its problems.
 pub(super) fn report(inputs: &DeployInputs, refused: RejectedFiles, args: &args::StackArgs) {

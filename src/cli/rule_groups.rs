@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::io;
 
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::rule::{Group, Rule};
 use termcolor::WriteColor;
 
 use crate::cli::terminal;
 use crate::output::wrap_to;
-use crate::rules;
-use crate::rules::framework::rule::{Group, Rule};
 
 const NEXT_STEPS: &str = "Run `swarm-plan rules WORD` to list a group, explain a rule, or search \
                           for a keyword. Use -v to list all rules.";

@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use clap::Args;
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_project::deploy::StackDeploy;
 
 use crate::cli::args::PresetArg;
 use crate::cli::error::Error;
 use crate::cli::rule_groups;
 use crate::cli::rules::unknown;
-use crate::deploy::StackDeploy;
-use crate::rules;
-use crate::rules::framework::diagnostic::Severity;
 
 /// The rule that `--select` always includes, because no other rule can check invalid YAML.
 const ALWAYS_SELECTED: &str = rules::id::YAML_SYNTAX;

@@ -6,9 +6,12 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 use serde::Serialize;
+use swarm_plan_lint::analysis::policy;
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::rule::{Preset, Rule};
 use termcolor::WriteColor;
 
-use crate::analysis::policy;
 use crate::cli::args::{GlobalArgs, ListFormat};
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::outcome::Outcome;
@@ -16,9 +19,6 @@ use crate::cli::project::OpenProjects;
 use crate::cli::rule_groups;
 use crate::cli::terminal::{self, Terminal};
 use crate::output::{escape_control_chars, wrap_to};
-use crate::rules;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Preset, Rule};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

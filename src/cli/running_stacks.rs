@@ -3,14 +3,15 @@
 
 use std::path::PathBuf;
 
+use swarm_plan_lint::deploy_tools::ResolveImage;
+use swarm_plan_project::deploy::StackDeploy;
+use swarm_plan_project::deploy::export::Exporter;
+
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::project::OpenProjects;
 use crate::cli::swarm_args::EngineArgs;
 use crate::cli::{live, terminal};
-use crate::deploy::StackDeploy;
-use crate::deploy::export::Exporter;
-use crate::deploy_tools::ResolveImage;
 use crate::output::join_abbreviated;
 
 /// Returns a deploy of the exported file of each running stack, or only of the stack `name`.

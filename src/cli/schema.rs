@@ -3,8 +3,8 @@
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
-use crate::rules;
 use clap::Args;
+use swarm_plan_lint::rules;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -3,11 +3,10 @@
 use std::path::PathBuf;
 
 use swarm_plan_core::source::Spanned;
-
-use crate::analysis::settings::{StackSetting, WILDCARD};
-use crate::deploy::relativize_path;
-use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
-use crate::repository::discovery::SettingsFile;
+use swarm_plan_lint::analysis::settings::{StackSetting, WILDCARD};
+use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use swarm_plan_project::deploy::relativize_path;
+use swarm_plan_project::repository::discovery::SettingsFile;
 
 /// An entry in settings that have no mistakes. Its paths are absolute.
 #[derive(Clone, Copy)]

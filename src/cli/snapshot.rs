@@ -8,9 +8,9 @@ use crate::cli::overwrite::{self, Output};
 use crate::cli::swarm_args::{EngineArgs, Written};
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
-use crate::masking::mask::stream;
 use clap::Args;
 use swarm_plan_core::private::Salt;
+use swarm_plan_lint::masking::mask::stream;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

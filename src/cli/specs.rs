@@ -10,9 +10,11 @@ use swarm_plan_core::stack::{Stack, Step};
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_core::swarm::spec::{ConfigSpec, NetworkSpec, SecretSpec, ServiceSpec};
 use swarm_plan_core::value::namespace::Namespace;
+use swarm_plan_lint::analysis::value_origin::VariableOrigins;
+use swarm_plan_lint::analysis::{ContentLoading, DeployContext, PreparedDeploy, Request, prepare};
+use swarm_plan_project::deploy::DeployInputs;
+use swarm_plan_project::deploy::rejected_files::RejectedFiles;
 
-use crate::analysis::value_origin::VariableOrigins;
-use crate::analysis::{ContentLoading, DeployContext, PreparedDeploy, Request, prepare};
 use crate::cli::args::{GlobalArgs, StackArgs};
 use crate::cli::choose;
 use crate::cli::error::Error;
@@ -21,8 +23,6 @@ use crate::cli::printed_stack::PrintedStackMask;
 use crate::cli::project::OpenProjects;
 use crate::cli::refusal;
 use crate::cli::terminal::Terminal;
-use crate::deploy::DeployInputs;
-use crate::deploy::rejected_files::RejectedFiles;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -6,16 +6,16 @@ use std::sync::Arc;
 use swarm_plan_core::cluster::{Cluster, inventory};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::source::SourceId;
+use swarm_plan_project::deploy::judged_swarm::{JudgedStack, SwarmDeploys};
+use swarm_plan_project::deploy::{
+    DeployInputs, ParseCache, StackDeploy, Workspace, neighbors, shared_simulation,
+};
 
 use crate::cli::args::{GlobalArgs, StackArgs};
 use crate::cli::error::Error;
 use crate::cli::project::OpenProjects;
 use crate::cli::swarm_args::LiveArgs;
 use crate::cli::{live, refusal};
-use crate::deploy::judged_swarm::{JudgedStack, SwarmDeploys};
-use crate::deploy::{
-    DeployInputs, ParseCache, StackDeploy, Workspace, neighbors, shared_simulation,
-};
 use crate::output::Rejection;
 use crate::review::planned::{PlannedSwarm, PlanningOptions};
 

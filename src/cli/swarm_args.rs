@@ -4,9 +4,8 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use clap::Args;
-
-use crate::deploy_tools::command::SwarmSelection;
-use crate::remote::engine::{self, ClientOptions, Target};
+use swarm_plan_lint::deploy_tools::command::SwarmSelection;
+use swarm_plan_project::remote::engine::{self, ClientOptions, Target};
 
 /// The options that select the Docker Engine.
 #[derive(Clone, Debug, Args)]

@@ -9,10 +9,10 @@ use swarm_plan_core::cluster::{TaskError, UpdateState};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::value::shared_paths::SharedPaths;
+use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use swarm_plan_lint::rules::advice::{SuggestedAction, Workload, force_restart_advice};
 
-use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::{masked_task_error, missing_tasks};
-use crate::rules::advice::{SuggestedAction, Workload, force_restart_advice};
 
 /// Returns the problems of running services that comparing specs cannot show, each as the service's name and a
 /// phrase.

@@ -6,13 +6,13 @@ use std::panic::PanicHookInfo;
 
 use anstream::stream::RawStream;
 use anstream::{AutoStream, ColorChoice};
+use swarm_plan_lint::masking::mask::stream::{self, MaskedWriter};
 use termcolor::{Ansi, ColorSpec, NoColor, WriteColor};
 use terminal_size::Width;
 
 use crate::cli::args::ColorArg;
 use crate::cli::error::Error;
 use crate::cli::version;
-use crate::masking::mask::stream::{self, MaskedWriter};
 use crate::output::{self, Signs, escape_control_chars, wrap_to};
 
 /// Standard output, with or without colors.

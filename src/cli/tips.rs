@@ -4,11 +4,11 @@ use std::path::Path;
 
 use clap::ValueEnum;
 use swarm_plan_core::value::shell;
+use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
+use swarm_plan_lint::rules;
+use swarm_plan_project::repository::disk;
 
 use crate::cli::ports::FirewallArg;
-use crate::deploy_tools::command::SuggestedCommand;
-use crate::repository::disk;
-use crate::rules;
 
 /// The commands that take stack files with `-c` only.
 const LOADING: [&str; 4] = ["config", "plan", "ports", "specs"];

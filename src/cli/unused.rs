@@ -12,6 +12,8 @@ use swarm_plan_core::stack::{Object, Step, verdict};
 use swarm_plan_core::unused::{
     BranchAdditions, Declared, MAX_BRANCH_AGE, ObjectUsers, SpareReason, Swarm, Unused, removable,
 };
+use swarm_plan_project::remote::engine::{List, Session};
+use swarm_plan_project::repository::disk::{Disk, branches, clock, is_yaml};
 
 use crate::cli::args::{GlobalArgs, ListFormat};
 use crate::cli::error::Error;
@@ -20,8 +22,6 @@ use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::swarm_args::EngineArgs;
 use crate::cli::terminal::{self, Terminal};
 use crate::output::UnusedReport;
-use crate::remote::engine::{List, Session};
-use crate::repository::disk::{Disk, branches, clock, is_yaml};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -54,7 +54,7 @@ pub(super) fn run(
     let target = args.engine.target()?;
     let mut session = Session::open(&target)?;
     let place = target.to_string();
-    if crate::remote::engine::may_hide_objects(&place) {
+    if swarm_plan_project::remote::engine::may_hide_objects(&place) {
         terminal::complain(
             "Portainer can hide services from you, and they might use the listed objects; check \
              with an administrator's API key before you remove anything",

@@ -3,10 +3,13 @@
 use std::fs;
 use std::path::Path;
 
+use swarm_plan_lint::masking::mask::stream;
+use swarm_plan_project::repository::disk::write::for_owner;
+
 use crate::cli::error::Error;
-use crate::masking::mask::stream;
-use crate::repository::disk::write::for_owner;
-pub(super) use crate::repository::disk::write::{check_inside, create, derived, public, replace};
+pub(super) use swarm_plan_project::repository::disk::write::{
+    check_inside, create, derived, public, replace,
+};
 
 /// Writes a report that only its owner can read, without the values of secret variables. Replaces an
 /// existing file.

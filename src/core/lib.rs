@@ -1,8 +1,8 @@
 //! A model of what Docker and SwarmKit do with a stack. It computes data, including Docker's own
-//! messages, and leaves rules and reports to the main crate.
+//! messages, and leaves rules and reports to the other crates.
 //!
-//! Depend on [swarm-plan](https://crates.io/crates/swarm-plan) instead, which re-exports these
-//! modules. This crate is separate so that the two can compile in parallel.
+//! Depend on [swarm-plan](https://crates.io/crates/swarm-plan) instead, which exports the stable names. This crate is
+//! separate so that no compiler process needs much memory.
 
 #![cfg_attr(test, expect(clippy::disallowed_methods, reason = "tests read recorded answers"))]
 

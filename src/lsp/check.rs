@@ -7,23 +7,23 @@ use std::sync::{Arc, OnceLock};
 use swarm_plan_core::hidden::MaskingClues;
 use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_lint::analysis::Analysis;
+use swarm_plan_lint::analysis::vocabulary::VOCABULARY;
+use swarm_plan_lint::masking::mask::Mask;
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::framework::rule::Check;
+use swarm_plan_project::deploy::DeployInputs;
+use swarm_plan_project::deploy::report::{Baseline, StackReport};
+use swarm_plan_project::repository::disk::{AccessRecord, RecordingFiles};
+use swarm_plan_project::repository::phase::Phase;
 
-use crate::analysis::Analysis;
-use crate::analysis::vocabulary::VOCABULARY;
-use crate::deploy::DeployInputs;
-use crate::deploy::report::{Baseline, StackReport};
 use crate::lsp::commit::{self, SinceLastCommit};
 use crate::lsp::convert::normalize_path;
 use crate::lsp::files::EditorFiles;
 use crate::lsp::neighbors::RelatedStacks;
 use crate::lsp::placement::{self, PlacementSummary};
 use crate::lsp::project::{CheckJob, ProjectCache};
-use crate::masking::mask::Mask;
-use crate::repository::disk::{AccessRecord, RecordingFiles};
-use crate::repository::phase::Phase;
-use crate::rules;
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::Check;
 
 /// The inputs of a deploy at one moment, with the result of checking them.
 #[derive(Debug)]

@@ -6,11 +6,11 @@ use std::time::Duration;
 
 use gen_lsp_types::Uri;
 use serde_json::{Map, Value};
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::rule::Rule;
 
 use crate::lsp::convert::{ColumnEncoding, path_of, uri_of};
 use crate::lsp::diagnostics;
-use crate::rules;
-use crate::rules::framework::rule::Rule;
 
 /// The default and the maximum of the `diagnosticDelay` setting.
 const DEFAULT_DELAY: Duration = Duration::from_millis(1500);

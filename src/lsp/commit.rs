@@ -8,22 +8,22 @@ use std::sync::{Arc, Mutex, OnceLock};
 use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
+use swarm_plan_lint::analysis::PreparationDepth;
+use swarm_plan_lint::behavior::traefik::route_change::OtherStacks;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::framework::finding::FindingOrigin;
+use swarm_plan_project::change::consequences;
+use swarm_plan_project::change::earlier::EarlierProject;
+use swarm_plan_project::change::excuses::unexcused_rejections;
+use swarm_plan_project::change::old_state::{OldFiles, OldState};
+use swarm_plan_project::deploy::footprint::LoadedStack;
+use swarm_plan_project::deploy::{InputError, SharedFileSource, StackDeploy};
+use swarm_plan_project::repository::discovery::{Project, is_repository, root_of};
+use swarm_plan_project::repository::disk::{AccessRecord, Disk, FileAccess, Head, RecordingFiles};
 
-use crate::analysis::PreparationDepth;
-use crate::behavior::traefik::route_change::OtherStacks;
-use crate::change::consequences;
-use crate::change::earlier::EarlierProject;
-use crate::change::excuses::unexcused_rejections;
-use crate::change::old_state::{OldFiles, OldState};
-use crate::deploy::footprint::LoadedStack;
-use crate::deploy::{InputError, SharedFileSource, StackDeploy};
 use crate::lsp::check::CheckSnapshot;
 use crate::lsp::lock;
 use crate::lsp::project::{CheckJobKey, ProjectCache};
-use crate::repository::discovery::{Project, is_repository, root_of};
-use crate::repository::disk::{AccessRecord, Disk, FileAccess, Head, RecordingFiles};
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::finding::FindingOrigin;
 
 /// How a stack relates to the last commit.
 #[derive(Debug)]
@@ -262,8 +262,9 @@ fn different(snapshot: &CheckSnapshot, old: Arc<OldState>) -> SinceLastCommit {
         let is_cause = |known: &Finding| {
             known.is_certain && known.route_faults.iter().any(|it| new.route_faults.contains(it))
         };
-        let is_explained =
-            || new.rule == crate::rules::id::ROUTE_REMOVED && checked.iter().any(is_cause);
+        let is_explained = || {
+            new.rule == swarm_plan_lint::rules::id::ROUTE_REMOVED && checked.iter().any(is_cause)
+        };
         new.origin == FindingOrigin::Change
             && !is_explained()
             && !checked.iter().any(|it| it.is_at_place_of(new))

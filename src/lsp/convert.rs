@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use gen_lsp_types::{Position, Range as LspRange, Uri};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
-pub(super) use crate::repository::disk::normalize_path;
+pub(super) use swarm_plan_project::repository::disk::normalize_path;
 
 /// The unit in which a client counts columns.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

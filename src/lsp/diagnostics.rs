@@ -8,21 +8,21 @@ use gen_lsp_types::{
     DiagnosticSeverity, DiagnosticTag, Location, Message, Range, Uri,
 };
 use swarm_plan_core::source::{SourceId, Span};
+use swarm_plan_lint::analysis::settings::Mistake;
+use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::framework::rule::Mark;
+use swarm_plan_project::change::age;
+use swarm_plan_project::deploy::report::RepositoryReport;
+use swarm_plan_project::repository::discovery::{Project, SettingsFile};
 
-use crate::analysis::settings::Mistake;
-use crate::change::age;
-use crate::deploy::report::RepositoryReport;
-use crate::deploy_tools::command::SuggestedCommand;
 use crate::lsp::check::CheckSnapshot;
 use crate::lsp::client::EditorClient;
 use crate::lsp::convert::LineStarts;
 use crate::lsp::files::EditorFiles;
 use crate::lsp::project::missing;
-use crate::repository::discovery::{Project, SettingsFile};
-use crate::rules;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::Mark;
 
 /// Diagnostics grouped by file.
 pub(super) type DiagnosticsByFile = BTreeMap<PathBuf, Vec<LspDiagnostic>>;

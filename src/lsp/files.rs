@@ -7,10 +7,10 @@ use std::sync::Arc;
 
 use gen_lsp_types::TextDocumentContentChangeEvent;
 use swarm_plan_core::source::{FileKind, Files};
+use swarm_plan_project::repository::disk::{Disk, RecordingFiles};
 
 use crate::lsp::burst::EditBurst;
 use crate::lsp::convert::{ColumnEncoding, LineStarts, normalize_path};
-use crate::repository::disk::{Disk, RecordingFiles};
 
 /// A document that is open in the editor.
 #[derive(Clone, Debug)]

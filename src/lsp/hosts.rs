@@ -6,10 +6,10 @@ use std::path::{Path, PathBuf};
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::neighborhood::StackName;
+use swarm_plan_lint::analysis;
+use swarm_plan_lint::behavior::calls::{NameKind, ServiceCall, ServiceId};
+use swarm_plan_project::deploy::{StackDeploy, Workspace};
 
-use crate::analysis;
-use crate::behavior::calls::{NameKind, ServiceCall, ServiceId};
-use crate::deploy::{StackDeploy, Workspace};
 use crate::lsp::convert::normalize_path;
 use crate::lsp::neighbors::RelatedStacks;
 use crate::lsp::server::Server;

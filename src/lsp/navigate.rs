@@ -9,8 +9,8 @@ use gen_lsp_types::{
     DefinitionParams, DocumentHighlight, DocumentHighlightKind, DocumentHighlightParams, Location,
     ReferenceParams, TextDocumentPositionParams,
 };
+use swarm_plan_lint::behavior::calls::ServiceId;
 
-use crate::behavior::calls::ServiceId;
 use crate::lsp::convert::{LineStarts, path_of};
 use crate::lsp::hosts::{HostMention, StacksAroundFile};
 use crate::lsp::hover::variable;

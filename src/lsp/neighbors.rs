@@ -5,16 +5,16 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
 
 use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_lint::behavior::subject::FindingSubject;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::{Finding, FindingOrigin};
+use swarm_plan_lint::rules::framework::rule::FailureScope;
+use swarm_plan_project::deploy::report::StackReport;
+use swarm_plan_project::deploy::{StackDeploy, Workspace, neighbors};
 
-use crate::behavior::subject::FindingSubject;
-use crate::deploy::report::StackReport;
-use crate::deploy::{StackDeploy, Workspace, neighbors};
 use crate::lsp::files::EditorFiles;
 use crate::lsp::lock;
 use crate::lsp::project::{CheckJob, CheckJobKey, ProjectCache};
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, FindingOrigin};
-use crate::rules::framework::rule::FailureScope;
 
 /// The stacks of a project, each with its neighbors and its place in a swarm.
 #[derive(Debug, Default)]

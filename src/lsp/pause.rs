@@ -11,9 +11,9 @@ use std::time::{Duration, Instant};
 use gen_lsp_types::Diagnostic;
 use serde_json::Value;
 use swarm_plan_core::source::SourceId;
+use swarm_plan_lint::analysis::settings;
 use toml::de::DeTable;
 
-use crate::analysis::settings;
 use crate::lsp::burst::EditBurst;
 use crate::lsp::files::OpenDocument;
 use crate::lsp::project::DocumentRole;

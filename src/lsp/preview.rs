@@ -7,19 +7,19 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::diff::{Reach, Stage};
 use swarm_plan_core::stack::verdict;
+use swarm_plan_lint::analysis;
+use swarm_plan_lint::analysis::PlanRequest;
+use swarm_plan_lint::deploy_tools::command::SwarmSelection;
+use swarm_plan_lint::rules::framework::rule::FailureScope;
+use swarm_plan_project::change::old_state::OldState;
+use swarm_plan_project::deploy::DeployInputs;
 
-use crate::analysis;
-use crate::analysis::PlanRequest;
-use crate::change::old_state::OldState;
-use crate::deploy::DeployInputs;
-use crate::deploy_tools::command::SwarmSelection;
 use crate::lsp::check::CheckSnapshot;
 use crate::lsp::commit::SinceLastCommit;
 use crate::lsp::placement::{self, PlacementSummary};
 use crate::lsp::swarm::RunningSwarm;
 use crate::output::ReviewedComparison;
 use crate::review::compare::{ComparisonOptions, compare};
-use crate::rules::framework::rule::FailureScope;
 
 /// The predicted result of deploying a stack, as shown in code lenses, inlay hints and hovers.
 #[derive(Debug, Default)]

@@ -7,24 +7,24 @@ use std::sync::{Arc, Mutex, OnceLock};
 use swarm_plan_core::source::{Files, SourceId};
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::yaml;
+use swarm_plan_lint::analysis::settings::Mistake;
+use swarm_plan_project::deploy::report::Baseline;
+use swarm_plan_project::deploy::{DeploySource, ParseCache, RunOptions};
+use swarm_plan_project::deploy::{SharedFileSource, StackDeploy, Workspace};
+use swarm_plan_project::repository::discovery::{
+    DeployId, Inventories, Project, ProjectSettings, SettingsFile, StackDefinition, Tree,
+    is_named_inventory, is_repository, root_of,
+};
+use swarm_plan_project::repository::disk::discover;
+use swarm_plan_project::repository::disk::{self, Disk, FileAccess, Head};
 
-use crate::analysis::settings::Mistake;
-use crate::deploy::report::Baseline;
-use crate::deploy::{DeploySource, ParseCache, RunOptions};
-use crate::deploy::{SharedFileSource, StackDeploy, Workspace};
 use crate::lsp::commit::{LastCommits, OldStates};
 use crate::lsp::convert::normalize_path;
 use crate::lsp::files::{EditorFiles, OpenDocument, SeenDisk};
 use crate::lsp::{lock, neighbors};
 use crate::output::in_saved_form;
-use crate::repository::discovery::{
-    DeployId, Inventories, Project, ProjectSettings, SettingsFile, StackDefinition, Tree,
-    is_named_inventory, is_repository, root_of,
-};
-use crate::repository::disk::discover;
-use crate::repository::disk::{self, Disk, FileAccess, Head};
 
-pub(super) use crate::repository::discovery::NAME as SETTINGS;
+pub(super) use swarm_plan_project::repository::discovery::NAME as SETTINGS;
 
 /// A stack to check, or an inventory to check without a stack.
 #[derive(Clone, Debug)]

@@ -7,13 +7,13 @@ use std::time::Instant;
 
 use gen_lsp_types::{Diagnostic, PublishDiagnosticsParams};
 use serde_json::Value;
+use swarm_plan_project::repository::discovery::SettingsFile;
 
 use crate::lsp::diagnostics::{self, DiagnosticsByFile};
 use crate::lsp::files::{EditorFiles, OpenDocument};
 use crate::lsp::project::{CheckJob, CheckJobKey, DocumentRole};
 use crate::lsp::server::Server;
 use crate::lsp::worker::{CheckRequest, FinishedCheck};
-use crate::repository::discovery::SettingsFile;
 
 /// The diagnostics that the client has received, and those that it waits for.
 #[derive(Debug, Default)]

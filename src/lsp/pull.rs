@@ -6,12 +6,12 @@ use std::time::Instant;
 
 use gen_lsp_types::{Diagnostic, DocumentDiagnosticParams, TextDocumentContentParams};
 use serde_json::{Value, json};
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::rule::Rule;
 
 use crate::lsp::convert::path_of;
 use crate::lsp::diagnostics;
 use crate::lsp::server::Server;
-use crate::rules;
-use crate::rules::framework::rule::Rule;
 
 /// Handles `textDocument/diagnostic`.
 pub(super) fn document(server: &mut Server, params: &DocumentDiagnosticParams) -> Value {

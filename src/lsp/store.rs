@@ -10,6 +10,9 @@ use gen_lsp_types::{Code, Diagnostic, DiagnosticSeverity};
 use swarm_plan_core::source::{Files, SourceId};
 use swarm_plan_core::stack::keys;
 use swarm_plan_core::yaml;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_project::repository::discovery::{Completeness, UNKNOWN_BASE, with_base};
+use swarm_plan_project::repository::disk::discover::{self, Kind};
 
 use crate::lsp::check::{self, CheckSnapshot, SharedSnapshot};
 use crate::lsp::files::{EditorFiles, OpenDocument};
@@ -18,9 +21,6 @@ use crate::lsp::server::Server;
 use crate::lsp::trees::ParsedStackFile;
 use crate::lsp::typing::{ChangedLines, hides_change, hides_part, is_half_typed};
 use crate::lsp::{diagnostics, unfinished};
-use crate::repository::discovery::{Completeness, UNKNOWN_BASE, with_base};
-use crate::repository::disk::discover::{self, Kind};
-use crate::rules::framework::diagnostic::Severity;
 
 /// Why the stored check of a stack is out of date.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

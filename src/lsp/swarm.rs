@@ -7,10 +7,10 @@ use std::time::{Duration, Instant};
 
 use swarm_plan_core::cluster::{Cluster, inventory};
 use swarm_plan_core::source::SourceId;
+use swarm_plan_project::change::old_state::OldState;
+use swarm_plan_project::remote::engine::{self, DockerClientEnv, Target};
 
-use crate::change::old_state::OldState;
 use crate::lsp::lock;
-use crate::remote::engine::{self, DockerClientEnv, Target};
 
 /// The nodes and the services of the running swarm.
 #[derive(Debug)]

@@ -7,10 +7,10 @@ use std::path::{Path, PathBuf};
 use swarm_plan_core::image::traefik::{TraefikKey, TraefikKeyType, TraefikValueKind};
 use swarm_plan_core::source::{SourceId, Span};
 use swarm_plan_core::stack::Stack;
-
-use crate::behavior::traefik::{
+use swarm_plan_lint::behavior::traefik::{
     self, ProxyView, TraefikLocation, TraefikProtocol, TraefikSection, matchers,
 };
+
 use crate::lsp::cursor;
 use crate::lsp::hosts::StacksAroundFile;
 use crate::lsp::server::Server;

@@ -3,9 +3,9 @@
 use std::ops::Range;
 
 use swarm_plan_core::yaml::Node;
+use swarm_plan_lint::rules;
 
 use crate::lsp::check::CheckSnapshot;
-use crate::rules;
 
 /// Returns whether exactly one file has changed, and only within one entry such as a line or a
 /// service. The user is probably still typing such a change.

@@ -7,6 +7,8 @@ use serde_json::Value;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::keys::{NEWEST, Shape, shapes};
 use swarm_plan_core::yaml;
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
 
 use crate::lsp::burst::{EditBurst, is_same_finding};
 use crate::lsp::complete::words;
@@ -14,8 +16,6 @@ use crate::lsp::cursor::{self, CursorContext, ExpectedElement};
 use crate::lsp::files::OpenDocument;
 use crate::lsp::project::DocumentRole;
 use crate::lsp::{anchors, diagnostics, schema, toml};
-use crate::rules;
-use crate::rules::framework::diagnostic::Severity;
 
 /// What an editor inserts behind the cursor.
 const CLOSERS: [char; 4] = ['"', '\'', ']', '}'];

@@ -12,11 +12,11 @@ use gen_lsp_types::DidChangeWatchedFilesParams;
 use rustc_hash::FxHashSet;
 use serde_json::{Value, json};
 use swarm_plan_core::source::Files;
+use swarm_plan_project::repository::disk::{Disk, FileAccess, Head};
 
 use crate::lsp::convert::{normalize_path, path_of, uri_of};
 use crate::lsp::server::Server;
 use crate::lsp::sync::PAUSE;
-use crate::repository::disk::{Disk, FileAccess, Head};
 
 /// The protocol's bits for the events of created and deleted files.
 const CREATED_OR_DELETED: u8 = 0b101;

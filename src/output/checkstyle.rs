@@ -5,12 +5,12 @@ use std::io;
 
 use indexmap::IndexMap;
 use quick_xml::Writer;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use termcolor::WriteColor;
 
 use crate::output::check::ListedFinding;
 use crate::output::xml::{self, fit};
 use crate::output::{CheckReport, place};
-use crate::rules::framework::diagnostic::Severity;
 
 pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
     let mut by_file: IndexMap<_, Vec<_>> = IndexMap::new();

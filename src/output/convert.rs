@@ -7,13 +7,13 @@ use indexmap::IndexMap;
 use serde::Serialize;
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::source::Sources;
+use swarm_plan_lint::deploy_tools::convert::{Conversion, ConversionNote, ConversionNoteKind};
+use swarm_plan_lint::masking::escape::write_json;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use termcolor::{Color, ColorSpec, WriteColor};
 
-use crate::deploy_tools::convert::{Conversion, ConversionNote, ConversionNoteKind};
-use crate::masking::escape::write_json;
 use crate::output::json::{RangeJson, range};
 use crate::output::{escape_control_chars, place, wrap_to};
-use crate::rules::framework::diagnostic::Severity;
 
 const SCHEMA: &str = "swarm-plan/convert/1";
 

@@ -9,15 +9,15 @@ use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::cluster::TaskError;
 use swarm_plan_core::value::shared_paths::SharedPaths;
 use swarm_plan_core::watch::{Cause, EndedServer, HealthFailure, Progress, ProgressDetails};
+use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use swarm_plan_lint::rules::advice::{SuggestedAction, Workload};
 
-use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::explain::{log_command, matches};
 use crate::output::plan::{NodeRefusal, TerminalPage};
 use crate::output::text::{comma_list_abbreviated, join_with_and};
 use crate::output::watch::release::WatchedRelease;
 use crate::output::watch::undo::SwarmState;
 use crate::output::watch::without_secrets;
-use crate::rules::advice::{SuggestedAction, Workload};
 
 /// An error with more characters than this is printed in full only once.
 const LONG_ERROR: usize = 100;

@@ -4,14 +4,14 @@ use std::hash::Hash;
 
 use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plural::format_count;
+use swarm_plan_lint::analysis::not_checked::{GapKind, GapWeight, NotChecked};
+use swarm_plan_lint::rules::RuleTopic;
+use swarm_plan_lint::rules::framework::change::ChangeDoubt;
+use swarm_plan_lint::rules::framework::unchecked_reason::UncheckedReason;
 
-use crate::analysis::not_checked::{GapKind, GapWeight, NotChecked};
 use crate::output::not_checked::advice_for_files;
 use crate::output::plan::capitalized;
 use crate::output::text::{join_abbreviated, join_with_and};
-use crate::rules::RuleTopic;
-use crate::rules::framework::change::ChangeDoubt;
-use crate::rules::framework::unchecked_reason::UncheckedReason;
 
 /// The most reasons for which files were not checked, and the most other doubts.
 const MAX_DOUBTS: usize = 4;

@@ -4,10 +4,9 @@
 use std::ops::Range;
 
 use swarm_plan_core::source::{Source, Span};
+use swarm_plan_lint::masking::escape;
+use swarm_plan_lint::masking::mask::stream;
 use unicode_width::UnicodeWidthChar;
-
-use crate::masking::escape;
-use crate::masking::mask::stream;
 
 /// A source line that is ready to be printed.
 #[derive(Debug)]

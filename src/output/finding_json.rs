@@ -1,10 +1,10 @@
 //! A finding in the JSON of `diff` and `plan`.
 
 use serde::{Serialize, Serializer};
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
 
 use crate::output::ReportedFinding;
-use crate::rules;
-use crate::rules::framework::diagnostic::Severity;
 
 /// A finding that affects the verdict on a deploy.
 #[derive(Clone, Debug, Serialize)]

@@ -2,12 +2,12 @@
 //! its rule, file, service and enclosing keys.
 
 use rustc_hash::FxHashMap;
+use swarm_plan_lint::behavior::subject::FindingSubject;
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::finding::Finding;
 
-use crate::behavior::subject::FindingSubject;
 use crate::output::outline::Outlines;
 use crate::output::{CheckReport, StackDiagnostics};
-use crate::rules;
-use crate::rules::framework::finding::Finding;
 
 /// The fingerprints of one stack's findings.
 #[derive(Debug, Default)]

@@ -3,14 +3,14 @@
 use std::fmt::Write;
 use std::io;
 
+use swarm_plan_lint::masking::escape::escape_within_lines;
+use swarm_plan_lint::masking::mask::stream;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::is_unchecked_input;
 use termcolor::WriteColor;
 
-use crate::masking::escape::escape_within_lines;
-use crate::masking::mask::stream;
 use crate::output::{CheckReport, StackDiagnostics, escape_control_chars, place};
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
-use crate::rules::is_unchecked_input;
 
 /// Writes the worst findings first, because GitHub shows only ten annotations of each level.
 pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {

@@ -4,14 +4,14 @@ use std::borrow::Cow;
 use std::io;
 
 use serde::Serialize;
+use swarm_plan_lint::masking::escape::write_json;
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::framework::rule::Group;
 use termcolor::WriteColor;
 
-use crate::masking::escape::write_json;
 use crate::output::{CheckReport, StackDiagnostics, place};
-use crate::rules;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::Group;
 
 #[derive(Serialize)]
 struct Issue<'a> {

@@ -6,19 +6,19 @@ use std::io;
 use serde::Serialize;
 use termcolor::WriteColor;
 
-use crate::analysis::not_checked::NotChecked;
 use crate::output::conflict_fingerprint;
 #[cfg(test)]
 use crate::output::schema;
-use crate::rules::framework::diagnostic::{Safety, Severity};
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::identity::SavedSubject;
-use crate::rules::framework::rule::FailureScope;
 use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::masking::escape::write_json;
+use swarm_plan_lint::rules::framework::diagnostic::{Safety, Severity};
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::framework::identity::SavedSubject;
+use swarm_plan_lint::rules::framework::rule::FailureScope;
+use swarm_plan_project::repository::discovery::DeployEvidence;
 
-use crate::masking::escape::write_json;
 use crate::output::{CheckReport, CheckScope, StackDescription, StackDiagnostics, place};
-use crate::repository::discovery::DeployEvidence;
 
 const SCHEMA: &str = "swarm-plan/check/1";
 

@@ -7,13 +7,13 @@ use std::io;
 use indexmap::IndexMap;
 use quick_xml::Writer;
 use quick_xml::events::BytesText;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::framework::suppression::Silenced;
 use termcolor::WriteColor;
 
 use crate::output::xml::{self, fit, fit_lines};
 use crate::output::{CheckReport, StackDiagnostics, place};
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::suppression::Silenced;
 
 /// The reported and the suppressed findings of one file.
 #[derive(Default)]

@@ -6,13 +6,13 @@ use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::private::PrivateText;
 use swarm_plan_core::secret;
 use swarm_plan_core::source::{SourceId, Sources, Span};
+use swarm_plan_lint::analysis::vocabulary::VOCABULARY;
+use swarm_plan_lint::masking::mask::Mask;
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::framework::suppression::Silenced;
 
-use crate::analysis::vocabulary::VOCABULARY;
-use crate::masking::mask::Mask;
 use crate::output::{ReportedFinding, StackDiagnostics};
-use crate::rules;
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::suppression::Silenced;
 
 /// The findings of a stack with its secrets masked.
 pub(super) struct MaskedFindings {

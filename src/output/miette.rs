@@ -39,13 +39,13 @@ use swarm_plan_core::source::{SourceId, Sources, Span};
 use swarm_plan_core::stack::environment::Environment;
 
 use ::miette::{Diagnostic, LabeledSpan, NamedSource, Severity, SourceCode};
+use swarm_plan_lint::analysis::Analysis;
+use swarm_plan_lint::masking::escape;
+use swarm_plan_lint::masking::escape::escape_within_lines;
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::{diagnostic, finding};
 
-use crate::analysis::Analysis;
-use crate::masking::escape;
-use crate::masking::escape::escape_within_lines;
 use crate::output::{StackDiagnostics, escape_control_chars, mask};
-use crate::rules;
-use crate::rules::framework::{diagnostic, finding};
 
 /// The text of a file, with stars for its secrets.
 type Text = NamedSource<Arc<str>>;
@@ -188,10 +188,11 @@ mod tests {
     use swarm_plan_core::hidden::Redactions;
     use swarm_plan_core::source::{Sources, Span};
 
+    use swarm_plan_lint::rules::framework::diagnostic::Severity;
+    use swarm_plan_lint::rules::framework::finding::Finding;
+
     use super::of;
     use crate::output::StackDiagnostics;
-    use crate::rules::framework::diagnostic::Severity;
-    use crate::rules::framework::finding::Finding;
 
     #[test]
     fn miette_prints_all_spans_and_masks_secrets() {

@@ -58,11 +58,9 @@ use std::path::Path;
 
 use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::source::{Columns, Sources, Span};
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::framework::suppression::Silenced;
 
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::suppression::Silenced;
-
-pub(crate) use crate::masking::escape::escape_control_chars;
 pub use check::view::{CheckFormat, CheckView};
 pub(crate) use check::{
     CheckOptions, CheckReport, CheckScope, ReportFormat, ReportedDeploy, ReportedStack, Secrets,
@@ -96,6 +94,7 @@ pub(crate) use saved_findings::in_saved_form;
 pub(crate) use service_note::missing_tasks;
 pub(crate) use status_symbols::{Signs, StatusSymbol};
 pub(crate) use summary::{ChangeOmissions, Corrections, OldFailure};
+pub(crate) use swarm_plan_lint::masking::escape::escape_control_chars;
 pub(crate) use swarm_report::{Rejection, SwarmSection, Swarms};
 pub(crate) use text::{join_abbreviated, join_at_most, wrap_to};
 pub(crate) use unified_diff::starred;

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::plural::plural;
 use swarm_plan_core::source::Sources;
+use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
 
-use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::output::text::join_with_and;
 
 /// The kinds of inputs that must exist before a deploy.

@@ -4,17 +4,17 @@ use std::borrow::Cow;
 use std::ops::Deref;
 
 use swarm_plan_core::plan::{Cause, Plan, Problem};
+use swarm_plan_lint::analysis::outcome;
+use swarm_plan_lint::analysis::verdict::{Entry, ProblemAssessment};
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::duplicates::CopyKeys;
+use swarm_plan_lint::rules::framework::finding::{Finding, NoteRole};
+use swarm_plan_lint::rules::framework::identity::FindingIdentity;
+use swarm_plan_lint::rules::framework::rule::{Check, FailureScope, Group};
 
-use crate::analysis::outcome;
-use crate::analysis::verdict::{Entry, ProblemAssessment};
 use crate::output::finding::{FindingBlock, FindingLocation, IgnoreHint, OwnNames};
 use crate::output::fingerprint;
 use crate::output::status_symbols::StatusSymbol;
-use crate::rules;
-use crate::rules::framework::duplicates::CopyKeys;
-use crate::rules::framework::finding::{Finding, NoteRole};
-use crate::rules::framework::identity::FindingIdentity;
-use crate::rules::framework::rule::{Check, FailureScope, Group};
 
 /// A finding that affects the verdict on a deploy, with its location resolved so that a report needs no sources.
 ///

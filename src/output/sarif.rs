@@ -5,17 +5,17 @@ use std::io;
 use indexmap::IndexMap;
 use serde_json::{Map, Value, json};
 use swarm_plan_core::source::{Columns, SourceId, Span};
+use swarm_plan_lint::masking::escape::escape_within_lines;
+use swarm_plan_lint::masking::escape::write_json;
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::diagnostic::{Fix, Severity};
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::framework::rule::Group;
 use termcolor::WriteColor;
 
-use crate::masking::escape::escape_within_lines;
-use crate::masking::escape::write_json;
 use crate::output::outline::Outlines;
 use crate::output::uri::encoded;
 use crate::output::{CheckReport, StackDiagnostics, escape_control_chars};
-use crate::rules;
-use crate::rules::framework::diagnostic::{Fix, Severity};
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::Group;
 
 const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 

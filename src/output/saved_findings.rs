@@ -2,9 +2,10 @@
 
 use std::path::Path;
 
-use crate::analysis::verdict::Verdict;
-use crate::deploy::full_path;
-use crate::deploy::report::{SavedFinding, StackReport};
+use swarm_plan_lint::analysis::verdict::Verdict;
+use swarm_plan_project::deploy::full_path;
+use swarm_plan_project::deploy::report::{SavedFinding, StackReport};
+
 use crate::output::conflict_fingerprint;
 use crate::output::{CheckOptions, CheckReport, ReportedStack, StackDiagnostics, place};
 

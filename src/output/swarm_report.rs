@@ -6,11 +6,11 @@ use std::io::{self, Write};
 
 use serde_json::Value;
 use swarm_plan_core::plural::format_count;
+use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::analysis::outcome::DeployStatus;
+use swarm_plan_lint::masking::escape::write_json;
 use termcolor::{ColorSpec, NoColor, WriteColor};
 
-use crate::analysis::not_checked::NotChecked;
-use crate::analysis::outcome::DeployStatus;
-use crate::masking::escape::write_json;
 use crate::output::finding::{FindingBlock, drop_repeated_notes, group_by_remedy};
 use crate::output::links::WebLinks;
 use crate::output::markdown::{escape_markdown, message_to_markdown};

@@ -4,11 +4,10 @@ use std::io;
 
 use similar::{DiffOp, DiffTag};
 use swarm_plan_core::source::{SourceId, Sources, Span};
+use swarm_plan_lint::masking::escape;
+use swarm_plan_lint::masking::mask::stream;
+use swarm_plan_lint::rules::framework::edit::lines::{lines, steps};
 use termcolor::{Color, ColorSpec, WriteColor};
-
-use crate::masking::escape;
-use crate::masking::mask::stream;
-use crate::rules::framework::edit::lines::{lines, steps};
 
 /// The number of unchanged lines around each change.
 const CONTEXT: usize = 3;

@@ -7,17 +7,17 @@ use std::io;
 use serde::Serialize;
 use termcolor::WriteColor;
 
-use crate::analysis::outcome::DeployStatus;
-use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::plan::TerminalPage;
 #[cfg(test)]
 use crate::output::schema;
-use crate::rules::advice::SuggestedAction;
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::unused::{MIN_AGE, ObjectUsers, SpareReason, Unused};
+use swarm_plan_lint::analysis::outcome::DeployStatus;
+use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use swarm_plan_lint::masking::escape::write_json;
+use swarm_plan_lint::rules::advice::SuggestedAction;
 
-use crate::masking::escape::write_json;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::text::{join_abbreviated, join_abbreviated_with_or, join_with_and};
 

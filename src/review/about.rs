@@ -2,9 +2,10 @@
 
 use std::path::PathBuf;
 
-use crate::deploy::StackDeploy;
+use swarm_plan_project::deploy::StackDeploy;
+use swarm_plan_project::repository::discovery::{DeployEvidence, Origin};
+
 use crate::output::StackDescription;
-use crate::repository::discovery::{DeployEvidence, Origin};
 
 /// Returns the description of a stack in reports.
 pub(crate) fn describe(deploy: &StackDeploy) -> StackDescription {

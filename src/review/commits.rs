@@ -2,12 +2,13 @@
 
 use std::cmp::Reverse;
 
-use crate::analysis::verdict::Effect;
+use swarm_plan_lint::analysis::verdict::Effect;
+use swarm_plan_lint::rules::{RuleTopic, id};
+
 use crate::output::{
     ComparedChange, DeployLikelihood, JudgedCommit, Problem, ReportOptions, StackState,
 };
 use crate::review::verdict;
-use crate::rules::{RuleTopic, id};
 
 /// Judges the `change` of one commit twice: with all that its deploy runs into, and without inherited problems, so that
 /// one broken commit is not blamed on all the commits after it.

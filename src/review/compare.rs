@@ -6,25 +6,28 @@ use std::path::PathBuf;
 use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
+use swarm_plan_lint::analysis::not_checked::GapKind;
+use swarm_plan_lint::analysis::verdict::ProblemAssessment;
+use swarm_plan_lint::analysis::vocabulary::VOCABULARY;
+use swarm_plan_lint::analysis::{JudgmentScope, PlanRequest};
+use swarm_plan_lint::behavior::stand_ins::StandIns;
+use swarm_plan_lint::deploy_tools::command::SwarmSelection;
+use swarm_plan_lint::rules::advice::ObjectNames;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::{Finding, FindingCause};
+use swarm_plan_project::change::assess_problems::Scale;
+use swarm_plan_project::change::compare::{compare_valid_parts, judge_rejected, judge_unchanged};
+use swarm_plan_project::change::config_edit::LineDetail;
+use swarm_plan_project::change::difference::fixes_rejection;
+use swarm_plan_project::change::first_deploy;
+use swarm_plan_project::change::history::FixedRejection;
+use swarm_plan_project::change::not_checked::{hashed_settings, not_checked};
+use swarm_plan_project::change::old_state::{OldStack, OldState};
+use swarm_plan_project::change::reportable::{ChangeQuestion, ReportableChange, judge_for_report};
+use swarm_plan_project::change::settings::WrittenStack;
+use swarm_plan_project::deploy::rejected_files::RejectedFiles;
+use swarm_plan_project::deploy::{DeployInputs, digests, make_names_relative};
 
-use crate::analysis::not_checked::GapKind;
-use crate::analysis::verdict::ProblemAssessment;
-use crate::analysis::vocabulary::VOCABULARY;
-use crate::analysis::{JudgmentScope, PlanRequest};
-use crate::behavior::stand_ins::StandIns;
-use crate::change::assess_problems::Scale;
-use crate::change::compare::{compare_valid_parts, judge_rejected, judge_unchanged};
-use crate::change::config_edit::LineDetail;
-use crate::change::difference::fixes_rejection;
-use crate::change::first_deploy;
-use crate::change::history::FixedRejection;
-use crate::change::not_checked::{hashed_settings, not_checked};
-use crate::change::old_state::{OldStack, OldState};
-use crate::change::reportable::{ChangeQuestion, ReportableChange, judge_for_report};
-use crate::change::settings::WrittenStack;
-use crate::deploy::rejected_files::RejectedFiles;
-use crate::deploy::{DeployInputs, digests, make_names_relative};
-use crate::deploy_tools::command::SwarmSelection;
 use crate::output::mask_of;
 use crate::output::{
     Comparison, DiffReview, EffectsIfAccepted, OldSideKind, OldSpecs, RejectedComparison,
@@ -35,9 +38,6 @@ use crate::review::order::{OrderSections, safe_order};
 use crate::review::replaced_contents::ContentComparer;
 use crate::review::single_points;
 use crate::review::{connections, init_scripts, outside_inputs, revert, status_findings};
-use crate::rules::advice::ObjectNames;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, FindingCause};
 
 /// How a comparison is made.
 #[derive(Clone, Copy, Debug, Default)]

@@ -1,9 +1,10 @@
 //! Weighs the problems of a compared stack once its rows are known, so that the two don't repeat or contradict each other.
 
-use crate::analysis::verdict::{Blame, Effect, Policy};
+use swarm_plan_lint::analysis::verdict::{Blame, Effect, Policy};
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+
 use crate::output::{ComparedStack, DeployVerdict, Problem};
 use crate::review::verdict;
-use crate::rules::framework::diagnostic::Severity;
 
 /// Settles the problems of a `stack`, and returns the verdict on its deploy alone. `policy` is that of the command.
 pub(crate) fn settle(stack: &mut ComparedStack, policy: Policy) -> DeployVerdict {

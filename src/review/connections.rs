@@ -4,13 +4,13 @@ use std::path::Path;
 
 use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::source::Sources;
+use swarm_plan_lint::analysis::PreparedDeploy;
+use swarm_plan_lint::analysis::requests::InboundRoutes;
+use swarm_plan_project::deploy::DeployInputs;
+use swarm_plan_project::deploy::relativize_path;
+use swarm_plan_project::repository::disk;
 
-use crate::analysis::PreparedDeploy;
-use crate::analysis::requests::InboundRoutes;
-use crate::deploy::DeployInputs;
-use crate::deploy::relativize_path;
 use crate::output::{CallingStack, Connections, StackDiagnostics};
-use crate::repository::disk;
 
 /// Returns who connects to whom in a deploy, such as `web` to `db` through `DATABASE_URL`, and the public routes to its
 /// services. A report uses this to say who notices an outage. The `hidden` secrets are masked.

@@ -2,14 +2,14 @@
 
 use rustc_hash::FxHashMap;
 use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_lint::analysis::verdict::{Entry, ProblemAssessment, Verdict};
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_project::deploy::full_path;
 
-use crate::analysis::verdict::{Entry, ProblemAssessment, Verdict};
-use crate::deploy::full_path;
 use crate::output::conflict_fingerprint;
 use crate::output::{ComparedChange, FindingKey, GateReport, Problem, ReportedFinding, key_of};
 use crate::review::verdict;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
 
 /// The listed findings of one stack of `check`.
 type Listed<'a> = (&'a Sources, &'a mut Vec<Finding>);

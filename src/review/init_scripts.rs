@@ -7,10 +7,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use swarm_plan_core::cluster::running::Content;
 use swarm_plan_core::plan::diff::{Diff, Object};
 use swarm_plan_core::swarm::spec::{Data, ServiceSpec};
-
-use crate::behavior::message_format::backticked_short_list;
-use crate::rules::framework::change::ChangeFacts;
-use crate::rules::shared::init_scripts::{INIT_DIRECTORY, script_name, skips_init_scripts};
+use swarm_plan_lint::behavior::message_format::backticked_short_list;
+use swarm_plan_lint::rules::framework::change::ChangeFacts;
+use swarm_plan_lint::rules::shared::init_scripts::{
+    INIT_DIRECTORY, script_name, skips_init_scripts,
+};
 
 /// Returns the note for each service that has such scripts, by its name in the swarm.
 pub(super) fn notes(diff: &Diff, facts: &ChangeFacts) -> BTreeMap<String, String> {

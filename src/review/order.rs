@@ -5,17 +5,17 @@ use std::collections::BTreeSet;
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome, Remark};
 use swarm_plan_core::stack::Stack;
+use swarm_plan_lint::analysis::PreparedDeploy;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::shared::order::Dependencies;
+use swarm_plan_project::deploy::DeployInputs;
 
-use crate::analysis::PreparedDeploy;
-use crate::deploy::DeployInputs;
 use crate::output::{
     Comparison, DiffReview, ReportedFinding, SafeDeployOrder, UpdateChart, order_sentence,
 };
 use crate::review::compare::ComparisonOptions;
 use crate::review::step_hazards::{hazard, is_down};
 use crate::review::steps;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::shared::order::Dependencies;
 
 /// The sections that the user asks for.
 #[derive(Clone, Copy, Debug, Default)]

@@ -8,8 +8,8 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_lint::analysis::not_checked::GapKind;
 
-use crate::analysis::not_checked::GapKind;
 use crate::output::ExternalObject;
 
 /// Returns the networks, secrets and configs of a stack, with whether a service used each before the deploy.

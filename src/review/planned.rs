@@ -12,22 +12,24 @@ use swarm_plan_core::stack::Object;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 use swarm_plan_core::value::namespace::Namespace;
+use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::outcome::{DeployStatus, StatusFinding};
+use swarm_plan_lint::analysis::private_text::hide_in_plan;
+use swarm_plan_lint::analysis::swarm::{SwarmMember, SwarmModel};
+use swarm_plan_lint::analysis::vocabulary::VOCABULARY;
+use swarm_plan_lint::behavior::stand_ins::StandIns;
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::duplicates::first_holders;
+use swarm_plan_lint::rules::framework::finding::FindingOrigin;
+use swarm_plan_project::deploy::judged_swarm::{
+    JudgedStack, RejectedStack, SwarmDeploys, missing_object,
+};
+use swarm_plan_project::deploy::not_checked::nodes_without_size;
+use swarm_plan_project::deploy::report::requirements::UnmatchedRequirement;
+use swarm_plan_project::deploy::{InputError, StackDeploy};
 
-use crate::analysis::not_checked::{GapKind, NotChecked};
-use crate::analysis::outcome::{DeployStatus, StatusFinding};
-use crate::analysis::private_text::hide_in_plan;
-use crate::analysis::swarm::{SwarmMember, SwarmModel};
-use crate::analysis::vocabulary::VOCABULARY;
-use crate::behavior::stand_ins::StandIns;
-use crate::deploy::judged_swarm::{JudgedStack, RejectedStack, SwarmDeploys, missing_object};
-use crate::deploy::not_checked::nodes_without_size;
-use crate::deploy::report::requirements::UnmatchedRequirement;
-use crate::deploy::{InputError, StackDeploy};
 use crate::output::{Connections, DisprovedPart, ReportedFinding, join_abbreviated};
 use crate::review::{connections, status_findings};
-use crate::rules;
-use crate::rules::framework::duplicates::first_holders;
-use crate::rules::framework::finding::FindingOrigin;
 
 /// Names the swarm after the labels of its chosen stacks.
 pub(crate) fn swarm_name(deploys: &SwarmDeploys) -> String {

@@ -10,10 +10,10 @@ use swarm_plan_core::source::{Named, normalize_path};
 use swarm_plan_core::stack::model::FileObject;
 use swarm_plan_core::stack::{Stack, placeholder};
 use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_project::change::config_edit::{ConfigEdit, ConfigVersions, LineDetail};
+use swarm_plan_project::change::old_state::OldState;
+use swarm_plan_project::deploy::DeployInputs;
 
-use crate::change::config_edit::{ConfigEdit, ConfigVersions, LineDetail};
-use crate::change::old_state::OldState;
-use crate::deploy::DeployInputs;
 use crate::output::ReplacedContent;
 
 /// Compares the contents of the configs and secrets of a deploy with those that run.

@@ -5,10 +5,9 @@ use std::time::Duration;
 
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plural::{format_count, join_abbreviated};
-
-use crate::behavior::manual_change::has_overwritten;
-use crate::behavior::revert::{NoRevert, Revert, Reverts};
-use crate::rules::framework::change::ChangeFacts;
+use swarm_plan_lint::behavior::manual_change::has_overwritten;
+use swarm_plan_lint::behavior::revert::{NoRevert, Revert, Reverts};
+use swarm_plan_lint::rules::framework::change::ChangeFacts;
 
 /// Returns the sentences that say how a deploy relates to the last one. A change by hand and a stale job have findings
 /// of their own.

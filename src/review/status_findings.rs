@@ -3,21 +3,21 @@
 use indexmap::IndexSet;
 use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::source::Sources;
+use swarm_plan_lint::analysis::DeployAnalysis;
+use swarm_plan_lint::analysis::outcome::{StatusFinding, doubted_service};
+use swarm_plan_lint::analysis::verdict::ProblemAssessment;
+use swarm_plan_lint::behavior::stand_ins::StandIns;
+use swarm_plan_lint::masking::mask::Mask;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_project::change::LooseFinding;
+use swarm_plan_project::change::assess_problems::weigh_alone;
+use swarm_plan_project::deploy::judged_swarm::RejectedStack;
+use swarm_plan_project::deploy::{DeployInputs, make_names_relative};
 
-use crate::analysis::DeployAnalysis;
-use crate::analysis::outcome::{StatusFinding, doubted_service};
-use crate::analysis::verdict::ProblemAssessment;
-use crate::behavior::stand_ins::StandIns;
-use crate::change::LooseFinding;
-use crate::change::assess_problems::weigh_alone;
-use crate::deploy::judged_swarm::RejectedStack;
-use crate::deploy::{DeployInputs, make_names_relative};
-use crate::masking::mask::Mask;
 use crate::output::finding::{FindingLocation, OwnNames};
 use crate::output::mask_of;
 use crate::output::mask_of_findings;
 use crate::output::{self, Outlines, ReportedFinding, StackDiagnostics};
-use crate::rules::framework::finding::Finding;
 
 /// Describes the status findings of an outcome for a report. The `hidden` secrets are masked.
 pub(super) fn describe(

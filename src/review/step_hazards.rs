@@ -7,10 +7,9 @@ use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, RetryKind};
 use swarm_plan_core::plan::is_system_path;
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
 use swarm_plan_core::value::shared_paths::SharedPaths;
-
-use crate::deploy_tools::command::SwarmSelection;
-use crate::rules::advice::force_restart_advice;
-use crate::rules::shared::order::Dependencies;
+use swarm_plan_lint::deploy_tools::command::SwarmSelection;
+use swarm_plan_lint::rules::advice::force_restart_advice;
+use swarm_plan_lint::rules::shared::order::Dependencies;
 
 /// Returns the reason to withhold the steps that update these services, and what to do first.
 pub(super) fn hazard(

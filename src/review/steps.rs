@@ -7,16 +7,16 @@ use swarm_plan_core::plural::format_count;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::lifetime::has_health_check;
 use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_lint::deploy_tools::command::{SOME_STACK, SuggestedCommand, SwarmSelection};
+use swarm_plan_lint::deploy_tools::{DeployFlags, Tool};
+use swarm_plan_lint::rules::advice::SuggestedAction;
+use swarm_plan_lint::rules::shared::order::Dependencies;
+use swarm_plan_project::deploy::{DeployInputs, StackDeploy, is_stdin};
+use swarm_plan_project::repository::discovery::Origin;
+use swarm_plan_project::repository::disk::is_handed_over;
 
-use crate::deploy::{DeployInputs, StackDeploy, is_stdin};
-use crate::deploy_tools::command::{SOME_STACK, SuggestedCommand, SwarmSelection};
-use crate::deploy_tools::{DeployFlags, Tool};
 use crate::output::{CaptionedLines, join_abbreviated, join_at_most};
-use crate::repository::discovery::Origin;
-use crate::repository::disk::is_handed_over;
 use crate::review::step_hazards::share_storage;
-use crate::rules::advice::SuggestedAction;
-use crate::rules::shared::order::Dependencies;
 
 /// Docker's default `stop_grace_period`, in seconds.
 const STOP_GRACE_PERIOD: i64 = 10;

@@ -1,9 +1,10 @@
 //! Judges findings that come without a command's options, such as those of the library, or mistakes in the settings.
 
-use crate::analysis::verdict::{Entry, Policy, ProblemAssessment};
+use swarm_plan_lint::analysis::verdict::{Entry, Policy, ProblemAssessment};
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+
 use crate::output::{CheckOptions, CheckReport, ReportedStack, StackDiagnostics};
 use crate::review::verdict;
-use crate::rules::framework::diagnostic::Severity;
 
 /// Returns the report of these findings, which fails if one is an error.
 pub(crate) fn report<'a>(

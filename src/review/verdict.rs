@@ -1,9 +1,8 @@
 //! Decides a verdict. `output` cannot import this module, and so only prints the verdicts that it is given.
 
 use indexmap::IndexSet;
-
-use crate::analysis::outcome::DeployStatus;
-use crate::analysis::verdict::{
+use swarm_plan_lint::analysis::outcome::DeployStatus;
+use swarm_plan_lint::analysis::verdict::{
     Blame, DeployFailure, Effect, Entry, FailureReason, Objection, Policy, Verdict,
 };
 
@@ -93,12 +92,12 @@ fn worst_failure(entries: &[&Entry]) -> Option<DeployFailure> {
 
 #[cfg(test)]
 mod tests {
-    use crate::analysis::outcome::DeployStatus;
-    use crate::analysis::verdict::{
+    use swarm_plan_lint::analysis::outcome::DeployStatus;
+    use swarm_plan_lint::analysis::verdict::{
         Blame, Effect, Entry, FailingDeploys, FailureReason, Objection, Policy, ProblemAssessment,
         Verdict,
     };
-    use crate::rules::framework::diagnostic::Severity;
+    use swarm_plan_lint::rules::framework::diagnostic::Severity;
 
     fn verdict(effect: Effect, blame: Blame, policy: Policy) -> Verdict {
         let weight = ProblemAssessment::without_finding(effect, blame);

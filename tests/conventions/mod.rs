@@ -26,24 +26,39 @@ fn the_source_has_a_few_folders_that_say_what_belongs_in_them() {
     let (folders, mut others): (Vec<_>, Vec<_>) = entries.partition(|it| it.is_dir());
     others.sort();
     assert_eq!(others, ["src/build.rs", "src/lib.rs", "src/main.rs"].map(|it| root().join(it)));
-    assert!(folders.len() <= 15, "{folders:?}");
+    assert!(folders.len() <= 10, "{folders:?}");
+
     let architecture = read(&root().join("docs/architecture.md"));
-    for name in folders.iter().map(|it| it.file_name().unwrap().display()) {
+    let of_main = folders.iter().map(|it| it.file_name().unwrap().display().to_string());
+    let of_parts = ["lint", "project"].into_iter().flat_map(|part| {
+        let layers = layers(&format!("src/{part}/lib.rs")).into_keys();
+        layers.map(move |it| format!("{part}/{it}"))
+    });
+    for name in of_main.filter(|it| it != "lint" && it != "project").chain(of_parts) {
         assert!(
-            architecture.contains(&format!("\n| `{name}/` |")),
+            architecture.contains(&format!("`{name}/`")),
             "describe src/{name} in docs/architecture.md"
         );
     }
 }
 
+/// Cargo keeps the order of the crates, and this test that of the folders in each.
 #[test]
 fn modules_use_only_modules_above_them() {
-    let (core, main) = (layers("src/core/lib.rs"), layers("src/lib.rs"));
-    assert!(core["yaml"] < core["stack"] && main["rules"] < main["cli"], "{core:?}, {main:?}");
+    let main = layers("src/lib.rs");
+    let parts = ["core", "lint", "project"].map(|it| (it, layers(&format!("src/{it}/lib.rs"))));
+    let [(_, core), (_, lint), _] = &parts;
+    assert!(
+        core["yaml"] < core["stack"]
+            && lint["rules"] < lint["analysis"]
+            && main["output"] < main["cli"]
+    );
 
     for file in files("src") {
         let path = file.strip_prefix(root().join("src")).unwrap();
-        let (path, order) = path.strip_prefix("core").map_or((path, &main), |it| (it, &core));
+        let in_part =
+            parts.iter().find_map(|(name, order)| Some((path.strip_prefix(name).ok()?, order)));
+        let (path, order) = in_part.unwrap_or((path, &main));
         let own = path.iter().next().unwrap().to_str().unwrap().trim_end_matches(".rs");
         let Some(rank) = order.get(own) else { continue };
         let is_below_rules = path.starts_with("rules/framework");
@@ -59,7 +74,7 @@ fn modules_use_only_modules_above_them() {
                     "{place}: this is below the rules"
                 );
                 let Some(other) = order.get(used) else {
-                    panic!("{place}: import `{used}` by its folder, or from `swarm_plan_core`")
+                    panic!("{place}: import `{used}` by its folder, or from its crate")
                 };
                 assert!(
                     other <= rank,
@@ -83,8 +98,8 @@ fn steps_of_discovery_use_only_steps_before_them() {
     ];
     let step_of = |module: &str| STEPS.iter().position(|it| it.contains(&module));
 
-    for file in files("src/repository/discovery") {
-        let path = file.strip_prefix(root().join("src/repository/discovery")).unwrap();
+    for file in files("src/project/repository/discovery") {
+        let path = file.strip_prefix(root().join("src/project/repository/discovery")).unwrap();
         let own = path.iter().next().unwrap().to_str().unwrap().trim_end_matches(".rs");
         if matches!(own, "mod" | "tests") {
             continue;
@@ -116,17 +131,21 @@ fn one_module_decides_whether_a_finding_is_new() {
     deciding.retain(|file| read(file).contains(".age = "));
     assert_ne!(deciding.len(), 0);
     for file in deciding {
-        assert!(file.starts_with(root().join("src/change/age")), "{} sets an age", file.display());
+        assert!(
+            file.starts_with(root().join("src/project/change/age")),
+            "{} sets an age",
+            file.display()
+        );
     }
 }
 
-/// `src/rules/list.rs` has every rule file and every row of the table of refusals.
+/// `src/lint/rules/list.rs` has every rule file and every row of the table of refusals.
 #[test]
 fn rules_are_listed_by_their_files() {
-    let folder = root().join("src/rules");
+    let folder = root().join("src/lint/rules");
     let mut lines: Vec<(String, String)> = Vec::new();
     let mut groups: BTreeMap<String, String> = BTreeMap::new();
-    for file in files("src/rules").iter().filter(|it| read(it).contains("const RULE: Rule")) {
+    for file in files("src/lint/rules").iter().filter(|it| read(it).contains("const RULE: Rule")) {
         let path = file.strip_prefix(&folder).unwrap().with_extension("");
         let names: Vec<_> = path.iter().map(|it| it.to_str().unwrap()).collect();
         let (kind, group, name) = match names[..] {
@@ -138,8 +157,10 @@ fn rules_are_listed_by_their_files() {
         lines.push((id.clone(), format!("{kind}!({group}::{name})")));
         groups.insert(id, group.to_owned());
     }
-    for row in read(&folder.join("refusals/table.rs")).split("pub(crate) const ").skip(1) {
-        let name = row.split(':').next().unwrap();
+    for row in read(&folder.join("refusals/table.rs")).lines().filter(|it| it.starts_with("pub")) {
+        let Some((name, _)) = row.split_once(" const ").and_then(|it| it.1.split_once(':')) else {
+            continue;
+        };
         lines.push((name.to_lowercase().replace('_', "-"), format!("refusal!({name})")));
     }
     lines.sort();
@@ -150,7 +171,7 @@ fn rules_are_listed_by_their_files() {
     }
     list += "];\n";
     let is_compiled = list == read(&folder.join("list.rs"));
-    expect_file("src/rules/list.rs", &list);
+    expect_file("src/lint/rules/list.rs", &list);
     // `UPDATE=1` has just rewritten the list, so `testing::BUILT_IN` is out of date until the next build.
     if !is_compiled {
         return;
@@ -255,7 +276,7 @@ fn only_the_analysis_simulates() {
     let imports = r"use swarm_plan_core::(scheduler|plan)::\{[^}]*\b(schedule|plan|full|brief|after_deploys)[,}]";
     let mut found = files_with(&format!("{calls}|{imports}"), &["plan::after_deploys("]);
     // The library exports the planner, and doesn't call it.
-    found.retain(|it| !it.starts_with("analysis/") && it != "api/mod.rs");
+    found.retain(|it| !it.starts_with("lint/analysis/") && it != "api/mod.rs");
     assert_eq!(found, [""; 0]);
 }
 
@@ -269,7 +290,10 @@ fn reports_judge_nothing() {
     let examples = ["analysis::prepare(", " prepare(&mut", "analysis::judge(", "SwarmModel::new("];
     let mut found = files_with(r"(analysis::| )(prepare|judge)\(|\bSwarmModel::new\(", &examples);
     found.retain(|it| is_for_reports(it));
-    assert_eq!(found, [""; 0], "judge in src/deploy or src/change, and pass the result on");
+    assert_eq!(
+        found, [""; 0],
+        "judge in src/project/deploy or src/project/change, and pass the result on"
+    );
 
     let judges = r"\b(judge_(for_report|rejected|unchanged)|compare_valid_parts)\b|\.judge\(";
     let weighs = r"\bweigh(_alone|_rejected)?\(";
@@ -296,7 +320,7 @@ fn reports_judge_nothing() {
     assert_eq!(found, [""; 0], "weigh in src/review, and ask for the `RuleTopic` of a rule");
 }
 
-/// The values of a running swarm are private to `src/change`. A report must not read a swarm by itself either.
+/// The values of a running swarm are private to `src/project/change`. A report must not read a swarm by itself either.
 #[test]
 fn reports_reach_no_running_value() {
     let examples = ["engine::read(", "RealSwarm::hiding(", "DeployedState::of_snapshot("];
@@ -306,7 +330,7 @@ fn reports_reach_no_running_value() {
 
     let mut found =
         files_with(r"\.revealed_for\(|\bjudge_after\(", &[".revealed_for(", "judge_after("]);
-    found.retain(|it| !it.starts_with("change/"));
+    found.retain(|it| !it.starts_with("project/change/"));
     assert_eq!(found, [""; 0], "call `judge_for_report`, which hides the running values");
 }
 
@@ -430,7 +454,8 @@ fn the_action_fetches_all_commits_that_are_searched() {
         let text = read(&root().join(file));
         text.split_once(start).unwrap().1.split([';', '\n']).next().unwrap().parse().unwrap()
     };
-    let searched = number_after("src/repository/disk/history.rs", "MAX_LOOK_BACK: usize = ");
+    let searched =
+        number_after("src/project/repository/disk/history.rs", "MAX_LOOK_BACK: usize = ");
     assert_eq!(number_after(".github/checkout.py", "DEPTH = "), searched + 2);
 }
 

@@ -1,4 +1,4 @@
-//! Parses the examples in rule pages. `src/rules/mod.rs` describes their syntax.
+//! Parses the examples in rule pages. `src/lint/rules/mod.rs` describes their syntax.
 
 use std::collections::BTreeMap;
 use std::path::Path;

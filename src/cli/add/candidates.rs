@@ -6,24 +6,24 @@ use std::slice;
 
 use indexmap::IndexSet;
 use swarm_plan_core::plural::format_count;
+use swarm_plan_lint::deploy_tools::Tool;
+use swarm_plan_lint::deploy_tools::compose::DEFAULT_FILES;
+use swarm_plan_lint::masking::mask::stream;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::framework::rule::FailureScope;
+use swarm_plan_lint::rules::id;
+use swarm_plan_project::deploy::full_path;
+use swarm_plan_project::deploy::supplied::{
+    SuppliedInput, is_misplaced, placeholder_patterns, uppercase_markers,
+};
+use swarm_plan_project::repository::discovery::{has_merge_tags, mentions_deploy};
 
 use crate::cli::add::draft::Draft;
 use crate::cli::add::stack_file::not_a_stack_file;
 use crate::cli::add::trial::{Trial, check_others, try_with, vanished_findings};
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
-use crate::deploy::full_path;
-use crate::deploy::supplied::{
-    SuppliedInput, is_misplaced, placeholder_patterns, uppercase_markers,
-};
-use crate::deploy_tools::Tool;
-use crate::deploy_tools::compose::DEFAULT_FILES;
-use crate::masking::mask::stream;
-use crate::repository::discovery::{has_merge_tags, mentions_deploy};
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::FailureScope;
-use crate::rules::id;
 
 /// How often all candidates are tried. One error can hide the next, as invalid YAML hides everything.
 const MAX_ROUNDS: usize = 6;

@@ -3,13 +3,13 @@
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
+use swarm_plan_lint::analysis::settings::WILDCARD;
+use swarm_plan_project::repository::disk::normalize_path;
 use toml_edit::{Item, TableLike, Value};
 
-use crate::analysis::settings::WILDCARD;
 use crate::cli::error::Error;
 use crate::cli::settings_edit::layout::{self, append_inline, wrapped};
 use crate::cli::settings_edit::{SettingsDocument, texts};
-use crate::repository::disk::normalize_path;
 
 const PLACEHOLDERS_COMMENT: &str =
     "# The deploy replaces this text. The setting applies to all stacks.\n";

@@ -5,6 +5,8 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use swarm_plan_project::repository::disk::Disk;
+
 use crate::cli::add::draft::Draft;
 use crate::cli::add::trial::try_with;
 use crate::cli::args::GlobalArgs;
@@ -12,7 +14,6 @@ use crate::cli::error::Error;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::settings_edit::SettingsDocument;
 use crate::cli::settings_entry::SettingsEntry;
-use crate::repository::disk::Disk;
 
 /// The stack that the command line describes. Its paths are absolute.
 pub(super) struct WantedStack<'a> {

@@ -14,6 +14,11 @@ use std::{fs, io};
 
 use clap::Args;
 use swarm_plan_core::swarm::convert::check_name;
+use swarm_plan_lint::deploy_tools::Tool;
+use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use swarm_plan_project::deploy::{self, full_path, relativize_path};
+use swarm_plan_project::repository::discovery::UNKNOWN_BASE;
+use swarm_plan_project::repository::disk;
 use toml_edit::Value;
 
 use crate::cli::add::candidates::{Completed, Rejection};
@@ -28,11 +33,6 @@ use crate::cli::project::OpenProjects;
 use crate::cli::settings_edit::{SettingsDocument, print_excerpt, print_sentences};
 use crate::cli::settings_entry::SettingsEntry;
 use crate::cli::terminal::Terminal;
-use crate::deploy::{self, full_path, relativize_path};
-use crate::deploy_tools::Tool;
-use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
-use crate::repository::discovery::UNKNOWN_BASE;
-use crate::repository::disk;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -4,8 +4,8 @@ use std::path::Path;
 
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml;
+use swarm_plan_project::change::settings::SECTIONS;
 
-use crate::change::settings::SECTIONS;
 use crate::cli::error::{Error, path_for_display};
 
 /// Whether a file has a top-level key of a stack file, such as `services`. In a template, the key can be anywhere.

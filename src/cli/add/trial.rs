@@ -7,16 +7,16 @@ use std::sync::Arc;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_lint::masking::mask::stream;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_project::deploy::report::{ReportOptions, StackReport, StacksToCheck};
+use swarm_plan_project::deploy::{StackDeploy, Workspace};
+use swarm_plan_project::repository::discovery::{Origin, Project, RepositoryOverview, name_of};
 
 use crate::cli::add::draft::Draft;
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::project::{OpenProjects, SearchDepth, indexes_below};
-use crate::deploy::report::{ReportOptions, StackReport, StacksToCheck};
-use crate::deploy::{StackDeploy, Workspace};
-use crate::masking::mask::stream;
-use crate::repository::discovery::{Origin, Project, RepositoryOverview, name_of};
-use crate::rules::framework::diagnostic::Severity;
 
 /// The names of the folders whose files are unlikely to be deployed.
 const SAMPLE_FOLDERS: [&str; 4] = ["example", "examples", "sample", "samples"];

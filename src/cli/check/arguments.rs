@@ -4,6 +4,9 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 use swarm_plan_core::value::release::Version;
+use swarm_plan_project::deploy;
+use swarm_plan_project::repository::discovery::root_of;
+use swarm_plan_project::repository::disk::{Checkout, Disk, history};
 
 use crate::cli::args::{DeployWords, FindingsFormat, GlobalArgs, SeverityArg, StackArgs};
 use crate::cli::check::push::Push;
@@ -12,9 +15,6 @@ use crate::cli::error::Error;
 use crate::cli::project::OpenProjects;
 use crate::cli::rule_selection::RuleOptions;
 use crate::cli::swarm_args::LiveArgs;
-use crate::deploy;
-use crate::repository::discovery::root_of;
-use crate::repository::disk::{Checkout, Disk, history};
 
 #[derive(Clone, Debug, Args)]
 #[command(group = clap::ArgGroup::new("fixing").multiple(true))]

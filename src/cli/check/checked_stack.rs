@@ -1,17 +1,17 @@
 //! The report of one stack, in the form that the output formats take.
 
 use swarm_plan_core::hidden::Redactions;
+use swarm_plan_lint::deploy_tools::Tool;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::id;
+use swarm_plan_project::deploy::report::StackReport;
+use swarm_plan_project::deploy::{StackDeploy, full_path};
+use swarm_plan_project::repository::discovery::{DeployEvidence, is_repository, is_spare};
+use swarm_plan_project::repository::disk::Disk;
 
 use crate::cli::check::arguments::Arguments;
-use crate::deploy::report::StackReport;
-use crate::deploy::{StackDeploy, full_path};
-use crate::deploy_tools::Tool;
 use crate::output::{ReportedDeploy, ReportedStack, Secrets, StackDescription, StackDiagnostics};
-use crate::repository::discovery::{DeployEvidence, is_repository, is_spare};
-use crate::repository::disk::Disk;
 use crate::review::about;
-use crate::rules::framework::finding::Finding;
-use crate::rules::id;
 
 /// Explains why a file can fail although its directory passes.
 const NAMED_FILE: &str = "No deploy command uses this file, so only the variables of this shell are used. \

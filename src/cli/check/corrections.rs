@@ -3,19 +3,20 @@
 use std::cell::LazyCell;
 use std::cmp::Reverse;
 
+use swarm_plan_lint::masking::mask::stream;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::{self, id};
+use swarm_plan_project::deploy::full_path;
+use swarm_plan_project::deploy::supplied::{SuppliedInput, is_misplaced};
+use swarm_plan_project::repository::discovery::DeployEvidence;
+use swarm_plan_project::repository::disk::regular_files;
+
 use crate::cli::args::GlobalArgs;
 use crate::cli::check::arguments::{Arguments, CheckSection};
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::check::wrong_guess;
-use crate::deploy::full_path;
-use crate::deploy::supplied::{SuppliedInput, is_misplaced};
-use crate::masking::mask::stream;
 use crate::output::Corrections;
-use crate::repository::discovery::DeployEvidence;
-use crate::repository::disk::regular_files;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
-use crate::rules::{self, id};
 
 /// Decides which hints about the settings the report should end with, in case we have misunderstood how the `checked`
 /// stacks are deployed.

@@ -2,8 +2,11 @@
 
 use std::mem;
 
-use crate::analysis::not_checked::NotChecked;
-use crate::analysis::verdict::{Entry, Objection, Policy, ProblemAssessment, Verdict};
+use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::analysis::verdict::{Entry, Objection, Policy, ProblemAssessment, Verdict};
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_project::deploy::report::{RepositoryReport, StackReport};
+
 use crate::cli::args::GlobalArgs;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
@@ -14,10 +17,8 @@ use crate::cli::check::{ineffective_overrides, new_findings};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::{self, Terminal};
-use crate::deploy::report::{RepositoryReport, StackReport};
 use crate::output::ChangeOmissions;
 use crate::review::verdict;
-use crate::rules::framework::diagnostic::Severity;
 
 /// The result of checking all selected stacks.
 pub(super) struct CheckResults {

@@ -8,11 +8,20 @@ use swarm_plan_core::hidden::{MaskingClues, Redactions};
 use swarm_plan_core::plural;
 use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::Stack;
+use swarm_plan_lint::analysis::fix::Fixed;
+use swarm_plan_lint::analysis::match_findings::FindingTally;
+use swarm_plan_lint::analysis::swarm::StackInSwarm;
+use swarm_plan_lint::rules::framework::diagnostic::{Safety, Severity};
+use swarm_plan_lint::rules::framework::finding::{Finding, FindingOrigin};
+use swarm_plan_project::change::{RepositoryChange, age};
+use swarm_plan_project::deploy::fixing::{
+    FixChoice, FixOutcome, FurtherFixes, RemovedPassword, RepositoryFixer, SaveError,
+    SavedPasswords,
+};
+use swarm_plan_project::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
+use swarm_plan_project::deploy::{self, DeployInputs, StackDeploy, Workspace, neighbors};
+use swarm_plan_project::repository::phase::Phase;
 
-use crate::analysis::fix::Fixed;
-use crate::analysis::match_findings::FindingTally;
-use crate::analysis::swarm::StackInSwarm;
-use crate::change::{RepositoryChange, age};
 use crate::cli::args::{ColorArg, GlobalArgs};
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::offered_fixes::editable_files;
@@ -21,16 +30,7 @@ use crate::cli::check::stack_selection::{is_wanted, report_of};
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
-use crate::deploy::fixing::{
-    FixChoice, FixOutcome, FurtherFixes, RemovedPassword, RepositoryFixer, SaveError,
-    SavedPasswords,
-};
-use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
-use crate::deploy::{self, DeployInputs, StackDeploy, Workspace, neighbors};
 use crate::output;
-use crate::repository::phase::Phase;
-use crate::rules::framework::diagnostic::{Safety, Severity};
-use crate::rules::framework::finding::{Finding, FindingOrigin};
 
 /// The most withheld fixes that are named. Each finding has its reason as a note too.
 const MAX_WITHHELD: usize = 10;

@@ -2,9 +2,13 @@
 
 use std::path::Path;
 
+use swarm_plan_lint::analysis::verdict::{FailureReason, Objection};
+use swarm_plan_lint::masking::mask::stream;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_project::deploy::read_text;
+use swarm_plan_project::repository::phase::Phase;
 use termcolor::NoColor;
 
-use crate::analysis::verdict::{FailureReason, Objection};
 use crate::cli::args::GlobalArgs;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
@@ -14,12 +18,8 @@ use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
-use crate::deploy::read_text;
-use crate::masking::mask::stream;
 use crate::output::{CheckOptions, CheckReport, GateReport, ReportFormat};
-use crate::repository::phase::Phase;
 use crate::review::gate;
-use crate::rules::framework::diagnostic::Severity;
 
 /// Adds the result of `diff` to a report. That command builds on this one, so the caller provides it.
 pub(in crate::cli) type AddDiffToReport =

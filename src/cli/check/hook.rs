@@ -5,9 +5,15 @@ use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::Files;
+use swarm_plan_project::change::documentation_edits;
+use swarm_plan_project::change::earlier;
+use swarm_plan_project::deploy::{self, full_path};
+use swarm_plan_project::repository::discovery::root_of;
+use swarm_plan_project::repository::disk::revision::TreeSource;
+use swarm_plan_project::repository::disk::{
+    Checkout, Disk, ask_git, has_many_files, history, touched,
+};
 
-use crate::change::documentation_edits;
-use crate::change::earlier;
 use crate::cli::args::FindingsFormat;
 use crate::cli::check::arguments::{Arguments, NewSince};
 use crate::cli::check::pre_commit::{self, BatchPosition, PreCommitRun};
@@ -15,11 +21,7 @@ use crate::cli::check::push::{Push, PushHook, variable};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
-use crate::deploy::{self, full_path};
 use crate::output::{escape_control_chars, join_abbreviated};
-use crate::repository::discovery::root_of;
-use crate::repository::disk::revision::TreeSource;
-use crate::repository::disk::{Checkout, Disk, ask_git, has_many_files, history, touched};
 
 /// Returns the width of the report. pre-commit captures the output and prints it to a terminal of unknown width.
 pub(super) fn report_width(available: usize) -> usize {

@@ -3,9 +3,10 @@
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
+use swarm_plan_lint::rules::id;
+use swarm_plan_project::deploy::{StackDeploy, Workspace};
+
 use crate::cli::terminal;
-use crate::deploy::{StackDeploy, Workspace};
-use crate::rules::id;
 
 /// Warns about each rule that the settings or `--ignore` disable or downgrade without effect.
 pub(super) fn warn_about_rules(deploys: &[StackDeploy]) {

@@ -6,18 +6,18 @@ use std::fmt::Write as _;
 use std::path::Path;
 
 use swarm_plan_core::source::{FileKind, Files};
+use swarm_plan_lint::analysis::not_checked::{Gap, GapKind, GapWeight, NotChecked};
+use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
+use swarm_plan_project::repository::discovery::{
+    Completeness, Reason, SkippedFile, UNKNOWN_BASE, is_retired, resembles_stack, with_base,
+};
+use swarm_plan_project::repository::disk::Disk;
 
-use crate::analysis::not_checked::{Gap, GapKind, GapWeight, NotChecked};
 use crate::cli::args::StackArgs;
 use crate::cli::error::Error;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{choose, terminal};
-use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::{StackDescription, escape_control_chars, join_abbreviated};
-use crate::repository::discovery::{
-    Completeness, Reason, SkippedFile, UNKNOWN_BASE, is_retired, resembles_stack, with_base,
-};
-use crate::repository::disk::Disk;
 
 /// The maximum number of skipped files listed in the error "no stack files found".
 const MAX_LISTED_FILES: usize = 5;

@@ -1,8 +1,9 @@
 //! The severities from which `check` fails, compares, shows and fixes findings.
 
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+
 use crate::cli::args::GlobalArgs;
 use crate::cli::check::arguments::{Arguments, CheckSection};
-use crate::rules::framework::diagnostic::Severity;
 
 /// The lowest severity for each use of a finding.
 #[derive(Clone, Copy)]

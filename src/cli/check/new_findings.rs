@@ -4,9 +4,19 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::Arc;
 
-use crate::analysis::not_checked::NotChecked;
-use crate::change::lost_inputs::add_lost_inputs;
-use crate::change::{ChangeProximity, ChangeRequest, Consequences, RepositoryChange};
+use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::framework::rule::FailureScope;
+use swarm_plan_project::change::lost_inputs::add_lost_inputs;
+use swarm_plan_project::change::{ChangeProximity, ChangeRequest, Consequences, RepositoryChange};
+use swarm_plan_project::deploy::StackDeploy;
+use swarm_plan_project::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
+use swarm_plan_project::repository::discovery::root_of;
+use swarm_plan_project::repository::disk::revision::TreeSource;
+use swarm_plan_project::repository::disk::{Disk, history};
+use swarm_plan_project::repository::phase::Phase;
+
 use crate::cli::args::GlobalArgs;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
@@ -14,17 +24,8 @@ use crate::cli::check::hook;
 use crate::cli::error::Error;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal;
-use crate::deploy::StackDeploy;
-use crate::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
 use crate::output::{ChangeOmissions, OldFailure, StackDiagnostics, in_saved_form, masked, place};
-use crate::repository::discovery::root_of;
-use crate::repository::disk::revision::TreeSource;
-use crate::repository::disk::{Disk, history};
-use crate::repository::phase::Phase;
 use crate::review::status_findings::located;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::FailureScope;
 
 /// Sets up the comparison for `check --new` and `--changed`: finds the commit that the change starts from, and which of
 /// `today`'s stacks the change touches.

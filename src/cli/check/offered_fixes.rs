@@ -7,20 +7,20 @@ use std::sync::Arc;
 
 use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::SourceId;
+use swarm_plan_lint::analysis::Analysis;
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::diagnostic::{Fix, Safety, Severity};
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::framework::rule::Subjects;
+use swarm_plan_project::deploy::fixing::{ProblemCounts, RepositoryFixer};
+use swarm_plan_project::deploy::report::StacksToCheck;
+use swarm_plan_project::deploy::{DeployInputs, is_stdin};
+use swarm_plan_project::repository::phase::Phase;
 
-use crate::analysis::Analysis;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::write;
-use crate::deploy::fixing::{ProblemCounts, RepositoryFixer};
-use crate::deploy::report::StacksToCheck;
-use crate::deploy::{DeployInputs, is_stdin};
 use crate::output::{CheckOptions, ReportFormat};
-use crate::repository::phase::Phase;
-use crate::rules;
-use crate::rules::framework::diagnostic::{Fix, Safety, Severity};
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::Subjects;
 
 /// Tells a finding from the others of its stack, both in the report and in a trial.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]

@@ -4,12 +4,12 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use indexmap::IndexMap;
+use swarm_plan_project::deploy;
+use swarm_plan_project::repository::disk;
 use termcolor::WriteColor;
 
 use crate::cli::error::path_for_display;
-use crate::deploy;
 use crate::output;
-use crate::repository::disk;
 
 /// The text of a file, and the same with its secrets masked.
 #[derive(Debug)]

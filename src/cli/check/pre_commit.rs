@@ -4,11 +4,11 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Document, Node};
+use swarm_plan_project::deploy;
+use swarm_plan_project::repository::disk::history;
+use swarm_plan_project::repository::disk::{ask_git, regular_files};
 
 use crate::cli::check::process::RunningProcess;
-use crate::deploy;
-use crate::repository::disk::history;
-use crate::repository::disk::{ask_git, regular_files};
 
 /// This many names in a row of the list show that no pattern has chosen them.
 const MIN_BATCH: usize = 100;

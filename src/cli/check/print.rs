@@ -4,10 +4,16 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
+use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::verdict::{FailureReason, Verdict};
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_project::deploy;
+use swarm_plan_project::repository::discovery::root_of;
+use swarm_plan_project::repository::disk::Disk;
+use swarm_plan_project::repository::disk::{path_for_display, saved_passwords};
+use swarm_plan_project::repository::phase::Phase;
 use termcolor::WriteColor;
 
-use crate::analysis::not_checked::{GapKind, NotChecked};
-use crate::analysis::verdict::{FailureReason, Verdict};
 use crate::cli::args::GlobalArgs;
 use crate::cli::check::arguments::{Arguments, CheckSection};
 use crate::cli::check::checked_stack::CheckedStack;
@@ -18,15 +24,9 @@ use crate::cli::check::{corrections, repeated_options};
 use crate::cli::error::Error;
 use crate::cli::statistics;
 use crate::cli::terminal::{self, Terminal};
-use crate::deploy;
 use crate::output::{
     CheckOptions, CheckReport, CheckScope, ReportFormat, ReportedStack, RerunArgs,
 };
-use crate::repository::discovery::root_of;
-use crate::repository::disk::Disk;
-use crate::repository::disk::{path_for_display, saved_passwords};
-use crate::repository::phase::Phase;
-use crate::rules::framework::diagnostic::Severity;
 
 /// Decides whether, where and how the findings are printed.
 pub(super) struct CheckPrinter<'a> {

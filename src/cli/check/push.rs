@@ -4,9 +4,10 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::{env, io};
 
+use swarm_plan_project::repository::disk::{ask_git, history};
+
 use crate::cli::check::process::RunningProcess;
 use crate::cli::check::push_command::PushCommand;
-use crate::repository::disk::{ask_git, history};
 
 /// The most programs between Git and this one, such as shells, husky and npm.
 const MAX_WRAPPERS: usize = 12;

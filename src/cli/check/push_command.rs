@@ -4,8 +4,8 @@
 
 use std::path::Path;
 
-use crate::repository::disk::ask_git;
-use crate::repository::disk::history::commit_of;
+use swarm_plan_project::repository::disk::ask_git;
+use swarm_plan_project::repository::disk::history::commit_of;
 
 /// The options whose value is the next word.
 const OPTIONS_WITH_VALUE: [&str; 6] =

@@ -3,14 +3,14 @@
 use std::path::Path;
 
 use clap::ValueEnum;
+use swarm_plan_project::deploy;
+use swarm_plan_project::repository::discovery::root_of;
+use swarm_plan_project::repository::disk::Disk;
 
 use crate::cli::args::GlobalArgs;
 use crate::cli::check::arguments::{Arguments, CheckSection, NewSince};
 use crate::cli::check::hook;
-use crate::deploy;
 use crate::output::RerunArgs;
-use crate::repository::discovery::root_of;
-use crate::repository::disk::Disk;
 
 /// Returns the paths and options that select the stacks, the swarm and the rules.
 ///

@@ -8,9 +8,17 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashSet;
 use swarm_plan_core::source::Files;
+use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_project::change::{ChangeProximity, RepositoryChange};
+use swarm_plan_project::deploy::report::{
+    Baseline, ReportOptions, RepositoryReport, StacksToCheck,
+};
+use swarm_plan_project::deploy::{self, StackDeploy, Workspace, lookups};
+use swarm_plan_project::remote::progress::TransientProgressBar;
+use swarm_plan_project::repository::discovery::{DeployId, SkippedFile};
+use swarm_plan_project::repository::phase::Phase;
 
-use crate::analysis::not_checked::NotChecked;
-use crate::change::{ChangeProximity, RepositoryChange};
 use crate::cli::args::{GlobalArgs, StackArgs};
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::{ineffective_overrides, left_out, new_findings};
@@ -19,14 +27,8 @@ use crate::cli::error::Error;
 use crate::cli::error::path_for_display;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{live, running_stacks, terminal};
-use crate::deploy::report::{Baseline, ReportOptions, RepositoryReport, StacksToCheck};
-use crate::deploy::{self, StackDeploy, Workspace, lookups};
 use crate::output::{StackDescription, in_saved_form};
-use crate::remote::progress::TransientProgressBar;
-use crate::repository::discovery::{DeployId, SkippedFile};
-use crate::repository::phase::Phase;
 use crate::review::about;
-use crate::rules::framework::diagnostic::Severity;
 
 /// Identifies a stack by the root of its repository and its identity there.
 type StackKey = (PathBuf, Option<DeployId>);

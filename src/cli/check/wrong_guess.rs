@@ -7,17 +7,17 @@ use std::cmp::Reverse;
 use std::path::{Path, PathBuf};
 
 use swarm_plan_core::stack::unknown::Doubt;
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::framework::rule::FailureScope;
+use swarm_plan_project::repository::discovery::{
+    DeployEvidence, EnvironmentSet, Tree, is_spare, mentions_swarm,
+};
+use swarm_plan_project::repository::disk::Disk;
 
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
-use crate::repository::discovery::{
-    DeployEvidence, EnvironmentSet, Tree, is_spare, mentions_swarm,
-};
-use crate::repository::disk::Disk;
-use crate::rules;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::FailureScope;
 
 /// The most files that are searched for in the deploy code. Each search reads all scripts.
 const MAX_SEARCHES: usize = 8;

@@ -11,15 +11,15 @@ use std::fs;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
+use swarm_plan_project::deploy;
+use swarm_plan_project::repository::discovery::root_of;
+use swarm_plan_project::repository::disk::{Disk, ask_git, history, run_git};
 
 use crate::cli::ci_base::event::CiEvent;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
-use crate::deploy;
-use crate::repository::discovery::root_of;
-use crate::repository::disk::{Disk, ask_git, history, run_git};
 
 /// The file among the reports of a job that says why there is no base.
 pub(super) const WHY_NO_BASE: &str = "why-no-base.txt";

@@ -10,8 +10,10 @@ use std::sync::Arc;
 use clap::Args;
 use swarm_plan_core::stack;
 use swarm_plan_core::stack::environment::DeployTimeVariables;
+use swarm_plan_lint::analysis::prepare;
+use swarm_plan_project::deploy::rejected_files::RejectedFiles;
+use swarm_plan_project::deploy::{DeploySource, RunOptions, StackDeploy};
 
-use crate::analysis::prepare;
 use crate::cli::args::{GlobalArgs, StackArgs};
 use crate::cli::choose;
 use crate::cli::error::Error;
@@ -20,8 +22,6 @@ use crate::cli::printed_stack::PrintedStackMask;
 use crate::cli::project::OpenProjects;
 use crate::cli::refusal;
 use crate::cli::terminal::Terminal;
-use crate::deploy::rejected_files::RejectedFiles;
-use crate::deploy::{DeploySource, RunOptions, StackDeploy};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

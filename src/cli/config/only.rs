@@ -8,21 +8,21 @@ use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::stack::{self, Stack, Step};
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_core::value::namespace::Namespace;
-
-use crate::analysis::{
+use swarm_plan_lint::analysis::{
     ContentLoading, DeployContext, PreparationDepth, PreparedDeploy, Request, prepare,
 };
+use swarm_plan_lint::masking::mask::stream;
+use swarm_plan_lint::rules;
+use swarm_plan_project::deploy::DeployInputs;
+use swarm_plan_project::deploy::rejected_files::RejectedFiles;
+
 use crate::cli::config::Arguments;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::printed_stack::PrintedStackMask;
 use crate::cli::refusal;
 use crate::cli::terminal::{self, Terminal};
-use crate::deploy::DeployInputs;
-use crate::deploy::rejected_files::RejectedFiles;
-use crate::masking::mask::stream;
 use crate::output::join_abbreviated;
-use crate::rules;
 
 /// Prints a stack file with only the services of `--only`, to be piped to `docker stack deploy -c -`.
 ///

@@ -13,18 +13,18 @@ use std::{env, fs};
 use clap::Args;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_lint::deploy_tools::convert::{
+    self, Conversion, ConversionNoteKind, ConversionRequest, InvalidProject, NewFile,
+};
+use swarm_plan_lint::masking::mask::stream;
+use swarm_plan_project::repository::disk::{Disk, normalize_path};
 
 use crate::cli::args::{GlobalArgs, ListFormat};
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
-use crate::deploy_tools::convert::{
-    self, Conversion, ConversionNoteKind, ConversionRequest, InvalidProject, NewFile,
-};
-use crate::masking::mask::stream;
 use crate::output::{ConversionReport, place};
-use crate::repository::disk::{Disk, normalize_path};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -2,14 +2,13 @@
 
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::swarm::convert::Existing;
-
-use crate::analysis::settings::Levels;
-use crate::analysis::{self, Request};
-use crate::deploy_tools::convert::{DraftFinding, DraftFindingKind, DraftStackFile};
-use crate::rules;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::Group;
+use swarm_plan_lint::analysis::settings::Levels;
+use swarm_plan_lint::analysis::{self, Request};
+use swarm_plan_lint::deploy_tools::convert::{DraftFinding, DraftFindingKind, DraftStackFile};
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::framework::rule::Group;
 
 /// The rule about a command that Compose runs once.
 const REPEATED_JOB: &str = "one-shot-repeated";

@@ -5,14 +5,14 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 use swarm_plan_core::value::release::Version;
+use swarm_plan_lint::analysis::verdict::{FailingDeploys, Policy};
+use swarm_plan_project::repository::disk::DirectoryOverlay;
 
-use crate::analysis::verdict::{FailingDeploys, Policy};
 use crate::cli::args::{self, GlobalArgs};
 use crate::cli::check;
 use crate::cli::rule_selection::RuleOptions;
 use crate::cli::swarm_args::LiveArgs;
 use crate::output::{ReportOptions, View, WIDTH};
-use crate::repository::disk::DirectoryOverlay;
 use crate::review::order::OrderSections;
 
 #[derive(Debug, Args)]

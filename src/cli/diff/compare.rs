@@ -9,16 +9,23 @@ use std::sync::Arc;
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::value::namespace::Namespace;
+use swarm_plan_lint::analysis::PreparationDepth;
+use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::vocabulary::VOCABULARY;
+use swarm_plan_lint::analysis::{DeployContext, PlanRequest, prepare};
+use swarm_plan_lint::behavior::services::known_replica_count;
+use swarm_plan_lint::behavior::stand_ins::{StandIns, shown_mark};
+use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_project::change::StackImpact;
+use swarm_plan_project::change::old_state::{OldFiles, OldState, OldSwarm};
+use swarm_plan_project::change::swarm_values::RealSwarm;
+use swarm_plan_project::deploy::footprint::LoadedStack;
+use swarm_plan_project::deploy::outside_values::ReleaseVariable;
+use swarm_plan_project::deploy::rejected_files::RejectedFiles;
+use swarm_plan_project::deploy::{DeployInputs, Workspace, full_path};
+use swarm_plan_project::repository::disk::path_for_display;
 
-use crate::analysis::PreparationDepth;
-use crate::analysis::not_checked::{GapKind, NotChecked};
-use crate::analysis::vocabulary::VOCABULARY;
-use crate::analysis::{DeployContext, PlanRequest, prepare};
-use crate::behavior::services::known_replica_count;
-use crate::behavior::stand_ins::{StandIns, shown_mark};
-use crate::change::StackImpact;
-use crate::change::old_state::{OldFiles, OldState, OldSwarm};
-use crate::change::swarm_values::RealSwarm;
 use crate::cli::args::GlobalArgs;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::pair::{OldSideSource, StackPair};
@@ -27,19 +34,12 @@ use crate::cli::error::Error;
 use crate::cli::live;
 use crate::cli::plan as planning;
 use crate::cli::{refusal, terminal};
-use crate::deploy::footprint::LoadedStack;
-use crate::deploy::outside_values::ReleaseVariable;
-use crate::deploy::rejected_files::RejectedFiles;
-use crate::deploy::{DeployInputs, Workspace, full_path};
-use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::{
     ComparedStack, DeployLikelihood, PlanFormat, ReportOptions, ReviewedComparison, StackState,
 };
-use crate::repository::disk::path_for_display;
 use crate::review::about;
 use crate::review::compare::{self, ComparisonOptions, UnchangedStackOptions};
 use crate::review::compared;
-use crate::rules::framework::finding::Finding;
 
 /// How a stack is treated if none of its files has changed since the revision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -12,20 +12,21 @@ use swarm_plan_core::private::{PrivateText, TextOrigin};
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::value::shared_paths::SharedPaths;
+use swarm_plan_lint::analysis::history::AskedService;
+use swarm_plan_lint::analysis::verdict::Policy;
+use swarm_plan_lint::behavior::running_commit::ServiceHistory;
+use swarm_plan_lint::deploy_tools::command::SwarmSelection;
+use swarm_plan_lint::rules;
+use swarm_plan_project::change::history::running_commit;
+use swarm_plan_project::deploy::StackDeploy;
+use swarm_plan_project::deploy::drift::{self, DriftedKeys};
 
-use crate::analysis::history::AskedService;
-use crate::analysis::verdict::Policy;
-use crate::behavior::running_commit::ServiceHistory;
-use crate::change::history::running_commit;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::compare::Comparer;
 use crate::cli::diff::pair::{OldSideSource, StackPair};
 use crate::cli::error::Error;
 use crate::cli::swarm_health::{missing, of_managers, of_workers, troubles};
 use crate::cli::terminal::complain;
-use crate::deploy::StackDeploy;
-use crate::deploy::drift::{self, DriftedKeys};
-use crate::deploy_tools::command::SwarmSelection;
 use crate::output::mask_of;
 use crate::output::mask_of_private_text;
 use crate::output::{
@@ -34,7 +35,6 @@ use crate::output::{
 };
 use crate::review::about;
 use crate::review::compared;
-use crate::rules;
 
 /// How much the report on a whole swarm says.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -5,7 +5,14 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::change::history::stack_commits::{Candidate, StackCommits};
+use swarm_plan_project::change::history::stack_commits::{Candidate, StackCommits};
+use swarm_plan_project::deploy::SharedFileSource;
+use swarm_plan_project::remote::progress::TransientProgressBar;
+use swarm_plan_project::repository::discovery::{StackDeclarations, root_of};
+use swarm_plan_project::repository::disk::history::{self, CommitChanges};
+use swarm_plan_project::repository::disk::revision::Revision;
+use swarm_plan_project::repository::disk::{Checkout, Disk};
+
 use crate::cli::args::{GlobalArgs, PlanFormatArg};
 use crate::cli::choose;
 use crate::cli::diff::arguments::Arguments;
@@ -17,14 +24,8 @@ use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal::Terminal;
-use crate::deploy::SharedFileSource;
 use crate::output::mask_of;
 use crate::output::{CommitVerdict, ComparedChange, LastCommits, PlanFormat, ReportOptions};
-use crate::remote::progress::TransientProgressBar;
-use crate::repository::discovery::{StackDeclarations, root_of};
-use crate::repository::disk::history::{self, CommitChanges};
-use crate::repository::disk::revision::Revision;
-use crate::repository::disk::{Checkout, Disk};
 use crate::review::commits;
 
 /// The most commits in a row that are compared without finding a change to a stack.

@@ -20,8 +20,9 @@ pub(super) use arguments::Arguments;
 pub(super) use operands::is_outside_git;
 
 use swarm_plan_core::parallel::in_parallel;
+use swarm_plan_lint::analysis::verdict::Objection;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
 
-use crate::analysis::verdict::Objection;
 use crate::cli::args::{self, GlobalArgs};
 use crate::cli::diff::pair::StackPair;
 use crate::cli::diff::sides::sides;
@@ -31,7 +32,6 @@ use crate::cli::overwrite::{self, Output};
 use crate::cli::project::OpenProjects;
 use crate::cli::terminal::{Terminal, complain};
 use crate::output::{GateReport, ReportOptions};
-use crate::rules::framework::diagnostic::Severity;
 
 /// Finds the two sides of each stack, compares them and prints the changes. Fails if a side cannot be read.
 pub(super) fn run(

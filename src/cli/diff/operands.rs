@@ -4,18 +4,18 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::value::shell;
+use swarm_plan_project::change::earlier;
+use swarm_plan_project::deploy::{self, full_path};
+use swarm_plan_project::repository::discovery::{is_repository, root_of};
+use swarm_plan_project::repository::disk::revision::{Revision, TreeSource};
+use swarm_plan_project::repository::disk::{Checkout, DirectoryOverlay, Disk, history};
 
-use crate::change::earlier;
 use crate::cli::args::GlobalArgs;
 use crate::cli::choose;
 use crate::cli::diff::arguments::{Arguments, PathSide};
 use crate::cli::error::Error;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal::complain;
-use crate::deploy::{self, full_path};
-use crate::repository::discovery::{is_repository, root_of};
-use crate::repository::disk::revision::{Revision, TreeSource};
-use crate::repository::disk::{Checkout, DirectoryOverlay, Disk, history};
 
 /// What one argument names. Paths are as the user typed them.
 enum Word {

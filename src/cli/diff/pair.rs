@@ -4,11 +4,11 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use swarm_plan_core::cluster::snapshot::Snapshot;
+use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_project::change::swarm_values::RealSwarm;
+use swarm_plan_project::change::{LooseFinding, StackImpact};
+use swarm_plan_project::deploy::{SharedFileSource, StackDeploy, Workspace};
 
-use crate::analysis::not_checked::NotChecked;
-use crate::change::swarm_values::RealSwarm;
-use crate::change::{LooseFinding, StackImpact};
-use crate::deploy::{SharedFileSource, StackDeploy, Workspace};
 use crate::output::DeployLikelihood;
 
 /// One stack, before and after.

@@ -5,25 +5,27 @@ use std::sync::Arc;
 
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::value::shell;
+use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::behavior::stand_ins::shown_mark;
+use swarm_plan_lint::rules::framework::change::ChangeFacts;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_project::change::{
+    ChangeProximity, ChangeRequest, RepositoryChange, StackImpact, skipped_stack,
+};
+use swarm_plan_project::deploy::report::{ReportOptions, StacksToCheck};
+use swarm_plan_project::deploy::{StackDeploy, Workspace};
+use swarm_plan_project::repository::discovery::{Reason, SkippedFile, root_of};
+use swarm_plan_project::repository::disk::revision::{Revision, TreeSource};
+use swarm_plan_project::repository::disk::{Checkout, Disk, history};
+use swarm_plan_project::repository::phase::Phase;
 
-use crate::analysis::not_checked::{GapKind, NotChecked};
-use crate::behavior::stand_ins::shown_mark;
-use crate::change::{ChangeProximity, ChangeRequest, RepositoryChange, StackImpact, skipped_stack};
 use crate::cli::args::GlobalArgs;
 use crate::cli::diff::arguments::{Arguments, PathSide};
 use crate::cli::diff::pair::{OldSideSource, StackPair, UnattributedChange};
 use crate::cli::error::Error;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{check, choose, terminal};
-use crate::deploy::report::{ReportOptions, StacksToCheck};
-use crate::deploy::{StackDeploy, Workspace};
 use crate::output::{DeployLikelihood, in_saved_form};
-use crate::repository::discovery::{Reason, SkippedFile, root_of};
-use crate::repository::disk::revision::{Revision, TreeSource};
-use crate::repository::disk::{Checkout, Disk, history};
-use crate::repository::phase::Phase;
-use crate::rules::framework::change::ChangeFacts;
-use crate::rules::framework::diagnostic::Severity;
 
 /// Pairs each of `today`'s stacks with its version on the old side. Unless the user names the stacks, those
 /// that were removed since are added, and so are the gaps of the whole change.

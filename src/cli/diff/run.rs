@@ -1,7 +1,10 @@
 //! Compares all stacks of `diff`, decides the verdict, and prints the report. Every form of the command takes this path.
 
-use crate::analysis::outcome::DeployStatus;
-use crate::analysis::verdict::{Objection, Policy};
+use swarm_plan_lint::analysis::outcome::DeployStatus;
+use swarm_plan_lint::analysis::verdict::{Objection, Policy};
+use swarm_plan_project::repository::disk::Checkout;
+use swarm_plan_project::repository::phase::Phase;
+
 use crate::cli::args::GlobalArgs;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::compare::{Comparer, IfSame};
@@ -15,8 +18,6 @@ use crate::cli::outcome::Outcome;
 use crate::cli::page_origin;
 use crate::cli::terminal::Terminal;
 use crate::output::{ComparedChange, JsonShape, PlanFormat, Problem, ReportOptions, StackState};
-use crate::repository::disk::Checkout;
-use crate::repository::phase::Phase;
 use crate::review::{status_findings, verdict};
 
 /// The result of comparing all stacks.

@@ -6,9 +6,17 @@ use std::sync::Arc;
 
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::source::normalize_path;
+use swarm_plan_lint::behavior::traefik::polling::RunningProxies;
+use swarm_plan_project::change::swarm_values::RealSwarm;
+use swarm_plan_project::deploy::lookups;
+use swarm_plan_project::deploy::report::{Baseline, StacksToCheck};
+use swarm_plan_project::deploy::{self, LiveSwarm, StackDeploy, Workspace, neighbors};
+use swarm_plan_project::repository::discovery::root_of;
+use swarm_plan_project::repository::disk::Disk;
+use swarm_plan_project::repository::disk::path_for_display;
+use swarm_plan_project::repository::disk::revision::TreeSource;
+use swarm_plan_project::repository::phase::Phase;
 
-use crate::behavior::traefik::polling::RunningProxies;
-use crate::change::swarm_values::RealSwarm;
 use crate::cli::args::GlobalArgs;
 use crate::cli::diff::arguments::{Arguments, PathSide};
 use crate::cli::diff::operands;
@@ -17,15 +25,7 @@ use crate::cli::diff::revision;
 use crate::cli::error::Error;
 use crate::cli::project::OpenProjects;
 use crate::cli::{check, choose, live};
-use crate::deploy::lookups;
-use crate::deploy::report::{Baseline, StacksToCheck};
-use crate::deploy::{self, LiveSwarm, StackDeploy, Workspace, neighbors};
 use crate::output::{PlanFormat, in_saved_form};
-use crate::repository::discovery::root_of;
-use crate::repository::disk::Disk;
-use crate::repository::disk::path_for_display;
-use crate::repository::disk::revision::TreeSource;
-use crate::repository::phase::Phase;
 
 /// The stacks to compare.
 pub(super) struct Sides {

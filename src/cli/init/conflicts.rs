@@ -6,12 +6,11 @@ use std::path::Path;
 use std::sync::Arc;
 
 use swarm_plan_core::source::Files;
-
-use crate::behavior::subject::FindingSubject;
-use crate::deploy::report::{ReportOptions, StacksToCheck};
-use crate::deploy::shared_simulation::proposed_nodes;
-use crate::deploy::{StackDeploy, Workspace, neighbors};
-use crate::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::behavior::subject::FindingSubject;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_project::deploy::report::{ReportOptions, StacksToCheck};
+use swarm_plan_project::deploy::shared_simulation::proposed_nodes;
+use swarm_plan_project::deploy::{StackDeploy, Workspace, neighbors};
 
 /// An error or a warning about something that several stacks claim, such as a port.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]

@@ -4,13 +4,13 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use swarm_plan_core::value::shell::{argument, is_shell};
+use swarm_plan_project::deploy::relativize_path;
+use swarm_plan_project::repository::disk::hook::{CommitHook, HookFolder, is_on_path};
 
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::init::hook_manager::HookManager;
 use crate::cli::init::hook_script::{COMMAND, runs_check};
 use crate::cli::outcome::Outcome;
-use crate::deploy::relativize_path;
-use crate::repository::disk::hook::{CommitHook, HookFolder, is_on_path};
 
 /// Installs the hook of the repository around `directory`. Is clean only if each commit then runs swarm-plan.
 pub(super) fn install(directory: &Path, out: &mut dyn Write) -> Result<Outcome, Error> {

@@ -6,9 +6,9 @@ use std::path::{Path, PathBuf};
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::value::shell::argument;
 use swarm_plan_core::yaml::{self, Node};
+use swarm_plan_project::repository::disk::hook::CommitHook;
 
 use crate::cli::init::hook_script::{COMMAND, is_check, runs_check};
-use crate::repository::disk::hook::CommitHook;
 
 /// The caveat for a tool whose install command fails if `core.hooksPath` is set.
 const NEEDS_USUAL_FOLDER: &str = "It only works once you unset `core.hooksPath`.";

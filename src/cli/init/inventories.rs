@@ -4,11 +4,12 @@ use std::collections::BTreeSet;
 use std::io::{self, Write};
 use std::path::Path;
 
+use swarm_plan_project::deploy::shared_simulation::proposed_nodes;
+use swarm_plan_project::deploy::{StackDeploy, Workspace, neighbors};
+use swarm_plan_project::repository::discovery::mark_as_assumed;
+
 use crate::cli::init::conflicts;
-use crate::deploy::shared_simulation::proposed_nodes;
-use crate::deploy::{StackDeploy, Workspace, neighbors};
 use crate::output::{escape_control_chars, join_abbreviated};
-use crate::repository::discovery::mark_as_assumed;
 
 const NODES: &str = include_str!("nodes.yml");
 

@@ -20,6 +20,10 @@ use std::io::{ErrorKind, Write};
 use std::path::{Path, PathBuf};
 use swarm_plan_core::source::Files;
 use swarm_plan_core::value::interpolation::{Operator, substitute};
+use swarm_plan_lint::deploy_tools::shell_file;
+use swarm_plan_project::deploy::{self, StackDeploy};
+use swarm_plan_project::repository::discovery::Project;
+use swarm_plan_project::repository::disk::Disk;
 
 use crate::cli::args::GlobalArgs;
 use crate::cli::choose;
@@ -32,10 +36,6 @@ use crate::cli::outcome::Outcome;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
-use crate::deploy::{self, StackDeploy};
-use crate::deploy_tools::shell_file;
-use crate::repository::discovery::Project;
-use crate::repository::disk::Disk;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -3,12 +3,13 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use swarm_plan_project::repository::discovery::{Origin, Project};
+
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::init::stack_list::StackList;
 use crate::cli::init::trial::SettingsTrial;
 use crate::cli::project::indexes_below;
-use crate::repository::discovery::{Origin, Project};
 
 /// The maximum number of lists to try with discovery on. Each takes as long as `check`.
 const MAX_TRIALS: usize = 4;

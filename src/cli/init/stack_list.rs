@@ -3,13 +3,16 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use swarm_plan_lint::deploy_tools::{DeployMethod, ResolveImage, Tool};
+use swarm_plan_project::deploy::StackDeploy;
+use swarm_plan_project::repository::discovery::{
+    Origin, Project, StackDefinition, looks_like_mark, name_of,
+};
+
 use crate::cli::init::trial::StackPaths;
 use crate::cli::project::indexes_below;
 use crate::cli::settings_edit::comments::{DISCOVERY_STAYS_ON, HOW_TO_CONFIRM};
-use crate::deploy::StackDeploy;
-use crate::deploy_tools::{DeployMethod, ResolveImage, Tool};
 use crate::output::escape_control_chars;
-use crate::repository::discovery::{Origin, Project, StackDefinition, looks_like_mark, name_of};
 
 const EXAMPLE: [&str; 2] = [r#"name = "shop""#, r#"files = ["stack.yml", "stack.prod.yml"]"#];
 

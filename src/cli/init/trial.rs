@@ -3,14 +3,15 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use swarm_plan_lint::deploy_tools::command::SwarmSelection;
+use swarm_plan_lint::deploy_tools::{DeployFlags, DeployMethod, ResolveImage};
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_project::deploy::report::{ReportOptions, StacksToCheck};
+use swarm_plan_project::deploy::{StackDeploy, Workspace};
+
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::project::{OpenProjects, SearchDepth, indexes_below};
-use crate::deploy::report::{ReportOptions, StacksToCheck};
-use crate::deploy::{StackDeploy, Workspace};
-use crate::deploy_tools::command::SwarmSelection;
-use crate::deploy_tools::{DeployFlags, DeployMethod, ResolveImage};
-use crate::rules::framework::diagnostic::Severity;
 
 /// The files of a stack, relative to the root of the repository.
 pub(super) type StackPaths = Vec<String>;

@@ -15,7 +15,13 @@ pub(super) use named_nodes::check_policy;
 
 use std::sync::Arc;
 
-use crate::analysis::not_checked::{GapWeight, NotChecked};
+use swarm_plan_lint::analysis::not_checked::{GapWeight, NotChecked};
+use swarm_plan_project::deploy::footprint::LoadedStack;
+use swarm_plan_project::deploy::inherited_ignores::InheritedIgnore;
+use swarm_plan_project::deploy::report::requirements;
+use swarm_plan_project::deploy::{StackDeploy, Workspace};
+use swarm_plan_project::repository::phase::Phase;
+
 use crate::cli::args::GlobalArgs;
 use crate::cli::check::{no_stacks, skipped_files};
 use crate::cli::error::Error;
@@ -26,11 +32,6 @@ use crate::cli::plan::simulate::SimulatedSwarm;
 use crate::cli::project::OpenProjects;
 use crate::cli::terminal::Terminal;
 use crate::cli::{choose, running_stacks, swarm};
-use crate::deploy::footprint::LoadedStack;
-use crate::deploy::inherited_ignores::InheritedIgnore;
-use crate::deploy::report::requirements;
-use crate::deploy::{StackDeploy, Workspace};
-use crate::repository::phase::Phase;
 
 /// Groups the stacks by swarm, and prints one report on all swarms. Fails if an input cannot be read.
 pub(super) fn run(

@@ -2,14 +2,14 @@
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::{Survive, WhatIf};
+use swarm_plan_lint::analysis::settings;
+use swarm_plan_lint::rules;
+use swarm_plan_project::deploy::judged_swarm::SwarmDeploys;
 
-use crate::analysis::settings;
 use crate::cli::error::Error;
 use crate::cli::plan::arguments::Arguments;
 use crate::cli::swarm::{self, NodeSource};
-use crate::deploy::judged_swarm::SwarmDeploys;
 use crate::output::join_abbreviated;
-use crate::rules;
 
 /// The names in `--down` and `--drain` that are meant for one swarm.
 pub(super) struct UnavailableNodes {

@@ -4,8 +4,13 @@ use std::sync::Arc;
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::{self, WhatIf};
+use swarm_plan_lint::analysis::simulation;
+use swarm_plan_lint::deploy_tools::command::SwarmSelection;
+use swarm_plan_project::deploy::judged_swarm::SwarmDeploys;
+use swarm_plan_project::deploy::{StackDeploy, Workspace, lookups};
+use swarm_plan_project::repository::discovery::SkippedInventory;
+use swarm_plan_project::repository::phase::Phase;
 
-use crate::analysis::simulation;
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::plan::arguments::Arguments;
@@ -13,12 +18,7 @@ use crate::cli::plan::named_nodes::{UnavailableNodes, check_policy};
 use crate::cli::project::OpenProjects;
 use crate::cli::swarm::{self, NodeSource};
 use crate::cli::terminal;
-use crate::deploy::judged_swarm::SwarmDeploys;
-use crate::deploy::{StackDeploy, Workspace, lookups};
-use crate::deploy_tools::command::SwarmSelection;
 use crate::output::{PlanFormat, Rejection};
-use crate::repository::discovery::SkippedInventory;
-use crate::repository::phase::Phase;
 use crate::review::planned::PlannedSwarm;
 use crate::review::planned::{swarm_name, telling_file};
 

@@ -1,8 +1,10 @@
 //! Decides the verdict on all swarms, and prints their plans or the steps of `--maintenance`.
 
+use swarm_plan_lint::analysis::verdict::{Entry, Policy, Verdict};
+use swarm_plan_project::repository::disk::Checkout;
+use swarm_plan_project::repository::phase::Phase;
 use termcolor::{NoColor, WriteColor};
 
-use crate::analysis::verdict::{Entry, Policy, Verdict};
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::plan::arguments::Arguments;
@@ -13,8 +15,6 @@ use crate::cli::{maintenance, page_origin, refusal};
 use crate::output::{
     MaintenanceReport, PlanFormat, PlanReport, ShownSections, SwarmSection, Swarms,
 };
-use crate::repository::disk::Checkout;
-use crate::repository::phase::Phase;
 use crate::review::verdict;
 
 /// Prints the report of `plan` on all `swarms`, and returns its verdict. With `--maintenance`, it has the steps of the

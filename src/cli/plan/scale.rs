@@ -3,11 +3,13 @@
 use std::collections::BTreeSet;
 
 use swarm_plan_core::value::namespace::Namespace;
+use swarm_plan_lint::behavior::message_format::{
+    backticked, backticked_short_list, closest_spelling,
+};
+use swarm_plan_project::deploy::footprint::LoadedStack;
+use swarm_plan_project::deploy::{StackDeploy, Workspace};
 
-use crate::behavior::message_format::{backticked, backticked_short_list, closest_spelling};
 use crate::cli::error::Error;
-use crate::deploy::footprint::LoadedStack;
-use crate::deploy::{StackDeploy, Workspace};
 
 /// A service of one of the chosen stacks.
 struct Candidate {

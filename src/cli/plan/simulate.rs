@@ -7,11 +7,13 @@ use std::path::Path;
 use swarm_plan_core::plan::failure_effect::FailureModel;
 use swarm_plan_core::plan::{self, Plan};
 use swarm_plan_core::swarm::unknown::ServiceUnknowns;
+use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::outcome::{self, DeployStatus, PlanBasis};
+use swarm_plan_lint::analysis::swarm::{PlanQuestion, ShownPlan};
+use swarm_plan_lint::analysis::verdict::{Entry, Policy, ProblemAssessment};
+use swarm_plan_project::remote::progress::TransientProgressBar;
+use swarm_plan_project::repository::phase::Phase;
 
-use crate::analysis::not_checked::{GapKind, NotChecked};
-use crate::analysis::outcome::{self, DeployStatus, PlanBasis};
-use crate::analysis::swarm::{PlanQuestion, ShownPlan};
-use crate::analysis::verdict::{Entry, Policy, ProblemAssessment};
 use crate::cli::args::GlobalArgs;
 use crate::cli::diff::is_outside_git;
 use crate::cli::error::{Error, path_for_display};
@@ -20,8 +22,6 @@ use crate::cli::plan::prepare::PreparedSwarm;
 use crate::output::{
     AssumedNodes, DisprovedPart, PlanFormat, PlanSection, ReportedFinding, SinglePoints, SwarmPlan,
 };
-use crate::remote::progress::TransientProgressBar;
-use crate::repository::phase::Phase;
 use crate::review::{single_points, verdict};
 
 /// The plan of a swarm with its problems. It owns what a [`SwarmPlan`] borrows.

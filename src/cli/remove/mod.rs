@@ -7,6 +7,11 @@ use std::sync::Arc;
 
 use clap::Args;
 use indexmap::IndexSet;
+use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
+use swarm_plan_project::deploy::{self, full_path, relativize_path};
+use swarm_plan_project::repository::discovery::{
+    Origin, Project, SettingsFile, StackDefinition, name_of,
+};
 
 use crate::cli::args::GlobalArgs;
 use crate::cli::choose::{self, with_quoted_commas};
@@ -16,9 +21,6 @@ use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::settings_edit::{SettingsDocument, layout, print_excerpt, print_sentences};
 use crate::cli::settings_entry::SettingsEntry;
 use crate::cli::terminal::Terminal;
-use crate::deploy::{self, full_path, relativize_path};
-use crate::deploy_tools::command::SuggestedCommand;
-use crate::repository::discovery::{Origin, Project, SettingsFile, StackDefinition, name_of};
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -6,12 +6,14 @@ use std::slice;
 use indexmap::IndexSet;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Node};
+use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
+use swarm_plan_project::deploy::{self, relativize_path};
+use swarm_plan_project::repository::discovery::{
+    Inventories, Project, StackDefinition, deployed_by,
+};
+use swarm_plan_project::repository::disk::{self, Disk};
 
 use crate::cli::error::{Error, path_for_display};
-use crate::deploy::{self, relativize_path};
-use crate::deploy_tools::command::SuggestedCommand;
-use crate::repository::discovery::{Inventories, Project, StackDefinition, deployed_by};
-use crate::repository::disk::{self, Disk};
 
 /// The most `remove` commands that an error lists.
 const MAX_COMMANDS: usize = 5;

@@ -7,17 +7,17 @@ use std::path::{Path, PathBuf};
 use std::{io, iter};
 
 use swarm_plan_core::source::Sources;
+use swarm_plan_lint::masking::mask::stream;
+use swarm_plan_project::deploy::{self, full_path, relativize_path};
+use swarm_plan_project::repository::discovery::{NAME, is_repository, root_of};
+use swarm_plan_project::repository::disk::Disk;
 use toml_edit::{DocumentMut, Item, TableLike, Value};
 
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::project::OpenProjects;
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
-use crate::deploy::{self, full_path, relativize_path};
-use crate::masking::mask::stream;
 use crate::output::{escape_control_chars, hidden_in_settings, wrap_to};
-use crate::repository::discovery::{NAME, is_repository, root_of};
-use crate::repository::disk::Disk;
 
 /// A settings file that is being edited.
 #[derive(Clone)]

@@ -5,11 +5,11 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use swarm_plan_core::shell::deploy::{DeployArguments, GLOBAL_OPTIONS_WITH_VALUE};
+use swarm_plan_project::remote::engine::ClientOptions;
+use swarm_plan_project::repository::phase::Phase;
 
 use crate::cli::error::Error;
 use crate::cli::swarm_args::EngineArgs;
-use crate::remote::engine::ClientOptions;
-use crate::repository::phase::Phase;
 
 /// The arguments of a `docker stack deploy` command.
 #[derive(Debug, Default, PartialEq, Eq)]

@@ -5,6 +5,8 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::cluster::UpdateState;
 use swarm_plan_core::watch::Service;
+use swarm_plan_project::deploy::StackDeploy;
+use swarm_plan_project::repository::phase::Phase;
 
 use crate::cli::args::{GlobalArgs, StackArgs};
 use crate::cli::choose;
@@ -17,9 +19,7 @@ use crate::cli::watch::files::DeclaredState;
 use crate::cli::watch::rerun_command;
 use crate::cli::watch::scope::WatchScope;
 use crate::cli::watch::versions::ServicesSnapshot;
-use crate::deploy::StackDeploy;
 use crate::output::WatchedRelease;
-use crate::repository::phase::Phase;
 
 /// The facts about a deploy that are known before its command runs.
 pub(super) struct WatchedDeploy<'a> {

@@ -6,16 +6,16 @@ use std::sync::Arc;
 use swarm_plan_core::plan::Assumptions;
 use swarm_plan_core::plan::diff::{Change, Remark};
 use swarm_plan_core::private::PrivateText;
+use swarm_plan_lint::analysis::RulesToRun;
+use swarm_plan_lint::analysis::{JudgmentScope, PlanRequest, judge, prepare};
+use swarm_plan_project::deploy::drift::{self, DriftedKeys};
+use swarm_plan_project::deploy::{DeployInputs, LiveSwarm, StackDeploy};
+use swarm_plan_project::repository::disk::normalize_path;
 
-use crate::analysis::RulesToRun;
-use crate::analysis::{JudgmentScope, PlanRequest, judge, prepare};
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::swarm_args::EngineArgs;
 use crate::cli::{live, refusal};
-use crate::deploy::drift::{self, DriftedKeys};
-use crate::deploy::{DeployInputs, LiveSwarm, StackDeploy};
-use crate::repository::disk::normalize_path;
 
 /// The stack files of a deploy, and the current state of the swarm.
 pub(super) struct DeclaredState {

@@ -16,6 +16,8 @@ use swarm_plan_core::watch::{
     Answers, LogSecrets, Progress, ProgressDetails, Service, State, Task, TaskLogTail, Watch,
     WatchContext, unreadable_driver,
 };
+use swarm_plan_project::remote::engine::{List, Session, Target};
+use swarm_plan_project::repository::phase::Phase;
 
 use crate::cli::error::Error;
 use crate::cli::live;
@@ -23,8 +25,6 @@ use crate::cli::terminal::Terminal;
 use crate::cli::watch::show::ProgressPrinter;
 use crate::cli::watch::versions::ServicesSnapshot;
 use crate::output::{SwarmState, TaskLog, WatchEnd, WatchEvidence, WatchNote, has_log};
-use crate::remote::engine::{List, Session, Target};
-use crate::repository::phase::Phase;
 
 /// The time between two polls.
 const INTERVAL: Duration = Duration::from_millis(500);

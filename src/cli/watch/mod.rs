@@ -17,6 +17,8 @@ mod versions;
 
 pub(super) use arguments::Arguments;
 
+use swarm_plan_project::remote::engine::may_hide_objects;
+
 use crate::cli::args::{GlobalArgs, ListFormat};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
@@ -25,7 +27,6 @@ use crate::cli::watch::deploy::WatchedDeploy;
 use crate::cli::watch::files::DeclaredState;
 use crate::cli::watch::follow::{ManagerSession, follow};
 use crate::cli::watch::show::ProgressPrinter;
-use crate::remote::engine::may_hide_objects;
 
 /// Runs `watch`, as in `watch -- docker stack deploy -c stack.yml shop`: runs the deploy command if there is one,
 /// follows the changed services (or else all of the named stack) until they converge or fail, and prints the verdict.

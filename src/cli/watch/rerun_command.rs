@@ -1,9 +1,8 @@
 //! Writes the command that repeats a watched deploy.
 
 use swarm_plan_core::secret;
-
-use crate::deploy::StackDeploy;
-use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use swarm_plan_project::deploy::StackDeploy;
 
 /// Returns the command that repeats a deploy: the one that was run, or else one for the stack files.
 /// Returns `None` if it would show a secret or wait for its input, or if only a script or a tool can repeat the deploy.

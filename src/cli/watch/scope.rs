@@ -5,15 +5,15 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::FileKind;
 use swarm_plan_core::watch::Service;
+use swarm_plan_project::deploy::StackDeploy;
+use swarm_plan_project::repository::discovery::base::script_format::is_program;
+use swarm_plan_project::repository::discovery::interpreting::programs::ProgramAction;
+use swarm_plan_project::repository::discovery::mentions_rollout;
 
 use crate::cli::args::{GlobalArgs, StackArgs};
 use crate::cli::choose;
 use crate::cli::project::OpenProjects;
 use crate::cli::watch::versions::ServicesSnapshot;
-use crate::deploy::StackDeploy;
-use crate::repository::discovery::base::script_format::is_program;
-use crate::repository::discovery::interpreting::programs::ProgramAction;
-use crate::repository::discovery::mentions_rollout;
 
 /// The size in bytes above which a file is not taken for a script.
 const MAX_SCRIPT: u64 = 256 * 1024;

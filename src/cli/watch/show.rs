@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use indicatif::{MultiProgress, ProgressBar, ProgressStyle};
 use swarm_plan_core::watch::{PreviousSpecState, Progress, ProgressDetails, Service, State};
+use swarm_plan_project::repository::phase::Phase;
 
 use crate::cli::args::ListFormat;
 use crate::cli::error::Error;
@@ -14,7 +15,6 @@ use crate::cli::watch::deploy::WatchedDeploy;
 use crate::output::{
     WatchEnd, WatchEvidence, WatchNote, WatchView, abbreviated, escape_control_chars,
 };
-use crate::repository::phase::Phase;
 
 pub(super) struct ProgressPrinter {
     view: WatchView,

@@ -6,8 +6,13 @@ use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::cluster::{Cluster, NodeStatus, TaskState};
 use swarm_plan_core::swarm::lifetime::calls;
 use swarm_plan_core::watch::State;
+use swarm_plan_lint::analysis::pending_tasks;
+use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
+use swarm_plan_lint::rules::advice::{SuggestedAction, Workload};
+use swarm_plan_project::deploy::StackDeploy;
+use swarm_plan_project::remote::engine;
+use swarm_plan_project::repository::phase::Phase;
 
-use crate::analysis::pending_tasks;
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::live;
@@ -16,12 +21,7 @@ use crate::cli::watch::deploy::WatchedDeploy;
 use crate::cli::watch::files::{DeclaredState, StackFileMatch, secret_contents};
 use crate::cli::watch::follow::ManagerSession;
 use crate::cli::watch::scope::{WatchScope, owners};
-use crate::deploy::StackDeploy;
-use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::{NodeRefusal, WatchEnd, WatchEvidence, WatchNote, node_refusals};
-use crate::remote::engine;
-use crate::repository::phase::Phase;
-use crate::rules::advice::{SuggestedAction, Workload};
 
 /// A program that exits with 0 after more milliseconds than this may be a server.
 const LONG_LIFE: u64 = 10 * 60_000;

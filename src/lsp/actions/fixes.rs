@@ -2,14 +2,14 @@
 
 use similar::DiffTag;
 use swarm_plan_core::source::Span;
+use swarm_plan_lint::rules::framework::diagnostic::{Edit, Fix, Safety};
+use swarm_plan_lint::rules::framework::edit::lines::{lines, steps};
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::id;
+use swarm_plan_project::deploy::fixing::{FixChoice, FixOutcome, FurtherFixes, RepositoryFixer};
 
-use crate::deploy::fixing::{FixChoice, FixOutcome, FurtherFixes, RepositoryFixer};
 use crate::lsp::actions::ExtraEffect;
 use crate::lsp::actions::{ActionContext, EditorAction};
-use crate::rules::framework::diagnostic::{Edit, Fix, Safety};
-use crate::rules::framework::edit::lines::{lines, steps};
-use crate::rules::framework::finding::Finding;
-use crate::rules::id;
 
 /// The kind of the code action that applies all safe fixes.
 pub(super) const ALL: &str = "source.fixAll.swarm-plan";

@@ -6,17 +6,17 @@ use swarm_plan_core::stack::file_support::{FileReader, file_support};
 use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::{mount, port};
 use swarm_plan_core::yaml::{Node, Value};
+use swarm_plan_lint::rules::framework::diagnostic::{Edit, Severity};
+use swarm_plan_lint::rules::framework::edit::{Patch, YamlCursor, YamlFragment, to_yaml_scalar};
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::id;
+use swarm_plan_project::deploy::fixing::{RepositoryFixer, SecretSwarm};
 
-use crate::deploy::fixing::{RepositoryFixer, SecretSwarm};
 use crate::lsp::actions::ExtraEffect;
 use crate::lsp::actions::fixes::try_fix;
 use crate::lsp::actions::{ActionContext, EditorAction};
 use crate::lsp::complete::matches;
 use crate::lsp::target::{holds, written};
-use crate::rules::framework::diagnostic::{Edit, Severity};
-use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment, to_yaml_scalar};
-use crate::rules::framework::finding::Finding;
-use crate::rules::id;
 
 /// The code action kind of these refactorings.
 pub(super) const KIND: &str = "refactor.rewrite";

@@ -4,15 +4,15 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use swarm_plan_core::source::{SourceId, Span};
+use swarm_plan_lint::analysis::settings::declare_given;
+use swarm_plan_lint::rules::framework::diagnostic::Edit;
+use swarm_plan_lint::rules::framework::finding::Finding;
 
-use crate::analysis::settings::declare_given;
 use crate::lsp::actions::ExtraEffect;
 use crate::lsp::actions::fixes::between;
 use crate::lsp::actions::unset::VariableNames;
 use crate::lsp::actions::{ActionContext, EditorAction};
 use crate::lsp::project::ProjectCache;
-use crate::rules::framework::diagnostic::Edit;
-use crate::rules::framework::finding::Finding;
 
 /// Edits to a file outside the stack, such as the settings file.
 pub(in crate::lsp) struct ExternalEdit {

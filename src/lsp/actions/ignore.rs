@@ -1,12 +1,12 @@
 //! Code actions that suppress a finding with an ignore comment.
 
 use swarm_plan_core::source::Span;
+use swarm_plan_lint::analysis::Analysis;
+use swarm_plan_lint::rules::framework::diagnostic::Edit;
+use swarm_plan_lint::rules::id;
 
-use crate::analysis::Analysis;
 use crate::lsp::actions::ExtraEffect;
 use crate::lsp::actions::{ActionContext, EditorAction, adds_no_errors};
-use crate::rules::framework::diagnostic::Edit;
-use crate::rules::id;
 
 /// The maximum number of findings to try, since each comment needs another analysis.
 const MAX_FINDINGS: usize = 20;

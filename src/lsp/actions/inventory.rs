@@ -1,12 +1,12 @@
 //! Code actions that correct a misspelled key or value in an inventory.
 
 use swarm_plan_core::cluster::{Kind, Problem};
+use swarm_plan_lint::behavior::message_format;
+use swarm_plan_lint::rules::framework::diagnostic::Edit;
+use swarm_plan_lint::rules::id;
 
-use crate::behavior::message_format;
 use crate::lsp::actions::ExtraEffect;
 use crate::lsp::actions::{ActionContext, EditorAction};
-use crate::rules::framework::diagnostic::Edit;
-use crate::rules::id;
 
 /// Returns a quick fix for each misspelled word in the requested range.
 pub(super) fn of(context: &ActionContext) -> Vec<EditorAction> {

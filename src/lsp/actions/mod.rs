@@ -23,9 +23,10 @@ use gen_lsp_types::{Code, CodeActionParams, Diagnostic, TextEdit};
 use serde_json::{Value, json};
 use swarm_plan_core::source::{SourceId, Sources, Span};
 use swarm_plan_core::stack::verdict;
+use swarm_plan_lint::analysis::Analysis;
+use swarm_plan_lint::rules::framework::diagnostic::Edit;
+use swarm_plan_project::deploy::fixing::{RemovedPassword, RepositoryFixer};
 
-use crate::analysis::Analysis;
-use crate::deploy::fixing::{RemovedPassword, RepositoryFixer};
 use crate::lsp::actions::given_variables::ExternalEdit;
 use crate::lsp::actions::saving::OfferedAction;
 use crate::lsp::check::{SharedSnapshot, check};
@@ -34,7 +35,6 @@ use crate::lsp::files::{EditorFiles, OpenDocument};
 use crate::lsp::project::DocumentRole;
 use crate::lsp::server::Server;
 use crate::lsp::{diagnostics, edits};
-use crate::rules::framework::diagnostic::Edit;
 
 /// A code action before its conversion to the protocol's format.
 pub(super) struct EditorAction {

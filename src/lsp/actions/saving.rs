@@ -7,11 +7,11 @@ use std::collections::VecDeque;
 
 use lsp_server::{ErrorCode, Response};
 use serde_json::{Value, json};
+use swarm_plan_project::deploy::fixing::{RemovedPassword, SaveError, SavedPasswords};
+use swarm_plan_project::repository::disk::path_for_display;
+use swarm_plan_project::repository::disk::saved_passwords::FOLDER;
 
-use crate::deploy::fixing::{RemovedPassword, SaveError, SavedPasswords};
 use crate::lsp::server::{RequestError, Server};
-use crate::repository::disk::path_for_display;
-use crate::repository::disk::saved_passwords::FOLDER;
 
 /// The name of the command. Its argument is the number of a fix, because clients log their messages.
 pub(in crate::lsp) const COMMAND: &str = "swarm-plan.saveAndFix";

@@ -6,12 +6,12 @@ use std::path::Path;
 use gen_lsp_types::{CodeActionParams, TextEdit};
 use serde_json::{Value, json};
 use swarm_plan_core::source::SourceId;
+use swarm_plan_lint::analysis::settings::spelling_fixes;
+use swarm_plan_lint::rules::framework::diagnostic::Edit;
 use toml::de::DeTable;
 
-use crate::analysis::settings::spelling_fixes;
 use crate::lsp::edits;
 use crate::lsp::server::Server;
-use crate::rules::framework::diagnostic::Edit;
 
 /// Returns a quick fix for each misspelled word in the requested range of a settings file, `swarm-plan.toml`. A fix
 /// that would leave invalid TOML is not offered.

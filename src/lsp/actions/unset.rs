@@ -4,9 +4,8 @@ use rustc_hash::FxHashSet;
 use std::collections::BTreeMap;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
-
-use crate::rules::framework::finding::Finding;
-use crate::rules::id;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::id;
 
 /// The rules that report unset variables.
 const RULES: [&str; 2] = [id::UNSET_VARIABLE, id::REQUIRED_VARIABLE_MISSING];

@@ -4,11 +4,11 @@ use std::ops::Range;
 
 use swarm_plan_core::source::{SourceId, Span};
 use swarm_plan_core::yaml::{self, Document};
+use swarm_plan_lint::rules::framework::diagnostic::Edit;
+use swarm_plan_lint::rules::framework::edit::{Patch, YamlCursor};
 
 use crate::lsp::complete::CompletionInputs;
 use crate::lsp::cursor::ExpectedElement;
-use crate::rules::framework::diagnostic::Edit;
-use crate::rules::framework::edit::{Patch, YamlCursor};
 
 /// The current file with a stand-in for the word at the cursor, so that it parses as it will after a completion.
 pub(super) struct CompletedFile {

@@ -7,13 +7,13 @@ use swarm_plan_core::image;
 use swarm_plan_core::yaml::{Node, Value};
 
 use gen_lsp_types::CompletionItemKind;
+use swarm_plan_lint::rules::framework::edit::{Patch, YamlCursor, YamlFragment};
 
 use crate::lsp::complete::CompletionInputs;
 use crate::lsp::complete::elsewhere::CompletedFile;
 use crate::lsp::complete::item::CompletionCandidate;
 use crate::lsp::cursor::ExpectedElement;
 use crate::lsp::trees;
-use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment};
 
 /// Completes the value of a service's environment variable, in `NAME: VALUE` or `NAME=VALUE`. The name decides what is
 /// offered: the paths of secrets for `DB_PASSWORD_FILE`, or other services for `DB_HOST`.

@@ -7,13 +7,13 @@ use std::path::Path;
 use swarm_plan_core::image;
 
 use gen_lsp_types::CompletionItemKind;
+use swarm_plan_project::repository::disk::clock;
 
 use crate::lsp::complete::CompletionInputs;
 use crate::lsp::complete::item::CompletionCandidate;
 use crate::lsp::complete::other_stacks::MAX_STACK_FILES;
 use crate::lsp::files::EditorFiles;
 use crate::lsp::server::Server;
-use crate::repository::disk::clock;
 
 /// Offers values for `image`: first those of the repository, then well-known ones.
 pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {

@@ -6,6 +6,9 @@ use gen_lsp_types::{
 };
 use serde_json::{Value, json};
 use swarm_plan_core::stack::keys;
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::diagnostic::Edit;
+use swarm_plan_lint::rules::framework::rule::Rule;
 
 use crate::lsp::client::EditorClient;
 use crate::lsp::complete::punctuation::Insertion;
@@ -14,9 +17,6 @@ use crate::lsp::files::OpenDocument;
 use crate::lsp::hover;
 use crate::lsp::project::DocumentRole;
 use crate::lsp::server::Server;
-use crate::rules;
-use crate::rules::framework::diagnostic::Edit;
-use crate::rules::framework::rule::Rule;
 
 /// A completion, before it is adapted to the client.
 #[derive(Clone, Debug)]

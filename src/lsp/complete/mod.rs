@@ -26,6 +26,7 @@ use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::keys::{NEWEST, Shape, shapes};
 use swarm_plan_core::yaml::Node;
+use swarm_plan_lint::rules;
 
 use crate::lsp::complete::item::CompletionCandidate;
 use crate::lsp::convert::path_of;
@@ -35,7 +36,6 @@ use crate::lsp::project::DocumentRole;
 use crate::lsp::server::Server;
 use crate::lsp::trees::{self, ParsedStackFile};
 use crate::lsp::{anchors, toml};
-use crate::rules;
 
 pub(super) use item::resolve;
 

@@ -6,13 +6,13 @@ use std::collections::BTreeSet;
 use gen_lsp_types::CompletionItemKind;
 use swarm_plan_core::image;
 use swarm_plan_core::yaml::{Anchor, Node};
+use swarm_plan_lint::rules::framework::edit::YamlFragment;
 
 use crate::lsp::complete::CompletionInputs;
 use crate::lsp::complete::elsewhere::CompletedFile;
 use crate::lsp::complete::item::CompletionCandidate;
 use crate::lsp::complete::other_stacks::{is_external, shared_objects};
 use crate::lsp::{symbols, trees};
-use crate::rules::framework::edit::YamlFragment;
 
 /// The paths that hold a reference, each with the top-level section that it refers to.
 const USES: &[(&str, &str)] = &[

@@ -6,13 +6,13 @@ use gen_lsp_types::CompletionItemKind;
 use serde_json::Value;
 use swarm_plan_core::plan::Survive;
 use swarm_plan_core::yaml::Node;
+use swarm_plan_lint::rules;
 
 use crate::lsp::complete::item::CompletionCandidate;
 use crate::lsp::complete::{matches, words};
 use crate::lsp::cursor::{CursorContext, ExpectedElement};
 use crate::lsp::files::OpenDocument;
 use crate::lsp::{schema, toml, trees};
-use crate::rules;
 
 /// The settings whose values are file paths.
 const FILES: &[&str] =

@@ -15,6 +15,7 @@ use std::path::Path;
 use gen_lsp_types::{Contents, Hover, HoverParams, MarkupContent, MarkupKind};
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::keys::{KeyDoc, Usage};
+use swarm_plan_lint::rules;
 
 use crate::lsp::complete::{keys, matches};
 use crate::lsp::convert::path_of;
@@ -23,7 +24,6 @@ use crate::lsp::server::Server;
 use crate::lsp::symbols::{self, SymbolCategory};
 use crate::lsp::target::{NodeAtOffset, target};
 use crate::lsp::{anchors, traefik};
-use crate::rules;
 
 pub(super) use value::nodes_that_meet;
 

@@ -2,11 +2,11 @@
 
 use swarm_plan_core::source::{SourceId, Span};
 use swarm_plan_core::yaml::Node;
+use swarm_plan_lint::rules;
 
 use crate::lsp::cursor::ExpectedElement;
 use crate::lsp::target::target;
 use crate::lsp::{schema, toml};
-use crate::rules;
 
 /// Describes the inventory key at `offset`.
 pub(super) fn inventory(root: &Node, offset: usize) -> Option<(String, Span)> {

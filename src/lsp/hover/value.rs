@@ -8,12 +8,12 @@ use swarm_plan_core::image;
 use swarm_plan_core::plural;
 use swarm_plan_core::stack::keys::{self, NEWEST, Shape};
 use swarm_plan_core::value::{constraint, duration, port, size};
+use swarm_plan_project::repository::disk::clock;
 
 use crate::lsp::hover::is_at;
 use crate::lsp::placement::PlacementSummary;
 use crate::lsp::server::Server;
 use crate::lsp::target::NodeAtOffset;
-use crate::repository::disk::clock;
 
 /// The maximum number of names in a list.
 const MAX_NAMES: usize = 12;

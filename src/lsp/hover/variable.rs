@@ -8,8 +8,8 @@ use swarm_plan_core::private::generated_pieces;
 use swarm_plan_core::secret;
 use swarm_plan_core::source::{Files, SourceMapping, Span, ValueLocation};
 use swarm_plan_core::value::interpolation::{self, VariableUse};
+use swarm_plan_lint::deploy_tools::shell_file;
 
-use crate::deploy_tools::shell_file;
 use crate::lsp::files::EditorFiles;
 use crate::lsp::hover::NodeAtOffset;
 use crate::lsp::project::CheckJob;

@@ -1,12 +1,13 @@
 //! What the next deploy does because of a rename.
 
-use crate::analysis::{Analysis, PreparationDepth};
-use crate::change::consequences;
-use crate::change::old_state::OldFiles;
-use crate::deploy::footprint::LoadedStack;
-use crate::deploy::{StackDeploy, Workspace};
+use swarm_plan_lint::analysis::{Analysis, PreparationDepth};
+use swarm_plan_lint::rules::id;
+use swarm_plan_project::change::consequences;
+use swarm_plan_project::change::old_state::OldFiles;
+use swarm_plan_project::deploy::footprint::LoadedStack;
+use swarm_plan_project::deploy::{StackDeploy, Workspace};
+
 use crate::output::join_abbreviated;
-use crate::rules::id;
 
 /// Returns a warning if a renamed service keeps running under its old name.
 ///

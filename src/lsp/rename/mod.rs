@@ -160,7 +160,10 @@ fn check_new_name(symbol: &Symbol, new: &str) -> Result<(), String> {
             let bad = |c: char| c.is_whitespace() || "[]{},:*&#".contains(c);
             !new.is_empty() && !new.contains(bad)
         }
-        _ => Names::Object.fits(new) && crate::rules::framework::edit::to_yaml_scalar(new) == new,
+        _ => {
+            Names::Object.fits(new)
+                && swarm_plan_lint::rules::framework::edit::to_yaml_scalar(new) == new
+        }
     };
     if !fits {
         return Err(format!(

@@ -6,12 +6,12 @@ use std::sync::Arc;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::yaml::{Entry, Node, Value};
+use swarm_plan_lint::rules::framework::edit::{Patch, YamlCursor, YamlFragment, to_yaml_scalar};
 
 use crate::lsp::rename::Rename;
 use crate::lsp::server::Server;
 use crate::lsp::symbols::{SECRETS, SymbolCategory, entries, items};
 use crate::lsp::trees::ParsedStackFile;
-use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment, to_yaml_scalar};
 
 /// The name that an object has in the swarm.
 enum RealName {

@@ -2,13 +2,13 @@
 
 use serde_json::Value;
 use swarm_plan_core::stack::verdict;
+use swarm_plan_lint::analysis::Analysis;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
 
-use crate::analysis::Analysis;
 use crate::lsp::files::EditorFiles;
 use crate::lsp::rename::{Rename, effects};
 use crate::lsp::server::Server;
 use crate::lsp::symbols::{SECRETS, SymbolCategory};
-use crate::rules::framework::diagnostic::Severity;
 
 impl Rename<'_> {
     /// Checks a rename by analyzing each affected stack before and after its edits.

@@ -1,14 +1,14 @@
 //! Converts a finding of `check` to the layout that all commands share.
 
 use swarm_plan_core::source::Span;
+use swarm_plan_lint::analysis::verdict::FailureReason;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::{Finding, Note, NoteRole};
+use swarm_plan_lint::rules::framework::rule::FailureScope;
 
-use crate::analysis::verdict::FailureReason;
 use crate::output::check::{CheckReport, ListedFinding};
 use crate::output::finding::{FindingBlock, FindingLocation, IgnoreHint, OwnNames};
 use crate::output::outline::Outlines;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, Note, NoteRole};
-use crate::rules::framework::rule::FailureScope;
 
 impl ListedFinding<'_> {
     /// Converts the finding to a printable block, and decides by the role of each note whether and where it appears.

@@ -8,6 +8,12 @@ use indexmap::IndexSet;
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::Span;
+use swarm_plan_lint::rules::RuleTopic;
+use swarm_plan_lint::rules::framework::assumption::Assumption;
+use swarm_plan_lint::rules::framework::diagnostic::{ALSO_HERE, Severity};
+use swarm_plan_lint::rules::framework::finding::PasswordKind;
+use swarm_plan_lint::rules::framework::rule::FailureScope;
+use swarm_plan_lint::rules::inventory::invalid_inventory;
 use termcolor::WriteColor;
 
 use crate::output::check::passwords::{ListedPassword, shared_block};
@@ -17,12 +23,6 @@ use crate::output::finding::{
 };
 use crate::output::summary::finding_counts;
 use crate::output::text::join_abbreviated;
-use crate::rules::RuleTopic;
-use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::diagnostic::{ALSO_HERE, Severity};
-use crate::rules::framework::finding::PasswordKind;
-use crate::rules::framework::rule::FailureScope;
-use crate::rules::inventory::invalid_inventory;
 
 /// A longer report takes too long to read, so it counts the other findings. Each topic with errors still has a block.
 const MAX_BLOCKS: usize = 6;

@@ -3,13 +3,13 @@
 use indexmap::{IndexMap, IndexSet};
 use rustc_hash::FxHashSet;
 use swarm_plan_core::plural::{NAMED, format_count};
+use swarm_plan_lint::rules::advice::untrack_env_files;
+use swarm_plan_lint::rules::framework::finding::{ExposedPassword, PasswordKind, PasswordStrength};
 
 use crate::output::check::{CheckReport, ListedFinding};
 use crate::output::finding::{FindingBlock, FindingLocation, OtherPlace};
 use crate::output::masked;
 use crate::output::text::{join_abbreviated, join_at_most};
-use crate::rules::advice::untrack_env_files;
-use crate::rules::framework::finding::{ExposedPassword, PasswordKind, PasswordStrength};
 
 /// The most lines under `also:`. They stand for the blocks that each variable would otherwise have.
 const MAX_OTHER_LINES: usize = 10;

@@ -9,15 +9,15 @@ use serde::Serialize;
 use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::{SourceId, Span, normalize_path};
+use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::analysis::verdict::Verdict;
+use swarm_plan_lint::deploy_tools::Tool;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_project::repository::discovery::DeployEvidence;
 
-use crate::analysis::not_checked::NotChecked;
-use crate::analysis::verdict::Verdict;
-use crate::deploy_tools::Tool;
 use crate::output::mask::{self, MaskedFindings};
 use crate::output::{ChangeOmissions, Corrections, StackDiagnostics, WIDTH, from_folder};
-use crate::repository::discovery::DeployEvidence;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
 
 /// Everything that a format of `check` needs.
 pub(crate) struct CheckReport<'a> {

@@ -2,13 +2,14 @@
 
 use std::cmp::Reverse;
 
+use swarm_plan_lint::rules::framework::assumption::Assumption;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::FindingCause;
+use swarm_plan_lint::rules::framework::rule::{FailureScope, Group, Impact};
+use swarm_plan_lint::rules::{self, is_doubt};
+
 use crate::output::check::{CheckReport, CheckScope, ListedFinding};
 use crate::output::finding::FindingBlock;
-use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::FindingCause;
-use crate::rules::framework::rule::{FailureScope, Group, Impact};
-use crate::rules::{self, is_doubt};
 
 /// Returns the most serious info-level finding, with its location, its caveats and its first help. Returns `None` if the
 /// report has other findings to show, or is that of a hook, which would repeat it at every commit.

@@ -2,8 +2,9 @@
 
 use std::path::Path;
 
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+
 use crate::output::{CheckOptions, ReportFormat, StackDiagnostics, WIDTH};
-use crate::rules::framework::diagnostic::Severity;
 
 /// The results and display options that a format needs to write a report.
 #[derive(Clone, Copy, Debug)]

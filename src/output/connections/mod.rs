@@ -8,17 +8,19 @@ use serde::Serialize;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_lint::analysis::requests::InboundRoutes;
+use swarm_plan_lint::behavior::calls::incoming;
+use swarm_plan_lint::behavior::calls::{
+    Balancing, HostResolution, ServiceCall, ServiceCalls, ServiceId,
+};
+use swarm_plan_lint::behavior::proxy_networks::ProxyKind;
+use swarm_plan_lint::behavior::stand_ins::StandIns;
+use swarm_plan_lint::behavior::traefik::route;
+use swarm_plan_lint::rules::advice::dependents::{Caller, Dependents, PublicRoute};
+use swarm_plan_lint::rules::shared::order::Dependencies;
 
-use crate::analysis::requests::InboundRoutes;
-use crate::behavior::calls::incoming;
-use crate::behavior::calls::{Balancing, HostResolution, ServiceCall, ServiceCalls, ServiceId};
-use crate::behavior::proxy_networks::ProxyKind;
-use crate::behavior::stand_ins::StandIns;
-use crate::behavior::traefik::route;
 use crate::output::mask_of;
 use crate::output::{StackDiagnostics, place};
-use crate::rules::advice::dependents::{Caller, Dependents, PublicRoute};
-use crate::rules::shared::order::Dependencies;
 
 /// Who calls whom, with the services by their names in the swarm.
 #[derive(Clone, Debug, Default, Serialize)]

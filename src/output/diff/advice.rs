@@ -6,11 +6,11 @@ use std::fmt;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
 use swarm_plan_core::stack;
 use swarm_plan_core::swarm::spec::PortConfig;
+use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use swarm_plan_lint::rules::advice::{SuggestedAction, new_name, stack_placeholder_hint};
+use swarm_plan_lint::rules::framework::finding::Help;
 
-use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::diff::ReviewedComparison;
-use crate::rules::advice::{SuggestedAction, new_name, stack_placeholder_hint};
-use crate::rules::framework::finding::Help;
 
 /// How to avoid a refusal.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -9,10 +9,6 @@ use serde::Serialize;
 use serde_json::{Value, json};
 use termcolor::NoColor;
 
-use crate::analysis::not_checked::NotChecked;
-use crate::analysis::verdict::Verdict;
-use crate::behavior::traefik::route_change::RouteChange;
-use crate::masking::mask::{FieldPlace, Mask, Reader};
 use crate::output::diff::documents::{FailureJson, SwarmTrouble};
 use crate::output::diff::routes;
 use crate::output::diff::value::{SAVED_AS_HASH, is_saved_as_hash};
@@ -26,8 +22,12 @@ use swarm_plan_core::plan::diff::{self, Object};
 use swarm_plan_core::plan::effect::Unit;
 use swarm_plan_core::private::{MASK, StoredHash};
 use swarm_plan_core::source::Span;
+use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::analysis::verdict::Verdict;
+use swarm_plan_lint::behavior::traefik::route_change::RouteChange;
+use swarm_plan_lint::masking::escape::write_json;
+use swarm_plan_lint::masking::mask::{FieldPlace, Mask, Reader};
 
-use crate::masking::escape::write_json;
 use crate::output::{Connections, place};
 
 const SCHEMA: &str = "swarm-plan/diff/1";

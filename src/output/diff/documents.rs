@@ -4,11 +4,11 @@ use std::io;
 
 use serde::Serialize;
 use serde_json::Value;
+use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::analysis::verdict::{FailureReason, Objection};
+use swarm_plan_lint::masking::escape::write_json;
 use termcolor::WriteColor;
 
-use crate::analysis::not_checked::NotChecked;
-use crate::analysis::verdict::{FailureReason, Objection};
-use crate::masking::escape::write_json;
 use crate::output::StackDescription;
 use crate::output::diff::document::UndeclaredStackJson;
 use crate::output::diff::report::{ComparedChange, ComparedStack, StackState};

@@ -5,10 +5,12 @@ use std::path::PathBuf;
 
 use rustc_hash::FxHashSet;
 use swarm_plan_core::source::Sources;
+use swarm_plan_lint::analysis::verdict::{Entry, Objection, Policy};
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_project::deploy::full_path;
 use termcolor::WriteColor;
 
-use crate::analysis::verdict::{Entry, Objection, Policy};
-use crate::deploy::full_path;
 use crate::output::check::ListedFinding;
 use crate::output::diff::View;
 use crate::output::diff::report::{ComparedChange, DiffReport, ReportOptions};
@@ -18,8 +20,6 @@ use crate::output::summary::{existing_findings, finding_counts};
 use crate::output::{
     CheckOptions, CheckReport, ReportFormat, ReportedStack, StackDiagnostics, check, place,
 };
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
 
 /// The part of the verdict for a job that has no changes to show.
 const NO_BASE: &str = "could not compare with a base, so the changes are not checked";

@@ -6,11 +6,12 @@ use std::io;
 use indexmap::IndexMap;
 use serde::Serialize;
 use swarm_plan_core::plural::format_count;
+use swarm_plan_lint::analysis::outcome::DeployStatus;
+use swarm_plan_lint::analysis::verdict::Effect;
+use swarm_plan_lint::masking::escape::write_json;
+use swarm_plan_lint::rules::RuleTopic;
 use termcolor::WriteColor;
 
-use crate::analysis::outcome::DeployStatus;
-use crate::analysis::verdict::Effect;
-use crate::masking::escape::write_json;
 use crate::output::diff::report::Problem;
 use crate::output::doubts::sentence;
 use crate::output::escape_control_chars;
@@ -21,7 +22,6 @@ use crate::output::schema;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::Style;
 use crate::output::text::{prose_width, wrap_to};
-use crate::rules::RuleTopic;
 
 const SCHEMA: &str = "swarm-plan/commits/1";
 

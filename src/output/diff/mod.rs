@@ -44,9 +44,9 @@ use std::io;
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Sources;
+use swarm_plan_lint::analysis::verdict::Verdict;
 use termcolor::WriteColor;
 
-use crate::analysis::verdict::Verdict;
 use crate::output::links::WebLinks;
 use crate::output::{PlanFormat, StackDiagnostics};
 

@@ -1,6 +1,6 @@
 //! Describes, for `diff`, which networks, secrets and configs a deploy starts to use or replaces.
 
-use crate::change::config_edit::ConfigEdit;
+use swarm_plan_project::change::config_edit::ConfigEdit;
 
 /// A network, secret or config that the stack file declares.
 #[derive(Clone, Debug)]

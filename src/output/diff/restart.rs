@@ -5,9 +5,9 @@ use swarm_plan_core::plan::{OneShot, Plan, Service, Update};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::scheduler::TaskDisposition;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
+use swarm_plan_lint::analysis::requests::InboundRoutes;
+use swarm_plan_lint::behavior::listening::switches_routed_port;
 
-use crate::analysis::requests::InboundRoutes;
-use crate::behavior::listening::switches_routed_port;
 use crate::output::diff::ReviewedComparison;
 use crate::output::forecast::outage_advice;
 use crate::output::forecast::{Downtime, UpdateEffect, UpdateForecast, UpdatedTasks};

@@ -7,18 +7,21 @@ use std::sync::Arc;
 use swarm_plan_core::plan::diff::{Object, Outcome};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::value::shared_paths::SharedPaths;
+use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::verdict::ProblemAssessment;
+use swarm_plan_lint::behavior::calls::stale::StaleCall;
+use swarm_plan_lint::behavior::stand_ins::StandIns;
+use swarm_plan_lint::behavior::traefik::route_change::RouteChange;
+use swarm_plan_lint::deploy_tools::command::SwarmSelection;
+use swarm_plan_lint::masking::mask::Mask;
+use swarm_plan_lint::rules::advice::ObjectNames;
+use swarm_plan_lint::rules::framework::change::UnshownEdit;
+use swarm_plan_lint::rules::framework::rule::FailureScope;
+use swarm_plan_project::change::config_edit::ConfigEdit;
+use swarm_plan_project::change::old_values::OldValues;
+use swarm_plan_project::deploy::ChangedVariable;
+use swarm_plan_project::deploy::outside_values::ReleaseVariable;
 
-use crate::analysis::not_checked::{GapKind, NotChecked};
-use crate::analysis::verdict::ProblemAssessment;
-use crate::behavior::calls::stale::StaleCall;
-use crate::behavior::stand_ins::StandIns;
-use crate::behavior::traefik::route_change::RouteChange;
-use crate::change::config_edit::ConfigEdit;
-use crate::change::old_values::OldValues;
-use crate::deploy::ChangedVariable;
-use crate::deploy::outside_values::ReleaseVariable;
-use crate::deploy_tools::command::SwarmSelection;
-use crate::masking::mask::Mask;
 use crate::output::SinglePoints;
 use crate::output::diff::{
     Comparison, EffectsIfAccepted, ExternalObject, ReplacedContent, SafeDeployOrder,
@@ -26,9 +29,6 @@ use crate::output::diff::{
 };
 use crate::output::reported_finding::DisprovedPart;
 use crate::output::{Connections, ReportedFinding};
-use crate::rules::advice::ObjectNames;
-use crate::rules::framework::change::UnshownEdit;
-use crate::rules::framework::rule::FailureScope;
 
 /// The parts of an outcome for which [`Comparison`] has no fields.
 #[derive(Clone, Debug, Default)]

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::behavior::traefik::route_change::RouteChange;
-use crate::masking::mask::Mask;
+use swarm_plan_lint::behavior::traefik::route_change::RouteChange;
+use swarm_plan_lint::masking::mask::Mask;
 
 /// Returns the changes with their secrets masked. A mask needs the whole secret, so a rule that has one is shown in
 /// place of the address that was cut from it.

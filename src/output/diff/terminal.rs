@@ -2,9 +2,9 @@
 
 use std::io;
 
+use swarm_plan_project::change::settings::has_named_entries;
 use termcolor::WriteColor;
 
-use crate::change::settings::has_named_entries;
 use crate::output::diff::View;
 use crate::output::diff::report::{ComparedStack, DiffReport, EditLine, Mark, Section, ShownRow};
 use crate::output::plan::TerminalPage;

@@ -4,8 +4,8 @@ use swarm_plan_core::plan::diff::{
     Change, Diff, Field, FieldNote, Halt, Outcome, Reach, Remark, Retry, RetryKind, Stage,
 };
 use swarm_plan_core::plural::format_count;
+use swarm_plan_project::deploy::relativize_path;
 
-use crate::deploy::relativize_path;
 use crate::output::plan::resumes;
 use crate::output::service_note;
 use crate::output::text::join_abbreviated;

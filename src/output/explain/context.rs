@@ -7,9 +7,9 @@ use regex::Regex;
 use serde::Deserialize;
 use swarm_plan_core::image::parse_tag_version;
 use swarm_plan_core::stack::keys;
+use swarm_plan_lint::rules::is_compose_key;
 
 use crate::output::explain::pattern::Captures;
-use crate::rules::is_compose_key;
 
 /// The text that Docker, or the log of a CI job, prints before a message in the same line.
 static PREFIX: LazyLock<Option<Regex>> = LazyLock::new(|| {

@@ -1,8 +1,8 @@
 //! Recognizes a message by its start. `docker service ps` shows only 29 characters of an error, followed by `…`.
 
 use indexmap::IndexSet;
+use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 
-use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::explain::context::NormalizedInput;
 use crate::output::explain::pattern::match_start;
 use crate::output::explain::{

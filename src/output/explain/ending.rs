@@ -2,7 +2,8 @@
 
 use std::cmp::Reverse;
 
-use crate::deploy_tools::command::SwarmSelection;
+use swarm_plan_lint::deploy_tools::command::SwarmSelection;
+
 use crate::output::explain::context::is_start;
 use crate::output::explain::pattern::{self, MessagePattern};
 use crate::output::explain::{ENTRIES, Entry, ExplanationMatch};

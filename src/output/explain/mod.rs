@@ -14,8 +14,8 @@ use std::ops::Range;
 use std::sync::LazyLock;
 
 use serde::Deserialize;
+use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 
-use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::explain::context::{Context, NormalizedInput};
 use crate::output::explain::pattern::{Captures, MessagePattern};
 

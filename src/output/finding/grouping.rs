@@ -4,13 +4,13 @@ use std::hash::Hash;
 
 use indexmap::{IndexMap, IndexSet};
 use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::Help;
+use swarm_plan_lint::rules::framework::rule::Grouping;
 
 use crate::output::finding::names::distinguishing_name;
 use crate::output::finding::{FindingBlock, OtherPlace, orphans};
-use crate::rules;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::Grouping;
 
 /// The most other findings that a block names.
 const MAX_OTHERS: usize = 4;

@@ -1,10 +1,11 @@
 //! Formats a finding as Markdown, with the same sentences as in a terminal.
 
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+
 use crate::output::StatusSymbol;
 use crate::output::finding::{ALSO, FindingBlock, RemarkLine};
 use crate::output::links::WebLinks;
 use crate::output::markdown::{code, escape_markdown, message_to_markdown};
-use crate::rules::framework::diagnostic::Severity;
 
 impl FindingBlock {
     /// Returns the finding as a list item.

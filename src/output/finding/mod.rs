@@ -20,12 +20,12 @@ pub(super) use snippet::Snippet;
 use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plural::{format_count, plural};
 use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_lint::rules::framework::acceptance;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::{Help, HelpAlternative, step_as_note};
 
 use crate::output::place;
 use crate::output::text::join_at_most;
-use crate::rules::framework::acceptance;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Help, HelpAlternative, step_as_note};
 
 /// With more locations than this, only the first [`MAX_LOCATIONS_PER_FILE`] of each file are listed.
 const MAX_LOCATIONS: usize = 20;

@@ -1,9 +1,9 @@
 //! The names that tell a finding from others of its rule.
 
 use swarm_plan_core::source::Span;
+use swarm_plan_lint::rules::framework::finding::Finding;
 
 use crate::output::{StackDiagnostics, masked};
-use crate::rules::framework::finding::Finding;
 
 /// No message quotes a longer part of a file in full.
 const MAX_QUOTED: usize = 200;

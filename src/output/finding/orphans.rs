@@ -3,9 +3,10 @@
 //! The rule cannot do that, because a comment can ignore a single one of its findings, and the command must then spare
 //! that service.
 
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::RuleTopic;
+
 use crate::output::finding::{FindingBlock, OwnNames};
-use crate::rules;
-use crate::rules::RuleTopic;
 
 /// Returns the name in the swarm of the service that a finding of this `rule` reports as left running.
 pub(super) fn name<'a>(rule: Option<&'static str>, names: &'a OwnNames) -> Option<&'a str> {

@@ -10,6 +10,8 @@ use codespan_reporting::files;
 use codespan_reporting::term::{Chars, Config, Renderer, Styles, StylesWriter};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::source::{SourceId, Span};
+use swarm_plan_lint::rules::framework::diagnostic::{ALSO_HERE, Label};
+use swarm_plan_lint::rules::framework::finding::Finding;
 use termcolor::{Buffer, WriteColor};
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
@@ -18,8 +20,6 @@ use crate::output::finding::FindingLocation;
 use crate::output::finding::terminal::{FindingFrame, MIN_MARGIN, border_color, severity_color};
 use crate::output::text::{prose_width, wrapped};
 use crate::output::{StackDiagnostics, escape_control_chars};
-use crate::rules::framework::diagnostic::{ALSO_HERE, Label};
-use crate::rules::framework::finding::Finding;
 
 /// The maximum number of related spans that are underlined.
 const MAX_RELATED: usize = 3;

@@ -4,6 +4,8 @@ use std::io;
 use std::iter::once;
 use std::path::Path;
 
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use termcolor::{Color, ColorSpec, WriteColor};
 
 use crate::output::escape_control_chars;
@@ -11,8 +13,6 @@ use crate::output::finding::{ALSO, FindingBlock, FindingLocation, RemarkLine, Sn
 use crate::output::style::Style;
 use crate::output::text::{MAX_PROSE_WIDTH, prose_width, wrap_to};
 use crate::output::uri::encoded;
-use crate::rules;
-use crate::rules::framework::diagnostic::Severity;
 
 /// The minimum width of the line numbers.
 pub(super) const MIN_MARGIN: usize = 2;

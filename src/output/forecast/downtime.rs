@@ -7,11 +7,11 @@ use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::{Plan, Update};
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::swarm::spec::ServiceSpec;
-
-use crate::analysis::requests::{
+use swarm_plan_lint::analysis::requests::{
     Entrance, InboundRoutes, Outage, OutageEdit, OutageRemedy, RequestPath,
 };
-use crate::behavior::calls::stale::StaleCall;
+use swarm_plan_lint::behavior::calls::stale::StaleCall;
+
 use crate::output::text::join_abbreviated;
 
 /// The requests that an update loses. A length is `None` if the update was not simulated.

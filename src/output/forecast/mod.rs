@@ -12,8 +12,7 @@ pub(crate) use method::UpdateMethod;
 use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::{OneShot, Plan, Update};
 use swarm_plan_core::swarm::spec::ServiceSpec;
-
-use crate::analysis::requests::InboundRoutes;
+use swarm_plan_lint::analysis::requests::InboundRoutes;
 
 /// An update that takes longer than this many milliseconds surprises whoever waits for the deploy.
 const SLOW_UPDATE: u64 = 5 * 60 * 1000;

@@ -11,9 +11,9 @@ use std::io;
 
 use quick_xml::escape::escape;
 use swarm_plan_core::plural::NAMED;
+use swarm_plan_lint::analysis::not_checked::NotChecked;
 use termcolor::WriteColor;
 
-use crate::analysis::not_checked::NotChecked;
 use crate::output::markdown::{escape_markdown, message_to_markdown};
 use crate::output::not_checked::sentences::{offline_limits, unread_inputs};
 use crate::output::not_checked::topic::{Coverage, UncheckedTopic, topics};

@@ -1,8 +1,8 @@
 //! The short form of what was not checked: what could not be read, and the limits of running offline.
 
 use swarm_plan_core::plural::{NAMED, format_count};
+use swarm_plan_lint::analysis::not_checked::{GapKind, GapWeight, NotChecked};
 
-use crate::analysis::not_checked::{GapKind, GapWeight, NotChecked};
 use crate::output::escape_control_chars;
 use crate::output::not_checked::topic::{Coverage, UncheckedTopic, topics};
 use crate::output::paragraph::Paragraph;

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use swarm_plan_core::plural::{NAMED, format_count, plural};
+use swarm_plan_lint::analysis::not_checked::{Gap, GapKind, GapWeight, NotChecked};
+use swarm_plan_lint::rules::shared::engines;
 
-use crate::analysis::not_checked::{Gap, GapKind, GapWeight, NotChecked};
 use crate::output::escape_control_chars;
 use crate::output::not_checked::sentences::Phrasing;
 use crate::output::text::join_at_most;
-use crate::rules::shared::engines;
 
 /// How much the section lists.
 #[derive(Clone, Copy, PartialEq, Eq)]

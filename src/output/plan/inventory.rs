@@ -8,9 +8,9 @@ use swarm_plan_core::plan::Quorum;
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::secret::{self, Context, Text};
 use swarm_plan_core::value::constraint::Role;
+use swarm_plan_lint::analysis::outcome::DeployStatus;
 use termcolor::WriteColor;
 
-use crate::analysis::outcome::DeployStatus;
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::wording;
 use crate::output::status_symbols::StatusSymbol;

@@ -36,9 +36,9 @@ pub(in crate::output) use wording::{capitalized, left_out, nowhere, resumes};
 use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::Plan;
+use swarm_plan_lint::analysis::requests::InboundRoutes;
+use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 
-use crate::analysis::requests::InboundRoutes;
-use crate::deploy_tools::command::SwarmSelection;
 use crate::output::reported_finding::DisprovedPart;
 use crate::output::table::ColumnTable;
 

@@ -8,19 +8,19 @@ use swarm_plan_core::plan::failure_effect::FailureModel;
 use swarm_plan_core::plan::{OneShot, Plan};
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::swarm::unknown::ServiceUnknowns;
+use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::outcome::{self, DeployStatus};
+use swarm_plan_lint::analysis::requests::InboundRoutes;
+use swarm_plan_lint::behavior::stand_ins::StandIns;
+use swarm_plan_lint::deploy_tools::command::SwarmSelection;
+use swarm_plan_lint::rules::advice::RemedyWriter;
+use swarm_plan_lint::rules::advice::dependents::{Caller, Dependents, PublicRoute};
 
-use crate::analysis::not_checked::{GapKind, NotChecked};
-use crate::analysis::outcome::{self, DeployStatus};
-use crate::analysis::requests::InboundRoutes;
-use crate::behavior::stand_ins::StandIns;
-use crate::deploy_tools::command::SwarmSelection;
 use crate::output::finding::FindingBlock;
 use crate::output::plan::SinglePoints;
 use crate::output::reported_finding::{DisprovedPart, with_service};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::{Connections, ReportedFinding};
-use crate::rules::advice::RemedyWriter;
-use crate::rules::advice::dependents::{Caller, Dependents, PublicRoute};
 
 /// The simulation of one swarm, with what the files of its stacks add to it.
 #[derive(Clone, Copy, Debug)]

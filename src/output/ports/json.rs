@@ -7,14 +7,13 @@ use serde::Serialize;
 use swarm_plan_core::cluster::firewall::Ports;
 use termcolor::WriteColor;
 
-use crate::analysis::not_checked::NotChecked;
 use crate::output::ports::{PortFindings, SwarmPorts, words};
 #[cfg(test)]
 use crate::output::schema;
 use swarm_plan_core::ports::{Matrix, Purpose, Row};
 use swarm_plan_core::value::constraint::Role;
-
-use crate::masking::escape::write_json;
+use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::masking::escape::write_json;
 
 const SCHEMA: &str = "swarm-plan/ports/1";
 

@@ -1,9 +1,8 @@
 //! The rows of the ports that `check` objects to.
 
 use swarm_plan_core::ports::{Matrix, Purpose, Row};
-
-use crate::deploy::exposed_ports::ExposedPort;
-use crate::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_project::deploy::exposed_ports::ExposedPort;
 
 /// The findings of `check` about the published ports of a swarm.
 #[derive(Clone, Debug, Default)]

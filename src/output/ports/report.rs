@@ -4,11 +4,11 @@ use std::io;
 
 use swarm_plan_core::ports::Matrix;
 use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::outcome::DeployStatus;
+use swarm_plan_lint::analysis::verdict::{PortFacts, PortsOutcome};
 use termcolor::WriteColor;
 
-use crate::analysis::not_checked::{GapKind, NotChecked};
-use crate::analysis::outcome::DeployStatus;
-use crate::analysis::verdict::{PortFacts, PortsOutcome};
 use crate::output::finding::FindingBlock;
 use crate::output::ports::{PortFindings, PortsFormat, human, json, markdown, verdict, words};
 use crate::output::swarm_report::{Conclusion, Swarms};

@@ -2,13 +2,13 @@
 
 use indexmap::IndexSet;
 use swarm_plan_core::ports::Row;
+use swarm_plan_lint::analysis::verdict::PortsOutcome;
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::inventory::swarm_port_open_to_all::first_open_port;
 
-use crate::analysis::verdict::PortsOutcome;
 use crate::output::ports::{PortsNodes, SwarmPorts};
 use crate::output::swarm_report::{SwarmResult, Swarms};
 use crate::output::text::join_abbreviated;
-use crate::rules;
-use crate::rules::inventory::swarm_port_open_to_all::first_open_port;
 
 /// Returns the result of the swarms with the most serious outcome.
 pub(super) fn result(swarms: &Swarms<SwarmPorts>) -> Option<SwarmResult> {

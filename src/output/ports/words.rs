@@ -5,14 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use swarm_plan_core::cluster::firewall::{Ports, Transport};
 use swarm_plan_core::ports::{DYNAMIC_PORTS, Matrix, Purpose, Row};
 use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_lint::analysis::verdict::severity_of_blocked_port;
+use swarm_plan_lint::behavior::constraints::with_spaces;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
 
-use crate::analysis::verdict::severity_of_blocked_port;
-use crate::behavior::constraints::with_spaces;
 use crate::output::finding::FindingBlock;
 use crate::output::ports::{PortsNodes, SwarmPorts};
 use crate::output::table::{ColumnTable, TableCell};
 use crate::output::text::{comma_list_at_most, join_abbreviated, join_with_and};
-use crate::rules::framework::diagnostic::Severity;
 
 /// The most nodes that a comment names.
 const NAMED: usize = 8;

@@ -8,10 +8,9 @@ use std::collections::BTreeSet;
 
 use schemars::JsonSchema;
 use serde::Serialize;
-
-use crate::analysis::not_checked::GapKind;
-use crate::behavior::calls::route::RouteEvent;
-use crate::repository::discovery::DeployEvidence;
+use swarm_plan_lint::analysis::not_checked::GapKind;
+use swarm_plan_lint::behavior::calls::route::RouteEvent;
+use swarm_plan_project::repository::discovery::DeployEvidence;
 
 /// The checks that would matter and could not be made.
 #[derive(JsonSchema)]

@@ -12,12 +12,11 @@ use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema, schema_for};
 use serde_json::{Value, json};
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::value::client::DockerClient;
-
-use crate::analysis::settings;
-use crate::deploy_tools::Tool;
-use crate::rules;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::Preset;
+use swarm_plan_lint::analysis::settings;
+use swarm_plan_lint::deploy_tools::Tool;
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::rule::Preset;
 
 const POLICY_ID: &str = "^[a-z][a-z0-9-]*$";
 

@@ -2,8 +2,10 @@
 
 use indexmap::IndexSet;
 use swarm_plan_core::plural::format_count;
+use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::is_doubt;
 
-use crate::analysis::not_checked::{GapKind, NotChecked};
 use crate::output::doubts::UnknownEffects;
 use crate::output::needs::{self, required_variables};
 use crate::output::not_checked::STACKS_BEYOND_LIMIT;
@@ -11,8 +13,6 @@ use crate::output::paragraph::Paragraph;
 use crate::output::summary::{existing_findings, finding_counts, printed, threshold};
 use crate::output::text::join_abbreviated;
 use crate::output::{CheckReport, ReportedStack, not_checked};
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::is_doubt;
 
 /// The findings that a report about a change does not list.
 #[derive(Clone, Debug, Default)]

@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use swarm_plan_core::plural;
+use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
+use swarm_plan_lint::rules::RuleTopic;
+use swarm_plan_lint::rules::framework::diagnostic::{Safety, Severity};
+use swarm_plan_lint::rules::{self};
+use swarm_plan_project::repository::discovery::DeployEvidence;
 
-use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::summary::printed;
 use crate::output::{CheckReport, CheckScope, ReportedStack, RerunArgs};
-use crate::repository::discovery::DeployEvidence;
-use crate::rules::RuleTopic;
-use crate::rules::framework::diagnostic::{Safety, Severity};
-use crate::rules::{self};
 
 /// From this number of errors on, a report offers a way to leave the old ones for later.
 const MANY_ERRORS: usize = 3;

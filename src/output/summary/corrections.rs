@@ -2,8 +2,9 @@
 
 use std::path::PathBuf;
 
-use crate::deploy::supplied::SuppliedInput;
-use crate::deploy_tools::command::SuggestedCommand;
+use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
+use swarm_plan_project::deploy::supplied::SuppliedInput;
+
 use crate::output::escape_control_chars;
 use crate::output::text::join_abbreviated;
 

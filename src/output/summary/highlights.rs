@@ -3,12 +3,12 @@
 use indexmap::IndexSet;
 use rustc_hash::FxHashSet;
 use swarm_plan_core::plural::format_count;
+use swarm_plan_lint::rules::RuleTopic;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::FindingCause;
 
 use crate::output::check::ListedFinding;
 use crate::output::{CheckReport, masked};
-use crate::rules::RuleTopic;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::FindingCause;
 
 /// Returns one sentence about all such findings that the report does not print. Its blocks report the passwords of the
 /// `reported_variables`.

@@ -17,17 +17,17 @@ pub(super) use counts::{existing_findings, finding_counts};
 use indexmap::IndexSet;
 use rustc_hash::FxHashSet;
 use swarm_plan_core::plural::format_count;
+use swarm_plan_lint::analysis::not_checked::{GapKind, GapWeight, NotChecked};
+use swarm_plan_lint::analysis::verdict::{Effect, FailureReason, Objection, ProblemAssessment};
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::is_doubt;
 
-use crate::analysis::not_checked::{GapKind, GapWeight, NotChecked};
-use crate::analysis::verdict::{Effect, FailureReason, Objection, ProblemAssessment};
 use crate::output::check::ListedFinding;
 use crate::output::doubts::UnknownEffects;
 use crate::output::not_checked::STACKS_BEYOND_LIMIT;
 use crate::output::paragraph::Paragraph;
 use crate::output::text::{join_abbreviated, join_at_most};
 use crate::output::{CheckReport, CheckScope, ReportedStack, StatusSymbol, masked, not_checked};
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::is_doubt;
 
 /// The most rejected stacks that the verdict names. Beyond that, the reader has to go through the findings anyway.
 const MAX_REJECTED: usize = 30;

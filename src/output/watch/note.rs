@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::host_ports::HostPortMove;
 use swarm_plan_core::plan::moved::MovedTask;
+use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
 
-use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::service_note::host_port_move;
 use crate::output::text::join_abbreviated;
 

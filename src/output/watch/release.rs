@@ -9,12 +9,12 @@ use swarm_plan_core::plural::format_count;
 use swarm_plan_core::plural::join_abbreviated;
 
 use swarm_plan_core::watch::{PreviousSpecState, Progress, ProgressDetails, State};
+use swarm_plan_lint::rules::advice::force_restart_advice;
 
 use crate::output::diagnosis::WatchEvidence;
 use crate::output::plan::TerminalPage;
 use crate::output::text::join_with_and;
 use crate::output::watch::undo::Undo;
-use crate::rules::advice::force_restart_advice;
 
 /// What is known about the command that deployed.
 #[derive(Debug, Default)]

@@ -6,9 +6,9 @@ use std::io;
 use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::watch::{Progress, State};
+use swarm_plan_lint::analysis::outcome::DeployStatus;
+use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 
-use crate::analysis::outcome::DeployStatus;
-use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::diagnosis::{self, WatchEvidence, has_log, long_error};
 use crate::output::plan::TerminalPage;
 use crate::output::status_symbols::StatusSymbol;

@@ -21,6 +21,9 @@ use serde::Deserialize;
 use serde_json::Value;
 use swarm_plan_core::source::read_json;
 use swarm_plan_core::value::shell;
+use swarm_plan_lint::masking::escape::write_json;
+use swarm_plan_lint::masking::mask::stream;
+use swarm_plan_project::deploy;
 use termcolor::NoColor;
 
 use crate::cli::diff::arguments::Arguments;
@@ -30,9 +33,6 @@ use crate::cli::diff::saved::new_objects::items;
 use crate::cli::error::Error;
 use crate::cli::error::path_for_display;
 use crate::cli::{terminal, write};
-use crate::deploy;
-use crate::masking::escape::write_json;
-use crate::masking::mask::stream;
 use crate::output::{ComparedChange, ComparedStack, Comparison, JsonShape, ReviewedComparison};
 
 /// The file of `--check`.

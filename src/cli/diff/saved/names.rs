@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use serde_json::Value;
+use swarm_plan_project::deploy::StackDeploy;
+use swarm_plan_project::repository::disk::stack_name;
 
 use crate::cli::diff::pair::{OldSideSource, StackPair};
 use crate::cli::diff::saved::SavedChanges;
-use crate::deploy::StackDeploy;
-use crate::repository::disk::stack_name;
 
 impl SavedChanges {
     /// Names each unnamed stack after its directory, if the saved changes do.

@@ -1,13 +1,14 @@
 //! The sentences between the findings and the verdict: what the deploy now needs, and what was not checked.
 
-use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
+use swarm_plan_lint::analysis::not_checked::{Gap, GapKind, NotChecked};
+use swarm_plan_lint::rules::framework::change::ChangeDoubt;
+use swarm_plan_lint::rules::framework::finding::Help;
+
 use crate::output::diff::report::problems::Problem;
 use crate::output::diff::report::stack::{ComparedStack, StackState};
 use crate::output::doubts::UnknownEffects;
 use crate::output::needs;
 use crate::output::status_symbols::StatusSymbol;
-use crate::rules::framework::change::ChangeDoubt;
-use crate::rules::framework::finding::Help;
 
 /// Returns the sentence about the external objects and variables that the deploys did not need before.
 pub(super) fn needs(stacks: &[ComparedStack]) -> Option<String> {

@@ -1,9 +1,9 @@
 //! Words how the content of a config changes: a count in its row, and with `-v` the lines.
 
 use swarm_plan_core::plural::format_count;
+use swarm_plan_lint::masking::mask::Mask;
+use swarm_plan_project::change::config_edit::ConfigEdit;
 
-use crate::change::config_edit::ConfigEdit;
-use crate::masking::mask::Mask;
 use crate::output::diff::report::line::{EditLine, Mark};
 
 /// The number of changed lines that are shown of one config. A generated file can have thousands.

@@ -9,9 +9,9 @@ use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::substitution_markers;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
+use swarm_plan_lint::masking::mask::Mask;
+use swarm_plan_project::change::settings::{self, Setting, SettingEdit, WrittenStack};
 
-use crate::change::settings::{self, Setting, SettingEdit, WrittenStack};
-use crate::masking::mask::Mask;
 use crate::output::diff::document::{FieldChangeJson, JsonChange};
 use crate::output::diff::report::line::EditLine;
 use crate::output::diff::report::{resolved, written};

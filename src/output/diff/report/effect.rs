@@ -5,9 +5,12 @@ use swarm_plan_core::plan::diff::{Change, FieldNote, Object, Outcome, Remark};
 use swarm_plan_core::plan::{OneShot, Service};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
+use swarm_plan_lint::analysis::requests::RequestPath;
+use swarm_plan_lint::behavior::calls::stale::{LostAddress, StaleCall};
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::RuleTopic;
+use swarm_plan_lint::rules::framework::rule::FailureScope;
 
-use crate::analysis::requests::RequestPath;
-use crate::behavior::calls::stale::{LostAddress, StaleCall};
 use crate::output::diff::report::subject::ExistsIn;
 use crate::output::diff::restart::{RestartImpact, parallelism};
 use crate::output::diff::words::top_key;
@@ -15,9 +18,6 @@ use crate::output::diff::{ReviewedComparison, words};
 use crate::output::forecast::{Downtime, UpdateEffect, UpdateForecast};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::text::join_abbreviated_with_or;
-use crate::rules;
-use crate::rules::RuleTopic;
-use crate::rules::framework::rule::FailureScope;
 
 /// The keys of a service that need not replace its tasks.
 const KEYS_WITHOUT_RESTART: [&str; 5] = [

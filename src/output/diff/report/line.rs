@@ -5,12 +5,12 @@ use std::ops::Range;
 use rustc_hash::FxHashSet;
 use similar::DiffTag;
 use swarm_plan_core::private::config;
+use swarm_plan_lint::masking::mask::{stream, with_short_masks};
+use swarm_plan_lint::rules::framework::edit::lines::bounded_steps;
+use swarm_plan_project::change::settings;
 
-use crate::change::settings;
-use crate::masking::mask::{stream, with_short_masks};
 use crate::output::diff::report::elision;
 use crate::output::diff::report::subject::ExistsIn;
-use crate::rules::framework::edit::lines::bounded_steps;
 
 /// An old and a new value with up to this many characters together share a line.
 const SHORT: usize = 72;

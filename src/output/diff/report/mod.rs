@@ -39,16 +39,16 @@ pub(crate) use undeployed::DeployLikelihood;
 use std::cmp::Reverse;
 
 use indexmap::IndexSet;
+use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::analysis::verdict::{Blame, Effect, Entry, Policy, Verdict};
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::RuleTopic;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
 
-use crate::analysis::not_checked::NotChecked;
-use crate::analysis::verdict::{Blame, Effect, Entry, Policy, Verdict};
 use crate::output::PlanFormat;
 use crate::output::diff::{JsonShape, SwarmTrouble, UndeclaredObjects, View};
 use crate::output::finding::{FindingBlock, drop_repeated_notes, group_by_remedy};
 use crate::output::not_checked;
-use crate::rules;
-use crate::rules::RuleTopic;
-use crate::rules::framework::diagnostic::Severity;
 
 /// The options that decide what a report contains.
 #[derive(Clone, Copy, Debug)]

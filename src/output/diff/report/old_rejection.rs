@@ -7,16 +7,16 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::diff::{Object, Outcome};
 use swarm_plan_core::value::namespace::Namespace;
+use swarm_plan_lint::analysis::verdict::{self, Blame};
+use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
+use swarm_plan_lint::rules::RuleTopic;
+use swarm_plan_lint::rules::framework::finding::Help;
 
-use crate::analysis::verdict::{self, Blame};
-use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::diff::ReviewedComparison;
 use crate::output::diff::report::effect::{Effect, EffectKind};
 use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
 use crate::output::diff::report::{ComparedStack, Problem};
 use crate::output::finding::FindingBlock;
-use crate::rules::RuleTopic;
-use crate::rules::framework::finding::Help;
 
 /// What a deploy would do to each edited or removed service if Docker accepted it, by the key of the service.
 #[derive(Default)]

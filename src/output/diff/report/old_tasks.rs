@@ -4,11 +4,11 @@ use swarm_plan_core::plan::diff::{Change, Outcome, Remark, RetryKind};
 use swarm_plan_core::plan::unhealthy_release;
 use swarm_plan_core::swarm::lifetime::has_health_check;
 use swarm_plan_core::swarm::spec::Mode;
+use swarm_plan_lint::rules::RuleTopic;
 
 use crate::output::diff::ReviewedComparison;
 use crate::output::diff::restart::parallelism;
 use crate::output::diff::words::scaling;
-use crate::rules::RuleTopic;
 
 impl ReviewedComparison<'_> {
     /// Whether a server gets new tasks, and the swarm shows that none of its tasks is running.

@@ -1,21 +1,21 @@
 //! The problems of a comparison, each with its weight in the verdict and its text.
 
 use swarm_plan_core::plan::diff::{Change, Object, Outcome};
+use swarm_plan_lint::analysis::verdict::{Blame, Effect, Entry, ProblemAssessment};
+use swarm_plan_lint::masking::mask::Mask;
+use swarm_plan_lint::rules::RuleTopic;
+use swarm_plan_lint::rules::SEE_STEPS;
+use swarm_plan_lint::rules::framework::diagnostic::docker_note;
+use swarm_plan_lint::rules::framework::finding::step_as_note;
+use swarm_plan_lint::rules::framework::finding::{FindingOrigin, Help, NoteRole};
+use swarm_plan_lint::rules::framework::rule::FailureScope;
 
-use crate::analysis::verdict::{Blame, Effect, Entry, ProblemAssessment};
-use crate::masking::mask::Mask;
 use crate::output::diff::document::{DiffJson, JsonChange};
 use crate::output::diff::{ReviewedComparison, words};
 use crate::output::finding::FindingBlock;
 use crate::output::join_abbreviated;
 use crate::output::plan::causes;
 use crate::output::reported_finding::ReportedFinding;
-use crate::rules::RuleTopic;
-use crate::rules::SEE_STEPS;
-use crate::rules::framework::diagnostic::docker_note;
-use crate::rules::framework::finding::step_as_note;
-use crate::rules::framework::finding::{FindingOrigin, Help, NoteRole};
-use crate::rules::framework::rule::FailureScope;
 
 /// One problem. Its secrets are masked.
 #[derive(Clone, Debug)]

@@ -3,9 +3,9 @@
 use serde_json::Value;
 use swarm_plan_core::plan::effect::Unit;
 use swarm_plan_core::private::MASK;
+use swarm_plan_project::change::settings::has_named_entries;
+use swarm_plan_project::deploy::relativize_path;
 
-use crate::change::settings::has_named_entries;
-use crate::deploy::relativize_path;
 use crate::output::diff::document::FieldChangeJson;
 use crate::output::diff::report::line::{EditLine, Mark, Slot};
 use crate::output::diff::report::subject::ExistsIn;

@@ -7,11 +7,13 @@ use swarm_plan_core::plan::diff::{Change, Object, Outcome};
 use swarm_plan_core::stack::keys::{self, Usage};
 use swarm_plan_core::stack::placeholder;
 use swarm_plan_core::value::namespace::Namespace;
+use swarm_plan_lint::behavior::calls::ServiceId;
+use swarm_plan_lint::behavior::traefik::route_change::{RouteChange, RouteEvent};
+use swarm_plan_lint::masking::mask::Mask;
+use swarm_plan_lint::rules::advice::dependents::Dependents;
+use swarm_plan_lint::rules::framework::change::WrittenEdit;
+use swarm_plan_project::change::settings::SECTIONS;
 
-use crate::behavior::calls::ServiceId;
-use crate::behavior::traefik::route_change::{RouteChange, RouteEvent};
-use crate::change::settings::SECTIONS;
-use crate::masking::mask::Mask;
 use crate::output::diff::document::{DiffJson, JsonChange};
 use crate::output::diff::report::ReportOptions;
 use crate::output::diff::report::edits::{self, EditWriter};
@@ -21,8 +23,6 @@ use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
 use crate::output::diff::report::{config_lines, unedited, written};
 use crate::output::diff::{OldSpecs, ReviewedComparison, words};
 use crate::output::text::join_abbreviated;
-use crate::rules::advice::dependents::Dependents;
-use crate::rules::framework::change::WrittenEdit;
 
 /// What happens to one or more objects of a kind.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

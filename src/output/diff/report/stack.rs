@@ -8,15 +8,19 @@ use indexmap::IndexSet;
 use serde::Serialize;
 use swarm_plan_core::plan::diff::{Object, Outcome, Reach, Stage};
 use swarm_plan_core::plural::plural;
+use swarm_plan_lint::analysis::not_checked::{Gap, GapKind, NotChecked};
+use swarm_plan_lint::analysis::outcome::DeployStatus;
+use swarm_plan_lint::analysis::verdict::ProblemAssessment;
+use swarm_plan_lint::analysis::verdict::{Entry, Verdict};
+use swarm_plan_lint::behavior::stand_ins::StandIns;
+use swarm_plan_lint::masking::mask::{Mask, Reader};
+use swarm_plan_lint::rules::RuleTopic;
+use swarm_plan_lint::rules::framework::change::ChangeDoubt;
+use swarm_plan_lint::rules::framework::finding::{Finding, FindingCause};
+use swarm_plan_project::deploy::StackDeploy;
+use swarm_plan_project::deploy::outside_values::ReleaseVariable;
+use swarm_plan_project::repository::discovery::{EnvironmentSet, Qualifier};
 
-use crate::analysis::not_checked::{Gap, GapKind, NotChecked};
-use crate::analysis::outcome::DeployStatus;
-use crate::analysis::verdict::ProblemAssessment;
-use crate::analysis::verdict::{Entry, Verdict};
-use crate::behavior::stand_ins::StandIns;
-use crate::deploy::StackDeploy;
-use crate::deploy::outside_values::ReleaseVariable;
-use crate::masking::mask::{Mask, Reader};
 use crate::output::diff::CaptionedLines;
 use crate::output::diff::document::DiffJson;
 use crate::output::diff::html::PlanData;
@@ -36,10 +40,6 @@ use crate::output::needs;
 use crate::output::plan::{UpdateChart, left_out, lost_managers, placement_table};
 use crate::output::table::ColumnTable;
 use crate::output::{PlanFormat, StackDescription};
-use crate::repository::discovery::{EnvironmentSet, Qualifier};
-use crate::rules::RuleTopic;
-use crate::rules::framework::change::ChangeDoubt;
-use crate::rules::framework::finding::{Finding, FindingCause};
 
 /// The gaps that could hide an effect of this very deploy. They only arise with a swarm, a registry or a deploy tool.
 const HIDING: [GapKind; 8] = [

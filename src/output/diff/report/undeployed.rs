@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use rustc_hash::FxHashSet;
 use swarm_plan_core::value::namespace::Namespace;
+use swarm_plan_lint::rules::RuleTopic;
 
 use crate::output::diff::report::effect::{Effect, EffectKind};
 use crate::output::diff::report::line::ValueKind;
@@ -11,7 +12,6 @@ use crate::output::diff::report::rows::Row;
 use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
 use crate::output::diff::report::{ComparedStack, StackState};
 use crate::output::text::join_abbreviated;
-use crate::rules::RuleTopic;
 
 /// How likely it is that the files of a compared stack are deployed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -3,11 +3,11 @@
 use indexmap::IndexSet;
 use swarm_plan_core::plan::diff::{Change, Outcome};
 use swarm_plan_core::swarm::spec::Mode;
+use swarm_plan_lint::analysis::not_checked::GapKind;
+use swarm_plan_lint::deploy_tools::fresh_value::FreshValue;
+use swarm_plan_lint::masking::mask::Mask;
+use swarm_plan_project::deploy::outside_values::ReleaseVariable;
 
-use crate::analysis::not_checked::GapKind;
-use crate::deploy::outside_values::ReleaseVariable;
-use crate::deploy_tools::fresh_value::FreshValue;
-use crate::masking::mask::Mask;
 use crate::output::diff::report::effect::{Effect, EffectKind};
 use crate::output::diff::report::rows::Row;
 use crate::output::diff::report::stack::ComparedStack;

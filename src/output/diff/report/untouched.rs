@@ -2,8 +2,8 @@
 
 use indexmap::IndexMap;
 use swarm_plan_core::plural::format_count;
+use swarm_plan_lint::analysis::verdict::{Effect, Policy};
 
-use crate::analysis::verdict::{Effect, Policy};
 use crate::output::diff::report::{ComparedChange, Problem};
 
 /// The most unchanged stacks whose errors are shown.

@@ -4,17 +4,17 @@
 //! risks to data, the effects on the services, and the rest. What is left out is already in the report.
 
 use swarm_plan_core::plural::format_count;
-
-use crate::analysis::verdict::{
+use swarm_plan_lint::analysis::verdict::{
     Blame, DeployFailure, Effect, FailureReason, Objection, ProblemAssessment, Verdict,
 };
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+
 use crate::output::diff::report::counts;
 use crate::output::diff::report::stack::{ComparedStack, StackState};
 use crate::output::doubts::UnknownEffects;
 use crate::output::not_checked::STACKS_BEYOND_LIMIT;
 use crate::output::summary::finding_counts;
 use crate::output::text::{join_at_most, join_with_and};
-use crate::rules::framework::diagnostic::Severity;
 
 /// The most stacks that the verdict names.
 const MAX_STACKS: usize = 2;

@@ -5,12 +5,12 @@ use swarm_plan_core::plural::format_count;
 use swarm_plan_core::private::MASK;
 use swarm_plan_core::secret::with_joined_lines;
 use swarm_plan_core::value::interpolation;
+use swarm_plan_lint::masking::mask::Mask;
+use swarm_plan_lint::rules::framework::change::{WrittenEdit, WrittenLine};
+use swarm_plan_project::change::settings::{self, Setting, SettingEdit, SettingValue};
 
-use crate::change::settings::{self, Setting, SettingEdit, SettingValue};
-use crate::masking::mask::Mask;
 use crate::output::diff::report::line::{EditLine, Mark, Slot, ValueKind};
 use crate::output::diff::report::subject::ExistsIn;
-use crate::rules::framework::change::{WrittenEdit, WrittenLine};
 
 /// The keys that a mask knows how to search, each with a path of the Engine API that has such values.
 const MASKED_KEYS: [(&str, &str); 14] = [

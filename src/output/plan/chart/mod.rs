@@ -10,8 +10,8 @@ use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::{Plan, Track, Update};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_lint::analysis::requests::InboundRoutes;
 
-use crate::analysis::requests::InboundRoutes;
 use crate::output::forecast::Downtime;
 use crate::output::forecast::downtime_of;
 use crate::output::plan::chart::bar::Handover;

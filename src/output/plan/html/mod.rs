@@ -12,10 +12,10 @@ use quick_xml::escape::escape;
 use serde_json::{Value, json};
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plural::format_count;
+use swarm_plan_lint::analysis::requests::InboundRoutes;
+use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 use termcolor::{NoColor, WriteColor};
 
-use crate::analysis::requests::InboundRoutes;
-use crate::deploy_tools::command::SwarmSelection;
 use crate::output::finding::FindingBlock;
 use crate::output::finding::group_by_remedy;
 use crate::output::plan::SinglePoints;

@@ -14,9 +14,6 @@ use std::io;
 use serde::Serialize;
 use termcolor::WriteColor;
 
-use crate::analysis::not_checked::NotChecked;
-use crate::analysis::requests::InboundRoutes;
-use crate::deploy_tools::command::SwarmSelection;
 use crate::output::Connections;
 use crate::output::finding_json::StatusFindingJson;
 use crate::output::plan::json::failure::FailureJson;
@@ -30,8 +27,11 @@ use crate::output::reported_finding::verdict_word;
 #[cfg(test)]
 use crate::output::schema;
 use swarm_plan_core::plan::{self, Plan};
+use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::analysis::requests::InboundRoutes;
+use swarm_plan_lint::deploy_tools::command::SwarmSelection;
+use swarm_plan_lint::masking::escape::write_json;
 
-use crate::masking::escape::write_json;
 use crate::output::status_symbols::StatusSymbol;
 
 const SCHEMA: &str = "swarm-plan/plan/1";

@@ -3,8 +3,8 @@
 use serde::Serialize;
 use swarm_plan_core::plan;
 use swarm_plan_core::sentence::Sentence;
+use swarm_plan_lint::masking::mask::stream;
 
-use crate::masking::mask::stream;
 use crate::output::plan::{SwarmPlan, wording};
 
 #[derive(Serialize)]

@@ -4,8 +4,8 @@ use serde::Serialize;
 use swarm_plan_core::plan::{self, Happens, Plan};
 use swarm_plan_core::rollout::{DeadEndKind, UpdateState};
 use swarm_plan_core::sentence::Sentence;
+use swarm_plan_lint::analysis::requests::{InboundRoutes, RequestPath};
 
-use crate::analysis::requests::{InboundRoutes, RequestPath};
 use crate::output::forecast::downtime_of;
 use crate::output::plan::{SwarmPlan, wording};
 

@@ -6,10 +6,10 @@ use serde::Serialize;
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::spreading::UnevenUpdate;
 use swarm_plan_core::value::shared_paths::SharedPaths;
+use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use swarm_plan_lint::rules::advice::{SuggestedAction, Workload};
 
-use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::plan::page::TerminalPage;
-use crate::rules::advice::{SuggestedAction, Workload};
 
 /// A warning that a forced update may leave the tasks of a service on too few nodes.
 #[derive(Serialize)]

@@ -2,7 +2,8 @@
 
 use std::io;
 
-use crate::analysis::outcome::DeployStatus;
+use swarm_plan_lint::analysis::outcome::DeployStatus;
+
 use crate::output::plan::maintenance::step::{MaintenanceAction, ShownMaintenanceStep};
 use crate::output::plan::maintenance::{SPREAD, SwarmMaintenance};
 use crate::output::plan::page::TerminalPage;

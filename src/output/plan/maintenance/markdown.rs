@@ -2,7 +2,8 @@
 
 use std::io::{self, Write};
 
-use crate::analysis::outcome::DeployStatus;
+use swarm_plan_lint::analysis::outcome::DeployStatus;
+
 use crate::output::markdown::{code, escape_markdown, fenced_code_block, message_to_markdown};
 use crate::output::plan::maintenance::step::{MaintenanceAction, ShownMaintenanceStep};
 use crate::output::plan::maintenance::{SPREAD, SwarmMaintenance};

@@ -17,11 +17,12 @@ use swarm_plan_core::cluster::{Availability, NodeStatus};
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::maintenance::{Maintenance, TasksPerNode};
 use swarm_plan_core::plural::format_count;
+use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::outcome::DeployStatus;
+use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use swarm_plan_lint::rules::advice::SuggestedAction;
 use termcolor::WriteColor;
 
-use crate::analysis::not_checked::{GapKind, NotChecked};
-use crate::analysis::outcome::DeployStatus;
-use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::plan::maintenance::fallback::SpreadFallback;
 use crate::output::plan::maintenance::step::{ShownMaintenanceStep, set_availability};
 use crate::output::plan::{PlanFormat, SwarmPlan, wording};
@@ -30,7 +31,6 @@ use crate::output::table::ColumnTable;
 use crate::output::text::{
     comma_list_abbreviated, join_abbreviated, join_abbreviated_with_or, join_with_and,
 };
-use crate::rules::advice::SuggestedAction;
 
 const SCHEMA: &str = "swarm-plan/maintenance/1";
 

@@ -10,17 +10,17 @@ use swarm_plan_core::cluster::running::VersionState;
 use swarm_plan_core::plan::maintenance::{self};
 use swarm_plan_core::plan::{DisplacedTask, Hit, Outcome, Plan};
 use swarm_plan_core::plural::format_count;
+use swarm_plan_lint::analysis::outcome::DeployStatus;
+use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use swarm_plan_lint::rules::advice::dependents::Dependents;
+use swarm_plan_lint::rules::advice::known_as;
+use swarm_plan_lint::rules::advice::{self, ActionCost, Drain};
 
-use crate::analysis::outcome::DeployStatus;
-use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::plan::SwarmPlan;
 use crate::output::plan::maintenance::ManagerFacts;
 use crate::output::plan::maintenance::fallback::SpreadFallback;
 use crate::output::plan::wording;
 use crate::output::text::{join_abbreviated, join_with_and};
-use crate::rules::advice::dependents::Dependents;
-use crate::rules::advice::known_as;
-use crate::rules::advice::{self, ActionCost, Drain};
 
 /// The maintenance of one node.
 #[derive(Serialize)]

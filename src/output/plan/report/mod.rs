@@ -22,10 +22,10 @@ use std::io;
 
 use indexmap::IndexSet;
 use swarm_plan_core::plural::plural;
+use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::outcome::DeployStatus;
 use termcolor::{NoColor, WriteColor};
 
-use crate::analysis::not_checked::{GapKind, NotChecked};
-use crate::analysis::outcome::DeployStatus;
 use crate::output::finding::FindingBlock;
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::report::risks::NodeRisks;

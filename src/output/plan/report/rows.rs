@@ -7,8 +7,12 @@ use swarm_plan_core::plural::format_count;
 use swarm_plan_core::rollout::DeadEndKind;
 use swarm_plan_core::swarm::unknown::pins_to_one_node;
 use swarm_plan_core::value::namespace::Namespace;
+use swarm_plan_lint::behavior::constraints::with_spaces;
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::RuleTopic;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::rule::{FailureScope, Group};
 
-use crate::behavior::constraints::with_spaces;
 use crate::output::ReportedFinding;
 use crate::output::forecast::{Downtime, UpdateEffect, UpdateForecast, UpdatedTasks};
 use crate::output::plan::report::needs::node_needs;
@@ -17,10 +21,6 @@ use crate::output::reported_finding::DisprovedPart;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::TableCell;
 use crate::output::text::join_abbreviated;
-use crate::rules;
-use crate::rules::RuleTopic;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{FailureScope, Group};
 
 /// One service of a planned stack.
 pub(in crate::output::plan) struct ServiceRow<'a> {

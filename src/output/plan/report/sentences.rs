@@ -5,16 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use swarm_plan_core::amount::format_memory;
 use swarm_plan_core::plan::Service;
 use swarm_plan_core::plural::format_count;
+use swarm_plan_lint::analysis::outcome::DeployStatus;
+use swarm_plan_lint::analysis::requests::{RequestPath, can_overlap, stops_all_tasks};
+use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
+use swarm_plan_lint::rules::RuleTopic;
 
-use crate::analysis::outcome::DeployStatus;
-use crate::analysis::requests::{RequestPath, can_overlap, stops_all_tasks};
-use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::doubts::sentence;
 use crate::output::forecast::outage_advice;
 use crate::output::plan::report::{ServiceRow, ServiceTable, SwarmSummary};
 use crate::output::plan::{SwarmPlan, wording};
 use crate::output::text::join_abbreviated;
-use crate::rules::RuleTopic;
 
 /// The most stacks of which a report says that they come before others.
 const MAX_EARLIER_STACKS: usize = 3;

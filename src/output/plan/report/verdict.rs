@@ -2,8 +2,12 @@
 
 use indexmap::IndexSet;
 use swarm_plan_core::plural::format_count;
+use swarm_plan_lint::analysis::outcome::DeployStatus;
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::RuleTopic;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::rule::{FailureScope, Group};
 
-use crate::analysis::outcome::DeployStatus;
 use crate::output::ReportedFinding;
 use crate::output::forecast::Downtime;
 use crate::output::plan::report::SwarmSummary;
@@ -14,10 +18,6 @@ use crate::output::plan::wording::{
 use crate::output::plan::{PlanSection, ShownSections, SwarmPlan};
 use crate::output::swarm_report::{SwarmResult, Swarms};
 use crate::output::text::{join_abbreviated, join_with_and};
-use crate::rules;
-use crate::rules::RuleTopic;
-use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{FailureScope, Group};
 
 /// Returns the main part of the last line of `plan`: the result of the swarm with the worst problem, or else that of
 /// all swarms together.

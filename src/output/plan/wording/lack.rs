@@ -5,8 +5,8 @@ use swarm_plan_core::plan::{Plan, Reason};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::scheduler::{HostPort, UnmetNodeRequirement};
 use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_lint::behavior::constraints::with_spaces;
 
-use crate::behavior::constraints::with_spaces;
 use crate::output::plan::wording::holder::port_users;
 use crate::output::text::{join_at_most, join_with_and};
 

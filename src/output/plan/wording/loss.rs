@@ -6,8 +6,8 @@ use swarm_plan_core::cluster::TaskState;
 use swarm_plan_core::plan::failure_effect::host_ports;
 use swarm_plan_core::plan::{DisplacedTask, Failure, Lost, Outcome, PendingCause, Plan, Service};
 use swarm_plan_core::value::namespace::Namespace;
+use swarm_plan_lint::behavior::constraints::with_spaces;
 
-use crate::behavior::constraints::with_spaces;
 use crate::output::plan::wording::address::moved_ports;
 use crate::output::plan::wording::effect::port_list;
 use crate::output::plan::wording::needs;

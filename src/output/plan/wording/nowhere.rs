@@ -4,8 +4,8 @@ use swarm_plan_core::amount::{format_cpus_with_unit, memory_next_to};
 use swarm_plan_core::plan::{Pending, Plan, Reason};
 use swarm_plan_core::scheduler::UnmetNodeRequirement;
 use swarm_plan_core::value::constraint::{Key, Operator, read};
+use swarm_plan_lint::behavior::constraints::with_spaces;
 
-use crate::behavior::constraints::with_spaces;
 use crate::output::plan::wording::{lacks, nodes};
 
 /// Says briefly why no node takes a pending task, such as `no node has disk=ssd`.

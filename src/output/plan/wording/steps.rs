@@ -6,11 +6,11 @@ use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::Service;
 use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::value::namespace::Namespace;
+use swarm_plan_lint::rules::shared::order::Dependencies;
 
 use crate::output::plan::SwarmPlan;
 use crate::output::plan::wording::replaces;
 use crate::output::text::join_at_most;
-use crate::rules::shared::order::Dependencies;
 
 /// The most steps in a sentence, and the most services in each.
 const MAX_STEPS: usize = 12;

@@ -2,10 +2,13 @@
 
 use swarm_plan_core::plan::{Cause, Change, Down, Failure, Plan, Problem, Service};
 use swarm_plan_core::plural::{format_count, plural};
+use swarm_plan_lint::analysis::not_checked::GapKind;
+use swarm_plan_lint::analysis::outcome::DeployStatus;
+use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::assumption::Assumption;
+use swarm_plan_lint::rules::framework::rule::FailureScope;
 
-use crate::analysis::not_checked::GapKind;
-use crate::analysis::outcome::DeployStatus;
-use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::ReportedFinding;
 use crate::output::plan::SwarmPlan;
 use crate::output::plan::wording::address::dead_address_clause;
@@ -13,9 +16,6 @@ use crate::output::plan::wording::nowhere::nowhere;
 use crate::output::plan::wording::{FailureText, lost, lost_nodes};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::text::join_abbreviated;
-use crate::rules;
-use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::rule::FailureScope;
 
 /// The most characters in a list of names in a verdict.
 const LONGEST_CLAUSE: usize = 52;

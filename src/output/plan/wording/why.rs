@@ -3,8 +3,8 @@
 use swarm_plan_core::plan::{Plan, Service, Spread, Why};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::scheduler::UnmetNodeRequirement;
+use swarm_plan_lint::behavior::constraints::with_spaces;
 
-use crate::behavior::constraints::with_spaces;
 use crate::output::plan::wording;
 use crate::output::text::join_with_and;
 

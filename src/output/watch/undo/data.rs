@@ -5,8 +5,7 @@ use swarm_plan_core::plan::local_volumes;
 use swarm_plan_core::plan::undo::{UndoMethod, UndoTarget};
 use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
 use swarm_plan_core::value::keyword::MountType;
-
-use crate::rules::shared::data::{
+use swarm_plan_lint::rules::shared::data::{
     DataDirectory, data_mounts, data_writer, gets_same_data, is_scratch, major_jump, storage,
 };
 

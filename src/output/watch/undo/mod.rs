@@ -13,11 +13,11 @@ use swarm_plan_core::plan::undo::{UndoMethod, UndoObstacle, UndoTarget};
 use swarm_plan_core::plural::{format_count, join_abbreviated};
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 use swarm_plan_core::watch::{Progress, ProgressDetails, State};
+use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
+use swarm_plan_lint::rules::advice::SuggestedAction;
 
-use crate::deploy_tools::command::SuggestedCommand;
 use crate::output::diagnosis::WatchEvidence;
 use crate::output::watch::release::{SHORT_DIGEST, without_digest};
-use crate::rules::advice::SuggestedAction;
 
 const PREVIOUS_FAILED: &str = "its previous version has failed too";
 

@@ -1,0 +1,42 @@
+//! Judges a change for which no stack is at hand.
+
+use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::stack::Stack;
+
+use crate::analysis::judge::decide_all;
+use crate::analysis::settings::Levels;
+use crate::analysis::suppressions::directives;
+use crate::behavior::subject::FindingSubject;
+use crate::rules;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::identity::{FindingIdentity, MarkedText};
+use crate::rules::framework::rule::FailureScope;
+use crate::rules::framework::suppression;
+
+/// Gives the finding of a change to a script or a template its level. Returns `None` if the settings or a comment in
+/// `sources` turn it off.
+pub fn finding_in_file(
+    mut finding: Finding,
+    sources: &Sources,
+    levels: &Levels,
+) -> Option<Finding> {
+    if levels.disables(rules::lookup(finding.rule)?) {
+        return None;
+    }
+
+    let subject = FindingSubject::named(&sources.get(finding.span.source).name);
+
+    let identity = FindingIdentity::of(&subject, MarkedText::default());
+    finding.subjects.push(subject);
+    finding.origin = FindingOrigin::Change;
+    // The deploy does not get past a certain fault of its script.
+    if finding.severity == Severity::Error {
+        finding.stated_stops = Some(FailureScope::Deploy);
+    }
+
+    let mut findings = decide_all(vec![finding], sources, levels);
+    let line_of = |span: Span| sources.get(span.source).line_of(span.start());
+    suppression::silence(&mut directives(sources, &Stack::default()), line_of, &mut findings);
+    Some(findings.pop()?.identified(vec![identity]))
+}

@@ -1,0 +1,207 @@
+//! Collects what is known to be public in a deploy, and keeps all other text of the swarm and the shell out of its findings.
+//!
+//! The rules see the real values. The rule itself is in [`swarm_plan_core::private`]. `variables` finds what is private because
+//! of its source, and `release` exempts the images and hosts that a comparison with a swarm shows.
+
+mod release;
+mod variables;
+
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use swarm_plan_core::cluster::running::{DeployedState, belongs_to_stack};
+use swarm_plan_core::hidden::{self, Redactions};
+use swarm_plan_core::plan::Plan;
+use swarm_plan_core::private::{PrivateText, TextOrigin};
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::committed_text::committed_pieces;
+use swarm_plan_core::swarm::spec::Specs;
+
+use crate::analysis::outcome::DeployFindings;
+use crate::analysis::private_text::variables::{PrivateInputs, located, used_variables};
+use crate::analysis::vocabulary::VOCABULARY;
+use crate::analysis::{DeployContext, PreparedDeploy, running_values};
+use crate::behavior::calls::ServiceCalls;
+use crate::masking::mask::{Mask, stream};
+
+/// Stores in the context of a `stack` what its reports may show of the values that Git doesn't have, if it has such values.
+pub(super) fn find_in_files(stack: &mut Stack, sources: &Sources, context: &DeployContext) {
+    let inputs = PrivateInputs::of(stack, sources, context);
+    variables::hide_in_streams(&inputs, stack, context);
+    if inputs.is_empty() {
+        return;
+    }
+
+    let mut private = PrivateText::new(TextOrigin::Files, Arc::default());
+    private.withheld = inputs.withheld(stack, sources, context);
+    inputs.ignored.into_iter().chain(inputs.generated).for_each(|it| private.add_variable(it));
+    stack.context.private_text = Some(Arc::new(private));
+}
+
+/// Stores in the context of a `stack` what its reports may show of the `running` swarm and of the deploy's variables.
+pub(super) fn find_on_swarm(
+    stack: &mut Stack,
+    specs: &Specs,
+    running: &DeployedState,
+    sources: &Sources,
+    context: &DeployContext,
+) {
+    let origin = if context.is_export { TextOrigin::Swarm } else { TextOrigin::SwarmAndFiles };
+    let mut private = PrivateText::new(origin, Arc::clone(&running.pieces));
+    // An exported file only repeats the swarm, and proves nothing.
+    if !context.is_export {
+        // Beside a swarm, all free text needs a proof anyway, and the shell's names are those that run.
+        let inputs =
+            PrivateInputs { generated: Vec::new(), ..PrivateInputs::of(stack, sources, context) };
+        add_files(&mut private, &inputs, stack, sources, context);
+        release::show_names(
+            &mut private.withheld,
+            &inputs,
+            (stack, specs),
+            running,
+            sources,
+            context,
+        );
+    }
+    private.add_specs(specs);
+    let passwords = private.add_running_stack(running, context.request.stack_name);
+
+    let mut texts = running_values::trace(specs, stack, running, &mut private, sources, context);
+    texts.set_passwords(passwords);
+    stack.context.running_texts = texts;
+    stack.context.private_text = Some(Arc::new(private));
+}
+
+impl PreparedDeploy<'_> {
+    /// Returns what a report of the resolved specs may show, or `None` if Git has all their text. Unlike a finding,
+    /// it shows not even the plain words of the shell.
+    /// `old_files` are the other side of a comparison.
+    pub fn private_text(
+        &self,
+        sources: &Sources,
+        old_files: Option<&Sources>,
+    ) -> Option<Arc<PrivateText>> {
+        let Self { stack, specs, context, .. } = self;
+        let known = stack.context.private_text.as_ref();
+        let uses_shell = context.variable_origins.is_some_and(|origins| {
+            used_variables(stack).into_iter().any(|it| origins.is_from_shell(it))
+        });
+        if !uses_shell || known.is_some_and(|it| it.origin() != TextOrigin::Files) {
+            return known.cloned();
+        }
+
+        let mut private = PrivateText::new(TextOrigin::Files, Arc::default());
+        add_files(
+            &mut private,
+            &PrivateInputs::of(stack, sources, context),
+            stack,
+            sources,
+            context,
+        );
+        for (_, file) in old_files.into_iter().flat_map(Sources::all) {
+            private.add_public(&file.text);
+        }
+        private.add_specs(specs);
+        Some(Arc::new(private))
+    }
+}
+
+/// Adds what today's files prove, and the variables whose values they lack.
+fn add_files(
+    private: &mut PrivateText,
+    inputs: &PrivateInputs,
+    stack: &Stack,
+    sources: &Sources,
+    context: &DeployContext,
+) {
+    private.withheld = inputs.withheld(stack, sources, context);
+
+    let environment = context.request.environment;
+    let mut outside = used_variables(stack);
+    outside.retain(|it| environment.contains_key(*it));
+    let origins = context.variable_origins.filter(|_| !outside.is_empty());
+    let ignored: BTreeSet<String> = inputs.ignored.iter().map(|it| it.name.clone()).collect();
+    let public = origins
+        .map_or_default(|it| it.public_variables(private.origin()))
+        .with_unknown_values(&ignored);
+    outside.retain(|it| environment.get(*it) != public.get(*it));
+    for variable in located(&outside, stack, context) {
+        private.add_outside_value(&variable.value);
+        private.add_variable(variable);
+    }
+
+    if private.origin() == TextOrigin::SwarmAndFiles {
+        add_env_files(private, stack, sources, context);
+    }
+    #[expect(clippy::iter_over_hash_type, reason = "the pieces go into another set")]
+    for piece in committed_pieces(stack, &public) {
+        private.add_public(&piece);
+    }
+    if private.has_outside_values() {
+        for call in ServiceCalls::new(stack, sources).connections() {
+            private.add_public(&call.host);
+        }
+    }
+}
+
+/// Adds the values in the `env_file` of each service, which are public only if Git stores that file.
+fn add_env_files(
+    private: &mut PrivateText,
+    stack: &Stack,
+    sources: &Sources,
+    context: &DeployContext,
+) {
+    let Some(origins) = context.variable_origins else { return };
+    let entries = stack.services.iter().flat_map(|it| &it.environment);
+    let of_files = entries.filter(|it| it.env_file.is_some() && !it.from_shell);
+
+    let mut is_stored = BTreeMap::new();
+    for value in of_files.filter_map(|it| it.value.as_ref()) {
+        let file = value.span().source;
+        if *is_stored.entry(file).or_insert_with(|| origins.is_stored(&sources.get(file).name)) {
+            private.add_public(&value.value);
+        } else {
+            private.add_outside_value(&value.value);
+        }
+    }
+}
+
+/// Masks the private text in the findings of a deploy to a real swarm.
+pub(super) fn hide_in_findings(
+    report: &mut DeployFindings,
+    prepared: &PreparedDeploy,
+    sources: &Sources,
+) {
+    let Some(private) = &prepared.stack.context.private_text else { return };
+    if private.origin() == TextOrigin::Files || stream::shows_secrets() {
+        return;
+    }
+
+    // A secret that is partly masked would no longer be recognized, so this mask has all secrets of the stack.
+    let mask = LazyCell::new(|| {
+        let hidden = hidden::hidden(sources, &prepared.stack, prepared.context.request.environment);
+        Mask::new([(sources, &hidden)].into_iter(), &VOCABULARY)
+    });
+    report.redact(|text| {
+        if private.quoted_in(text).is_empty() { text.to_owned() } else { mask.redact(text) }
+    });
+}
+
+/// Masks the `private` text of a `stack` in the errors that a plan quotes from its tasks.
+pub fn hide_in_plan(plan: &mut Plan, stack: &str, private: Option<&Arc<PrivateText>>) {
+    if private.is_none() || stream::shows_secrets() {
+        return;
+    }
+
+    let mask = LazyCell::new(|| {
+        let hidden = Redactions { private: private.cloned(), ..Redactions::default() };
+        Mask::new([(&Sources::default(), &hidden)].into_iter(), &VOCABULARY)
+    });
+    let failing = plan.services.iter_mut().filter(|it| it.down.is_some());
+    let own = failing.filter(|it| belongs_to_stack(&it.spec.labels, stack));
+    for error in own.filter_map(|it| it.down.as_mut()?.error.as_mut()) {
+        *error = mask.redact(error);
+    }
+}

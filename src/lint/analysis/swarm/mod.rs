@@ -1,0 +1,551 @@
+//! The stacks of one swarm, in the order of their deploys, and the simulation that all commands read.
+//!
+//! Usually there is one simulation. There is a second one only if some stacks or services rest on a guess,
+//! because these must not make the others fail.
+//!
+//! Start at `SwarmMember`, which is what one stack brings to a `SwarmModel`. A stack reads the simulations through
+//! its `StackInSwarm`. `earlier` builds the state of the swarm before a change.
+
+pub mod earlier;
+pub mod links;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError, Weak};
+
+use rustc_hash::FxHashSet;
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::plan::failure_effect::FailureModel;
+use swarm_plan_core::plan::{self, Assumptions, Plan, Progress, WhatIf};
+use swarm_plan_core::scheduler::Scheduled;
+use swarm_plan_core::source::Sources;
+use swarm_plan_core::stack::{Problem, Stack, Step};
+use swarm_plan_core::swarm::facts::JobRun;
+use swarm_plan_core::swarm::spec::Specs;
+use swarm_plan_core::value::constraint::{self, Key, Operator};
+use swarm_plan_core::value::inventory_facts::InventoryFacts;
+
+use crate::analysis::problems::lacks_file_object;
+use crate::analysis::removed_services::ServiceRemoval;
+use crate::analysis::simulation::{SimulatedStack, Simulation};
+use crate::analysis::swarm::links::StackLinks;
+use crate::analysis::unparsed::UnparsedLines;
+use crate::analysis::{PreparedDeploy, removed_services};
+use crate::rules;
+
+/// The services and requirements that a deploy adds to its swarm.
+#[derive(Clone, Debug, Default)]
+pub struct SwarmMember {
+    /// Whether Docker refuses some of its services.
+    pub has_refused_services: bool,
+    /// Whether Docker refuses its files, before it changes anything.
+    is_rejected: bool,
+    pub name: String,
+    /// Whether it is simulated on made-up nodes, whose labels prove nothing.
+    pub has_assumed_nodes: bool,
+    /// The specs as the manager stores them, without the services that Docker refuses for more
+    /// than a missing secret or config.
+    pub specs: Specs,
+    /// The keys of the services whose unknown values decide how much room they take.
+    pub(super) uncertain: BTreeSet<String>,
+    /// The facts of the inventory that it was read with.
+    pub inventory: InventoryFacts,
+    /// Finding these takes time, and only the effect of a failure depends on them, so a check needs them only for `survive`.
+    pub links: Option<Arc<StackLinks>>,
+    /// The services that are removed before any is created.
+    pub(super) removed: BTreeSet<String>,
+    /// Which services of an earlier version would be among them.
+    pub(super) clearance: ServiceRemoval,
+    /// The jobs that run again.
+    pub(super) jobs: BTreeSet<String>,
+    /// The requirements of the settings.
+    pub(super) survive: Vec<String>,
+    pub(super) min_available: BTreeMap<String, u64>,
+}
+
+impl SwarmMember {
+    /// Extracts what the simulation needs from a deploy that was prepared with these `sources`.
+    ///
+    /// Services that Docker refuses or that have unparsable lines are left out, because their specs are unreliable. One
+    /// that only lacks a secret or config stays, since that does not affect where its tasks fit.
+    ///
+    /// A comparison with an earlier state also shows what would run if the manager did not stop the deploy. So there, a
+    /// service that only the manager refuses stays too, provided that it reserves nothing, and thus cannot use up the
+    /// CPUs or memory that other services need.
+    pub fn of(prepared: &PreparedDeploy, sources: &Sources) -> Self {
+        let PreparedDeploy { stack, context, .. } = prepared;
+        let unparsed = UnparsedLines::new(stack, sources);
+
+        // Leaving a service out causes no false error: what does not fit without it does not fit with it. `incomplete`
+        // has the problems that unset variables cause. `refuses_service` makes the exception for comparisons.
+        let problems = stack.problems.iter().chain(&stack.incomplete);
+        let refused = problems.filter(|it| refuses_service(it, prepared));
+        // This also counts a service that only lacks a secret or config, although that stays in the simulation. An
+        // earlier stack may create the missing secret, and `stacks_to_reload` uses this flag to pick the stacks that
+        // are loaded again with such objects present.
+        let has_refused_services = refused.clone().next().is_some();
+        let left_out = refused.filter(|it| !lacks_file_object(it));
+        let left_out: FxHashSet<&str> = left_out.filter_map(|it| it.service.as_deref()).collect();
+
+        let mut specs = prepared.stored_specs().clone();
+        specs
+            .services
+            .retain(|key, _| !left_out.contains(key.as_str()) && !unparsed.affects_service(key));
+
+        let policy = context.request.levels.policy();
+        let mut member = Self {
+            has_refused_services,
+            is_rejected: prepared.refusal().is_some(),
+            has_assumed_nodes: false,
+            name: context.request.stack_name.to_owned(),
+            uncertain: uncertain_services(stack, &specs),
+            inventory: context.inventory_facts.clone(),
+            links: context
+                .must_survive_failures()
+                .then(|| Arc::new(StackLinks::of(prepared, sources))),
+            removed: prepared.removed.clone(),
+            clearance: ServiceRemoval::of(context),
+            jobs: removed_services::started_jobs(&specs, context),
+            survive: policy.survive.iter().map(|it| it.value.clone()).collect(),
+            min_available: policy.min_available.clone(),
+            specs,
+        };
+        for spec in member.specs.services.values().filter(|it| it.mode.is_job()) {
+            let run =
+                if member.jobs.contains(&spec.name) { JobRun::OfDeploy } else { JobRun::Current };
+            member.specs.facts.entry(spec).job_run = Some(run);
+        }
+        if member.inventory.reported.is_node_table {
+            member.omit_untestable_placement();
+        }
+        member
+    }
+
+    /// Removes the platforms and the constraints that the table of `docker node ls` cannot test, since any node might
+    /// meet them.
+    fn omit_untestable_placement(&mut self) {
+        for spec in self.specs.services.values_mut() {
+            let Some(placement) = &mut spec.task_template.placement else { continue };
+            placement.platforms.clear();
+            let is_untestable = |text: &mut String| {
+                constraint::read(text).is_ok_and(|it| self.inventory.omits(&it.key))
+            };
+            let omitted: Vec<_> = placement.constraints.extract_if(.., is_untestable).collect();
+            let mut omitted = omitted.iter().filter_map(|it| constraint::read(it).ok());
+            self.specs.facts.entry(spec).needs_unknown_label = omitted
+                .any(|it| it.operator == Operator::Equal && !matches!(it.key, Key::Os | Key::Arch));
+        }
+    }
+
+    fn is_like(&self, other: &Self) -> bool {
+        (&self.specs.services, &self.uncertain, &self.removed)
+            == (&other.specs.services, &other.uncertain, &other.removed)
+            && self.links.iter().zip(&other.links).all(|(own, other)| own.has_hosts_of(other))
+    }
+
+    /// The full names of its services.
+    pub(super) fn names(&self) -> impl Iterator<Item = &str> {
+        self.specs.services.values().map(|it| it.name.as_str())
+    }
+}
+
+/// Whether the simulation takes a problem as the refusal of its service.
+fn refuses_service(problem: &Problem, prepared: &PreparedDeploy) -> bool {
+    let Some(refusal) = &problem.refusal else { return false };
+    let Some(service) = &problem.service else { return false };
+
+    // A comparison also shows what would run if the manager did not stop the deploy.
+    let is_shown = prepared.context.running().is_some()
+        && refusal.step == Step::Manager
+        && prepared.specs.services.get(service).is_some_and(|it| !plan::reserves(it));
+    !is_shown
+}
+
+/// Returns the keys of the services in `specs` whose unknown values decide how much room they take.
+fn uncertain_services(stack: &Stack, specs: &Specs) -> BTreeSet<String> {
+    let incomplete = stack.problems.iter().chain(&stack.incomplete).filter(|it| it.lacks_variable);
+    let incomplete = incomplete.filter_map(|it| it.service.as_ref());
+    let disturbing = stack.services.iter().filter(|it| rules::disturbs_others(it));
+
+    let keys = disturbing.map(|it| &it.name.value).chain(incomplete);
+    keys.filter(|it| specs.services.contains_key(*it)).cloned().collect()
+}
+
+/// A stack of a swarm, and how sure its place is.
+#[derive(Clone, Debug)]
+pub struct SwarmEntry {
+    pub member: Arc<SwarmMember>,
+    /// Whether another stack of the repository has stronger evidence.
+    pub is_weak: bool,
+    /// The run of a script or tool that deploys it. Only stacks of one run have a known order.
+    pub run: Option<String>,
+}
+
+/// The stacks of one swarm on their nodes.
+#[derive(Debug)]
+pub struct SwarmModel {
+    entries: Vec<SwarmEntry>,
+    /// The swarm before the first deploy.
+    before: Arc<Cluster>,
+    /// The indexes of the stacks that are judged, if the others just take room.
+    focus: Option<BTreeSet<usize>>,
+    /// The links in the files of the stacks that run, but are not deployed from those files.
+    running_links: Vec<Arc<StackLinks>>,
+    past: earlier::SwarmBeforeChange,
+    /// The simulation of all stacks.
+    whole: OnceLock<Simulation>,
+    /// The simulation without what rests on a guess, if there is such a thing.
+    certain: OnceLock<Option<Simulation>>,
+    /// The latest model in which one of the stacks has other files. A fixed stack is analyzed several times.
+    latest_variant: Mutex<Option<StackInSwarm>>,
+    /// The model of which this is such a variant.
+    original: OnceLock<Weak<SwarmModel>>,
+}
+
+impl SwarmModel {
+    /// Takes the stacks in the order of their deploys.
+    pub fn new(
+        entries: Vec<SwarmEntry>,
+        before: Arc<Cluster>,
+        running_links: Vec<Arc<StackLinks>>,
+    ) -> Arc<Self> {
+        Self::build(entries, before, None, running_links)
+    }
+
+    fn with_focus(
+        entries: Vec<SwarmEntry>,
+        before: Arc<Cluster>,
+        focus: Option<BTreeSet<usize>>,
+    ) -> Arc<Self> {
+        Self::build(entries, before, focus, Vec::new())
+    }
+
+    fn build(
+        mut entries: Vec<SwarmEntry>,
+        before: Arc<Cluster>,
+        focus: Option<BTreeSet<usize>>,
+        running_links: Vec<Arc<StackLinks>>,
+    ) -> Arc<Self> {
+        if let [only] = &mut entries[..] {
+            only.is_weak = false;
+        }
+
+        let past = earlier::SwarmBeforeChange::of_size(entries.len());
+        Arc::new(Self {
+            entries,
+            before,
+            focus,
+            running_links,
+            past,
+            whole: OnceLock::new(),
+            certain: OnceLock::new(),
+            latest_variant: Mutex::default(),
+            original: OnceLock::new(),
+        })
+    }
+
+    /// Simulates the stacks with these indexes, each with its [`SimulatedStack::includes_unknown_sizes`].
+    fn simulate(&self, parts: impl Iterator<Item = (usize, bool)>) -> Simulation {
+        // The stacks of one run share a sequence, which is numbered after the first of them.
+        let mut first_of_run = BTreeMap::new();
+        let parts = parts.map(|(at, includes_unknown_sizes)| SimulatedStack {
+            sequence: self.entries[at]
+                .run
+                .as_ref()
+                .map_or(at, |run| *first_of_run.entry(run).or_insert(at)),
+            member: Arc::clone(&self.entries[at].member),
+            includes_unknown_sizes,
+            is_shown: self.focus.as_ref().is_none_or(|it| it.contains(&at)),
+        });
+        Simulation::new(parts.collect(), &self.before, &self.running_links)
+    }
+
+    /// Lets a `simulation` of a variant reuse the search of its `counterpart` in the original model.
+    fn sharing_search(
+        &self,
+        simulation: Simulation,
+        counterpart: fn(&Self) -> &Simulation,
+    ) -> Simulation {
+        match self.original.get().and_then(Weak::upgrade) {
+            Some(original) => simulation.with_search_of(counterpart(&original)),
+            None => simulation,
+        }
+    }
+
+    /// The indexes of the stacks with the strongest evidence.
+    fn strong(&self) -> impl Iterator<Item = usize> {
+        (0..self.entries.len()).filter(|at| !self.entries[*at].is_weak)
+    }
+
+    /// The simulation of all stacks.
+    pub fn whole(&self) -> &Simulation {
+        let all = (0..self.entries.len()).map(|at| (at, true));
+        self.whole.get_or_init(|| self.sharing_search(self.simulate(all), Self::whole))
+    }
+
+    /// The simulation of the stacks and services that rest on no guess.
+    pub(super) fn certain(&self) -> &Simulation {
+        let has_guess =
+            || self.entries.iter().any(|it| it.is_weak || !it.member.uncertain.is_empty());
+        let simulate = || self.simulate(self.strong().map(|at| (at, false)));
+        let certain = || has_guess().then(|| self.sharing_search(simulate(), Self::certain));
+        self.certain.get_or_init(certain).as_ref().unwrap_or_else(|| self.whole())
+    }
+
+    /// Returns the plan for the `shown` stacks.
+    pub fn plan<'a>(
+        &'a self,
+        shown: &[usize],
+        question: PlanQuestion<'a>,
+        watch: &dyn Fn(Progress),
+    ) -> ShownPlan<'a> {
+        let PlanQuestion { has_selected, what_if, assumptions, asks_for_room } = question;
+        let names = shown.iter().flat_map(|at| self.entries[*at].member.names()).collect();
+        let rows = |simulation: &'a Simulation| {
+            let mut plan = simulation.plan_with(what_if, assumptions, watch);
+            let after_loss =
+                if asks_for_room { simulation.after_loss(&plan, &names) } else { None };
+            let mut failures = simulation.failure_model(&plan).clone();
+            if has_selected || shown.len() < self.entries.len() {
+                failures.select(&mut plan, &names);
+            }
+            plan.keep(&names);
+            ShownPlan { plan, after_loss, failures, is_certain: true }
+        };
+
+        let whole = rows(self.whole());
+        let has_weak = self.entries.iter().any(|it| it.is_weak);
+        let is_certain =
+            !has_weak || whole.plan.succeeds() || !rows(self.certain()).plan.succeeds();
+        ShownPlan { is_certain, ..whole }
+    }
+}
+
+/// The options of `plan` that decide what is simulated.
+#[derive(Clone, Copy)]
+pub struct PlanQuestion<'a> {
+    /// Whether the user has selected stacks. The failures then leave out the services that those do not need.
+    pub has_selected: bool,
+    pub what_if: &'a WhatIf,
+    pub assumptions: Assumptions,
+    /// Whether the report has capacities or updates, which need a second simulation after the loss of nodes.
+    pub asks_for_room: bool,
+}
+
+/// The part of a swarm's plan that a report shows.
+pub struct ShownPlan<'a> {
+    pub plan: Plan<'a>,
+    /// The swarm after `--down` or `--drain`, if the report asks for its room and it has a quorum.
+    pub after_loss: Option<Plan<'a>>,
+    pub failures: FailureModel,
+    /// Whether its problems remain without the stacks that have weak evidence.
+    pub is_certain: bool,
+}
+
+/// A handle through which one stack reads the simulations of its swarm.
+///
+/// A [`SwarmMember`] has only the stack's own specs and requirements. This type points at that member within a
+/// [`SwarmModel`]. If `shop` and `blog` run on the same nodes, their handles share one model, so the memory that
+/// `shop` reserves is not available to `blog`.
+#[derive(Clone, Debug)]
+pub struct StackInSwarm {
+    swarm: Arc<SwarmModel>,
+    index: usize,
+    /// The simulation of a stack that rests on a guess itself.
+    own: Arc<OnceLock<Simulation>>,
+    /// The simulation of only the stacks that one run deploys together with it.
+    without_rivals: Arc<OnceLock<Simulation>>,
+}
+
+impl StackInSwarm {
+    /// Takes the index of the stack among the entries of the swarm.
+    pub fn new(swarm: &Arc<SwarmModel>, index: usize) -> Self {
+        Self {
+            swarm: Arc::clone(swarm),
+            index,
+            own: Arc::default(),
+            without_rivals: Arc::default(),
+        }
+    }
+
+    /// Returns the place of `member` on the nodes of `cluster`. That is `known`, unless it was made for other
+    /// files, such as those before a fix, or for another state of the swarm.
+    ///
+    /// `is_same_state` says whether `known` was made for `cluster`. Reusing it saves simulating the swarm again.
+    pub(super) fn of(
+        member: SwarmMember,
+        cluster: &Cluster,
+        known: Option<&Self>,
+        is_same_state: bool,
+    ) -> Self {
+        let Some(known) = known.filter(|_| is_same_state) else {
+            return Self::replacing(known, member, Arc::new(cluster.clone()));
+        };
+        if known.member().is_like(&member) {
+            return known.clone();
+        }
+
+        let mut latest = known.swarm.latest_variant.lock().unwrap_or_else(PoisonError::into_inner);
+        latest.take_if(|it| it.index != known.index || !it.member().is_like(&member));
+        let build = || {
+            let variant = Self::replacing(Some(known), member, Arc::clone(&known.swarm.before));
+            variant.swarm.original.get_or_init(|| Arc::downgrade(&known.swarm));
+            variant
+        };
+        latest.get_or_insert_with(build).clone()
+    }
+
+    /// Builds a model that has `member` in the place of `known`, and keeps the other stacks, if there are any.
+    fn replacing(known: Option<&Self>, member: SwarmMember, before: Arc<Cluster>) -> Self {
+        let (mut entries, index) = match known {
+            Some(known) => (known.swarm.entries.clone(), known.index),
+            None => (vec![SwarmEntry { member: Arc::default(), is_weak: false, run: None }], 0),
+        };
+        entries[index].member = Arc::new(member);
+
+        let running_links = known.map_or_default(|it| it.swarm.running_links.clone());
+        Self::new(&SwarmModel::build(entries, before, Some([index].into()), running_links), index)
+    }
+
+    fn entry(&self) -> &SwarmEntry {
+        &self.swarm.entries[self.index]
+    }
+
+    pub(super) fn member(&self) -> &SwarmMember {
+        &self.entry().member
+    }
+
+    /// Whether Docker refuses the files of the stack, so that the simulation can lack its services.
+    pub fn is_rejected(&self) -> bool {
+        self.member().is_rejected
+    }
+
+    /// The simulation in which every failure of this stack is certain, given its own values.
+    pub(super) fn simulation(&self) -> &Simulation {
+        let swarm = &self.swarm;
+        let own = self.index;
+        if self.entry().is_weak {
+            self.own.get_or_init(|| swarm.simulate([(own, true)].into_iter()))
+        } else if self.member().uncertain.is_empty() {
+            swarm.certain()
+        } else if swarm.entries.len() == 1 {
+            swarm.whole()
+        } else {
+            self.own.get_or_init(|| swarm.simulate(swarm.strong().map(|at| (at, at == own))))
+        }
+    }
+
+    /// Like [`Self::simulation`], without the stack's own services of unknown size.
+    pub(super) fn certain_simulation(&self) -> &Simulation {
+        if self.entry().is_weak { self.simulation() } else { self.swarm.certain() }
+    }
+
+    /// Returns the simulation in which this stack is deployed after those whose order is not known, if that
+    /// can take room from it. The flag says whether a failure in it is certain.
+    pub(super) fn deployed_last(&self) -> Option<(Simulation, bool)> {
+        let swarm = &self.swarm;
+        let entry = self.entry();
+        let needs_room = |member: &SwarmMember| member.specs.services.values().any(plan::reserves);
+        if swarm.entries.len() < 2 || !needs_room(&entry.member) {
+            return None;
+        }
+
+        let earlier: Vec<usize> = swarm.strong().filter(|index| self.can_follow(*index)).collect();
+        let is_contested = entry.is_weak || self.has_waiting_successor(&earlier);
+        if !is_contested {
+            return None;
+        }
+
+        // Only this stack is simulated whole, with its uncertain services.
+        let order = earlier.into_iter().chain([self.index]);
+        let simulation = swarm.simulate(order.map(|index| (index, index == self.index)));
+        Some((simulation, !entry.is_weak))
+    }
+
+    /// Returns the stacks that take room from the service with this `key` in a `simulation`, although they might be
+    /// deployed after it. There are none if the service does not fit without them either.
+    ///
+    /// A finding about pending tasks names these *rivals*, because the cause is not visible in its own stack file.
+    pub(super) fn rivals_of(&self, key: &str, simulation: &Simulation) -> BTreeSet<&str> {
+        let swarm = &self.swarm;
+        let run = &self.entry().run;
+        // `ordered` has this stack and those that the same run of a script deploys, whose order is known. The
+        // `unordered` rest are the possible rivals. `strong` leaves out the stacks with less evidence of being deployed
+        // than the others.
+        let (ordered, unordered): (Vec<usize>, Vec<_>) = swarm.strong().partition(|index| {
+            *index == self.index || (run.is_some() && swarm.entries[*index].run == *run)
+        });
+        let schedule = simulation.schedule();
+        let service =
+            self.member().specs.services.get(key).and_then(|it| schedule.service(&it.name));
+        // Skip the second simulation if the service is not scheduled, or if no stack can be a rival.
+        let Some(service) = service.filter(|_| !unordered.is_empty()) else {
+            return BTreeSet::new();
+        };
+
+        // Simulate only the stacks with a known order. If the service lacks room even then, no rival is to blame.
+        let without_rivals = self
+            .without_rivals
+            .get_or_init(|| swarm.simulate(ordered.into_iter().map(|index| (index, false))));
+        if without_rivals.schedule().service(service.name).is_none_or(|it| it.pending() > 0) {
+            return BTreeSet::new();
+        }
+
+        // A rival has a task with reservations on a node that the service could use.
+        let eligible_nodes: FxHashSet<u32> =
+            schedule.candidates(service).map(|it| it.node).collect();
+        let takes_room = |other: &&Scheduled| {
+            plan::reserves(other.spec)
+                && other
+                    .tasks
+                    .iter()
+                    .filter_map(|it| it.node)
+                    .any(|it| eligible_nodes.contains(&it))
+        };
+        let competing_services: FxHashSet<&str> =
+            schedule.services.iter().filter(takes_room).map(|it| it.name).collect();
+        let possible_rivals = unordered.into_iter().map(|index| &swarm.entries[index].member);
+        possible_rivals
+            .filter(|member| {
+                member.names().any(|service_name| competing_services.contains(service_name))
+            })
+            .map(|it| it.name.as_str())
+            .collect()
+    }
+
+    /// Whether this stack can be deployed after the one with the index `other`. Only one run has a known order.
+    fn can_follow(&self, other: usize) -> bool {
+        let run = &self.entry().run;
+        let is_same_run = run.is_some() && self.swarm.entries[other].run == *run;
+        if is_same_run { other < self.index } else { other != self.index }
+    }
+
+    /// Whether one of these stacks is simulated after this one, and lacks room there. Only then does their
+    /// order matter.
+    fn has_waiting_successor(&self, indexes: &[usize]) -> bool {
+        let successors = indexes.iter().filter(|index| **index > self.index);
+        let services: FxHashSet<&str> =
+            successors.flat_map(|index| self.swarm.entries[*index].member.names()).collect();
+
+        let lacks_room = |it: &Scheduled| {
+            services.contains(it.name) && it.pending() > 0 && plan::reserves(it.spec)
+        };
+        !services.is_empty() && self.swarm.certain().schedule().services.iter().any(lacks_room)
+    }
+
+    /// Returns the rows of this stack in a plan of the `simulation` of its swarm. Its failures also have the services
+    /// that the stack needs, and the `others`.
+    pub(super) fn rows<'a>(
+        &'a self,
+        mut plan: Plan<'a>,
+        simulation: &Simulation,
+        others: &[&'a str],
+    ) -> Plan<'a> {
+        plan.stack = &self.member().name;
+        if !plan.failures.is_empty() {
+            let selected = self.member().names().chain(others.iter().copied()).collect();
+            simulation.failure_model(&plan).clone().select(&mut plan, &selected);
+        }
+        plan.keep(&self.member().names().collect());
+        plan
+    }
+}

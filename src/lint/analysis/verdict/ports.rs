@@ -1,0 +1,69 @@
+//! Decides the result of `ports`.
+
+use swarm_plan_core::ports::{Matrix, Purpose};
+
+use crate::analysis::outcome::DeployStatus;
+use crate::rules::framework::diagnostic::Severity;
+
+/// Whether the ports that a swarm needs are open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PortsOutcome {
+    /// A firewall blocks a required port.
+    Blocked,
+    /// The ports are not those that the stacks would get, for example because Docker rejects one.
+    Unreliable,
+    /// A port is open to too many, or closed on some nodes.
+    AtRisk,
+    NoPort,
+    /// No port was found, but some inputs were not read.
+    NoKnownPort,
+    /// The firewalls in the inventory allow all required ports.
+    Allowed,
+    /// The inventory describes no firewall.
+    Unconfirmed,
+}
+
+/// The facts, other than the list of ports, that decide the verdict of `ports`.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct PortFacts {
+    /// Whether a stack cannot be deployed as it is.
+    pub has_problem: bool,
+    pub has_risks: bool,
+    /// Whether a service might listen on a port that the files don't show.
+    pub has_gaps: bool,
+}
+
+impl PortsOutcome {
+    pub fn of(matrix: &Matrix, facts: PortFacts) -> Self {
+        let needs_no_port = matrix.cluster.nodes.len() == 1
+            && matrix.unforeseen.is_empty()
+            && matrix.rows.iter().all(|it| it.purpose.is_inner());
+
+        if !matrix.is_open() {
+            Self::Blocked
+        } else if facts.has_problem {
+            Self::Unreliable
+        } else if facts.has_risks {
+            Self::AtRisk
+        } else if needs_no_port {
+            if facts.has_gaps { Self::NoKnownPort } else { Self::NoPort }
+        } else if matrix.cluster.nodes.iter().any(|it| it.firewall.is_some()) {
+            Self::Allowed
+        } else {
+            Self::Unconfirmed
+        }
+    }
+
+    pub fn status(self) -> DeployStatus {
+        match self {
+            Self::Blocked | Self::Unreliable => DeployStatus::Fails,
+            Self::AtRisk | Self::NoKnownPort => DeployStatus::Risk,
+            Self::NoPort | Self::Allowed | Self::Unconfirmed => DeployStatus::Works,
+        }
+    }
+}
+
+/// Returns the severity of a blocked port, which is an error if the swarm itself needs the port.
+pub fn severity_of_blocked_port(purpose: &Purpose) -> Severity {
+    if purpose.is_inner() { Severity::Error } else { Severity::Warning }
+}

@@ -1,0 +1,119 @@
+//! Finds the calls that only old tasks make, to a port or a name that the same deploy takes away.
+//!
+//! The new versions agree with each other, so nothing is wrong after the deploy. But Swarm updates the caller and the
+//! server at the same time, and requests fail until both updates have ended.
+
+use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::swarm::spec::ServiceSpec;
+
+use crate::behavior::calls::broken::{lost_names, names};
+use crate::behavior::calls::config::config_files;
+use crate::behavior::calls::{self, AddressRole, ServiceCall};
+use crate::behavior::listening::ServicePorts;
+use crate::behavior::service_update::ServiceUpdate;
+
+/// An address that the old tasks of a service call, and that stops answering during the deploy.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StaleCall {
+    /// The key of the calling service.
+    pub caller: String,
+    pub lost: LostAddress,
+}
+
+/// What goes away. The old port is not recorded, because it can be the value of a running variable.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LostAddress {
+    /// A port of the service with this key.
+    PortOf(String),
+    /// The name or an alias of a service.
+    Name(String),
+}
+
+impl StaleCall {
+    /// Whether requests of or to the service with this key fail.
+    pub fn concerns(&self, key: &str) -> bool {
+        self.caller == key || matches!(&self.lost, LostAddress::PortOf(server) if server == key)
+    }
+}
+
+/// Returns the stale calls within a stack. `earlier` is its old version with its files, unless that is a swarm.
+pub fn of_deploy(diff: &Diff, stack: &Stack, earlier: Option<&Stack>) -> Vec<StaleCall> {
+    let mut restarts = ServiceUpdate::all(diff, stack);
+    restarts.retain(|it| it.change.outcome == Outcome::Restart && it.is_edited());
+    if restarts.is_empty() {
+        return Vec::new();
+    }
+
+    // Without `--prune`, a service that leaves the file keeps running, and keeps its names.
+    let mut lost_names = lost_names(diff);
+    lost_names.retain(|lost| {
+        !diff.left.iter().any(|it| it.object == Object::Service && it.name == lost.service)
+    });
+
+    let mut stale = Vec::new();
+    for caller in &restarts {
+        for call in dropped_calls(*caller, stack, earlier) {
+            let host = call.host.trim_start_matches("tasks.");
+            let reaches = |network: &str, name: &str| {
+                name.eq_ignore_ascii_case(host) && is_on(caller.old, network)
+            };
+            let lost = if let Some(lost) = lost_names.iter().find(|it| reaches(it.network, it.name))
+            {
+                Some(LostAddress::Name(lost.name.to_owned()))
+            } else {
+                let server = restarts
+                    .iter()
+                    .find(|it| names(it.old).any(|(network, name)| reaches(network, name)));
+                let server = server.filter(|it| {
+                    it.old.name != caller.old.name && loses_port(**it, &call, stack, earlier)
+                });
+                server.map(|it| LostAddress::PortOf(it.service.name.value.clone()))
+            };
+            stale.extend(
+                lost.map(|lost| StaleCall { caller: caller.service.name.value.clone(), lost }),
+            );
+        }
+    }
+    stale
+}
+
+fn is_on(spec: &ServiceSpec, network: &str) -> bool {
+    spec.task_template.networks.iter().any(|it| it.target == network)
+}
+
+/// Returns the connections that the old version of a service makes, and the new one does not.
+fn dropped_calls(
+    update: ServiceUpdate,
+    stack: &Stack,
+    earlier: Option<&Stack>,
+) -> Vec<ServiceCall> {
+    let old = update.earlier_service();
+    let with_files = earlier.and_then(|it| Some((it.service(&update.service.name)?, it)));
+    let (mounting, old_stack) = with_files.unwrap_or((&old, stack));
+    let mut dropped = calls::unresolved(&old, mounting, old_stack);
+    dropped.retain(|it| it.role == AddressRole::Connect);
+
+    if !dropped.is_empty() {
+        let kept = calls::unresolved(update.service, update.service, stack);
+        dropped.retain(|old| !kept.iter().any(|new| new.host == old.host && new.port == old.port));
+    }
+    dropped
+}
+
+/// Whether a server is known to listen on the port of a call before its update, but not after it.
+fn loses_port(
+    server: ServiceUpdate,
+    call: &ServiceCall,
+    stack: &Stack,
+    earlier: Option<&Stack>,
+) -> bool {
+    let Some(port) = call.port.map(u32::from) else { return false };
+    let files = config_files(server.service, stack);
+    let old_files =
+        earlier.and_then(|it| Some(config_files(it.service(&server.service.name)?, it)));
+
+    let before =
+        ServicePorts::of(&server.earlier_service(), old_files.as_ref().unwrap_or(&files), stack);
+    before.listens_on(port) && !ServicePorts::of(server.service, &files, stack).listens_on(port)
+}

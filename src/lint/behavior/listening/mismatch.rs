@@ -1,0 +1,113 @@
+//! Finds the uses that had a listener before a change, and have none after it.
+
+use crate::behavior::listening::{Listener, ListenerSource, PortUse, ServicePorts, UseKind};
+
+/// The ports of a service on both sides of a change.
+pub struct PortChange {
+    pub before: ServicePorts,
+    pub after: ServicePorts,
+}
+
+/// A use that a change separates from its listener.
+pub struct PortMismatch {
+    pub port_use: PortUse,
+    /// The port on which the two agreed.
+    pub old_port: u32,
+    /// The listener that the use should lead to now.
+    pub listener: Listener,
+}
+
+/// The side of a [`PortMismatch`] that has left the old port.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum MovedSide {
+    Listener,
+    Use,
+    Both,
+}
+
+impl PortMismatch {
+    pub(crate) fn moved_side(&self) -> MovedSide {
+        if self.port_use.port == self.old_port {
+            MovedSide::Listener
+        } else if self.listener.port == self.old_port {
+            MovedSide::Use
+        } else {
+            MovedSide::Both
+        }
+    }
+}
+
+impl PortChange {
+    /// Returns the mismatches in the service's own settings.
+    pub(crate) fn own_mismatches(&self) -> Vec<PortMismatch> {
+        self.mismatches(&self.before.uses, &self.after.uses)
+    }
+
+    /// Returns the mismatches among the uses `after` the change, given those `before` it.
+    pub(crate) fn mismatches(&self, before: &[PortUse], after: &[PortUse]) -> Vec<PortMismatch> {
+        if self.after.listeners.is_incomplete {
+            return Vec::new();
+        }
+
+        let unanswered = after.iter().filter(|it| self.after.listeners.on(it.port).is_none());
+        let mismatches = unanswered.filter_map(|port_use| {
+            let old_port = port_use.predecessor(before, after)?.port;
+            let matched = self.before.listeners.on(old_port)?;
+            let listener = self.after.listeners.on(old_port).or_else(|| self.successor(matched))?;
+            // A passing health check shows where the program listened until a first `PORT` moved it.
+            let gets_first_setting = matched.source
+                == ListenerSource::StandIn(UseKind::HealthCheck)
+                && matches!(listener.source, ListenerSource::Setting(_));
+            let is_evidence =
+                gets_first_setting || [matched, listener].iter().all(|it| can_judge(it, port_use));
+            is_evidence.then(|| PortMismatch {
+                port_use: port_use.clone(),
+                old_port,
+                listener: listener.clone(),
+            })
+        });
+        mismatches.collect()
+    }
+
+    /// Returns the listener that takes the place of one that is gone. A setting that is only removed has none, because
+    /// the program's default may be the same port.
+    fn successor(&self, lost: &Listener) -> Option<&Listener> {
+        let listeners = || self.after.listeners.known.iter();
+        let added = || listeners().filter(|it| self.before.listeners.on(it.port).is_none());
+        // A port that was already in use was open before too, although no file that we have read said so.
+        let is_new_main = |listener: &&Listener| {
+            lost.is_main
+                && listener.is_main
+                && !matches!(listener.source, ListenerSource::StandIn(_))
+                && self.before.uses.iter().all(|it| it.port != listener.port)
+        };
+
+        // A configuration file lists all ports, unless another file that we cannot read has replaced it.
+        let is_in_file = |it: &&Listener| matches!(it.source, ListenerSource::Config { .. });
+        if is_in_file(&lost) {
+            return added().chain(listeners()).find(is_in_file);
+        }
+        let same_source = added().find(|it| it.source == lost.source && it.is_main == lost.is_main);
+        same_source
+            .filter(|it| !self.is_lone_health_check(it))
+            .or_else(|| added().find(is_new_main))
+    }
+
+    /// Whether only the health check uses the port of a listener. Many programs answer it on a port of its own.
+    fn is_lone_health_check(&self, listener: &Listener) -> bool {
+        let mut uses = self.after.uses.iter().filter(|it| it.port == listener.port);
+        listener.source == ListenerSource::StandIn(UseKind::HealthCheck)
+            && uses.all(|it| it.kind == UseKind::HealthCheck)
+    }
+}
+
+/// Whether a listener says anything about a use. A stand-in is a use itself, so it cannot confirm its own kind.
+fn can_judge(listener: &Listener, port_use: &PortUse) -> bool {
+    match listener.source {
+        ListenerSource::StandIn(UseKind::Published) => {
+            matches!(port_use.kind, UseKind::Traefik | UseKind::Caddy)
+        }
+        ListenerSource::StandIn(kind) => kind != port_use.kind,
+        _ => true,
+    }
+}

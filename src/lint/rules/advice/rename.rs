@@ -1,0 +1,239 @@
+//! The advice for a config or a secret whose content has changed.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use regex::Regex;
+use swarm_plan_core::plan::diff::{Change, Diff};
+use swarm_plan_core::stack::{Object, Stack};
+use swarm_plan_core::value::interpolation::{self, VariableUse};
+use swarm_plan_core::value::namespace::Namespace;
+use swarm_plan_core::yaml::Node;
+
+use crate::behavior::message_format::{backticked, backticked_snippet};
+use crate::behavior::mounts::{bind_source, path_contains};
+use crate::behavior::services::recognized_image;
+use crate::rules::advice::ActionCost;
+
+/// The words that mark a variable as a version, as in `SITE_REV`.
+const VERSION_WORDS: [&str; 6] = ["REV", "REVISION", "SERIAL", "V", "VER", "VERSION"];
+
+/// How the files of a stack name its configs and secrets.
+#[derive(Clone, Debug, Default)]
+pub struct ObjectNames {
+    /// Whether other stacks may use one of the stack files.
+    shares_files: bool,
+    /// Each `name` with its variables, by the kind of its object, such as `config`, and its key.
+    written: BTreeMap<(&'static str, String), String>,
+    /// The variables that also give a port or the version of a known program, so that raising them would do harm.
+    settings: BTreeSet<String>,
+}
+
+impl ObjectNames {
+    /// Reads the names. A later file overrides an earlier one.
+    pub fn of(stack: &Stack) -> Self {
+        let mut written = BTreeMap::new();
+        for file in &stack.files {
+            for (kind, section) in [("config", "configs"), ("secret", "secrets")] {
+                let objects = file.document.root.get(section).and_then(Node::as_map);
+                for entry in objects.iter().flat_map(|it| &it.entries) {
+                    let key = (kind, entry.key.text.clone());
+                    match entry.node.get("name").and_then(Node::as_text) {
+                        Some(name) => written.insert(key, name.to_owned()),
+                        None => written.remove(&key),
+                    };
+                }
+            }
+        }
+
+        let is_setting = |path: &[String]| match path {
+            [_, service, key] if key == "image" => {
+                stack.service(service).is_some_and(|it| recognized_image(it).is_some())
+            }
+            [_, _, key, ..] => key == "ports",
+            _ => false,
+        };
+        let settings = stack.variables.iter().filter(|it| is_setting(&it.path));
+        let settings = settings.map(|it| it.name.clone()).collect();
+        Self { shares_files: stack.may_share_files(), written, settings }
+    }
+}
+
+/// A `name` with variables, such as `site-${V:-0}`.
+struct VariableName<'a> {
+    written: &'a str,
+    /// The name after interpolation.
+    resolved: &'a str,
+    /// Its variables, without those in the default of another. There is at least one.
+    uses: Vec<VariableUse>,
+    /// See [`ObjectNames::settings`].
+    settings: &'a BTreeSet<String>,
+}
+
+impl<'a> VariableName<'a> {
+    /// Returns `None` if the name of a changed object is fixed.
+    fn of(change: &'a Change, names: &'a ObjectNames) -> Option<Self> {
+        let written = names.written.get(&(change.object.word(), change.key.clone()?))?;
+        let mut uses = interpolation::substitute(written, &|_| None).uses;
+        uses.sort_by_key(|it| it.range.start);
+        uses.dedup_by(|next, kept| next.range.start < kept.range.end);
+        (!uses.is_empty()).then_some(Self {
+            written,
+            resolved: &change.name,
+            uses,
+            settings: &names.settings,
+        })
+    }
+
+    /// Returns the value that each variable has in the resolved name, if that is a number.
+    fn numbers(&self) -> Vec<Option<u64>> {
+        let mut pattern = "^".to_owned();
+        let mut end = 0;
+        for used in &self.uses {
+            pattern += &regex::escape(&self.written[end..used.range.start]);
+            pattern += "(.*)";
+            end = used.range.end;
+        }
+        pattern += &regex::escape(&self.written[end..]);
+        pattern.push('$');
+
+        let values = Regex::new(&pattern).ok().and_then(|it| it.captures(self.resolved));
+        let number = |group| values.as_ref()?.get(group)?.as_str().parse().ok();
+        (1..=self.uses.len()).map(number).collect()
+    }
+
+    /// Returns the variable that counts the versions, with its value if that is a number.
+    fn counter(&self) -> Option<(&str, Option<u64>)> {
+        let variables = self.uses.iter().map(|it| it.written.as_str()).zip(self.numbers());
+        variables
+            .filter(|(name, _)| !self.settings.contains(*name))
+            .filter(|(name, number)| says_version(name) || number.is_some())
+            .max_by_key(|(name, number)| (says_version(name), number.is_some()))
+    }
+
+    /// Returns the written name with the next unused suffix, such as `site-${ENV}_v2`.
+    fn with_suffix(&self, diff: &Diff) -> String {
+        let last = self.uses.last();
+        let (head, tail) = self.written.split_at(last.map_or(0, |it| it.range.end));
+        let resolved_head = self.resolved.strip_suffix(tail).unwrap_or(self.resolved);
+        let suffix = next_name(tail, &|it| exists(&format!("{resolved_head}{it}"), diff));
+        match last {
+            // `$ENV_v2` would be another variable.
+            Some(used) if !used.braced && tail.is_empty() => {
+                format!("{}${{{}}}{suffix}", &head[..used.range.start], used.written)
+            }
+            _ => format!("{head}{suffix}"),
+        }
+    }
+}
+
+fn says_version(variable: &str) -> bool {
+    let name = variable.to_ascii_uppercase();
+    name.ends_with("VERSION") || name.split('_').any(|word| VERSION_WORDS.contains(&word))
+}
+
+/// Whether the swarm has a config or a secret with this name.
+fn exists(name: &str, diff: &Diff) -> bool {
+    diff.running.secrets.contains_key(name) || diff.running.configs.contains_key(name)
+}
+
+/// The edit that gives a config or secret a name that the swarm does not have yet.
+pub enum ObjectRename {
+    /// Set its `name` to this.
+    Name(String),
+    /// Change its key to this.
+    Key(String),
+}
+
+impl ObjectRename {
+    /// If the stack `shares_files`, a `name` there would give its object to all stacks, so the key has to change.
+    pub fn of(change: &Change, diff: &Diff, shares_files: bool) -> Self {
+        let name = next_name(&change.name, &|it| exists(it, diff));
+        let namespace = Namespace(diff.name);
+        let is_key = namespace.key_of(&change.name) == change.key.as_deref();
+
+        match namespace.key_of(&name) {
+            Some(key) if shares_files && is_key => Self::Key(key.to_owned()),
+            _ => Self::Name(name),
+        }
+    }
+}
+
+/// Says how to give a changed object a new name. The variables in its name stay.
+pub fn new_name(change: &Change, diff: &Diff, names: &ObjectNames) -> String {
+    let word = change.object.word();
+    let variable_name = VariableName::of(change, names);
+    if let Some((variable, number)) = variable_name.as_ref().and_then(VariableName::counter) {
+        let now = number.map_or_default(|it| format!(", which is now {it},"));
+        return format!("raise {}{now} to give the {word} a new name", backticked(variable));
+    }
+
+    let rename = match variable_name {
+        Some(name) => ObjectRename::Name(name.with_suffix(diff)),
+        None => ObjectRename::of(change, diff, names.shares_files),
+    };
+    match rename {
+        ObjectRename::Key(key) => {
+            format!(
+                "give the {word} a new key, such as {}, and keep its `target`",
+                backticked_snippet(&key)
+            )
+        }
+        ObjectRename::Name(name) => {
+            format!(
+                "give the {word} a new name, such as {}",
+                backticked_snippet(&format!("name: {name}"))
+            )
+        }
+    }
+}
+
+/// Returns what it takes to deploy an edit of the file with this absolute path.
+pub(super) fn of_edit(path: &str, stack: &Stack) -> Option<ActionCost> {
+    if is_fixed_config(path, stack) {
+        return Some(ActionCost::Name(Object::Config));
+    }
+    let mut sources = stack.services.iter().flat_map(|it| &it.volumes).filter_map(bind_source);
+    sources.any(|it| it.value != "/" && path_contains(it, path)).then_some(ActionCost::NeedsRestart)
+}
+
+/// Whether the file with this absolute path is a config whose name no variable changes.
+fn is_fixed_config(path: &str, stack: &Stack) -> bool {
+    let fixed = stack.configs.iter().filter(|config| {
+        config.value.name.as_ref().is_none_or(|name| !name.place.is_interpolated())
+    });
+    fixed.filter_map(|it| it.file.as_ref()).any(|it| it.value == path)
+}
+
+/// Returns the next unused versioned name: `site_v2` after `site`, `site_v3` after `site_v2`.
+fn next_name(name: &str, exists: &dyn Fn(&str) -> bool) -> String {
+    let stem = name.trim_end_matches(|it: char| it.is_ascii_digit());
+    let (stem, mut number) = match name[stem.len()..].parse::<u32>() {
+        Ok(number) if stem.trim_end_matches('v').ends_with(['_', '-', '.']) => {
+            (stem.to_owned(), number)
+        }
+        _ => (format!("{name}_v"), 1),
+    };
+
+    loop {
+        number = number.saturating_add(1);
+        let next = format!("{stem}{number}");
+        if !exists(&next) || number == u32::MAX {
+            return next;
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::next_name;
+
+    #[test]
+    fn suggested_name_is_unused() {
+        let exists = |name: &str| name == "shop_site_v2";
+        assert_eq!(next_name("shop_site", &exists), "shop_site_v3");
+        assert_eq!(next_name("site-7", &exists), "site-8");
+        assert_eq!(next_name("shop_site_v1", &exists), "shop_site_v3");
+        assert_eq!(next_name("ipv4", &|_| false), "ipv4_v2");
+        assert_eq!(next_name("tls1", &|_| false), "tls1_v2");
+    }
+}

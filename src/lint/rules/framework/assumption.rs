@@ -1,0 +1,274 @@
+//! What must be true for a finding to hold, and the one function that decides its level from that.
+
+use swarm_plan_core::stack::env_placeholders::UnresolvedStep;
+use swarm_plan_core::stack::nodes::HoldsOnNodes;
+
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::rule::{ChangeRole, FailureScope, Group, Rule};
+
+/// Something that a finding rests on, and that the files do not prove.
+///
+/// For example, `${PORT:-99999}` is an invalid port only if the deploy doesn't set `PORT`, which is `Default`.
+/// [`decide`] limits the severity for each assumption:
+///
+/// - Most allow a warning at most.
+/// - `Possible`, `MoreNodes`, `LeftOutStack`, `Reachable` and `NotInOtherFiles` allow info at most.
+/// - `NoBaseFile` and `StandIn` hide the finding. So does `UnreadLinesDoNotMatter`, unless the rule reports
+///   unchecked edits, and `WholeStack`, if an unseen file could resolve the finding.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Assumption {
+    /// Something that is usually true, such as that a program reads a file. The rule says what, in its own words.
+    Likely,
+    /// Like [`Self::Likely`], for something that is just as often false.
+    Possible,
+    /// The swarm has more nodes than are assumed without an inventory. Holds what is assumed, such as `one node`.
+    MoreNodes(&'static str),
+    /// Only one node can run the service.
+    OneNode,
+    /// The swarm has no node to spare for the service.
+    NoSpareNode,
+    /// An external volume has the `local` driver, which keeps it on one node.
+    LocalDriver,
+    /// A release of Docker that is newer than the tables accepts no more than the newest one in them.
+    NothingAdded,
+    /// Two stacks run in the same swarm.
+    SameSwarm,
+    /// A stack that nothing deploys runs in the same swarm as the deployed ones.
+    WeakStack,
+    /// A stack runs, although commands deploy most others and not this one.
+    LeftOutStack,
+    /// Other people can reach the developer's machine that runs the stack.
+    Reachable,
+    /// The commit that the files are compared with is what runs.
+    BaseRuns,
+
+    /// The deploy does not set this variable, so that it has its default, or its value from `.env`.
+    Default { name: String, is_from_file: bool },
+    /// The files are the whole stack, although `reason` speaks against that. If a file `is_unseen`, it can
+    /// have anything that these lack.
+    WholeStack { reason: String, is_unseen: bool },
+    /// The files are known to be incomplete for this reason, and the rest of the stack doesn't resolve the finding.
+    NotInOtherFiles(String),
+    /// This program, which gets the file before Docker does, does not repair it.
+    NotRepairedBy(String),
+    /// This step, whose target is unknown, does not fill in the placeholders of an env file.
+    NotFilledBy(UnresolvedStep),
+    /// An override file that is checked alone has no base file.
+    NoBaseFile,
+    /// The stand-in for an unknown value is that value.
+    StandIn,
+    /// The lines that the YAML parser cannot read have nothing to do with it.
+    UnreadLinesDoNotMatter,
+}
+
+/// Whether a finding is reported.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FindingVisibility {
+    Shown,
+    /// It rests on too much, or the settings turn its rule off.
+    Hidden,
+}
+
+impl Assumption {
+    /// Returns what a finding assumes whose condition `holds` in this way.
+    pub fn of_nodes(holds: HoldsOnNodes) -> Option<Self> {
+        match holds {
+            HoldsOnNodes::WithMoreNodes(assumed) => Some(Self::MoreNodes(assumed)),
+            HoldsOnNodes::No | HoldsOnNodes::Yes => None,
+        }
+    }
+
+    /// Returns the highest level of a finding that assumes this, or `None` if it is not worth reporting.
+    fn limit(&self, finding: &Finding, rule: Option<&Rule>) -> Option<Severity> {
+        match self {
+            Self::MoreNodes(_)
+            | Self::Possible
+            | Self::LeftOutStack
+            | Self::Reachable
+            | Self::NotInOtherFiles(_) => Some(Severity::Info),
+            // The less of a stack we can read, the more it matters to say that an edit was not checked.
+            Self::UnreadLinesDoNotMatter
+                if rule.is_some_and(|it| it.in_change == ChangeRole::UncheckedEdit) =>
+            {
+                Some(Severity::Warning)
+            }
+            Self::NoBaseFile | Self::StandIn | Self::UnreadLinesDoNotMatter => None,
+            Self::WholeStack { is_unseen: true, .. } => {
+                let rule = rule?;
+                // No other file takes a secret back, and one rarely closes a page or undoes what a change does.
+                let can_be_repaired = finding.severity == Severity::Error
+                    && finding.origin != FindingOrigin::Change
+                    && rule.group != Group::Secrets
+                    && !rule.needs_visitors;
+                (!rule.reports_absence() && !can_be_repaired).then_some(Severity::Warning)
+            }
+            _ => Some(Severity::Warning),
+        }
+    }
+
+    /// Lowers a finding to the `limit` of this assumption, and records and explains the assumption if it matters.
+    fn apply(self, limit: Severity, finding: &mut Finding) {
+        let lowers = finding.severity > limit;
+        // A finding that is mild anyway does not need to explain why it is.
+        let matters = lowers || (limit == Severity::Warning && !self.doubts_text());
+        if !matters {
+            return;
+        }
+
+        finding.at_most(limit);
+        if lowers && self.doubts_text() {
+            finding.fix = None;
+        }
+
+        if let Some(note) = self.note(finding.stops) {
+            finding.essential_note(note);
+        }
+        finding.assumptions.push(self);
+    }
+
+    /// Whether it is about the values in the files, so that a fix could be wrong.
+    pub(crate) fn doubts_text(&self) -> bool {
+        matches!(
+            self,
+            Self::Default { .. }
+                | Self::WholeStack { .. }
+                | Self::NotInOtherFiles(_)
+                | Self::NotRepairedBy(_)
+                | Self::NotFilledBy(_)
+        )
+    }
+
+    /// Returns the note that tells the user what a finding assumes. `stops` is what fails if the finding holds.
+    ///
+    /// There is none for the assumptions that rules explain in their own words, or that usually hide the finding.
+    pub fn note(&self, stops: FailureScope) -> Option<String> {
+        let note = match self {
+            Self::MoreNodes(assumed) => {
+                return Some(format!(
+                    "Without `nodes.yml`, swarm-plan assumes {assumed}. This will matter if you add more."
+                ));
+            }
+            Self::Default { name, is_from_file } => {
+                let from = if *is_from_file { "the value in `.env`" } else { "the default" };
+                return Some(format!(
+                    "This assumes {from} for `{name}`. The deploy might set another value."
+                ));
+            }
+            Self::WholeStack { reason, .. } | Self::NotInOtherFiles(reason) => {
+                return Some(format!("The deployed stack might differ: {reason}."));
+            }
+            Self::NotRepairedBy(program) => {
+                return Some(format!(
+                    "`{}` processes the file before Docker does, and might change this.",
+                    program.escape_debug()
+                ));
+            }
+            Self::NotFilledBy(UnresolvedStep { program, script }) => {
+                let script = script.escape_debug();
+                return Some(format!(
+                    "`{program}` in {script} might fill in the placeholder, but swarm-plan cannot tell which file it processes."
+                ));
+            }
+            Self::OneNode => {
+                "This assumes that only one node can run it. If there are more, list them in `nodes.yml`."
+            }
+            Self::NoSpareNode => {
+                "This assumes that there is no spare node. If there is, list the nodes in `nodes.yml`."
+            }
+            Self::LocalDriver => {
+                "This assumes that the external volume has the `local` driver, and is not a network share."
+            }
+            Self::SameSwarm => {
+                "If both stacks use the same swarm, Docker will reject the one that is deployed second."
+            }
+            Self::NothingAdded => {
+                "The nodes run a newer Docker version than swarm-plan knows, which might accept this."
+            }
+            Self::LeftOutStack => {
+                "One of these stacks might be unused, because no deploy command names it."
+            }
+            Self::Reachable => "The stack is for development. This applies if others can reach it.",
+            Self::WeakStack => {
+                "This assumes that the stack runs in the same swarm as the deployed ones."
+            }
+            Self::BaseRuns if stops == FailureScope::Deploy => {
+                "The deploy will fail if the previous version is currently deployed."
+            }
+            Self::BaseRuns => "This assumes that the previous version is currently deployed.",
+
+            Self::Likely
+            | Self::Possible
+            | Self::NoBaseFile
+            | Self::StandIn
+            | Self::UnreadLinesDoNotMatter => return None,
+        };
+        Some(note.to_owned())
+    }
+}
+
+/// Sets the severity of a finding from its assumptions and the settings, and says whether it is shown.
+///
+/// A rule states a problem as if it were certain. Each assumption then caps the severity and may add a note, or hides
+/// the finding. For example, an error about `${PORT:-99999}` becomes a warning if the deploy may set `PORT`.
+///
+/// `rule` is `None` for a policy. `configured_level` takes the usual level of the rule and that of the finding. It
+/// returns the level that the settings give it, or `None` if they turn the rule off.
+pub fn decide(
+    mut finding: Finding,
+    rule: Option<&Rule>,
+    configured_level: impl Fn(Severity, Severity) -> Option<Severity>,
+) -> (Finding, FindingVisibility) {
+    let mut usual_level = rule.map_or(finding.severity, |it| it.severity);
+    let impact = rule.unwrap_or(&Rule::DEFAULT).impact;
+    // `stops` is what fails if the finding holds: the deploy, the tasks or nothing. The rule can state it for the
+    // finding. Otherwise, it follows from the rule's impact, unless the rule has lowered this finding below its usual
+    // level. That marks a milder case, which stops nothing.
+    let usual_stops =
+        if finding.severity < usual_level { FailureScope::Nothing } else { impact.stops() };
+    let stops = finding.stated_stops.unwrap_or(usual_stops);
+    if rule.is_some_and(|it| it.has_certain_warnings) {
+        usual_level = finding.severity;
+    }
+    finding.stops = stops;
+    finding.impact = impact.of_finding(stops);
+
+    // Each assumption either limits the level or hides the finding.
+    let mut is_hidden = false;
+    for assumption in std::mem::take(&mut finding.assumptions) {
+        let Some(limit) = assumption.limit(&finding, rule) else {
+            is_hidden = true;
+            finding.assumptions.push(assumption);
+            continue;
+        };
+        // The Git hook adds `BaseRuns`, because it can't know whether the commit that it compares with is deployed.
+        // That caps an error at a warning. `is_error_in_diff` records that `diff` would report an error, so that the
+        // hook can say that CI will fail. The usual level is capped too, so that a team that knows what runs can raise
+        // it to an error in its settings.
+        if assumption == Assumption::BaseRuns {
+            finding.is_error_in_diff = finding.severity == Severity::Error
+                && configured_level(usual_level, Severity::Error) == Some(Severity::Error);
+            usual_level = usual_level.min(limit);
+        }
+        assumption.apply(limit, &mut finding);
+    }
+
+    // Some findings are only info in a stack that already has them, but have their full level in the change that adds
+    // them. Whether this one is new is decided later, so keep both levels.
+    if finding.is_mild_unless_added {
+        finding.level_if_added = configured_level(usual_level, finding.severity);
+        finding.at_most(Severity::Info);
+    }
+    // This comes before the settings: making a warning an error there doesn't make it certain.
+    finding.is_certain = finding.severity == Severity::Error;
+
+    match configured_level(usual_level, finding.severity) {
+        Some(level) if !is_hidden => {
+            finding.severity = level;
+            // The flag describes a warning that `diff` would raise to an error, so drop it at any other level.
+            finding.is_error_in_diff &= level == Severity::Warning;
+            (finding, FindingVisibility::Shown)
+        }
+        _ => (finding, FindingVisibility::Hidden),
+    }
+}

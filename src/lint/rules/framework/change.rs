@@ -1,0 +1,228 @@
+//! What a change does to a deploy beyond its specs. The rules that compare two states report it.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use swarm_plan_core::source::Span;
+use swarm_plan_core::stack::{Stack, VariableUse};
+use swarm_plan_core::swarm::spec::Specs;
+
+use crate::behavior::calls::route::RouteChange;
+use crate::behavior::calls::stale::StaleCall;
+use crate::behavior::revert::Reverts;
+use crate::behavior::running_commit::ServiceHistories;
+use crate::rules::framework::unchecked_reason::UncheckedReason;
+
+/// The facts about the change of one stack that its [`Diff`](swarm_plan_core::plan::diff::Diff) cannot show.
+#[derive(Clone, Debug, Default)]
+pub struct ChangeFacts {
+    /// Whether the user asks about the change. Otherwise the files are only checked against a running swarm.
+    pub is_asked: bool,
+    /// What the stack does to the addresses of its swarm, the losses first.
+    pub routes: Vec<RouteChange>,
+    /// The calls of old tasks that fail until the update ends.
+    pub stale_calls: Vec<StaleCall>,
+    pub lost: Vec<LostInput>,
+    /// The secret variables that the shell sets to an empty string, although they have a value in the swarm.
+    pub emptied_secrets: BTreeSet<String>,
+    /// The variables that gave the running services their images, and that this deploy lacks.
+    pub lost_image_variables: Vec<LostImageVariable>,
+    /// The changed files that may reach the stack in a way that is not known.
+    pub unfollowed: Vec<UncheckedFile>,
+    /// The paths of the changed configs that a service mounts and does not read again, by the key of that service.
+    pub stale_configs: BTreeMap<String, Vec<String>>,
+    /// The names of the edited or added init scripts in the bind mounts of a database that keeps its data, by its key.
+    pub edited_init_scripts: BTreeMap<String, Vec<String>>,
+    /// Whether a service mounts a changed file, and restarts only because it uses the commit or the time.
+    pub restarts_with_mounted_edit: bool,
+    /// The texts of the settings files that each service mounts, by its key. Empty unless a port may have changed.
+    pub mounted_files: BTreeMap<String, Vec<String>>,
+    /// The earlier stack with its configuration files. `None` if the old side is a swarm.
+    pub earlier_stack: Option<Arc<Stack>>,
+    /// A use of each variable whose edit has no effect here, because the caller sets it.
+    pub overridden: Vec<VariableUse>,
+    pub destination: Option<NewDestination>,
+    /// The env files outside the repository that the deploy starts or stops loading.
+    pub unread_env_files: Vec<UnreadEnvFile>,
+    /// The edits of the stack files that the comparison of the specs does not show.
+    pub unshown_edits: Vec<UnshownEdit>,
+    /// The rules for which Docker rejected the previous version, as far as the change fixes their errors.
+    pub fixed_rejections: Vec<FixedError>,
+    /// Whether Docker rejects this version.
+    pub is_rejected: bool,
+    /// The name that the stack seemed to have before, if that or its new name is only inferred.
+    pub earlier_name: Option<String>,
+    /// The same stack under its old name, if it was certainly renamed, and keeps running.
+    pub former_stack: Option<Arc<FormerStack>>,
+    /// The name of a stack in a real swarm that this new one seems to replace, although no compared commit shows that.
+    pub abandoned_stack: Option<String>,
+    /// Whether the earlier deploy did not run `docker stack rm` first, so that doing so today is a change.
+    pub would_removal_be_new: bool,
+    /// Whether the inventory has a part that was not understood.
+    pub is_inventory_half_read: bool,
+    /// What Git says about the running services that the deploy changes or lacks.
+    pub histories: ServiceHistories,
+    /// What the deploy does to the last update of the running services.
+    pub reverts: Reverts,
+    /// A sentence that names the compared commit, if that is not the base of the change.
+    pub base_note: Option<String>,
+}
+
+/// A variable without a value, whose default replaces the image of a running service.
+#[derive(Clone, Debug)]
+pub struct LostImageVariable {
+    pub used: VariableUse,
+    /// The key of the service.
+    pub service: String,
+    pub running_image: String,
+    /// False if a commit that could not be searched may have had the running image as its default.
+    pub is_certain: bool,
+    /// Whether this run has the variables of the deploy, so that no later step can set it.
+    pub is_in_deploy_job: bool,
+}
+
+/// A stack under its old name. Docker cannot rename a stack, so its services keep their ports and their data.
+#[derive(Debug)]
+pub struct FormerStack {
+    pub name: String,
+    /// Its services, by their full names, so that none is taken for an earlier version of a new service.
+    pub specs: Specs,
+}
+
+/// A changed file whose effect on a deploy is not known.
+#[derive(Clone, Debug)]
+pub struct UncheckedFile {
+    /// As the user sees it.
+    pub path: String,
+    pub reason: UncheckedReason,
+}
+
+/// An env file whose content is unknown, and that only one version of the deploy loads.
+#[derive(Clone, Debug)]
+pub struct UnreadEnvFile {
+    pub path: String,
+    pub is_loaded_now: bool,
+}
+
+/// The changed lines under one key of a YAML file, as they are written.
+#[derive(Clone, Debug, Default)]
+pub struct WrittenEdit {
+    /// The keys that lead to the lines, such as `services`, `web` and `image`.
+    pub keys: Vec<String>,
+    pub removed: Vec<WrittenLine>,
+    pub added: Vec<WrittenLine>,
+}
+
+/// One line of a [`WrittenEdit`].
+#[derive(Clone, Debug)]
+pub struct WrittenLine {
+    /// The line without its indentation and its comment.
+    pub span: Span,
+    /// The lines of the keys that it is nested in.
+    pub parents: Vec<Span>,
+    /// The text after its key; `None` unless that key cannot hold a secret.
+    pub value: Option<String>,
+}
+
+/// An edit of a stack file that makes no difference to the specs, but might make one to the deploy.
+#[derive(Clone, Debug)]
+pub struct UnshownEdit {
+    /// The path of the stack file, as the user sees it.
+    pub file: String,
+    pub edit: WrittenEdit,
+    /// The variables with a default that it adds or removes. Empty if the edit could not be interpreted.
+    pub variables: Vec<String>,
+}
+
+/// Why a shell cannot run a script. Lines start at 1.
+#[derive(Clone, Copy, Debug)]
+pub enum ScriptError {
+    Syntax { line: usize },
+    CarriageReturn { line: usize },
+}
+
+impl ScriptError {
+    pub fn line(self) -> usize {
+        match self {
+            Self::Syntax { line } | Self::CarriageReturn { line } => line,
+        }
+    }
+}
+
+/// Something that a deploy needs, and lacks after a change. Paths are as the user sees them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LostInput {
+    File(String),
+    /// A file that the change removes, although a command certainly reads it.
+    RequiredFile(String),
+    /// A file that Git neither tracks nor ignores, so that no clone has it.
+    Untracked(String),
+    Variable(String),
+    /// The deploy command itself. Holds the path of the script that had it.
+    Command(String),
+}
+
+/// The swarms that a stack is deployed to before and after a change.
+#[derive(Clone, Debug)]
+pub struct NewDestination {
+    /// The names of the hosts, contexts or environments. `None` is wherever the Docker client points.
+    pub old: Option<String>,
+    pub new: Option<String>,
+    /// False if a variable, or a name of another kind, hides whether anything changes.
+    pub is_known: bool,
+    /// False if both names can stand for one swarm.
+    pub is_certain: bool,
+    /// The path of the script that deploys.
+    pub script: String,
+}
+
+impl ChangeFacts {
+    /// Describes the first error that the change fixes, among those for which Docker rejected the stack.
+    pub fn fixed_error(&self) -> Option<String> {
+        self.fixed_rejections.first().map(|it| it.message.clone())
+    }
+
+    /// Whether they give a rule something to report, even if the specs stay the same.
+    pub fn has_impact(&self) -> bool {
+        !self.lost.is_empty() || self.destination.is_some()
+    }
+}
+
+/// Why the effect of a change is unknown. A report combines several of these into one sentence.
+#[derive(Clone, Debug, Default)]
+pub enum ChangeDoubt {
+    /// These files have changed, but were not checked.
+    UncheckedFiles(Vec<UncheckedFile>),
+    /// A shell cannot run this script as intended.
+    BrokenScript(String),
+    /// An edit of a stack file has an unknown effect, which the rows of `diff` show with the edit.
+    ShownInRows,
+    /// The message cannot be combined with others.
+    #[default]
+    Other,
+}
+
+impl ChangeDoubt {
+    /// Returns a copy in which `convert` has replaced each path.
+    pub fn map_paths(&self, convert: impl Fn(&str) -> String) -> Self {
+        match self {
+            Self::UncheckedFiles(files) => {
+                let converted = files.iter().map(|file| UncheckedFile {
+                    path: convert(&file.path),
+                    reason: file.reason.map_text(&convert),
+                });
+                Self::UncheckedFiles(converted.collect())
+            }
+            Self::BrokenScript(file) => Self::BrokenScript(convert(file)),
+            Self::ShownInRows | Self::Other => self.clone(),
+        }
+    }
+}
+
+/// An error of the old version of a stack that the change removes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FixedError {
+    pub rule: &'static str,
+    /// Its secrets are masked.
+    pub message: String,
+}

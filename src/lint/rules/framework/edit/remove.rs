@@ -1,0 +1,157 @@
+//! Removes an entry or a list item, with its comments and lines.
+
+use std::ops::Range;
+
+use swarm_plan_core::source::Span;
+use swarm_plan_core::yaml::Value;
+
+use crate::rules::framework::edit::site::{own_entries, written};
+use crate::rules::framework::edit::{Patch, YamlCursor, layout};
+
+/// The depth of a service's or resource's own keys, as in `services.web.deploy`. Entries above this
+/// depth have a meaning even if they are empty.
+const OWN_KEY_DEPTH: usize = 3;
+
+impl YamlCursor<'_> {
+    /// Removes the entry or item. Parents that would become empty are removed too, up to and
+    /// including the service's own keys.
+    pub fn remove(&self) -> Option<Patch> {
+        let container = self.container()?;
+        let is_only_child = match &container.value {
+            Value::Map(map) => map.entries.len() == 1 && own_entries(container).len() == 1,
+            Value::List(items) => items.len() == 1,
+            _ => return None,
+        };
+
+        let patch = if is_only_child {
+            let holder = self.up()?;
+            if holder.depth() >= OWN_KEY_DEPTH && holder.key().is_some() {
+                return holder.remove();
+            }
+            self.empty(&holder)?
+        } else if self.is_flow(container) {
+            Patch::edit(self.flow_part()?, "")
+        } else {
+            Patch::edit(self.block_part()?, "")
+        };
+
+        let changed = self.key().map_or(container.span(), |it| it.span);
+        Some(patch.changing(changed))
+    }
+
+    pub(super) fn container_span(&self) -> Span {
+        self.container().map_or_default(swarm_plan_core::yaml::Node::span)
+    }
+
+    /// Returns the offset at which the entry's key or the item starts.
+    fn start(&self) -> usize {
+        self.key().map_or(self.written().start(), |it| it.span.start())
+    }
+
+    /// Returns the offset at which the entry or item ends.
+    fn end(&self) -> usize {
+        let key = self.key().map_or(0, |it| it.span.end());
+        written(self.node()).end().max(key)
+    }
+
+    /// Removes the only entry or item of a collection, leaving `{}` or `[]`.
+    fn empty(&self, holder: &YamlCursor) -> Option<Patch> {
+        let container = self.container()?;
+        let brackets = if self.key().is_some() { "{}" } else { "[]" };
+        if self.is_flow(container) {
+            return Some(Patch::edit(container.span(), brackets));
+        }
+
+        let lines = self.block_lines()?;
+        let key = holder.key()?.span;
+        let colon = key.end() + self.text.get(key.end()..)?.find(':')? + 1;
+        let rest_of_line = self.text.get(colon..layout::line_end(self.text, colon))?;
+        let is_blank = rest_of_line.trim().is_empty() || rest_of_line.trim_start().starts_with('#');
+        if !is_blank || lines.start < colon {
+            return None;
+        }
+
+        Patch::edit(self.span(colon, colon), format!(" {brackets}"))
+            .and(Patch::edit(self.span(lines.start, lines.end), ""))
+    }
+
+    /// Returns the span to remove from a flow collection, including one adjacent comma.
+    fn flow_part(&self) -> Option<Span> {
+        let start = self.start();
+        let end = self.end();
+        let before = self.text.get(..start)?;
+        let after = self.text.get(end..)?;
+        let lead = before.trim_end();
+        // Give up if an anchor, a tag or a comment precedes the element.
+        if !lead.ends_with(['{', '[', ',']) {
+            return None;
+        }
+
+        let spaces = after.len() - after.trim_start().len();
+        match after[spaces..].chars().next()? {
+            ',' => {
+                let starts_line = before[lead.len()..].contains('\n');
+                self.through_comma(start, end + spaces + ",".len(), starts_line)
+            }
+            // The last element takes the comma before it.
+            '}' | ']' => Some(self.span(lead.strip_suffix(',').map_or(start, str::len), end)),
+            _ => None,
+        }
+    }
+
+    /// Returns the span from `start` past a comma and the spaces after it, or the whole lines if nothing else is on them.
+    fn through_comma(&self, start: usize, comma_end: usize, starts_line: bool) -> Option<Span> {
+        let rest_of_line = self.text.get(comma_end..layout::line_end(self.text, comma_end))?;
+        if starts_line && rest_of_line.trim().is_empty() {
+            let first = layout::line_start(self.text, start);
+            return Some(self.span(first, layout::next_line(self.text, comma_end)));
+        }
+
+        let gap = rest_of_line.len() - rest_of_line.trim_start_matches(' ').len();
+        Some(self.span(start, comma_end + gap))
+    }
+
+    /// Returns the span to remove from a block collection.
+    fn block_part(&self) -> Option<Span> {
+        if let Some(lines) = self.block_lines() {
+            let lines = layout::with_gap(self.text, lines);
+            return Some(self.span(lines.start, lines.end));
+        }
+
+        // For the first key of a list item, as in `- target: 80`, move the next key up to the dash.
+        let container = self.container()?;
+        let [first, next, ..] = own_entries(container) else { return None };
+        let start = self.key()?.span.start();
+        let next = next.key.span.start();
+        let dashes = layout::before(self.text, start);
+        let in_item = first.key.span.start() == start
+            && dashes.contains('-')
+            && dashes.chars().all(|c| c == ' ' || c == '-')
+            && layout::before(self.text, next).chars().all(|c| c == ' ')
+            && layout::is_rest_of_line_blank(self.text, self.end());
+        in_item.then(|| self.span(start, next))
+    }
+
+    /// Returns the lines of the entry or item, or `None` if it shares a line with something else.
+    fn block_lines(&self) -> Option<Range<usize>> {
+        let start = self.start();
+        let end = self.end();
+        let before = layout::before(self.text, start);
+
+        let column = match self.key() {
+            Some(_) => before.len(),
+            None => before.strip_suffix(' ')?.trim_end_matches(' ').strip_suffix('-')?.len(),
+        };
+        let blank = before.get(..column)?.chars().all(|c| c == ' ');
+        if !blank || !layout::is_rest_of_line_blank(self.text, end) {
+            return None;
+        }
+
+        // Keep comments above the first key of a file, since they may describe the whole file.
+        if self.depth() == 1 && own_entries(self.container()?).first()?.key.span.start() == start {
+            let first = layout::line_start(self.text, start);
+            return Some(layout::lines_below(self.text, first, end, column));
+        }
+        Some(layout::whole_lines(self.text, start, end, column))
+    }
+}

@@ -1,0 +1,69 @@
+//! The causes of findings that a later step treats in a way of their own.
+
+use crate::behavior::subject::FindingSubject;
+use crate::rules::framework::change::ChangeDoubt;
+use crate::rules::framework::finding::{ExposedPassword, PassedSecret};
+
+/// What a rule knows about the cause of one finding. What holds for all its findings is a field of its `Rule`.
+#[derive(Clone, Debug, Default)]
+pub enum FindingCause {
+    /// No later step needs to know it.
+    #[default]
+    Other,
+    /// A misspelled word.
+    Typo,
+    /// Wrong indentation, so that the structure of the file is not what its author meant.
+    Indentation,
+    /// The removal of the service with this full name.
+    RemovedService(String),
+    /// The removal of the stack before its deploy, which takes all its services down.
+    RemovedStack,
+    /// The swarm lacks the external object with this full name.
+    MissingObject(String),
+    /// The deploy lacks a variable, so that the services with these keys get a default image.
+    LostImage(Vec<String>),
+    /// These stacks do not fit together.
+    Shortage(FindingSubject),
+    /// A name that no known service calls.
+    UncalledName,
+    /// A relative path in a bind mount.
+    RelativePath {
+        /// Its absolute form.
+        resolved: String,
+        /// Whether it is on a machine outside the swarm, so that a node has it only as a copy.
+        is_off_nodes: bool,
+    },
+    /// A change whose effect is unknown.
+    Doubt(ChangeDoubt),
+    /// A password in plain text.
+    Password(Box<ExposedPassword>),
+    /// A secret that a variable passes.
+    PassedSecret(Box<PassedSecret>),
+}
+
+impl FindingCause {
+    /// Whether it is a misspelled word, which no step of a deploy would correct.
+    pub fn is_typo(&self) -> bool {
+        matches!(self, Self::Typo)
+    }
+
+    /// Returns the full name of the service whose removal it is.
+    pub fn removed_service(&self) -> Option<&String> {
+        if let Self::RemovedService(name) = self { Some(name) } else { None }
+    }
+
+    /// Returns the absolute form of a relative path.
+    pub fn resolved_path(&self) -> Option<&String> {
+        if let Self::RelativePath { resolved, .. } = self { Some(resolved) } else { None }
+    }
+
+    /// Returns why the effect of a change is unknown.
+    pub fn doubt(&self) -> &ChangeDoubt {
+        if let Self::Doubt(doubt) = self { doubt } else { &ChangeDoubt::Other }
+    }
+
+    /// Returns the facts about a password in plain text.
+    pub fn password(&self) -> Option<&ExposedPassword> {
+        if let Self::Password(password) = self { Some(password) } else { None }
+    }
+}

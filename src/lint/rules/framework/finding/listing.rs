@@ -1,0 +1,85 @@
+//! The place of a finding in the report of a repository, where other stacks can have copies of it and a baseline can accept it.
+
+use swarm_plan_core::plural::join_abbreviated;
+use swarm_plan_core::source::Sources;
+
+use crate::behavior::subject::FindingSubject;
+use crate::rules::framework::duplicates::{CopyKeys, InFile};
+use crate::rules::framework::finding::{Finding, FindingCause};
+
+/// How the report of a repository lists a finding.
+///
+/// If `staging` and `prod` both use `base.yml`, each gets a finding for a mistake in that file. One has both `labels`,
+/// and the other `is_copy`, so the user sees the mistake once.
+#[derive(Clone, Debug, Default)]
+pub struct Listing {
+    /// The labels of the stacks that have it.
+    pub labels: Vec<String>,
+    /// Whether other stacks use its file without having it.
+    pub is_partial: bool,
+    /// Whether it is new in one of these stacks.
+    pub is_new: bool,
+    /// Whether the same finding of another stack stands for it.
+    pub is_copy: bool,
+    /// Whether a baseline accepts it.
+    pub is_accepted: bool,
+    /// Whether a change has put its secret in the place of one that a baseline accepts.
+    pub is_other_secret: bool,
+}
+
+impl Finding {
+    /// Returns the list of the stacks that have it, if other stacks use its file without having it.
+    #[doc(hidden)]
+    pub fn only_in(&self) -> Option<String> {
+        self.listing.is_partial.then(|| join_abbreviated(&self.listing.labels))
+    }
+
+    /// Adds a note with that list.
+    #[doc(hidden)]
+    pub fn with_note_on_stacks(mut self) -> Self {
+        if let Some(stacks) = self.only_in() {
+            self.essential_note(format!("This applies to {stacks}."));
+        }
+        self
+    }
+
+    /// Lists it for the one stack with this label.
+    #[doc(hidden)]
+    pub fn listed_under(mut self, label: &str) -> Self {
+        let labels = vec![label.to_owned()];
+        self.listing = Listing { labels, is_new: self.is_new(), ..Listing::default() };
+        self
+    }
+
+    /// Whether a report lists it: it is not a copy, and no baseline accepts it.
+    #[doc(hidden)]
+    pub fn is_listed(&self) -> bool {
+        let Listing { is_copy, is_accepted, is_other_secret, .. } = self.listing;
+        !is_copy && (!is_accepted || is_other_secret)
+    }
+
+    /// Returns what its copies in other stacks have in common with it. `sources` are those of its stack.
+    #[doc(hidden)]
+    pub fn copies(&self, sources: &Sources) -> CopyKeys {
+        let rule = self.rule;
+        let severity = self.severity;
+        let shortage = match &self.cause {
+            FindingCause::Shortage(stacks) => Some(stacks),
+            _ => None,
+        };
+        let conflict = self.conflict().or(shortage).map(|it| (rule, severity, it.clone()));
+        let subject = self.subjects.first().map(FindingSubject::without_stacks);
+        let file = sources.get(self.span.source).name.clone();
+        CopyKeys {
+            in_file: InFile {
+                rule,
+                severity,
+                subject,
+                file,
+                range: self.span.range(),
+                values: self.values,
+            },
+            conflict,
+        }
+    }
+}

@@ -1,0 +1,167 @@
+//! Tells how to release the other services of a stack, if deploying all of it would make an outage worse.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::cluster::running::RunningTask;
+use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
+use swarm_plan_core::source::{Named, Spanned};
+use swarm_plan_core::stack::{Service, Stack};
+
+use crate::behavior::message_format::{backticked, backticked_sorted_list};
+use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use crate::deploy_tools::{DeployFlags, ResolveImage};
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::{Finding, Help, PartialRelease};
+use crate::rules::framework::rule::{FailureScope, RuleContext};
+use crate::rules::rollout::prospect::down_callee;
+
+impl PartialRelease {
+    /// Works out which changed services can be deployed, for a stack whose full deploy would harm a failing one.
+    /// Returns `None` if there is no other service to release.
+    pub(super) fn of(diff: &Diff, stack: &Stack, context: &RuleContext) -> Option<Box<Self>> {
+        let mut keys = Vec::new();
+        let mut obstacle = None;
+        for change in diff.changes().filter(|it| is_released(it, diff)) {
+            // A new task of a service whose database is down might not start.
+            match down_callee(&change.name, diff, context) {
+                Some(callee) => {
+                    obstacle = Some(format!(
+                        "{} depends on {}, which is down",
+                        backticked(&change.name),
+                        backticked(&callee)
+                    ));
+                }
+                None => keys.extend(change.key.clone()),
+            }
+        }
+        if keys.is_empty() && obstacle.is_none() {
+            return None;
+        }
+        if !keys.is_empty() && !stack.unknown.reaches_docker_unchanged() {
+            let reason =
+                "the deploy might change or add to the stack files before Docker reads them";
+            obstacle = Some(reason.to_owned());
+            keys.clear();
+        }
+
+        let deploy = SuggestedCommand::deploy(&context.swarm_selection(), flags(stack))
+            .text("-c -")
+            .argument(diff.name);
+        Some(Box::new(Self { keys, obstacle, stack_name: diff.name.to_owned(), deploy }))
+    }
+
+    /// Whether it has a service to deploy.
+    pub(super) fn is_possible(&self) -> bool {
+        !self.keys.is_empty()
+    }
+
+    /// Returns the line of help that pipes `swarm-plan config --only` into the deploy.
+    fn help(&self, stack: &Stack) -> Help {
+        let print = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "config")
+            .option("--only", &self.keys.join(","))
+            .with_stack(&self.stack_name);
+        let watch = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "watch");
+
+        let variable_names: BTreeSet<&str> =
+            stack.variables.iter().map(|it| it.name.as_str()).collect();
+        // Without this, the command would silently deploy the default of a variable that a script sets.
+        let export = if variable_names.is_empty() {
+            String::new()
+        } else {
+            format!("export {} and ", backticked_sorted_list(variable_names))
+        };
+        Help::from(format!("{export}run `{print} | {watch} -- {}`", self.deploy))
+            .provided("you want to release only the other services")
+    }
+
+    /// Adds the command to the help of a finding, without the `faulty` services, or says why there is none.
+    fn offer(mut self, finding: &mut Finding, faulty: &BTreeSet<&str>, stack: &Stack) {
+        for key in self.keys.extract_if(.., |it| faulty.contains(it.as_str())) {
+            self.obstacle.get_or_insert_with(|| format!("{} has an error", backticked(&key)));
+        }
+
+        if self.is_possible() {
+            let release = self.help(stack);
+            finding.extend_help(|it| it.or(release.clone()));
+        } else if let Some(reason) = self.obstacle {
+            finding.essential_note(format!(
+                "The other changes cannot be released on their own, because {reason}."
+            ));
+        }
+    }
+}
+
+/// Puts the partial releases of a stack's `findings` into words. None includes a service that has an error.
+pub fn offer_all(findings: &mut [Finding], stack: &Stack) {
+    if findings.iter().all(|it| it.partial_release.is_none()) {
+        return;
+    }
+
+    // Lowering a rule in the settings doesn't make the deploy work.
+    let is_error = |it: &&Finding| {
+        it.highest_level() == Severity::Error
+            || it.is_error_in_diff
+            || (it.is_certain && it.stops != FailureScope::Nothing)
+    };
+    let errors: Vec<_> = findings.iter().filter(is_error).collect();
+    let faulty = stack
+        .services
+        .iter()
+        .filter(|service| errors.iter().any(|it| concerns(it, service, stack)));
+    let faulty = faulty.map(|it| it.name.value.as_str()).collect();
+
+    for finding in findings {
+        if let Some(release) = finding.partial_release.take() {
+            release.offer(finding, &faulty, stack);
+        }
+    }
+}
+
+/// Whether a finding is about a service, or about a network, volume, secret or config that the service uses.
+fn concerns(finding: &Finding, service: &Named<Service>, stack: &Stack) -> bool {
+    if finding.service.as_ref() == Some(&service.name.value) {
+        return true;
+    }
+
+    let is_in_entry = |(section, name): (&str, &Spanned<String>)| {
+        let sections = stack.files.iter().filter_map(|it| it.document.root.get(section)?.as_map());
+        let mut entries =
+            sections.flat_map(|it| &it.entries).filter(|it| it.key.text == name.value);
+        entries
+            .any(|it| it.key.span.contains(finding.span) || it.node.span().contains(finding.span))
+    };
+    let own_entry = finding.service.is_none().then_some(("services", &service.name));
+    service.used_objects().chain(own_entry).any(is_in_entry)
+}
+
+/// Returns the flags of the stack's deploy, except for `--prune`, which would remove all other services.
+fn flags(stack: &Stack) -> DeployFlags {
+    let deploy = &stack.images.deploy;
+    let resolve_image = if deploy.never_resolves {
+        Some(ResolveImage::Never)
+    } else {
+        deploy.resolves_only_changed.then_some(ResolveImage::Changed)
+    };
+    DeployFlags { prune: None, resolve_image, with_registry_auth: deploy.with_registry_auth }
+}
+
+/// Whether a deploy updates a service, and keeps the tasks of its current version.
+pub(super) fn keeps_version(change: &Change) -> bool {
+    change.object == Object::Service
+        && !matches!(change.outcome, Outcome::Create | Outcome::Delete | Outcome::Fails)
+        && !change
+            .fields
+            .iter()
+            .any(|it| it.outcome == Outcome::Restart || it.path.starts_with("TaskTemplate"))
+}
+
+/// Whether a service is new or edited, and deploying it does not repeat a failing version.
+fn is_released(change: &Change, diff: &Diff) -> bool {
+    let is_edited = change.outcome == Outcome::Create || !change.fields.is_empty();
+    let is_failing = diff.running.service(&change.name).is_some_and(|service| {
+        service.is_failing()
+            || service.tasks.iter().flat_map(|it| &it.all).any(RunningTask::lacks_node)
+    });
+    let repeats_failure = change.retry().is_some() || (is_failing && keeps_version(change));
+    change.object == Object::Service && is_edited && !repeats_failure
+}

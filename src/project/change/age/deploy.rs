@@ -1,0 +1,221 @@
+//! Sets the ages of the findings that `diff` gets from judging the deploy of one stack.
+
+use std::borrow::Cow;
+
+use rustc_hash::FxHashSet;
+use swarm_plan_core::plan::diff::{Diff, Object};
+use swarm_plan_core::source::Sources;
+use swarm_plan_lint::analysis::outcome::starts_tasks;
+use swarm_plan_lint::analysis::{self, DeployAnalysis, PreparedDeploy};
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::age::{Age, WhyExisting};
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::{Finding, FindingOrigin};
+use swarm_plan_lint::rules::framework::rule::Group;
+use swarm_plan_lint::rules::framework::suppression::Silenced;
+
+use crate::change::age::running::SwarmEdits;
+use crate::change::age::{age_in_base, compare_with};
+use crate::change::age::{mark_existing, settle_age};
+use crate::change::history::FixedRejection;
+use crate::change::old_state::{OldStack, OldState};
+use crate::deploy::DeployInputs;
+
+/// Marks each finding in the `outcome` of a deploy as new or existing, compared with the `old` state. This decides what
+/// `diff` blames on the change. Findings below the severity `least` need not be compared.
+///
+/// If `old` comes from stack files, a finding is new unless those files have it too. A running swarm has no files, so
+/// the ages follow from what the deploy would edit in it.
+pub(in crate::change) fn set_ages(
+    outcome: &mut DeployAnalysis,
+    old: &OldState,
+    prepared: &PreparedDeploy,
+    sources: &Sources,
+    inputs: &DeployInputs,
+    least: Severity,
+) {
+    // Without a diff, as when Docker refuses the files, the findings keep the ages that they have.
+    let DeployAnalysis { diff: Some(diff), report, .. } = outcome else { return };
+    let findings = &mut report.findings;
+    // Only `check` knows whether another stack needs an ignore comment. Its new findings are adopted below.
+    if old.impact().is_some() {
+        findings.retain(|it| it.rule != swarm_plan_lint::rules::id::UNUSED_IGNORE);
+    }
+
+    if let OldState::Swarm(swarm) = old {
+        let edits_in = |diff| SwarmEdits::new(diff, sources, inputs, &swarm.real.configs);
+        let reverts = report.change.as_ref().map(|it| &it.reverts);
+        let earlier_swarm =
+            reverts.and_then(|it| it.swarm_before_last_deploy(diff, &prepared.stack));
+        let earlier_diff = earlier_swarm.as_ref().map(|it| prepared.compare_with(it));
+        set_ages_from_edits(
+            findings,
+            &edits_in(diff),
+            earlier_diff.as_ref().map(edits_in).as_ref(),
+            least,
+        );
+    } else if let Some(old_files) = old.stack() {
+        // `diff` must agree with `check --new`, so start from the ages that `check` has decided.
+        let check_findings = findings_of_check(old, old_files, inputs);
+        let mut decided: Vec<&Finding> = check_findings.iter().map(Cow::as_ref).collect();
+        // The deploy can have findings that `check` lacks, such as those of the simulation. Look for those in the old
+        // files. Then carry over the new findings of `check`, which the deploy may lack or not have marked.
+        compare_remaining(findings, &decided, old_files, least);
+        decided.retain(|it| !evicts_running_task(it, findings, diff));
+        adopt_new_findings(findings, &decided, &report.silenced);
+    }
+}
+
+/// Sets the ages of the `findings` of a deploy to a running swarm, except those that stay below the severity `least`.
+///
+/// If the deploy undoes the last one, `since_earlier` has its edits since the state before that. A finding that comes
+/// back with that state is not new, unless it is about a reference: a service that was removed since leaves no trace.
+fn set_ages_from_edits(
+    findings: &mut [Finding],
+    edits: &SwarmEdits,
+    since_earlier: Option<&SwarmEdits>,
+    least: Severity,
+) {
+    let comes_back = |finding: &Finding| {
+        since_earlier.is_some_and(|it| matches!(it.age_of(finding), Age::Existing(_)))
+            && rules::definition(finding.rule).group != Group::References
+    };
+    let age_of = |finding: &Finding| match edits.age_of(finding) {
+        Age::New(_) if comes_back(finding) => Age::Existing(WhyExisting::PresentBeforeLastDeploy),
+        age => age,
+    };
+
+    // `highest_level` is the severity that a finding gets if it turns out to be new.
+    for finding in findings.iter_mut().filter(|it| it.highest_level() >= least) {
+        finding.lead_with(|part| matches!(age_of(part), Age::New(_)));
+        // A finding of a rule about changes is new from the start, and stays so.
+        let age = if finding.is_new() { finding.age } else { age_of(finding) };
+        settle_age(finding, age);
+    }
+}
+
+/// Returns the findings that `check` has for the new files, each marked as new or existing. `old_files` are the stack
+/// files of the `old` state.
+///
+/// If that state is a revision, the comparison of the repository has already found them. For `diff old.yml new.yml`,
+/// they are computed here, and only if there is an inventory.
+fn findings_of_check<'a>(
+    old: &'a OldState,
+    old_files: &OldStack,
+    inputs: &DeployInputs,
+) -> Vec<Cow<'a, Finding>> {
+    let Some(impact) = old.impact() else {
+        return findings_on_listed_nodes(inputs, old_files).into_iter().map(Cow::Owned).collect();
+    };
+
+    let findings = impact.findings.iter();
+    let replaces_rejected_base =
+        matches!(old.fixed_rejection(), Some(FixedRejection::ComparedWith(_)));
+    if replaces_rejected_base {
+        compared_with_deployable(findings, old_files).into_iter().map(Cow::Owned).collect()
+    } else {
+        findings.map(Cow::Borrowed).collect()
+    }
+}
+
+/// Corrects the ages of `findings` if the `deployable` version replaces a base that Docker rejects. A finding that only
+/// the rejected base lacks is not new.
+fn compared_with_deployable<'a>(
+    findings: impl Iterator<Item = &'a Finding>,
+    deployable: &OldStack,
+) -> Vec<Finding> {
+    let mut findings: Vec<_> = findings.cloned().collect();
+    if findings.iter().any(Finding::is_new) {
+        let are_absent = deployable.findings().locate_new(&mut findings);
+        for (finding, is_absent) in findings.iter_mut().zip(are_absent) {
+            if !is_absent && finding.origin == FindingOrigin::State {
+                mark_existing(finding, WhyExisting::PresentInBase);
+            }
+        }
+    }
+    findings
+}
+
+/// Whether a finding of `check` takes the room of a service whose tasks the deploy leaves alone, so that the
+/// `deploy_findings` lack it. `check` schedules all tasks from scratch, but Swarm never evicts a running task.
+fn evicts_running_task(finding: &Finding, deploy_findings: &[Finding], diff: &Diff) -> bool {
+    finding.rule == rules::id::UNPLACEABLE_TASK
+        && !deploy_findings.iter().any(|it| it.is_at_place_of(finding))
+        && diff.changes().any(|it| {
+            it.object == Object::Service && it.key == finding.service && !starts_tasks(it)
+        })
+}
+
+/// Returns the findings of `check` with their ages, if there is an inventory. A comparison starts from the tasks of the
+/// `old` files, so it misses what only applies to the listed services, or to a first deploy.
+fn findings_on_listed_nodes(inputs: &DeployInputs, old: &OldStack) -> Vec<Finding> {
+    if inputs.cluster.is_none() || inputs.in_editor {
+        return Vec::new();
+    }
+
+    let analyzed =
+        analysis::findings_of(vec![(&mut inputs.sources.clone(), inputs.context())]).pop();
+    let mut findings = analyzed.unwrap_or_default().report.findings;
+    compare_with(old.findings(), &mut findings);
+    findings
+}
+
+/// Looks in the old files for the findings that are not among the `decided` ones. For example, `check` does not report
+/// a finding that depends on the tasks that already run, and `diff old.yml new.yml` has no decided findings at all.
+fn compare_remaining(
+    findings: &mut [Finding],
+    decided: &[&Finding],
+    old: &OldStack,
+    least: Severity,
+) {
+    let decided: FxHashSet<_> = decided.iter().map(|it| (it.rule, it.span)).collect();
+    let needs_comparison = |finding: &Finding| {
+        let is_about_update =
+            matches!(finding.origin, FindingOrigin::Change | FindingOrigin::Restart);
+        !is_about_update && !decided.contains(&(finding.rule, finding.span))
+    };
+    // Checking the old files is slow, and usually unnecessary.
+    if !findings.iter().any(|it| it.highest_level() >= least && needs_comparison(it)) {
+        return;
+    }
+
+    let are_absent = old.findings().locate_new(findings);
+    for (finding, is_absent) in findings.iter_mut().zip(are_absent) {
+        if needs_comparison(finding) {
+            settle_age(finding, age_in_base(is_absent));
+        }
+    }
+}
+
+/// Makes sure that each new one of the `decided` findings is among `findings`, and is marked as new there.
+///
+/// `decided` comes from checking the files, and `findings` from judging the deploy after the old state. The two can
+/// differ, but `diff` must not miss a problem that `check --new` reports, or give it a lower severity.
+fn adopt_new_findings(findings: &mut Vec<Finding>, decided: &[&Finding], silenced: &[Silenced]) {
+    for &new_finding in decided.iter().filter(|it| it.is_new()) {
+        // A finding about the change can report the same problem more precisely, even if a comment has `silenced` it.
+        let has_more_specific = findings
+            .iter()
+            .any(|it| it.origin == FindingOrigin::Change && new_finding.is_covered_by(it))
+            || silenced.iter().any(|it| new_finding.is_covered_by_silenced(&it.finding));
+        if has_more_specific {
+            continue;
+        }
+
+        // Among identical findings, take one that has not been marked yet.
+        let is_same = |it: &&mut Finding| {
+            it.is_at_place_of(new_finding) && it.subjects == new_finding.subjects
+        };
+        match findings.iter_mut().filter(is_same).min_by_key(|it| it.is_new()) {
+            // Keep the finding of the deploy unless it is milder, but take over what the comparison of the files has
+            // found.
+            Some(same) if same.highest_level() >= new_finding.severity => {
+                settle_age(same, new_finding.age);
+                same.outages.clone_from(&new_finding.outages);
+                same.effects.clone_from(&new_finding.effects);
+            }
+            Some(milder) => milder.clone_from(new_finding),
+            None => findings.push(new_finding.clone()),
+        }
+    }
+}

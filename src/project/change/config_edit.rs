@@ -1,0 +1,184 @@
+//! Finds the lines that differ between two contents of a config, and decides which of them a report may show.
+
+use std::path::{Path, PathBuf};
+
+use rustc_hash::FxHashMap;
+use similar::DiffTag;
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::private::config;
+use swarm_plan_core::source::{FileKind, has_replaced_bytes, utf8_mark};
+use swarm_plan_core::swarm::spec::Data;
+use swarm_plan_lint::rules::framework::edit::lines::bounded_steps;
+
+use crate::change::old_state::OldState;
+use crate::deploy::DeployInputs;
+use crate::repository::disk::{git, history};
+
+/// How the text of a config changes.
+#[derive(Clone, Debug, Default)]
+pub struct ConfigEdit {
+    /// The file with the new content, as the user sees it.
+    pub file: String,
+    pub added: usize,
+    pub removed: usize,
+    /// The changed lines that a report may show, if they were asked for.
+    pub lines: Vec<ChangedLine>,
+    /// The number of those that it may not show, because no commit is known to have them.
+    pub withheld: usize,
+    /// The number of those that it doesn't show, because they have invalid bytes and might be parts of a binary key.
+    pub undecodable: usize,
+}
+
+/// A line that a config gains or loses.
+#[derive(Clone, Debug)]
+pub struct ChangedLine {
+    pub is_added: bool,
+    pub text: String,
+    /// Whether it is added, and a removed line differs from it only in the whitespace at its ends.
+    pub is_reindented: bool,
+}
+
+/// How much a report says about the changed lines of a config.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum LineDetail {
+    #[default]
+    Counted,
+    /// The lines that are known to be public, without what might still be secret.
+    Masked,
+    /// The lines as they are, for `--show-secrets`.
+    Unmasked,
+}
+
+/// A config that a deploy sends in the place of a running one.
+#[derive(Clone, Copy)]
+pub struct ConfigVersions<'a> {
+    pub inputs: &'a DeployInputs,
+    pub diff: &'a Diff<'a>,
+    pub old: &'a OldState,
+    /// Its names in the swarm, which can be equal.
+    pub old_name: &'a str,
+    pub new_name: &'a str,
+    /// The absolute path of the file with the new content.
+    pub path: &'a Path,
+    /// The absolute paths of the files that any stack of the repository has as secrets.
+    pub secret_files: &'a [PathBuf],
+}
+
+impl OldState {
+    /// Returns the absolute paths of the files that the old stack files give the config or secret with this name.
+    pub fn files_of(&self, name: &str) -> Vec<PathBuf> {
+        let all = self.stack().into_iter().flat_map(|it| &it.object_names);
+        all.filter(|(_, it)| *it == name).map(|(file, _)| file.clone()).collect()
+    }
+}
+
+impl ConfigVersions<'_> {
+    /// Compares the contents. Returns `None` if one is unknown, binary or also a secret, or if no line differs.
+    pub fn edit(self, detail: LineDetail) -> Option<ConfigEdit> {
+        let [old_text, new_text] = self.texts()?;
+        let [old, new] = [&old_text, &new_text].map(|it| it.lines().collect::<Vec<_>>());
+
+        // Each changed line is its side, where `true` is the new one, and its index.
+        let mut changed: Vec<(bool, usize)> = Vec::new();
+        for step in bounded_steps(&old, &new).iter().filter(|it| it.tag() != DiffTag::Equal) {
+            changed.extend(step.old_range().map(|at| (false, at)));
+            changed.extend(step.new_range().map(|at| (true, at)));
+        }
+        if changed.is_empty() {
+            return None;
+        }
+
+        let added = changed.iter().filter(|(is_added, _)| *is_added).count();
+        let file = self.inputs.shown_path(self.path.to_owned());
+        let mut edit =
+            ConfigEdit { file, added, removed: changed.len() - added, ..ConfigEdit::default() };
+        let line = |is_added: bool, at: usize| if is_added { new[at] } else { old[at] };
+        changed.retain(|&(is_added, at)| !line(is_added, at).trim().is_empty());
+
+        let removed = changed.iter().filter(|(is_added, _)| !is_added).map(|&(_, at)| old[at]);
+        let removed: FxHashMap<_, _> = removed.map(|it| (it.trim(), it)).collect();
+        let shown = |is_added: bool, at: usize, text: &str| {
+            let is_reindented =
+                is_added && removed.get(new[at].trim()).is_some_and(|it| *it != new[at]);
+            ChangedLine { is_added, text: text.to_owned(), is_reindented }
+        };
+
+        let files = self.files();
+        let is_secret_elsewhere = files.iter().any(|it| self.secret_files.contains(it));
+        let names = self.file_names(&files);
+        let is_confidential = |text: &str| config::is_confidential(text, names.iter().copied());
+        match detail {
+            LineDetail::Counted => {}
+            _ if is_secret_elsewhere
+                || is_confidential(&old_text)
+                || is_confidential(&new_text) => {}
+            LineDetail::Unmasked => {
+                for (is_added, at) in changed {
+                    edit.lines.push(shown(is_added, at, line(is_added, at)));
+                }
+            }
+            LineDetail::Masked => {
+                let committed = history::committed_lines(&self.inputs.deploy.source.root, &files);
+                let is_under_review = self.is_under_review();
+                let masked = [&old_text, &new_text].map(|it| config::masked_lines(it));
+                for (is_added, at) in changed {
+                    if has_replaced_bytes(line(is_added, at)) {
+                        edit.undecodable += 1;
+                    } else if (is_added && is_under_review)
+                        || committed.contains(line(is_added, at))
+                    {
+                        edit.lines.push(shown(is_added, at, &masked[usize::from(is_added)][at]));
+                    } else {
+                        edit.withheld += 1;
+                    }
+                }
+            }
+        }
+        Some(edit)
+    }
+
+    /// Returns the old and the new text, unless one is binary or the content of a secret.
+    fn texts(self) -> Option<[String; 2]> {
+        let specs = self.diff.specs;
+        let new = &specs.configs.iter().find(|it| it.name == self.new_name)?.data;
+        let old = match self.old {
+            OldState::Swarm(swarm) => swarm.real.configs.get(self.old_name, self.diff)?,
+            OldState::Files(_) => {
+                &self.old.specs().configs.iter().find(|it| it.name == self.old_name)?.data
+            }
+        };
+
+        let text = |data: &Data| {
+            let bytes = data.bytes()?;
+            // The mark is a part of the first line, for the program and for Git.
+            let text = utf8_mark(&bytes).to_owned() + &FileKind::Other.decode(&bytes).ok()?;
+            let mut secrets = specs.secrets.iter().chain(&self.old.specs().secrets);
+            (!secrets.any(|it| it.data == *data)).then_some(text)
+        };
+        Some([text(old)?, text(new)?])
+    }
+
+    /// Returns the names of its `files`, and those under which services mount it.
+    fn file_names<'a>(&'a self, files: &'a [PathBuf]) -> Vec<&'a str> {
+        let services = self.diff.specs.services.values();
+        let uses = services.flat_map(|it| &it.task_template.container_spec.configs);
+        let targets = uses.filter(|it| it.name == self.new_name).filter_map(|it| it.file.as_ref());
+        let paths = targets.map(|it| Path::new(&it.name)).chain(files.iter().map(PathBuf::as_path));
+        paths.filter_map(|it| it.file_name()?.to_str()).collect()
+    }
+
+    /// Returns the file that the old stack files name for it, and its new one.
+    fn files(self) -> Vec<PathBuf> {
+        let mut files = self.old.files_of(self.old_name);
+        files.push(self.path.to_owned());
+        files
+    }
+
+    /// Whether its new lines are an edit of a tracked file, in a comparison with Git.
+    fn is_under_review(self) -> bool {
+        let root = &self.inputs.deploy.source.root;
+        self.old.impact().is_some()
+            && self.inputs.tree().is_tracked(self.path)
+            && git::shows_edits_of(root, self.path)
+    }
+}

@@ -1,0 +1,42 @@
+//! Finds a deploy that goes to another swarm than before.
+
+use swarm_plan_lint::deploy_tools::Tool;
+use swarm_plan_lint::rules::framework::change::NewDestination;
+
+use crate::deploy::{StackDeploy, relativize_path};
+use crate::repository::discovery::DeployRoute;
+
+/// Returns the old and the new destination if a script now deploys a stack somewhere else, as when `--context staging`
+/// becomes `--context prod`. Returns `None` if a destination is only added or only removed.
+pub(super) fn between(old: &StackDeploy, new: &StackDeploy) -> Option<NewDestination> {
+    let script = old.script().and(new.script())?;
+    let from = &exclusive_route(old, new)?.target;
+    let to = &exclusive_route(new, old)?.target;
+
+    // `DOCKER_HOST=ssh://${HOST}` might still be the same swarm.
+    let has_variable = [from, to].iter().filter_map(|it| it.name()).any(|it| it.contains("${"));
+    let names_other_swarm = from.differs_from(to);
+    // Without a name, a deploy goes wherever the Docker client points.
+    let leaves_default = from.name().is_none() && to.selects_swarm();
+    let returns_to_default = to.name().is_none() && from.selects_swarm();
+    // A play always has hosts, so a role without any only means that we cannot tell which play runs it.
+    let is_ansible = new.source.method.tool() == Tool::Ansible;
+    let is_same_script = old.script() == new.script();
+    let changes_default = !is_ansible && is_same_script && (leaves_default || returns_to_default);
+
+    Some(NewDestination {
+        is_known: !has_variable && (names_other_swarm || changes_default),
+        old: from.name().cloned(),
+        new: to.name().cloned(),
+        is_certain: !has_variable && names_other_swarm,
+        script: relativize_path(new.source.root.join(script)).display().to_string(),
+    })
+}
+
+/// Returns the first route of the deploy `own` whose target the `other` lacks.
+fn exclusive_route<'a>(own: &'a StackDeploy, other: &StackDeploy) -> Option<&'a DeployRoute> {
+    own.source.routes.iter().find(|DeployRoute { target, .. }| {
+        let mut others = other.source.routes.iter().map(|route| &route.target);
+        others.all(|it| it.name() != target.name() || it.differs_from(target))
+    })
+}

@@ -1,0 +1,275 @@
+//! Finds the commit that each service of a stack runs.
+//!
+//! The tag of an image is the best evidence. Otherwise, the running spec is compared with the commits in the order of
+//! `StackSearch::candidates`, and the first match wins.
+
+use std::cell::OnceCell;
+use std::collections::BTreeSet;
+use std::iter::once_with;
+use std::sync::Arc;
+
+use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::cluster::running::RunningService;
+use swarm_plan_lint::analysis::history::AskedService;
+use swarm_plan_lint::behavior::manual_change::IMAGE_PATH;
+use swarm_plan_lint::behavior::running_commit::{
+    CommitLabel, RunningCommit, ServiceHistories, ServiceHistory, WhyUnknown,
+};
+
+use crate::change::history::best_match::BestMatch;
+use crate::change::history::comparison::{CommitComparison, ComparedSwarm};
+use crate::change::history::earlier_versions::before_recent_commits;
+use crate::change::history::head::HeadCommit;
+use crate::change::history::recent::MAX_REVISIONS;
+use crate::change::history::tagged::TaggedCommit;
+use crate::change::history::update_dates::UpdateDates;
+use crate::change::history::versions::{CommittedVersion, StackVersions};
+use crate::deploy::StackDeploy;
+use crate::repository::disk::history::CommitRange;
+
+/// A commit that a service might run, and the stack as it deploys it.
+type Candidate = (RunningCommit, Arc<CommittedVersion>);
+
+/// Looks for the commits whose deploys gave these `services` or configs their state in `swarm`. `deploy` must have read
+/// that swarm, which says when each service was updated.
+pub fn find(deploy: &StackDeploy, swarm: &Cluster, services: &[AskedService]) -> ServiceHistories {
+    // Most deploys only release new images, from the newest commit.
+    let is_newest = || HeadCommit::of_deploy(deploy).is_some_and(|it| it.contains_all_commits());
+    if services.iter().all(|it| it.is_plain_release) && is_newest() {
+        return ServiceHistories::new();
+    }
+    let Some(versions) = StackVersions::of(deploy) else { return by_dates_alone(deploy, services) };
+
+    let stack = deploy.stack_name();
+    let running = swarm.running.iter().flat_map(|it| it.services_of(&stack));
+    let search = StackSearch {
+        deploy,
+        tagged: TaggedCommit::all(running.map(|(_, service)| service), &versions),
+        versions: &versions,
+        swarm: ComparedSwarm::new(swarm, &stack),
+        before_updates: OnceCell::new(),
+    };
+    services.iter().map(|it| (it.name.to_owned(), search.history_of(it))).collect()
+}
+
+/// Answers for a stack whose files have no history.
+fn by_dates_alone(deploy: &StackDeploy, services: &[AskedService]) -> ServiceHistories {
+    let head = HeadCommit::of_deploy(deploy);
+    let reason = head.as_ref().map_or(WhyUnknown::OutsideGit, |it| it.why_no_versions());
+    let histories = services.iter().map(|service| {
+        let is_newer_by_date = !service.restored.is_empty()
+            && UpdateDates::of(service.name, deploy, head.as_deref()).follows_head();
+        let history =
+            ServiceHistory { is_newer_by_date, ..ServiceHistory::unknown(reason.clone()) };
+        (service.name.to_owned(), history)
+    });
+    histories.collect()
+}
+
+/// The search for the commits of one stack. Its services share the versions and the tagged commits.
+struct StackSearch<'a> {
+    deploy: &'a StackDeploy,
+    versions: &'a StackVersions,
+    swarm: ComparedSwarm<'a>,
+    tagged: Vec<TaggedCommit>,
+    /// The swarm with each service as it was before its last update.
+    before_updates: OnceCell<Cluster>,
+}
+
+impl StackSearch<'_> {
+    fn history_of(&self, service: &AskedService) -> ServiceHistory {
+        let name = service.name;
+        let dates = UpdateDates::of(name, self.deploy, Some(&self.versions.head));
+
+        let mut best = BestMatch::default();
+        let found =
+            self.by_tag(name, dates, &mut best).or_else(|| self.by_specs(name, dates, &mut best));
+        let is_newer_by_date = found.is_none()
+            && !service.restored.is_empty()
+            && dates.follows_head()
+            && !self.is_restored_by_edit(name, &service.restored);
+        let found = found.unwrap_or_else(|| self.without_match(name, &best));
+        let mut history = ServiceHistory { is_newer_by_date, ..best.into_history(found) };
+
+        if service.may_revert_commit
+            && let RunningCommit::Ancestor(commit) = &history.commit
+            && let Some(now) = self.deploy.swarm.inventory.reported.read_at
+        {
+            let earlier = before_recent_commits(name, commit, now, &self.swarm, self.versions);
+            history.earlier_versions = earlier.unwrap_or_default();
+        }
+        history
+    }
+
+    /// Returns the commit that an image of the stack is named after, if it explains the service. Its own image comes first.
+    fn by_tag(
+        &self,
+        name: &str,
+        dates: UpdateDates,
+        best: &mut BestMatch,
+    ) -> Option<RunningCommit> {
+        let is_own =
+            |tagged: &&TaggedCommit| self.service(name).is_some_and(|it| tagged.is_tag_of(it));
+        let (own, others): (Vec<_>, Vec<_>) = self.tagged.iter().partition(is_own);
+        let mut all = own.into_iter().chain(others);
+        let tagged = all.find(|it| self.compare(name, &it.commit, &it.version, best))?;
+
+        let better = match &tagged.commit {
+            // An image that is built only if the code changes keeps its tag through later commits.
+            RunningCommit::Ancestor(_) => self.descendant_instead_of_head(name, dates),
+            // After a squash merge, the branch of the running commit seems to be unmerged.
+            RunningCommit::OtherBranch(_) => {
+                self.ancestor_like(tagged).map(RunningCommit::Ancestor)
+            }
+            _ => None,
+        };
+        better.or_else(|| Some(tagged.commit.clone()))
+    }
+
+    /// Returns the first descendant from before the last update of a service that matches it, unless `HEAD` does too.
+    fn descendant_instead_of_head(&self, name: &str, dates: UpdateDates) -> Option<RunningCommit> {
+        let matches = |version: Arc<CommittedVersion>| {
+            version.compare(&self.swarm).get(name).is_some_and(CommitComparison::is_exact)
+        };
+        let mut deployable =
+            self.versions.descendants()?.iter().rev().filter(|it| dates.follows(it));
+        let commit = deployable.find(|it| self.versions.at(&it.id).is_some_and(matches))?;
+        let is_head = self.versions.of_head().is_some_and(matches);
+        (!is_head).then(|| RunningCommit::Descendant(commit.clone()))
+    }
+
+    /// Returns the newest ancestor of `HEAD` that explains all running services that a commit of another branch does.
+    /// Those before the start of that branch don't count, because it can have gone back to one of them.
+    fn ancestor_like(&self, other: &TaggedCommit) -> Option<CommitLabel> {
+        let comparisons = other.version.compare(&self.swarm);
+        let explained = || comparisons.iter().filter(|(_, it)| it.is_exact());
+        let explains_all = |version: Arc<CommittedVersion>| {
+            let own = version.compare(&self.swarm);
+            explained().all(|(name, _)| own.get(name).is_some_and(CommitComparison::is_exact))
+        };
+
+        let since = self.versions.commits_in(CommitRange::Since(&other.merge_base))?;
+        let at_start = self.versions.commits_in(CommitRange::MainLineOf(&other.merge_base))?;
+        let mut ancestors = since.into_iter().chain(at_start.into_iter().take(1));
+        ancestors.find(|it| self.versions.at(&it.id).is_some_and(explains_all))
+    }
+
+    /// Returns the first of the [`Self::candidates`] that the last update can have deployed.
+    fn by_specs(
+        &self,
+        name: &str,
+        dates: UpdateDates,
+        best: &mut BestMatch,
+    ) -> Option<RunningCommit> {
+        let (commit, _) = self.candidates(dates).find(|(commit, version)| {
+            self.compare(name, commit, version, best) && self.explains_update(name, version)
+        })?;
+        Some(commit)
+    }
+
+    /// Returns the commits that a service can run, the likeliest first. Git is asked for each group on first use.
+    fn candidates(&self, dates: UpdateDates) -> impl Iterator<Item = Candidate> {
+        let versions = self.versions;
+        let ancestors =
+            || versions.ancestors().map(|(it, version)| (RunningCommit::Ancestor(it), version));
+        let open = |relation: fn(CommitLabel) -> RunningCommit| {
+            move |it: &CommitLabel| Some((relation(it.clone()), versions.at(&it.id)?))
+        };
+        // The oldest match is the commit that has brought what runs.
+        let descendants =
+            || once_with(|| versions.descendants()).flatten().flat_map(|it| it.iter().rev());
+
+        let before_update = descendants().filter(move |it| dates.follows(it));
+        // If Git cannot list the descendants, one of them may be a better match than any ancestor.
+        let earlier = ancestors().skip(1).take_while(|_| versions.descendants().is_some());
+        // A rebase gives new dates to commits that are deployed already. So if even `HEAD` seems to be later than the
+        // update, the dates rule no descendant out.
+        let redated = descendants().filter(move |it| !dates.follows(it) && !dates.follows_head());
+        let unmerged = once_with(|| versions.other_branches()).flatten().flatten();
+        let unmerged = unmerged.filter(move |it| !dates.precedes(it)).take(MAX_REVISIONS);
+
+        (ancestors().take(1))
+            .chain(before_update.filter_map(open(RunningCommit::Descendant)))
+            .chain(earlier)
+            .chain(redated.filter_map(open(RunningCommit::Descendant)))
+            .chain(unmerged.filter_map(open(RunningCommit::OtherBranch)))
+    }
+
+    /// Returns the answer for a service that no commit matches.
+    fn without_match(&self, name: &str, best: &BestMatch) -> RunningCommit {
+        match self.versions.why_incomplete() {
+            Some(WhyUnknown::SearchCut(_)) if self.has_reached_last_deploy(name, best) => {
+                RunningCommit::NoCommit
+            }
+            Some(reason) => RunningCommit::Unknown(reason),
+            None => RunningCommit::NoCommit,
+        }
+    }
+
+    /// Whether the commit that was last deployed is among those that were searched, so that older ones don't matter.
+    fn has_reached_last_deploy(&self, name: &str, best: &BestMatch) -> bool {
+        let is_tagged = |service| self.tagged.iter().any(|it| it.is_tag_of(service));
+        let has_passed_closest = || {
+            let oldest = self.versions.ancestors().last().map(|(_, it)| it.compare(&self.swarm));
+            oldest.is_some_and(|all| all.get(name).is_none_or(|it| best.is_closer_than(it)))
+        };
+        let explains_previous_spec = || {
+            let earlier = self.swarm_before_updates();
+            let is_exact = |(_, version): (_, Arc<CommittedVersion>)| {
+                version.compare(&earlier).get(name).is_some_and(CommitComparison::is_exact)
+            };
+            self.versions.ancestors().any(is_exact)
+        };
+        self.service(name).is_some_and(is_tagged)
+            || has_passed_closest()
+            || explains_previous_spec()
+    }
+
+    /// Whether uncommitted edits, and not `HEAD`, give the `restored` settings their values before the last update. The
+    /// image does not count, because many jobs write its tag into the file.
+    fn is_restored_by_edit(&self, name: &str, restored: &BTreeSet<String>) -> bool {
+        let mut settings = restored.iter().filter(|it| *it != IMAGE_PATH).peekable();
+        settings.peek().and_then(|_| self.versions.of_head()).is_some_and(|head| {
+            let comparisons = head.compare(&self.swarm_before_updates());
+            let differing = comparisons.get(name).map(|it| &it.other_fields);
+            settings.all(|path| differing.is_some_and(|it| it.contains(path)))
+        })
+    }
+
+    /// Adds a `version` to the `best` matches of a service, and returns whether it matches.
+    fn compare(
+        &self,
+        name: &str,
+        commit: &RunningCommit,
+        version: &CommittedVersion,
+        best: &mut BestMatch,
+    ) -> bool {
+        version.compare(&self.swarm).get(name).is_some_and(|comparison| {
+            best.add_commit(comparison, commit);
+            comparison.is_exact()
+        })
+    }
+
+    /// Whether other values for the variables of a `version` are enough to explain the last update of a service.
+    fn explains_update(&self, name: &str, version: &CommittedVersion) -> bool {
+        let update = self.service(name).and_then(|it| Some((it.previous.as_ref()?, &it.spec)));
+        update.is_none_or(|(previous, spec)| version.texts().explains_update(previous, spec))
+    }
+
+    fn service(&self, name: &str) -> Option<&RunningService> {
+        self.swarm.cluster.running.as_ref()?.service(name)
+    }
+
+    fn swarm_before_updates(&self) -> ComparedSwarm<'_> {
+        let swarm = self.before_updates.get_or_init(|| {
+            let mut swarm = self.swarm.cluster.clone();
+            for service in swarm.running.iter_mut().flat_map(|it| it.services.values_mut()) {
+                if let Some(previous) = service.previous.take() {
+                    service.spec = previous;
+                }
+            }
+            swarm
+        });
+        ComparedSwarm::new(swarm, &self.deploy.stack_name())
+    }
+}

@@ -1,0 +1,47 @@
+//! Recognizes the edited files that seem to be for Compose, so that they don't cast doubt on a change to a stack.
+
+use swarm_plan_lint::analysis::not_checked::{GapKind, GapWeight};
+
+use crate::change::{ChangeProximity, ChangeRequest, RepositoryChange, read};
+use crate::deploy::relativize_path;
+use crate::repository::discovery::{Project, Reason, SkippedFile};
+
+impl RepositoryChange {
+    /// Lists the edited files that seem to be for Compose in `local_files`, and takes them out of "Not checked". Such a
+    /// file has no `deploy` key, or is the *local twin* of a stack: it runs the same services for development.
+    ///
+    /// A file that might be deployed is still reported as unchecked in two cases: if the change touches no stack, so
+    /// that there is nothing else to report, and if a command deploys unknown files, which might include this one.
+    pub(super) fn set_aside_local_files(&mut self, request: &ChangeRequest, project: &Project) {
+        let Some(directory) = &request.directory else { return };
+        let touches_stack = self.relations.iter().any(|it| *it >= ChangeProximity::Touched);
+        let has_unfollowed_deploy = !project.given_up.is_empty();
+        let may_clear_unchecked = touches_stack && !has_unfollowed_deploy;
+
+        let seems_local = |file: &SkippedFile| {
+            let text = read::text(&request.searched.checkout, &project.path(&file.path));
+            let has_services_without_deploy =
+                text.is_some_and(|it| it.contains("services:") && !it.contains("deploy:"));
+            let looks_like_stack = file.weight == GapWeight::Stack || file.has_swarm_keys;
+            has_services_without_deploy && !looks_like_stack
+        };
+        for file in project.skipped().filter(|it| project.path(&it.path).starts_with(directory)) {
+            let path = relativize_path(project.path(&file.path));
+            let name = path.display().to_string();
+            let is_listed_as_unchecked = self.gaps.has(GapKind::ChangedFiles, &name.clone().into());
+            let is_local = if is_listed_as_unchecked {
+                may_clear_unchecked && seems_local(&file)
+            } else if self.edits(&path) {
+                // Samples, and files that are named for development, are not worth a line.
+                let lacks_swarm_features = file.reason == Reason::NoSign;
+                file.is_local_twin || (lacks_swarm_features && seems_local(&file))
+            } else {
+                false
+            };
+            if is_local {
+                self.gaps.remove_files(|it| it == path);
+                self.local_files.push(name);
+            }
+        }
+    }
+}

@@ -1,0 +1,165 @@
+//! Shows the running value of a variable as far as a commit has its text, so that a reviewer sees what an edit replaces.
+
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+use serde_json::Value;
+use swarm_plan_core::plan::diff::Field;
+use swarm_plan_core::private::{MASK, StoredHash};
+use swarm_plan_core::secret::is_secret_name;
+use swarm_plan_core::stack::committed_value::{CommittedValue, CommittedVariable};
+use swarm_plan_lint::analysis::vocabulary::VOCABULARY;
+use swarm_plan_lint::masking::mask::{FieldPlace, Mask, Reader};
+
+use crate::change::reportable::ReportableChange;
+
+/// The masked running values that commits explain, by the name of the service and the path of the field.
+pub type OldValues = BTreeMap<(String, String), OldValue>;
+
+/// A running value without its private parts.
+#[derive(Clone, Debug)]
+pub struct OldValue {
+    for_person: String,
+    for_program: String,
+    /// Whether it has any.
+    pub is_hidden: bool,
+}
+
+impl OldValue {
+    pub fn text(&self, reader: Reader) -> &str {
+        match reader {
+            Reader::Person => &self.for_person,
+            Reader::Program => &self.for_program,
+        }
+    }
+}
+
+/// A running value, and the parts of it that its commit doesn't explain.
+struct ExplainedValue {
+    text: String,
+    /// What a variable has supplied that now has another value, or that the field no longer uses.
+    private: Vec<Range<usize>>,
+    /// What a variable still supplies to the field. It is masked as on the new side.
+    unchanged: Vec<Range<usize>>,
+}
+
+/// Returns the old values of the variables that a change edits. It must have been `judged` on the swarm as it was read.
+pub(super) fn of(judged: ReportableChange, show_secrets: bool) -> OldValues {
+    let histories = judged.outcome.report.change.iter().flat_map(|it| it.histories.values());
+    let committed: BTreeSet<&CommittedValue> =
+        histories.flat_map(|it| &it.committed_values).collect();
+    let Some(diff) = judged.outcome.diff.as_ref().filter(|it| it.running.is_real_swarm()) else {
+        return OldValues::new();
+    };
+    let mask = LazyCell::new(|| {
+        let versions = [(judged.sources, judged.hidden)].into_iter();
+        if show_secrets { Mask::default() } else { Mask::new(versions, &VOCABULARY) }
+    });
+
+    let mut values = OldValues::new();
+    for change in diff.changes() {
+        for field in &change.fields {
+            let Some((name, running)) = running_variable(field) else { continue };
+            let best = best_match(committed.iter().copied(), field, judged).or_else(|| {
+                // A hash fits any text with an unknown variable, so the search for the running commit stops too early.
+                let is_stopped = StoredHash::read(running).is_some()
+                    && variables_in(field, judged).next().is_some();
+                let history = judged.prepared.context.history.filter(|_| is_stopped)?;
+                best_match(history.recent_values(change.key.as_ref()?).iter(), field, judged)
+            });
+            let Some(best) = best else { continue };
+
+            let place = FieldPlace::of(field, name);
+            let [for_person, for_program] = [Reader::Person, Reader::Program]
+                .map(|it| mask.committed(place, &best.text, &best.private, &best.unchanged, it));
+            // A row has its own way to say that all of a value is hidden.
+            if for_program != MASK {
+                let is_hidden = for_program != best.text;
+                let key = (change.name.clone(), field.path.clone());
+                values.insert(key, OldValue { for_person, for_program, is_hidden });
+            }
+        }
+    }
+    values
+}
+
+/// Returns the name and the running value of a field of `environment`. A snapshot has the hash of that value.
+fn running_variable(field: &Field) -> Option<(&str, &str)> {
+    let name = field.path.split_once(".Env[")?.1.strip_suffix(']')?;
+    Some((name, field.old.as_ref().and_then(Value::as_str)?))
+}
+
+/// Returns the names of the variables that the stack file has in a field.
+fn variables_in<'a>(
+    field: &Field,
+    judged: ReportableChange<'a>,
+) -> impl Iterator<Item = &'a String> {
+    let span = field.span.filter(|_| field.new.is_some());
+    judged
+        .prepared
+        .stack
+        .variables
+        .iter()
+        .filter(move |it| span == Some(it.place.span))
+        .map(|it| &it.name)
+}
+
+/// Explains the running value of a `field` with the `committed` value that leaves the least of it private.
+fn best_match<'c>(
+    committed: impl Iterator<Item = &'c CommittedValue>,
+    field: &Field,
+    judged: ReportableChange,
+) -> Option<ExplainedValue> {
+    let (name, running) = running_variable(field)?;
+    let fitting = committed.filter(|it| it.name.as_ref().is_none_or(|own| own == name));
+    fitting
+        .filter_map(|it| explain(it, running, field, judged))
+        .min_by_key(ExplainedValue::private_bytes)
+}
+
+/// Matches the `running` value of a `field` with a `committed` one.
+fn explain(
+    committed: &CommittedValue,
+    running: &str,
+    field: &Field,
+    judged: ReportableChange,
+) -> Option<ExplainedValue> {
+    let today = |variable: &CommittedVariable| {
+        judged.prepared.context.request.environment.get(&variable.name)
+    };
+
+    let text = match StoredHash::read(running) {
+        Some(hash) => {
+            let guesses = [
+                committed.filled(|it| today(it).or(it.public_value.as_ref())),
+                committed.filled(|it| it.public_value.as_ref().or_else(|| today(it))),
+            ];
+            guesses.into_iter().flatten().find(|it| hash.is_of(it))?
+        }
+        None => running.to_owned(),
+    };
+
+    let mut private = Vec::new();
+    let mut unchanged = Vec::new();
+    let rule = judged.hidden.private.as_ref();
+    for (variable, range) in committed.variables.iter().zip(committed.ranges_in(&text)?) {
+        let value = &text[range.clone()];
+        let is_public = variable.public_value.as_deref() == Some(value)
+            && !rule.is_some_and(|it| it.has_running_password(value));
+        if is_public || value.is_empty() {
+            continue;
+        }
+        let is_unchanged = today(variable).is_some_and(|it| it == value)
+            && variables_in(field, judged).any(|it| *it == variable.name)
+            && !is_secret_name(&variable.name);
+        if is_unchanged { unchanged.push(range) } else { private.push(range) }
+    }
+    Some(ExplainedValue { text, private, unchanged })
+}
+
+impl ExplainedValue {
+    fn private_bytes(&self) -> usize {
+        self.private.iter().chain(&self.unchanged).map(ExactSizeIterator::len).sum()
+    }
+}

@@ -1,0 +1,215 @@
+//! Derives a deploy from another one, for a command that asks about other files, another name or other variables.
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use swarm_plan_core::source::Files;
+use swarm_plan_core::stack::environment::DeployTimeVariables;
+use swarm_plan_core::stack::unknown::{Doubt, UnknownDeployInputs};
+use swarm_plan_lint::analysis::settings::Levels;
+
+use crate::deploy::lookups::ImageLookups;
+use crate::deploy::{DeploySource, InputError, RunOptions, StackDeploy, full_path};
+use crate::repository::discovery::{DeployEvidence, Inventories, Project, ProjectSettings};
+
+impl StackDeploy {
+    /// Deploys other stack files in the same way.
+    pub fn with_files(mut self, files: Vec<PathBuf>) -> Self {
+        self.own_source().files = files;
+        self
+    }
+
+    /// Deploys the files of `-c`. The options can give the stack other variables than any of its environments has.
+    pub fn with_given_files(mut self, files: Vec<PathBuf>) -> Self {
+        self.options.strict = true;
+        self.own_source().qualifier = None;
+        self.with_known_inputs().with_files(files)
+    }
+
+    /// Uses the `text` that was exported from a running stack instead of reading the stack file.
+    pub fn with_export(mut self, text: Arc<str>) -> Self {
+        self.own_source().exported = Some(text);
+        self
+    }
+
+    /// Uses another stack name, which is no more certain than the previous one.
+    pub fn with_name(mut self, name: String) -> Self {
+        self.own_source().name = Some(name);
+        self
+    }
+
+    /// Uses the stack name that the user states.
+    pub fn with_stated_name(mut self, name: String) -> Self {
+        let unknown = &mut self.own_source().unknown;
+        unknown.name = false;
+        unknown.is_name_inferred = false;
+        self.with_name(name)
+    }
+
+    /// Adds env files, which take precedence over the others.
+    pub fn with_env_files(mut self, files: &[PathBuf]) -> Self {
+        if !files.is_empty() {
+            let own = &mut self.own_source().env_files;
+            own.retain(|it| !files.contains(it));
+            own.extend_from_slice(files);
+        }
+        self
+    }
+
+    /// Changes which variables are set only at deploy time.
+    pub fn with_given(mut self, given: DeployTimeVariables) -> Self {
+        self.own_source().deploy_time_variables = given;
+        self
+    }
+
+    /// Treats all variables as unknown, for comparing with a deploy that ran elsewhere.
+    pub fn with_unknown_variables(mut self) -> Self {
+        self.own_source().deploy_time_variables.others = true;
+        self
+    }
+
+    /// Counts unknown inputs as absent.
+    pub fn into_strict(mut self) -> Self {
+        self.options.strict = true;
+        self.own_source().deploy_time_variables.others = false;
+        self
+    }
+
+    /// Treats all inputs as known, as for files that the user names: a variable that this process
+    /// lacks is unset, and an absent file is missing. A template keeps its placeholders.
+    pub fn with_known_inputs(mut self) -> Self {
+        let is_name_inferred = self.is_name_inferred();
+        self.options.has_known_inputs = true;
+
+        let source = self.own_source();
+        source.node_signs.is_complete = source.evidence == DeployEvidence::Deployed;
+        // The guesses about what the deploy supplies are dropped. What stays is true whoever names the files.
+        let guessed = std::mem::take(&mut source.unknown);
+        source.unknown = UnknownDeployInputs {
+            // Advice must still not harm the other deploys that use this name or these files.
+            is_name_inferred,
+            namesake: guessed.namesake,
+            is_reused: guessed.is_reused,
+            // Known values don't show that the files belong together.
+            doubt: guessed.doubt.filter(|it| *it == Doubt::GuessedMerge),
+            // Nobody deploys a template with its placeholders.
+            is_template: guessed.is_template,
+            substitution_markers: if guessed.is_template {
+                guessed.substitution_markers
+            } else {
+                Vec::new()
+            },
+            ..UnknownDeployInputs::default()
+        };
+        self
+    }
+
+    /// Leaves out the env files that Git does not store in `tree`, and the values that come from them.
+    pub(crate) fn with_committed_values(mut self, tree: &dyn Files) -> Self {
+        let is_stored = |path: &Path| tree.is_tracked(path) && !tree.is_ignored(path);
+        let DeploySource { env_files, sourced_env_files: sourced, method, root, .. } =
+            self.own_source();
+        env_files.retain(|it| is_stored(&full_path(it)));
+        sourced.retain(|it| is_stored(&full_path(it)));
+        Arc::make_mut(&mut method.loaded_env_files)
+            .values
+            .retain(|_, (file, _)| is_stored(&root.join(&*file)));
+        self
+    }
+
+    /// Leaves out the facts that only matter to other stacks, given the variables and objects that this one `may_use`.
+    pub(crate) fn used_part(mut self, may_use: impl Fn(&str) -> bool) -> Self {
+        let used = self.own_source();
+        used.deploy_time_variables.names.retain(|name| may_use(name));
+        used.method.variables.retain(|name, _| may_use(name));
+        used.method.computed_variables.retain(|name| may_use(name));
+        used.method.ci_secrets.retain(|name| may_use(name));
+        used.method.lost_variables.retain(|it| may_use(&it.name));
+        used.method.created_objects.retain(|(_, name)| may_use(name));
+        used.method.builds.networks.retain(|it| may_use(&it.name));
+        used.method.builds.network_volumes.retain(|it| may_use(&it.name));
+        used.method.builds.recreated.retain(|it| may_use(&it.name));
+        Arc::make_mut(&mut used.method.loaded_env_files).values.retain(|name, _| may_use(name));
+
+        // These describe all scripts of the repository. They can change a stack's findings, but not its specs.
+        used.method.builds.all = Arc::default();
+        used.method.builds.pushed = Arc::default();
+        used.method.builds.created = Arc::default();
+        used.method.builds.network_sizes = Arc::default();
+        used.method.builds.network_mtus = Arc::default();
+        used.method.builds.rewritten = Arc::default();
+        used.unknown.files.created.clear();
+        used.unknown.files.guessed.clear();
+        self
+    }
+
+    /// Forgets the command of an earlier commit, because none is known to deploy the stack among today's `files`.
+    pub(crate) fn without_command(mut self, files: &dyn Files) -> Self {
+        let source = self.own_source();
+        source.evidence = DeployEvidence::Resembles;
+        source.routes.clear();
+        // The inventory named in the old settings would override today's inventory.
+        source.listed_nodes = None;
+
+        // An env file that the change deletes can no longer be read.
+        source.sourced_env_files.retain(|it| files.size(it).is_ok());
+        source.env_files.retain(|it| files.size(it).is_ok());
+        // Without the old command and its `-c base.yml -c prod.yml`, merging the files is only a guess.
+        if source.files.len() > 1 {
+            source.unknown.doubt = Some(Doubt::GuessedMerge);
+        }
+        self
+    }
+
+    /// Applies the settings. The paths of the stack files must still be absolute.
+    pub fn configured(mut self, configuration: Option<&ProjectSettings>) -> Self {
+        if let Some(configuration) = configuration {
+            self.own_source().configure(configuration);
+            self.options.configure(configuration, &self.source.files);
+        }
+        self
+    }
+
+    /// Returns this deploy, whose paths are absolute, with the settings and the inventory of another tree. Fails if
+    /// the settings cannot be read.
+    pub(crate) fn configured_in(
+        self,
+        project: &mut Project,
+        inventories: &mut Inventories,
+        files: &dyn Files,
+    ) -> Result<Self, InputError> {
+        let directory = self.directory()?;
+        let configuration = project.configuration(&directory, files)?;
+        let options = RunOptions {
+            levels: Levels::default(),
+            settings: None,
+            baseline: None,
+            ..self.options
+        };
+        let mut deploy = Self { options, ..self }.configured(configuration.as_deref());
+        deploy.find_nodes(&directory, inventories, files);
+        Ok(deploy)
+    }
+
+    /// Replaces each path that reports show, for example by a relative one.
+    pub fn map_paths(mut self, shown: impl Fn(PathBuf) -> PathBuf) -> Self {
+        let DeploySource { files, sourced_env_files: sourced, env_files, .. } = self.own_source();
+        for path in files.iter_mut().chain(sourced).chain(env_files) {
+            *path = shown(std::mem::take(path));
+        }
+        self
+    }
+
+    /// Returns a copy without an inventory, a swarm or image lookups, for callers that only need the stack.
+    pub fn without_nodes(&self) -> Self {
+        let deploy = self.without_lookups();
+        Self { swarm: deploy.swarm.without_nodes(), ..deploy }
+    }
+
+    /// Returns a copy that looks up no images.
+    pub(crate) fn without_lookups(&self) -> Self {
+        let mut deploy = self.clone();
+        deploy.options.lookups = ImageLookups::default();
+        deploy
+    }
+}

@@ -1,0 +1,246 @@
+//! Replaces the passwords and other private text in exported values with variables.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+use std::sync::Arc;
+
+use aho_corasick::{AhoCorasick, MatchKind};
+use swarm_plan_core::private::{PrivateText, SwarmPieces, TextOrigin, pieces};
+use swarm_plan_core::secret::{self, Context, Text};
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_core::swarm::spec::{Map, ServiceSpec};
+use swarm_plan_core::yaml::emit::Item;
+use swarm_plan_lint::masking::mask::stream;
+
+use crate::deploy::export::value::{self, escape};
+
+/// Variables that a shell usually sets. A deploy would silently use their values.
+const SHELL_VARIABLES: [&str; 6] = ["HOME", "OLDPWD", "PATH", "PWD", "SHELL", "USER"];
+
+/// A shorter password can be part of another value by chance. In bytes.
+const MIN_SEARCHED: usize = 8;
+
+/// The variables of one stack file. Equal passwords share a variable, and different ones never do.
+pub(super) struct ExtractedVariables {
+    /// `None` if all values stay in the file.
+    private: Option<PrivateText>,
+    /// The name of each password's variable.
+    names: BTreeMap<String, String>,
+    /// The names that a new variable must not have.
+    taken: BTreeSet<String>,
+    /// The key of the service that is being written.
+    service: String,
+    /// The names and images of all services.
+    public_names: Vec<String>,
+    /// Finds the known passwords in any value.
+    finder: Option<AhoCorasick>,
+}
+
+impl ExtractedVariables {
+    pub(super) fn new(services: &[&ServiceSpec], swarm: Arc<SwarmPieces>) -> Self {
+        // An entry without a value would take the value of a variable with its name.
+        let entries = services.iter().flat_map(|it| &it.task_template.container_spec.env);
+        let bare = entries.map(String::as_str).filter(|it| !it.contains('='));
+        let taken = bare.chain(SHELL_VARIABLES).map(str::to_owned).collect();
+        let names =
+            services.iter().flat_map(|it| [&it.name, &it.task_template.container_spec.image]);
+        let private = Some(PrivateText::new(TextOrigin::Swarm, swarm));
+        Self { private, taken, public_names: names.cloned().collect(), ..Self::disabled() }
+    }
+
+    /// Leaves all passwords in the file.
+    pub(super) fn disabled() -> Self {
+        let names = BTreeMap::new();
+        let taken = BTreeSet::new();
+        Self {
+            private: None,
+            names,
+            taken,
+            service: String::new(),
+            public_names: Vec::new(),
+            finder: None,
+        }
+    }
+
+    pub(super) fn set_service(&mut self, key: &str) {
+        key.clone_into(&mut self.service);
+    }
+
+    /// From now on, also replaces the passwords found so far, and the secrets of this process, wherever
+    /// they appear. Returns whether there are any to search for.
+    pub(super) fn start_replacing_everywhere(&mut self) -> bool {
+        // A plain word such as `postgres` is also a name.
+        let is_word =
+            |value: &str| value.chars().all(|c| c.is_ascii_lowercase() || "_-".contains(c));
+        let is_distinctive = |value: &str| {
+            secret::is_distinctive(value) && !self.public_names.iter().any(|it| it.contains(value))
+        };
+        let found = self
+            .names
+            .keys()
+            .filter(|it| (it.len() >= MIN_SEARCHED && !is_word(it)) || is_distinctive(it));
+        let of_process =
+            if self.private.is_some() { stream::secrets_of_process() } else { Vec::new() };
+        let known: Vec<&String> = found.chain(&of_process).collect();
+        if !known.is_empty() {
+            self.finder =
+                AhoCorasick::builder().match_kind(MatchKind::LeftmostLongest).build(known).ok();
+        }
+        self.finder.is_some()
+    }
+
+    /// Returns the names of the variables, sorted.
+    pub(super) fn names(&self) -> Vec<&str> {
+        let mut names: Vec<&str> = self.names.values().map(String::as_str).collect();
+        names.sort_unstable();
+        names
+    }
+
+    /// Returns the variables with their real values.
+    pub(super) fn environment(&self) -> Environment {
+        self.names.iter().map(|(value, name)| (name.clone(), value.clone())).collect()
+    }
+
+    /// Returns the value of the variable, label or option `name`.
+    pub(super) fn value(&mut self, name: &str, value: &str, context: Context) -> Item {
+        if self.private.is_none() {
+            return value::literal(value);
+        }
+        let mut ranges = secret::in_deployed(&Text { name: Some(name), value, context });
+        if matches!(context, Context::Environment | Context::Label | Context::Option) {
+            ranges.extend(secret::in_variable(name, value));
+            ranges.extend(vague_password(name, value));
+        }
+        let private =
+            if context == Context::Other { Vec::new() } else { self.private_parts(value) };
+        value::scalar(self.replace(name, value, ranges, &private))
+    }
+
+    /// Returns a mapping of labels or options.
+    pub(super) fn map(&mut self, entries: &Map, context: Context) -> Item {
+        let entry =
+            |(name, value): (&String, &String)| (name.clone(), self.value(name, value, context));
+        Item::Map(entries.iter().map(entry).collect())
+    }
+
+    /// Returns a command line. `before` are the arguments that precede it, such as the entrypoint.
+    pub(super) fn command(&mut self, before: &[String], words: &[String]) -> Item {
+        if self.private.is_none() {
+            return value::command(words.iter().map(|it| escape(it)).collect());
+        }
+
+        let mut ranges = vec![Vec::new(); words.len()];
+        for before in [&[], before] {
+            let all: Vec<&str> = before.iter().chain(words).map(String::as_str).collect();
+            let found = secret::in_deployed_words(&all).into_iter().skip(before.len());
+            ranges.iter_mut().zip(found).for_each(|(ranges, found)| ranges.extend(found));
+        }
+
+        let options = [before.last()].into_iter().chain(words.iter().map(Some));
+        let words = words.iter().zip(ranges).zip(options).map(|((word, mut ranges), option)| {
+            ranges.extend(vague_argument(option.map_or("", String::as_str), word));
+            // An argument with spaces is probably a script.
+            if word.contains(char::is_whitespace) {
+                let text = Text { name: None, value: word, context: Context::Command };
+                ranges.extend(secret::in_deployed(&text));
+            }
+            let private = self.private_parts(word);
+            self.replace("", word, ranges, &private)
+        });
+        value::command(words.collect())
+    }
+
+    fn private_parts(&self, text: &str) -> Vec<Range<usize>> {
+        let private = self.private.as_ref().map(|it| it.private_pieces(text));
+        pieces::joined(text, private.unwrap_or_default())
+    }
+
+    /// Returns `value` with each password replaced by `${VARIABLE:?}`, which fails the deploy if it is unset. Any
+    /// other `$` is doubled, so that Docker does not interpolate it.
+    ///
+    /// `name` is the key that has this value, or empty for a word of a command. `ranges` are the byte ranges of the
+    /// passwords that the caller has already found, and `private` are those of the other text that might be a key.
+    fn replace(
+        &mut self,
+        name: &str,
+        value: &str,
+        mut ranges: Vec<Range<usize>>,
+        private: &[Range<usize>],
+    ) -> String {
+        // Add what is recognizable by format, such as `postgres://user:PASSWORD@db`, and passwords from other values.
+        ranges.extend(secret::shapes(value));
+        ranges.extend(
+            self.finder
+                .iter()
+                .flat_map(|finder| finder.find_iter(value))
+                .map(|found| found.range()),
+        );
+        // A range that is out of bounds or splits a character cannot be replaced.
+        ranges.retain(|range| !range.is_empty() && value.get(range.clone()).is_some());
+        let all = pieces::merged([&ranges[..], private].concat());
+
+        let mut text = String::new();
+        let mut copied_up_to = 0;
+        for range in all {
+            // Both suffixes make later reports treat the variable as a secret.
+            let is_password = ranges.iter().any(|it| range.contains(&it.start));
+            let suffix = if is_password { "PASSWORD" } else { "TOKEN" };
+            let suggested_name = match name {
+                // Neither a word of a command nor the `test` of a health check has a useful name.
+                "" | "test" => format!("{}_{suffix}", self.service),
+                // The whole value is secret: `API_KEY: ${API_KEY:?}`.
+                _ if range.len() == value.len() => name.to_owned(),
+                // Only a part is: `DB_URL: postgres://user:${DB_URL_PASSWORD:?}@db`.
+                _ => format!("{name}_{suffix}"),
+            };
+            let variable = self.variable(&suggested_name, &value[range.clone()]);
+            text.extend([&escape(&value[copied_up_to..range.start]), "${", &variable, ":?}"]);
+            copied_up_to = range.end;
+        }
+        text + &escape(&value[copied_up_to..])
+    }
+
+    /// Returns the variable of a password. A new one is named `suggestion` if that is free.
+    fn variable(&mut self, suggestion: &str, password: &str) -> String {
+        if let Some(name) = self.names.get(password) {
+            return name.clone();
+        }
+
+        let plain = identifier(suggestion);
+        let service = identifier(&self.service);
+        let scoped =
+            if plain.starts_with(&service) { plain.clone() } else { format!("{service}_{plain}") };
+
+        let mut name = if self.taken.contains(&plain) { scoped.clone() } else { plain };
+        let mut number = 1;
+        while !self.taken.insert(name.clone()) {
+            number += 1;
+            name = format!("{scoped}_{number}");
+        }
+        self.names.insert(password.to_owned(), name.clone());
+        name
+    }
+}
+
+/// Returns the range of a whole `value` whose `name` only suggests a password, as `ACCESS_CODE` does. An export is meant to be
+/// committed, so it errs towards a variable.
+fn vague_password(name: &str, value: &str) -> Option<Range<usize>> {
+    let is_switch = ["true", "false"].iter().any(|it| value.eq_ignore_ascii_case(it));
+    (secret::may_name_password(name) && !is_switch).then_some(0..value.len())
+}
+
+/// Like [`vague_password`], for a `word` of a command, as in `--access-code=VALUE`, or after such an option.
+fn vague_argument(previous: &str, word: &str) -> Option<Range<usize>> {
+    if let Some((option, value)) = word.split_once('=').filter(|_| word.starts_with('-')) {
+        return vague_password(option, value).map(|_| word.len() - value.len()..word.len());
+    }
+    let is_value = previous.starts_with('-') && !previous.contains('=') && !word.starts_with('-');
+    vague_password(previous, word).filter(|_| is_value)
+}
+
+/// Converts a name to a valid variable name in upper case.
+fn identifier(name: &str) -> String {
+    let convert = |c: char| if c.is_ascii_alphanumeric() { c.to_ascii_uppercase() } else { '_' };
+    let prefix = name.starts_with(|c: char| c.is_ascii_digit()).then_some('_');
+    prefix.into_iter().chain(name.chars().map(convert)).collect()
+}

@@ -1,0 +1,48 @@
+//! The record of what the report of a stack reads.
+
+use std::path::PathBuf;
+use std::sync::{Arc, Mutex};
+
+use swarm_plan_core::stack::Stack;
+use swarm_plan_lint::analysis::{DeployContext, PreparationDepth, prepare};
+
+use crate::deploy::footprint::LoadedStack;
+use crate::deploy::{DeployInputs, StackDeploy, Workspace};
+use crate::repository::disk::{AccessRecord, RecordingFiles};
+
+/// What preparing a stack asks of its tree. Rules read no files, so its findings depend on no others, except
+/// through its settings, its inventory and its neighbors.
+pub struct StackReads {
+    pub record: AccessRecord,
+    /// `None` if the stack cannot be read.
+    pub stack: Option<(DeployInputs, Stack)>,
+}
+
+impl StackReads {
+    /// Prepares a stack as its report does. The memory of the workspace must not have it yet.
+    pub fn of(deploy: &StackDeploy, workspace: &Workspace) -> Self {
+        let files = Arc::new(RecordingFiles::new(Arc::clone(&workspace.files)));
+
+        let loaded =
+            LoadedStack::read(deploy.without_lookups(), &workspace.with_files(files.clone()))
+                .inspect_err(|error| error.log("the list of a stack's inputs is incomplete"))
+                .ok();
+        let stack = loaded.map(|LoadedStack { inputs, mut sources, stack }| {
+            let stack = Mutex::new(Some(stack));
+            let depth = PreparationDepth::Surroundings;
+            let context = DeployContext { loaded: Some(&stack), depth, ..inputs.context() };
+            let stack = prepare(&mut sources, context).stack;
+            (inputs, stack)
+        });
+        Self { record: files.take_record(), stack }
+    }
+}
+
+impl StackDeploy {
+    /// Returns the files that say how the stack is judged: its settings, policies, inventory and baseline.
+    pub(crate) fn configuration_files(&self) -> impl Iterator<Item = PathBuf> {
+        let settings = self.options.settings.iter();
+        let read = settings.flat_map(|it| it.sources.all().map(|(_, file)| it.path(&file.name)));
+        read.chain(self.swarm.nodes.clone()).chain(self.options.baseline.clone())
+    }
+}

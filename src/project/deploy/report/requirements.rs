@@ -1,0 +1,121 @@
+//! Finds the entries of `min-available` that match no service. No single stack can tell, since all share the settings.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::value::namespace::Namespace;
+use swarm_plan_lint::analysis::partial::finding_in_file;
+use swarm_plan_lint::analysis::settings::Levels;
+use swarm_plan_lint::rules;
+use swarm_plan_lint::rules::framework::finding::Finding;
+
+use crate::deploy::footprint::LoadedStack;
+use crate::deploy::report::{RepositoryReport, StacksToCheck};
+use crate::deploy::{StackDeploy, Workspace, relativize_path};
+use crate::repository::discovery::SettingsFile;
+
+/// An entry of `min-available` that applies to nothing.
+pub struct UnmatchedRequirement<'a> {
+    pub settings: &'a SettingsFile,
+    pub key: &'a str,
+    /// The location of the key in the settings.
+    span: Span,
+    /// The severities of a stack that has these settings.
+    levels: &'a Levels,
+}
+
+impl UnmatchedRequirement<'_> {
+    /// Returns the one-based line of the key in the settings.
+    pub fn line(&self) -> usize {
+        self.settings.sources.get(self.span.source).line_of(self.span.start()) + 1
+    }
+
+    /// Returns the warning about it, unless its rule is off. Adds the settings to the sources.
+    pub fn finding(&self, sources: &mut Sources) -> Option<Finding> {
+        let name = relativize_path(self.settings.path.clone()).display().to_string();
+        let source = sources.add(name, self.settings.sources.get(self.span.source).text.as_str());
+        let span = Span::new(source, self.span.start(), self.span.end());
+        finding_in_file(rules::unmatched_requirement(self.key, span), sources, self.levels)
+    }
+}
+
+/// Returns the entries in the settings of the `chosen` stacks that match no service of those or of the `others`.
+pub fn unmatched<'a>(
+    chosen: &'a [StackDeploy],
+    others: &[StackDeploy],
+    workspace: &Workspace,
+) -> Vec<UnmatchedRequirement<'a>> {
+    let mut entries = Vec::new();
+    let mut seen = BTreeSet::new();
+    for deploy in chosen {
+        let Some(settings) = deploy.options.settings.as_deref() else { continue };
+        if seen.insert(&settings.path) {
+            let keys = settings.settings.plan.required_services.iter();
+            entries.extend(keys.map(|key| UnmatchedRequirement {
+                settings,
+                key: &key.value,
+                span: key.span(),
+                levels: &deploy.options.levels,
+            }));
+        }
+    }
+    if entries.is_empty() {
+        return entries;
+    }
+
+    let names: Option<Vec<_>> =
+        chosen.iter().chain(others).map(|it| service_names(it, workspace)).collect();
+    let Some(names) = names else { return Vec::new() };
+    entries.retain(|entry| !names.iter().any(|it| it.contains(entry.key)));
+    entries
+}
+
+/// Returns the keys and full names of a stack's services, and those in its inventory. Returns `None` if some might be
+/// hidden, as by a syntax error, or because the stack was not found by searching the repository.
+fn service_names(deploy: &StackDeploy, workspace: &Workspace) -> Option<BTreeSet<String>> {
+    if !deploy.is_repeatable() || deploy.source.origin.is_none() {
+        return None;
+    }
+    // The check of the stack itself reports this error.
+    let LoadedStack { inputs, stack, .. } =
+        LoadedStack::read(deploy.without_lookups(), workspace).ok()?;
+    if stack.is_broken() || stack.unknown.partial.is_some() {
+        return None;
+    }
+
+    let keys = stack.services.iter().map(|it| &it.name.value);
+    let listed = inputs
+        .cluster
+        .iter()
+        .flat_map(|it| it.services.iter().flatten())
+        .map(|it| it.name.value.clone());
+    Some(
+        keys.flat_map(|it| [it.clone(), Namespace(&inputs.name).qualify(it)])
+            .chain(listed)
+            .collect(),
+    )
+}
+
+impl StacksToCheck {
+    /// Returns the entries in the settings of the chosen stacks that match no service of any stack.
+    pub(crate) fn unmatched_requirements(&self) -> Vec<UnmatchedRequirement<'_>> {
+        unmatched(&self.chosen, &self.others, &self.workspace)
+    }
+
+    /// Adds a warning about each unmatched entry to the report of the first stack that has its settings.
+    pub fn report_unmatched_requirements(&self, report: &mut RepositoryReport) {
+        for entry in self.unmatched_requirements() {
+            let path = &entry.settings.path;
+            let has_settings = |index: usize| {
+                self.chosen[index].options.settings.as_ref().is_some_and(|it| it.path == *path)
+            };
+            let Some(stack) = report.stacks.iter_mut().find(|it| has_settings(it.index)) else {
+                continue;
+            };
+
+            let judged = entry.finding(&mut stack.sources);
+            stack.findings.extend(judged.map(|it| it.listed_under(&stack.label)));
+            report.settle(&self.baselines);
+        }
+    }
+}

@@ -1,0 +1,250 @@
+//! Which findings the real deploy might resolve, by supplying something that the repository does not show.
+//!
+//! Reports suggest `swarm-plan add` for these findings, and that command tries a setting for each kind.
+
+use std::path::Path;
+
+use swarm_plan_core::source::{Files, Sources};
+use swarm_plan_core::stack::unknown::Doubt;
+use swarm_plan_lint::behavior::message_format::is_misspelling;
+use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
+use swarm_plan_lint::rules::framework::assumption::Assumption;
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::framework::rule::{FailureScope, Group};
+use swarm_plan_lint::rules::{self, id};
+
+use crate::deploy::StackDeploy;
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::{
+    Completeness, DeployEvidence, Origin, looks_like_mark, suspected_marks, with_base,
+};
+use crate::repository::disk::Disk;
+
+/// What a deploy can add to the files that we check.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SuppliedInput {
+    /// The value of text such as `{{ tag }}`.
+    Placeholder,
+    /// A run of `compose config`, which honors `!reset`.
+    ComposeMerge,
+    Variable,
+    /// An env file, or the content of a config or secret.
+    File,
+    /// Another `-c`, with an image or a declaration.
+    StackFile,
+}
+
+impl SuppliedInput {
+    /// Returns the input whose absence would explain an error or a warning. There is none for a typo.
+    pub fn that_resolves(finding: &Finding, sources: &Sources) -> Option<Self> {
+        let rule = finding.rule;
+        if finding.severity < Severity::Warning {
+            return None;
+        }
+        if [id::UNSET_VARIABLE, id::REQUIRED_VARIABLE_MISSING].contains(&rule) {
+            return (!finding.cause.is_typo()).then_some(Self::Variable);
+        }
+        if !placeholder_patterns(finding, sources).is_empty() {
+            return Some(Self::Placeholder);
+        }
+
+        match rule {
+            _ if finding.has_spelling_fix() => None,
+            id::MERGE_TAG_IGNORED => Some(Self::ComposeMerge),
+            id::IMAGE_MISSING => Some(Self::StackFile),
+            _ if id::UNDECLARED_IN_SECTION.iter().any(|(it, _)| *it == rule) => {
+                Some(Self::StackFile)
+            }
+            _ => {
+                (id::ABSENT_FILES.contains(&rule) && !finding.cause.is_typo()).then_some(Self::File)
+            }
+        }
+    }
+
+    /// Whether `swarm-plan add` can still say that a deploy supplies this.
+    pub fn is_open_for(self, deploy: &StackDeploy) -> bool {
+        let source = &deploy.source;
+        if !matches!(source.origin, Some(Origin::Settings { .. })) {
+            return source.evidence != DeployEvidence::Deployed && self != Self::Variable;
+        }
+
+        // The command extends the lists of an entry, but keeps its other values.
+        match self {
+            Self::Placeholder | Self::File => true,
+            Self::ComposeMerge => source.method.tool.is_none(),
+            Self::Variable => source.listed_strict.is_none() && !source.unknown.variables,
+            Self::StackFile => false,
+        }
+    }
+
+    /// Returns that command. An override comes after its base.
+    pub fn add_command(self, deploy: &StackDeploy) -> SuggestedCommand {
+        let source = &deploy.source;
+        let name = source.name.as_deref().filter(|_| !deploy.is_name_inferred());
+        match &source.files[..] {
+            _ if matches!(source.origin, Some(Origin::Settings { .. })) => {
+                deploy.command_for_entry().arguments(name)
+            }
+            // With placeholders, a file cannot be parsed, and only seems to lack images.
+            [file] if self != Self::Placeholder => {
+                let known = if self == Self::StackFile {
+                    Completeness::LacksPart
+                } else {
+                    Completeness::Unknown
+                };
+                SuggestedCommand::add_stack(with_base(&file.to_string_lossy(), known, &Disk), name)
+            }
+            files => SuggestedCommand::add_stack(files, name),
+        }
+    }
+}
+
+impl StackDeploy {
+    /// Returns the command that states the tool of a listed stack, if that would make an error of one of its `findings`.
+    pub fn command_to_raise<'f>(
+        &self,
+        mut findings: impl Iterator<Item = &'f Finding>,
+    ) -> Option<SuggestedCommand> {
+        let source = &self.source;
+        let doubt = source.unknown.doubt.as_ref().map(Doubt::reason);
+        let is_doubt = |assumption: &Assumption| match assumption {
+            Assumption::NotRepairedBy(_) => true,
+            Assumption::WholeStack { reason, .. } => Some(reason) == doubt.as_ref(),
+            _ => false,
+        };
+        // A finding records these assumptions only if they have lowered it.
+        let is_lowered = |finding: &Finding| {
+            finding.severity == Severity::Warning && finding.assumptions.iter().any(is_doubt)
+        };
+
+        (source.is_settled_by_tool && findings.any(is_lowered)).then(|| {
+            let command = self.command_for_entry();
+            command.option("--deployed-with", source.method.tool().name()).arguments(&source.name)
+        })
+    }
+
+    /// Returns the start of a `swarm-plan add` for the entry of a listed stack. Its env files tell it from the entry of
+    /// another environment.
+    fn command_for_entry(&self) -> SuggestedCommand {
+        let command = SuggestedCommand::local("swarm-plan add").stack_files(&self.source.files);
+        command.env_files(&self.source.env_files)
+    }
+}
+
+/// Returns narrow patterns for the setting `placeholders`, for the text that an error touches.
+pub fn placeholder_patterns(finding: &Finding, sources: &Sources) -> Vec<String> {
+    if finding.severity < Severity::Error && !rules::is_refusal(finding.rule, Severity::Error) {
+        return Vec::new();
+    }
+
+    let text = &sources.get(finding.span.source).text;
+    let Some(value) = text.get(finding.span.range()) else { return Vec::new() };
+    let start = text[..finding.span.start()].rfind('\n').map_or(0, |it| it + 1);
+    let line = text[start..].lines().next().unwrap_or_default();
+    let line = line.split(" #").next().unwrap_or_default();
+
+    let expressions = suspected_marks(line).into_iter().filter(|it| it.starts_with("{{"));
+    let mut patterns: Vec<_> = expressions.filter_map(expression_pattern).collect();
+    for (open, close) in [("<%", "%>"), ("((", "))")] {
+        // `$((1 + 2))` belongs to a shell.
+        if line
+            .split_once(open)
+            .is_some_and(|(before, rest)| !before.ends_with('$') && rest.contains(close))
+        {
+            patterns.push(format!("{open}...{close}"));
+        }
+    }
+    if patterns.is_empty()
+        && id::INVALID_NUMBERS.contains(&finding.rule)
+        && expects_number(finding.rule, line)
+    {
+        let words = value.split([':', '/', '"', '\'']);
+        let names = words.filter(|it| looks_like_mark(it) && !it.starts_with(char::is_numeric));
+        patterns.extend(names.filter(|it| !it.contains(['$', '{', ' '])).map(str::to_owned));
+    }
+    patterns
+}
+
+/// Returns the words in upper case that an error touches, such as `ADMIN_LOGIN_HERE`, for a stack that a program is known
+/// to rewrite. A word that resembles a valid value, as `START_FIRST` does, is more likely a mistake.
+pub fn uppercase_markers(finding: &Finding, sources: &Sources) -> Vec<String> {
+    // With `rewritten-by`, the errors with which Docker rejects a stack have become warnings.
+    let is_error = finding.severity == Severity::Error
+        || finding.stops == FailureScope::Deploy
+        || rules::is_refusal(finding.rule, Severity::Error);
+    // A password can be in upper case too, and must not be copied to the settings.
+    let is_about_secret = rules::definition(finding.rule).group == Group::Secrets;
+    let text = &sources.get(finding.span.source).text;
+    let touched = text.get(finding.span.range()).unwrap_or_default();
+    if !is_error || is_about_secret || finding.cause.is_typo() || touched.contains('\n') {
+        return Vec::new();
+    }
+
+    let before = &text[..finding.span.start()];
+    let line_start = before.rsplit('\n').next().unwrap_or_default();
+    if line_start.contains("cap_") {
+        return Vec::new();
+    }
+
+    let mut markers = Vec::new();
+    let mut start = 0;
+    for word in touched.split(|it: char| !it.is_ascii_alphanumeric() && it != '_') {
+        let (before, after) = (&touched[..start], &touched[start + word.len()..]);
+        start += word.len() + after.chars().next().map_or(0, char::len_utf8);
+
+        let is_variable = before.ends_with('$') || before.ends_with("${") || after.starts_with('=');
+        if looks_like_mark(word) && !is_variable && !resembles_valid_value(word) {
+            markers.push(word.to_owned());
+        }
+    }
+    markers
+}
+
+/// Whether a word in upper case is a number, a signal, or a keyword of a stack file or a part of one.
+fn resembles_valid_value(word: &str) -> bool {
+    const KEYWORDS: &str = "always any bind cluster cmd continue dnsrr failure false first global global_job host \
+        ingress job manager none npipe on_failure overlay pause replicated replicated_job rollback sctp shell start \
+        start_first stop stop_first tmpfs true unless_stopped volume worker";
+
+    let lowercase = word.to_lowercase();
+    word.starts_with(char::is_numeric)
+        || (word.starts_with("SIG") && !word.contains('_'))
+        || KEYWORDS.split_whitespace().any(|it| it == lowercase || is_misspelling(it, &lowercase))
+}
+
+/// A value of the wrong type can also be `cap_add: NET_ADMIN`, which needs a list.
+fn expects_number(rule: &str, line: &str) -> bool {
+    const KEYS: [&str; 9] = [
+        "replicas",
+        "published",
+        "target",
+        "parallelism",
+        "retries",
+        "max_",
+        "pids",
+        "soft",
+        "hard",
+    ];
+    rule != id::WRONG_TYPE || KEYS.iter().any(|it| line.contains(it))
+}
+
+/// Returns `{{domain}}` as it is, and `{{ vault:...}}` for `{{ vault:shop/key }}`, whose rest could have a password.
+fn expression_pattern(mark: &str) -> Option<String> {
+    let name = mark.trim_start_matches(['{', '-', ' ', '.']);
+    let rest = name.trim_start_matches(|it: char| it.is_alphanumeric() || it == '_');
+    if rest.len() == name.len() {
+        return None;
+    }
+    if rest.trim_start() == "}}" {
+        return Some(mark.to_owned());
+    }
+    let end = mark.len() - rest.trim_start_matches(':').len();
+    Some(format!("{}...}}}}", &mark[..end]))
+}
+
+/// Whether an absent file probably has a wrong path, because another of the `files` below `root` has its name.
+pub fn is_misplaced(absent: &Path, root: &Path, files: &[String]) -> bool {
+    let is_namesake = |file: &&String| absent.file_name().is_some_and(|it| it == path::name(file));
+    files.iter().filter(is_namesake).any(|it| root.join(it) != absent) && !Disk.is_ignored(absent)
+}

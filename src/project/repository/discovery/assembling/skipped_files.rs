@@ -1,0 +1,56 @@
+//! The files that a project does not check. `check`, `diff` and `init` share this list.
+
+use swarm_plan_lint::analysis::not_checked::GapWeight;
+
+use crate::repository::discovery::base::stack_definition::{ExcludedStackFile, Reason};
+use crate::repository::discovery::project::Project;
+
+/// A file that resembles a stack file, but belongs to no stack.
+#[derive(Clone, Debug)]
+pub struct SkippedFile {
+    pub path: String,
+    pub reason: Reason,
+    /// How likely a deploy is to use it.
+    pub weight: GapWeight,
+    /// Whether it looks like a stack, whatever its path suggests. This is false for an excluded file or a local twin.
+    pub has_swarm_keys: bool,
+    /// Whether it might be a stack that the list of `discover = false` lacks.
+    pub is_unlisted: bool,
+    /// Whether it builds and runs the services of the stack beside it, for development.
+    pub is_local_twin: bool,
+}
+
+impl SkippedFile {
+    /// Whether a deploy might use it, so that the effect of changing it is unknown.
+    pub fn may_be_deployed(&self) -> bool {
+        self.weight != GapWeight::Minor
+    }
+}
+
+impl Project {
+    /// Returns the skipped files, with paths relative to the root.
+    pub fn skipped(&self) -> impl Iterator<Item = SkippedFile> {
+        // The only stack of a repository can have a misleading path, such as `tests/servers/reports.yml`.
+        let has_no_stack = self.stacks.is_empty() && self.is_whole();
+
+        self.left_out.iter().map(move |ExcludedStackFile { path, reason }| {
+            let is_local_twin = self.local_twins.contains(path);
+            let is_ruled_out = *reason == Reason::Excluded || is_local_twin;
+            let has_swarm_keys = !is_ruled_out && self.with_swarm_keys.contains(path);
+            let weight = match self.possibly_deployed.get(path) {
+                Some(weight) if !is_ruled_out => *weight,
+                _ if has_swarm_keys && has_no_stack => GapWeight::Usual,
+                _ => GapWeight::Minor,
+            };
+            let is_unlisted = weight != GapWeight::Minor && self.declarations.are_complete_at(path);
+            SkippedFile {
+                path: path.clone(),
+                reason: reason.clone(),
+                weight,
+                has_swarm_keys,
+                is_unlisted,
+                is_local_twin,
+            }
+        })
+    }
+}

@@ -1,0 +1,95 @@
+//! Finds the command of a `[[stacks]]` entry if discovery has misread which files that command deploys.
+//!
+//! The command still shows the variables, the flags and the steps that fill placeholders. It gets the files of the entry
+//! here, so that the later stages work out those facts as for any other stack.
+
+use rustc_hash::FxHashMap;
+use swarm_plan_lint::deploy_tools::Tool;
+
+use crate::repository::discovery::base::deploy_facts::DeployEvidence;
+use crate::repository::discovery::base::placeholder;
+use crate::repository::discovery::base::stack_definition::Origin;
+use crate::repository::discovery::choosing::entry_matching::contradicts;
+use crate::repository::discovery::interpreting::script_facts::{DeployCommand, ScriptFacts};
+use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
+use crate::repository::discovery::resolving::deploy_gap::DeployGap;
+use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
+use crate::repository::discovery::resolving::resolve;
+use crate::repository::discovery::resolving::unread_steps::UnreadSteps;
+
+/// The results of interpreting the scripts.
+pub(crate) struct KnownCommands<'a, 't> {
+    pub(crate) world: &'a DiscoveryFiles<'t>,
+    pub facts: &'a ScriptFacts,
+    pub steps: &'a UnreadSteps<'a>,
+    /// The commands whose files were not found.
+    pub(crate) unresolved: &'a [&'a DeployCommand],
+    pub gaps: &'a [DeployGap],
+}
+
+impl KnownCommands<'_, '_> {
+    /// Returns a deploy for each of the `entries` that has a command, although none of the `stacks` has its files.
+    pub(crate) fn deploys_of(
+        &self,
+        entries: &[DiscoveredStack],
+        stacks: &[DiscoveredStack],
+    ) -> Vec<DiscoveredStack> {
+        let mut by_first_file: FxHashMap<&String, Vec<&DiscoveredStack>> = FxHashMap::default();
+        for found in stacks.iter().filter(|it| it.stack.from != Origin::Look) {
+            by_first_file.entry(&found.stack.files[0]).or_default().push(found);
+        }
+
+        let mut deploys = Vec::new();
+        for entry in entries.iter().filter(|it| !it.stack.files.is_empty()) {
+            let files = &entry.stack.files;
+            let related = files.iter().filter_map(|it| by_first_file.get(it)).flatten().copied();
+            let related: Vec<_> = related
+                .filter(|it| it.stack.name.is_none() || it.stack.name == entry.stack.name)
+                .filter(|it| it.stack.files.iter().all(|file| files.contains(file)))
+                .collect();
+            if related.iter().any(|it| it.stack.files == *files) {
+                continue;
+            }
+
+            let lost = self.unresolved.iter().filter(|it| self.is_command_of(entry, it));
+            let lost = lost.map(|command| {
+                let mut deploy =
+                    resolve::with_files(self.world, self.facts, self.steps, command, files);
+                // The owner has said what gets the files. That the steps of this command do is only a guess.
+                if entry.states_tool() {
+                    deploy.facts.unknown.steps.clear();
+                }
+                deploy.facts.has_guessed_steps = !deploy.facts.unknown.steps.is_empty();
+                deploy
+            });
+            let deployed =
+                related.into_iter().filter(|it| it.facts.evidence == DeployEvidence::Deployed);
+            let found =
+                deployed.cloned().chain(lost).find(|it| !contradicts(self.world.tree, entry, it));
+            deploys.extend(found.map(|it| with_files_of(entry, it)));
+        }
+        deploys
+    }
+
+    /// Whether a command has the name of an entry, or has no known name and makes its input from a file of the entry.
+    fn is_command_of(&self, entry: &DiscoveredStack, command: &DeployCommand) -> bool {
+        if let Some(name) = command.name.as_deref().and_then(placeholder::settled) {
+            return entry.stack.name.as_deref() == Some(&name);
+        }
+        let mut own_gaps =
+            self.gaps.iter().filter(|it| it.script == command.path && it.line == command.line);
+        own_gaps.any(|gap| entry.stack.files.iter().any(|it| gap.reads.contains(it)))
+    }
+}
+
+fn with_files_of(entry: &DiscoveredStack, mut deploy: DiscoveredStack) -> DiscoveredStack {
+    deploy.stack.name.clone_from(&entry.stack.name);
+    deploy.stack.files.clone_from(&entry.stack.files);
+    // The entry has all files. We have misread the command, so we don't blame it for the variables that it seems to lack.
+    deploy.facts.unknown.partial = None;
+    deploy.facts.method.lost_variables.clear();
+    deploy.commands.clear();
+    // Nor do we know that Docker gets the files as they are.
+    deploy.facts.method.tool.take_if(|it| *it == Tool::Docker);
+    deploy
+}

@@ -1,0 +1,156 @@
+//! Decides for which stacks it is not known what Docker really gets.
+
+use swarm_plan_core::stack::unknown::Doubt;
+use swarm_plan_lint::analysis::not_checked::{GapWeight, UnreadFilePart};
+
+use crate::repository::discovery::base::deploy_facts::DeployEvidence;
+use crate::repository::discovery::base::route::DeployRoute;
+use crate::repository::discovery::base::stack_definition::Origin;
+use crate::repository::discovery::base::{path, placeholder};
+use crate::repository::discovery::interpreting::script_facts::{DeployCommand, StackFileArgument};
+use crate::repository::discovery::resolving::deploy_gap::DeployGap;
+use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
+use crate::repository::discovery::resolving::resolve::is_arbitrary;
+use crate::repository::discovery::resolving::unfollowed_commands::{UnfollowedCommands, may_name};
+
+/// The endings of programs of which only the deploy command is read. The strings of a `package.json` or a
+/// `Jenkinsfile` are whole steps instead.
+const PROGRAMS: [&str; 12] =
+    ["cjs", "cs", "exs", "go", "js", "mjs", "php", "pl", "py", "rake", "rb", "ts"];
+
+/// Records for each stack why Docker might get something other than the files that are checked. For example, if
+/// `deploy.sh` deploys an `out.yml` of unknown origin, that may be an edited version of a guessed `stack.yml`. If
+/// the command clearly belongs to that stack, its `--prune` applies too.
+///
+/// `gaps` say which files the `unfollowed` commands read. A command can be reached in several ways, and is in
+/// `given_up` only if none leads to a file.
+pub(crate) fn record(
+    unfollowed: &UnfollowedCommands,
+    gaps: &[DeployGap],
+    given_up: &[UnreadFilePart],
+    stacks: &mut [DiscoveredStack],
+) {
+    // Nothing is known about what the command deploys: no way to it leads to a stack file, and its gaps name no file of
+    // the repository, such as a template, from which its input is made.
+    let lacks_source = |command: &DeployCommand| {
+        let is_given_up =
+            given_up.iter().any(|it| it.path == command.path && it.line == Some(command.line));
+        let mut its_gaps =
+            gaps.iter().filter(|it| it.script == command.path && it.line == command.line);
+        is_given_up && its_gaps.all(|it| it.reads.is_empty())
+    };
+    // A command that deploys a file of unknown origin might deploy a processed version of any guessed stack. That
+    // is not so for `-c "$1"`, which passes a file on as it is.
+    let mut without_source = unfollowed.commands.to_vec();
+    without_source.retain(|it| !passes_any_file(it) && lacks_source(it));
+    let without_source = UnfollowedCommands {
+        commands: &without_source,
+        entries_by_files: unfollowed.entries_by_files.clone(),
+    };
+
+    // Other commands seem to name a stack's file, but deploy something else: the `ready/shop.yml` that a program makes
+    // from `stacks/shop.yml`, or a `stack.yml` that is first generated again from `stack.yml.in`.
+    let command_near = |files: &[String]| {
+        let file = files.first()?;
+        let gap = gaps.iter().find(|it| it.reads.contains(file))?;
+        let mut commands = unfollowed
+            .that_might_deploy(files)
+            .filter(|it| it.path == gap.script && it.line == gap.line);
+        commands.find(|it| it.paths().any(|deployed| path::name(deployed) == path::name(file)))
+    };
+
+    for DiscoveredStack { stack, facts, .. } in stacks {
+        facts.unknown.doubt = match (&stack.from, facts.evidence) {
+            // No command names these files (`Origin::Look`). With several, as for `stack.yml` and `stack.prod.yml`,
+            // even their combination is a guess.
+            (Origin::Look, DeployEvidence::Resembles) if stack.files.len() > 1 => {
+                Some(Doubt::GuessedMerge)
+            }
+            // A single guessed file is in doubt only if there is such a command.
+            (Origin::Look, DeployEvidence::Resembles) => {
+                let near = command_near(&stack.files);
+                // With `--prune`, a renamed service can take over the ports of the old one.
+                if near.is_some_and(|it| it.method.flags().prune == Some(true)) {
+                    facts.method.flags.prune = Some(true);
+                }
+                match near {
+                    Some(command) => Some(Doubt::GeneratedCopy(command.path.clone())),
+                    None => without_source
+                        .that_might_deploy(&stack.files)
+                        .next()
+                        .map(|it| Doubt::UnfollowedDeploy(it.path.clone())),
+                }
+            }
+            // Of a program such as `deploy.py`, only the deploy command is read, so the rest might edit the files.
+            // But if a script deploys them too, Docker gets them as they are.
+            (Origin::Deployed { path, .. }, _)
+                if is_program(path) && facts.routes.iter().all(starts_in_program) =>
+            {
+                Some(Doubt::UnfollowedDeploy(path.clone()))
+            }
+            // `resolve` has recorded one for a template whose rendering it could not follow.
+            _ => facts.unknown.doubt.take(),
+        };
+    }
+}
+
+/// Marks the commands among `given_up` that deploy a stack which is not checked. The others probably deploy one of the
+/// `stacks` or of the `entries` in the settings, in a way that could not be followed.
+pub(crate) fn weigh_lost_commands(
+    unresolved: &[&DeployCommand],
+    gaps: &[DeployGap],
+    stacks: &[DiscoveredStack],
+    entries: &[DiscoveredStack],
+    given_up: &mut [UnreadFilePart],
+) {
+    for part in given_up {
+        let is_here = |path: &str, line| part.path == path && part.line == Some(line);
+        let reads: Vec<_> = gaps
+            .iter()
+            .filter(|it| is_here(&it.script, it.line))
+            .flat_map(|it| &it.reads)
+            .collect();
+        let is_covered = |command: &DeployCommand| {
+            stacks.iter().any(|it| {
+                it.stack.files.iter().any(|file| reads.contains(&file)) || might_deploy(command, it)
+            }) || entries.iter().any(|it| may_name(command, it))
+        };
+
+        let commands: Vec<_> = unresolved.iter().filter(|it| is_here(&it.path, it.line)).collect();
+        if !commands.is_empty() && !commands.iter().any(|it| is_covered(it)) {
+            part.weight = GapWeight::Stack;
+        }
+    }
+}
+
+/// Whether a command whose file was not found might deploy a stack that was `found` in another way.
+fn might_deploy(command: &DeployCommand, found: &DiscoveredStack) -> bool {
+    let DiscoveredStack { stack, facts, .. } = found;
+    let name = command.name.as_deref().and_then(placeholder::settled);
+    if let Some((deployed, own)) = name.as_deref().zip(stack.name.as_deref()) {
+        return deployed == own;
+    }
+
+    let has_own_command = facts.evidence == DeployEvidence::Deployed && !facts.routes.is_empty();
+    let fits_path = |deployed: &str| {
+        let file_name = path::name(deployed);
+        !placeholder::is_known(file_name)
+            || stack.files.iter().any(|it| path::name(it) == file_name)
+    };
+    (name.is_none() && passes_any_file(command))
+        || (!has_own_command && command.paths().all(|it| fits_path(it)))
+}
+
+fn is_program(file: &str) -> bool {
+    file.rsplit_once('.').is_some_and(|(_, ending)| PROGRAMS.contains(&ending))
+}
+
+fn starts_in_program(route: &DeployRoute) -> bool {
+    route.run.rsplit_once(':').is_some_and(|(file, _)| is_program(file))
+}
+
+/// Whether a script gives Docker whichever file its caller names, as with `-c "$1"`.
+fn passes_any_file(command: &DeployCommand) -> bool {
+    let is_argument = |wanted: &StackFileArgument| matches!(wanted, StackFileArgument::File(it) if is_arbitrary(&it.path));
+    !is_program(&command.path) && !command.files.is_empty() && command.files.iter().all(is_argument)
+}

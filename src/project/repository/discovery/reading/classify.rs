@@ -1,0 +1,282 @@
+//! Reads and classifies the files that are relevant to discovery, on several threads.
+
+use std::collections::BTreeMap;
+use std::ffi::OsString;
+use std::path::PathBuf;
+use std::sync::{Arc, LazyLock, Mutex, PoisonError};
+
+use memchr::memmem;
+use rustc_hash::FxHashMap;
+use swarm_plan_core::parallel::in_parallel;
+use swarm_plan_lint::deploy_tools::{DOKPLOY_NETWORK, Tool};
+
+use crate::repository::discovery::base::purpose::PathPurposes;
+use crate::repository::discovery::base::script_format::{
+    ScriptFile, ScriptFormat, detect_script_format,
+};
+use crate::repository::discovery::base::stack_definition::{ExcludedStackFile, Reason};
+use crate::repository::discovery::base::tree::Tree;
+use crate::repository::discovery::base::{file_log, path};
+use crate::repository::discovery::reading::script_text::{
+    MAX_SCRIPT, mentions_build, mentions_deploy, read_script,
+};
+use crate::repository::discovery::reading::stack_file::{
+    StackFile, is_stack_template, may_be_template, resembles_stack,
+};
+use crate::repository::disk::discover;
+
+/// The number of files that make a thread worth starting.
+const MIN_FILES_PER_THREAD: usize = 200;
+
+#[derive(Debug, Default)]
+pub(crate) struct ClassifiedFiles {
+    pub stack_files: BTreeMap<String, StackFile>,
+    /// The texts of the stack files of ordinary size.
+    pub(crate) stack_texts: FxHashMap<String, Arc<str>>,
+    /// The files that mention a deploy, sorted by path.
+    pub scripts: Vec<ScriptFile>,
+    /// The files that do not mention a deploy but may call a script that does, or write one of its files.
+    pub(crate) possible_callers: Vec<ScriptFile>,
+    /// The files that are named like stack files but have no services, and the templates that are not named like YAML.
+    pub set_aside: Vec<ExcludedStackFile>,
+    /// The stack files whose content shows which tool deploys them.
+    pub tools: BTreeMap<String, Tool>,
+}
+
+/// Tells from a file's path, format and text whether a deploy tool or an action takes deploys from it. Only the readers
+/// of the next step know that.
+pub(crate) type ListsDeploys = fn(&str, ScriptFormat, &str) -> bool;
+
+/// Reads the relevant files of `tree`, and sorts them into stack files, scripts, and files that are skipped.
+///
+/// `needs_scripts` is false if the settings list all stacks. Files in other formats than YAML are then not read as
+/// scripts, and no script is kept. A *possible caller* is a script that has no relevant command itself, but may run one
+/// that has.
+pub(crate) fn read(
+    tree: &Tree,
+    needs_scripts: bool,
+    lists_deploys: ListsDeploys,
+) -> ClassifiedFiles {
+    let mut files = ClassifiedFiles::default();
+    let mut wanted: Vec<(&String, ScriptFormat)> = Vec::new();
+    for path in &tree.files {
+        match detect_script_format(path) {
+            Some(kind) if needs_scripts || kind == ScriptFormat::Yaml => {
+                file_log::reads(path);
+                wanted.push((path, kind));
+            }
+            Some(_) => {}
+            // A file of no known format can still be the template of a stack, which is listed as skipped.
+            None => files.set_aside.extend(template(tree, path)),
+        }
+    }
+
+    for (path, class) in classify_all(tree, &wanted, lists_deploys) {
+        match class {
+            FileClass::StackFile(summary, text) => {
+                if let Some(text) = text {
+                    files.tools.extend(deploy_tool(&text).map(|tool| (path.clone(), tool)));
+                    files.stack_texts.insert(path.clone(), text);
+                }
+                files.stack_files.insert(path, summary);
+            }
+            FileClass::Script(_) | FileClass::PossibleCaller(_) if !needs_scripts => {}
+            FileClass::Script(it) => files.scripts.push(it),
+            FileClass::PossibleCaller(it) => files.possible_callers.push(it),
+            FileClass::NoServices => {
+                files.set_aside.push(ExcludedStackFile { path, reason: Reason::NoServices });
+            }
+        }
+    }
+    files
+}
+
+/// Whether a file is YAML that neither has services nor mentions a deploy.
+pub(crate) fn is_unrelated_yaml(tree: &Tree, path: &str, lists_deploys: ListsDeploys) -> bool {
+    detect_script_format(path) == Some(ScriptFormat::Yaml)
+        && matches!(
+            classify(tree, path, ScriptFormat::Yaml, lists_deploys),
+            None | Some(FileClass::PossibleCaller(_))
+        )
+}
+
+/// Returns the path and the class of each relevant file, in the given order.
+fn classify_all(
+    tree: &Tree,
+    files: &[(&String, ScriptFormat)],
+    lists_deploys: ListsDeploys,
+) -> Vec<(String, FileClass)> {
+    let classify_part = |part: &[(&String, ScriptFormat)]| -> Vec<_> {
+        part.iter()
+            .filter_map(|&(path, kind)| {
+                classify(tree, path, kind, lists_deploys).map(|it| (path.clone(), it))
+            })
+            .collect()
+    };
+
+    let parts = files.chunks(MIN_FILES_PER_THREAD).collect();
+    in_parallel(parts, classify_part).into_iter().flatten().collect()
+}
+
+/// Returns a file of no known kind as skipped, if it is the template of a stack.
+fn template(tree: &Tree, path: &str) -> Option<ExcludedStackFile> {
+    let is_template = may_be_template(path)
+        && !PathPurposes::default().is_illustration(path)
+        && is_stack_template(path, &tree.text_to_guess(path)?);
+    is_template.then(|| ExcludedStackFile { path: path.to_owned(), reason: Reason::Template })
+}
+
+enum FileClass {
+    StackFile(StackFile, Option<Arc<str>>),
+    Script(ScriptFile),
+    PossibleCaller(ScriptFile),
+    NoServices,
+}
+
+/// Reads a file, and decides whether it is a stack file, a script, or a possible caller of another script. `kind` is
+/// the format that its name suggests. Returns `None` if it is unreadable, or has nothing to do with a deploy.
+fn classify(
+    tree: &Tree,
+    path: &str,
+    kind: ScriptFormat,
+    lists_deploys: ListsDeploys,
+) -> Option<FileClass> {
+    let kind_by_name = discover::kind_of(path::name(path).as_ref());
+    let is_called_stack = kind_by_name == Some(discover::Kind::Stack);
+
+    // A large file is read only if its name shows that it is a script, such as `deploy.sh` or `Makefile`, or a stack
+    // file, such as `compose.yml` (`kind_by_name`). Any file without an extension has the kind `Shell`, even a binary,
+    // so that kind alone is not enough.
+    let has_shell_ending = kind == ScriptFormat::Shell && path::name(path).contains('.');
+    let is_script = has_shell_ending || matches!(kind, ScriptFormat::Make | ScriptFormat::Just);
+    if !is_script && tree.texts.size(&tree.path(path)).is_ok_and(|it| it > MAX_SCRIPT as u64) {
+        return large_stack_file(tree, path, kind_by_name?)
+            .map(|it| FileClass::StackFile(it, None));
+    }
+
+    // YAML can be a stack file, or else a script such as a workflow or a playbook.
+    let text =
+        if kind == ScriptFormat::Yaml { tree.lossy_text(path) } else { read_script(tree, path) }?;
+    // A stack file in UTF-16 without a byte order mark is still a stack file. Checking it reports the encoding.
+    if kind == ScriptFormat::Yaml
+        && let Some(class) = as_stack_file(
+            tree,
+            path,
+            &text.replace('\0', ""),
+            kind_by_name.is_some(),
+            lists_deploys,
+        )
+    {
+        return Some(class);
+    }
+
+    let script = ScriptFile { path: path.to_owned(), kind, text };
+    // A script is relevant if it mentions a deploy, a build, Compose or `swarm join`. Without that, a file such as a
+    // workflow or a Makefile can still call one that does.
+    let is_relevant = has_relevant_command(&script, lists_deploys);
+    if !is_relevant && may_be_caller(&script, is_called_stack) {
+        Some(FileClass::PossibleCaller(script))
+    } else if is_called_stack && StackFile::is_meant(&script.text) {
+        // A file such as `stack.yml` that seems to have services could not be summarized above. Keep it as a stack
+        // file, even if it mentions a deploy, so that its mistakes are reported.
+        Some(FileClass::StackFile(StackFile::broken(), None))
+    } else if is_relevant {
+        Some(FileClass::Script(script))
+    } else {
+        // A file with a name such as `stack.yml` is reported as skipped, while any other is ignored.
+        is_called_stack.then_some(FileClass::NoServices)
+    }
+}
+
+/// Summarizes a large file. One that is `named` like a stack counts even if it cannot be read.
+fn large_stack_file(tree: &Tree, path: &str, named: discover::Kind) -> Option<StackFile> {
+    let summary = tree.text_to_guess(path).and_then(|text| StackFile::read(&text));
+    summary.or_else(|| (named == discover::Kind::Stack).then(StackFile::broken))
+}
+
+/// Classifies a YAML file that has services, even if a mistake hides them.
+fn as_stack_file(
+    tree: &Tree,
+    path: &str,
+    text: &str,
+    has_usual_name: bool,
+    lists_deploys: ListsDeploys,
+) -> Option<FileClass> {
+    if !tree.is_asked(path)
+        && let Some(skimmed) = StackFile::glance(text)
+    {
+        return Some(FileClass::StackFile(skimmed, Some(text.into())));
+    }
+    if let Some((stack_file, text)) = summary(tree.path(path), text) {
+        return Some(FileClass::StackFile(stack_file, Some(text)));
+    }
+
+    let looks_like_stack =
+        resembles_stack(path, text) || (has_usual_name && text.contains("deploy:"));
+    let is_broken = looks_like_stack
+        && !lists_deploys(path, ScriptFormat::Yaml, text)
+        && StackFile::hides_services(text);
+    is_broken.then(|| FileClass::StackFile(StackFile::broken(), None))
+}
+
+/// Whether a script mentions a deploy, a build, a node that joins, or Compose.
+///
+/// A file that Compose starts is not a stack, but one that it renders might be.
+fn has_relevant_command(
+    ScriptFile { path, kind, text }: &ScriptFile,
+    lists_deploys: ListsDeploys,
+) -> bool {
+    let has = |word: &str| memmem::find(text.as_bytes(), word.as_bytes()).is_some();
+    let can_build = matches!(kind, ScriptFormat::Shell | ScriptFormat::Make | ScriptFormat::Yaml);
+
+    let deploys = || mentions_deploy(text) || lists_deploys(path, *kind, text);
+    let builds = || can_build && mentions_build(text);
+    let joins_node = || *kind != ScriptFormat::Document && has("swarm join");
+    let runs_compose =
+        || !matches!(kind, ScriptFormat::Document | ScriptFormat::Data) && has("compose");
+
+    deploys() || builds() || joins_node() || runs_compose()
+}
+
+/// Whether a file might call a script that deploys, or write one of its files.
+fn may_be_caller(ScriptFile { path, kind, text }: &ScriptFile, is_called_stack: bool) -> bool {
+    match kind {
+        ScriptFormat::Yaml => {
+            let writes_file = text.contains(" dest:") || text.contains(" dest=");
+            path.starts_with('.') || (writes_file && !is_called_stack)
+        }
+        ScriptFormat::Document => path::name(path).to_lowercase().starts_with("readme"),
+        ScriptFormat::Shell | ScriptFormat::Make | ScriptFormat::Just => true,
+        ScriptFormat::Terraform | ScriptFormat::Code | ScriptFormat::Data => false,
+    }
+}
+
+/// The most stack files whose summaries are kept.
+const MAX_KEPT: usize = 10_000;
+
+/// Returns the summary and the text of the stack file at an absolute path. The next search, in another
+/// revision or after an edit, parses only the files that differ.
+fn summary(path: PathBuf, text: &str) -> Option<(StackFile, Arc<str>)> {
+    type Kept = FxHashMap<OsString, (StackFile, Arc<str>)>;
+    static KEPT: LazyLock<Mutex<Kept>> = LazyLock::new(Mutex::default);
+    let kept = || KEPT.lock().unwrap_or_else(PoisonError::into_inner);
+
+    if let Some(known) = kept().get(path.as_os_str()).filter(|(_, old)| **old == *text) {
+        return Some(known.clone());
+    }
+
+    let read = (StackFile::read(text)?, text.into());
+    let mut kept = kept();
+    if kept.len() >= MAX_KEPT {
+        kept.clear();
+    }
+    kept.insert(path.into(), read.clone());
+    Some(read)
+}
+
+/// Returns the deploy tool that the contents of a stack file suggest.
+fn deploy_tool(text: &str) -> Option<Tool> {
+    let is_comment = |at: usize| text[..at].rsplit('\n').next().is_some_and(|it| it.contains('#'));
+    let mut mentions = memmem::find_iter(text.as_bytes(), DOKPLOY_NETWORK).take(100);
+    mentions.any(|at| !is_comment(at)).then_some(Tool::Dokploy)
+}

@@ -1,0 +1,87 @@
+//! Reads scripts, translates their dialects, and searches them for signs of a deploy.
+
+use std::sync::LazyLock;
+
+use memchr::memmem;
+
+use crate::repository::discovery::base::tree::Tree;
+use crate::repository::discovery::reading::{batch, powershell};
+
+/// The maximum size of a script in bytes.
+pub(crate) const MAX_SCRIPT: usize = 1 << 20;
+
+/// The language of a script.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Dialect {
+    #[default]
+    Posix,
+    PowerShell,
+    Batch,
+}
+
+impl Dialect {
+    /// Returns the dialect for a file extension, the name of a shell, or the language of a code block.
+    pub(crate) fn from_name(name: &str) -> Self {
+        match name.to_ascii_lowercase().as_str() {
+            "ps1" | "pwsh" | "powershell" => Self::PowerShell,
+            "bat" | "cmd" | "batch" => Self::Batch,
+            _ => Self::Posix,
+        }
+    }
+
+    /// Translates a script into the POSIX shell. Each command stays on its line.
+    pub(crate) fn translate(self, script: String) -> String {
+        match self {
+            Self::Posix => script,
+            Self::PowerShell => powershell::translate(&script),
+            Self::Batch => batch::translate(&script),
+        }
+    }
+}
+
+/// Returns the text of a script or an env file, or `None` if it is binary or cannot be read.
+///
+/// The text has no byte order mark, and its lines end in LF. PowerShell and batch files are translated
+/// into the POSIX shell.
+pub(crate) fn read_script(tree: &Tree, path: &str) -> Option<String> {
+    let mut text = tree.lossy_text(path)?;
+    // Invalid bytes alone can be a comment in Latin-1, which a shell doesn't mind.
+    let is_binary = text.contains('\0') && text.contains(char::REPLACEMENT_CHARACTER);
+    if is_binary {
+        return None;
+    }
+    if text.contains('\r') {
+        text = text.replace("\r\n", "\n").replace('\r', "\n");
+    }
+
+    let extension = path.rsplit_once('.').map_or("", |(_, extension)| extension);
+    Some(Dialect::from_name(extension).translate(text))
+}
+
+/// Returns whether `text` contains `stack deploy`, possibly written as a list of words.
+pub fn mentions_deploy(text: &str) -> bool {
+    // Each line of a long script is searched, so the searchers are built once.
+    static WORDS: LazyLock<[memmem::Finder; 2]> =
+        LazyLock::new(|| ["stack", "docker deploy"].map(memmem::Finder::new));
+
+    let bytes = text.as_bytes();
+    let after = |at: usize| {
+        let rest = &bytes[at.min(bytes.len())..];
+        let gap = rest.iter().take(24).take_while(|it| !it.is_ascii_alphanumeric()).count();
+        gap > 0 && (rest[gap..].starts_with(b"deploy") || rest[gap..].starts_with(b"up"))
+    };
+    WORDS[0].find_iter(bytes).any(|at| after(at + 5)) || WORDS[1].find(bytes).is_some()
+}
+
+/// Whether a text has a command that builds or pushes an image, or creates a secret, a config, a network or a volume.
+pub(crate) fn mentions_build(text: &str) -> bool {
+    const DOCKER: &str = "docker ";
+    let starts = memchr::memmem::find_iter(text.as_bytes(), DOCKER);
+    let mut commands = starts.map(|at| &text[at + DOCKER.len()..]);
+    commands.any(|command| {
+        let command = command.trim_start_matches("image ");
+        ["build", "config create", "network create", "push", "secret create", "volume create"]
+            .iter()
+            .any(|word| command.starts_with(word))
+    })
+}

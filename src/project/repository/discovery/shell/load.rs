@@ -1,0 +1,583 @@
+//! The ways in which a deploy loads variables from files: `source`, `eval`, `export $(…)` and tools for env files.
+
+use swarm_plan_core::limit::Limit;
+use swarm_plan_core::shell::command::ShellCommand;
+use swarm_plan_core::shell::is_shell_identifier;
+use swarm_plan_core::stack::loader::Misreading;
+use swarm_plan_lint::deploy_tools::env_file;
+use swarm_plan_lint::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
+use swarm_plan_lint::deploy_tools::shell_file::{self, UnexpandedValue};
+
+use crate::repository::discovery::base::name_words::{environment, split_lowercase_words};
+use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::placeholder::{self, StringPart};
+use crate::repository::discovery::interpreting::programs::ProgramAction;
+use crate::repository::discovery::reading::file_matching::{DiscoveryFiles, PathMatch, has_glob};
+use crate::repository::discovery::reading::script_text::read_script;
+use crate::repository::discovery::script::budget::{COMMAND, ScriptBudget};
+use crate::repository::discovery::shell::environment::MAX_PATH;
+use crate::repository::discovery::shell::filter::{filtered, xargs};
+use crate::repository::discovery::shell::merge::distinct;
+use crate::repository::discovery::shell::output::ProgramOutput;
+use crate::repository::discovery::shell::run::{DEPTH, ShellInterpreter};
+use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
+
+/// The most absent files that a state remembers.
+const MAX_ABSENT_FILES: usize = 16;
+
+/// What a script does with the text that it has read from files.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum LoadedTextUse {
+    /// It runs it, as `eval "$(cat FILE)"` does.
+    Run,
+    /// It runs its words as one line, as `eval $(cat FILE)` does.
+    RunWords,
+    /// It exports each word, as `export $(cat FILE)` does.
+    Export,
+    /// It sets variables in a way that is not followed.
+    Unknown,
+}
+
+impl ShellInterpreter<'_, '_> {
+    /// Calls `load` with each file that a path can refer to, and returns all resulting states.
+    fn with_each_file(
+        &mut self,
+        mut state: ShellState,
+        path: &str,
+        exports: bool,
+        load: &dyn Fn(&mut Self, ShellState, &PathMatch) -> Vec<ShellState>,
+    ) -> Vec<ShellState> {
+        // The reader of a document fills in a blank such as `<folder>`, so it stands for no file in particular.
+        let has_blank = self.place.is_document && path.contains(&placeholder::unknown());
+        let mut found = if has_blank { Vec::new() } else { self.find(&state, path) };
+        found.retain(|it| !is_mistaken_for_env_file(path, &it.path));
+        if found.is_empty() {
+            if exports {
+                state.miss_env_file(path);
+            }
+            state.forget_literals();
+            return vec![state];
+        }
+
+        let all = self.facts.budget.cuts.take(Limit::EnvFiles, &found).flat_map(|file| {
+            let mut state = state.bound(&file.values, &self.facts.budget);
+            if found.len() > 1 && !state.choices.contains(&file.path) {
+                state.choices.push(file.path.clone());
+            }
+            load(self, state, file)
+        });
+        distinct(all.collect())
+    }
+
+    /// Exports the variables of a file as a tool such as `dotenv` does.
+    pub(super) fn env_file(&mut self, state: ShellState, path: &str) -> Vec<ShellState> {
+        self.with_each_file(state, path, true, &|runner, mut state, file| {
+            state.read_env_file(
+                runner.repository_files,
+                &file.path,
+                EnvFileSyntax::Dotenv,
+                &runner.facts.budget,
+            );
+            vec![state]
+        })
+    }
+
+    /// Interprets `source FILE`.
+    pub(super) fn source(&mut self, state: ShellState, path: &str) -> Vec<ShellState> {
+        if let [StringPart::Stream(number)] = placeholder::parts(path)[..] {
+            let output = self.streams.get(number).cloned().unwrap_or_default();
+            return self.load(state, &output, LoadedTextUse::Run);
+        }
+
+        let exports = state.exports_all;
+        self.with_each_file(state, path, exports, &|runner, state, found| {
+            let text = read_script(runner.repository_files.tree, &found.path).unwrap_or_default();
+            let file =
+                LoadedFile { keeps_cr: true, ..LoadedFile::new(&found.path, EnvFileSyntax::Shell) };
+            let is_env_file = !found.values.is_empty() || !is_library(&found.path);
+            runner.run_file(state, file, &text, is_env_file)
+        })
+    }
+
+    /// Interprets `text` as the content of a `file` that the script sources, as with `. ./prod.env`. Returns a state
+    /// for each possible path through it.
+    ///
+    /// `is_env_file` means that it holds settings, as opposed to being a library of functions. Its values are then
+    /// attributed to the file, and reports list it.
+    fn run_file(
+        &mut self,
+        mut state: ShellState,
+        mut file: LoadedFile,
+        text: &str,
+        is_env_file: bool,
+    ) -> Vec<ShellState> {
+        // Skip the file if it is nested too deeply, as when it sources itself, or if the work limit is reached. The
+        // cost is a rough estimate for parsing it, in copied bytes.
+        if self.depth >= DEPTH || !self.facts.budget.spend(COMMAND + 8 * text.len()) {
+            return vec![state];
+        }
+        // A file that SOPS has encrypted shows the names of its variables, but not their values.
+        if is_env_file && is_encrypted(text) {
+            state.doubt_assignments(text, state.exports_all);
+            return vec![state];
+        }
+
+        // Only the text before a syntax error is run. What the rest assigns becomes uncertain.
+        let (readable, unparsed) = text.split_at(first_syntax_error(text).unwrap_or(text.len()));
+        let parsed = self.facts.parsed.get(readable);
+        // Start tracking the variables that can affect the commands of this file.
+        parsed.mentions.add_to(&mut self.relevant);
+
+        // Whether the script has run `set -a` before it sources the file, so that each assignment is exported.
+        let exports = state.exports_all;
+        // A command that we can't follow, such as `eval "$(some-tool)"`, sets this flag. It is cleared for now, so that
+        // `run_sourced` can return the offset of the first such command in this file. An env file keeps that as its
+        // `unread_line`.
+        let had_unknown_variables = std::mem::take(&mut state.may_have_unknown_variables);
+        // A sourced file can find its own directory with `dirname "$BASH_SOURCE"`.
+        let outer_source = state.value("BASH_SOURCE");
+        state.variables.insert("BASH_SOURCE", &path::rooted(&file.path));
+
+        let outer_env_file =
+            std::mem::replace(&mut self.env_file, is_env_file.then(|| file.path.clone()));
+        let (mut states, unfollowed_offset) = self.run_sourced(state, &parsed.commands);
+        self.env_file = outer_env_file;
+        if is_env_file && let Some(at) = unfollowed_offset {
+            file.unread_line.get_or_insert_with(|| readable[..at].matches('\n').count() + 1);
+        }
+
+        // Return to the script that sourced the file. It continues on each path, even after a `return` or an `exit` in
+        // the file.
+        for state in &mut states {
+            state.flow = ShellFlow::On;
+            state.may_have_unknown_variables |= had_unknown_variables;
+            state.variables.insert("BASH_SOURCE", &outer_source);
+
+            // Our parser skips a misplaced word, such as a stray `done`, and goes on. A real shell may stop there, so
+            // the values that are assigned from that line on are not certain.
+            if is_env_file && let Some(at) = parsed.skipped {
+                let start = readable[..at].rfind('\n').unwrap_or_default();
+                state.forget_literals_in(&readable[start..]);
+            }
+            // The variables after the syntax error get unknown values. They count as exported after `set -a`, or if
+            // that part has any `export`.
+            state.doubt_assignments(unparsed, exports || unparsed.contains("export "));
+            // The file as a whole counts as exported only after `set -a`. Otherwise, each line decides for its
+            // variable.
+            let is_in_environment = is_env_file && exports && !text.is_empty();
+            state.note_file(file.clone(), is_in_environment);
+        }
+        distinct(states)
+    }
+
+    /// Runs the commands of a sourced file. Also returns the offset of the first after which any variable may be set.
+    fn run_sourced(
+        &mut self,
+        state: ShellState,
+        commands: &[ShellCommand],
+    ) -> (Vec<ShellState>, Option<usize>) {
+        self.depth += 1;
+        self.inner += 1;
+
+        let mut states = vec![state];
+        let mut unread_at = None;
+        for command in commands {
+            states = self.run_commands(states, std::slice::from_ref(command));
+            if let ShellCommand::Simple(simple) = command
+                && states.iter().any(|it| it.may_have_unknown_variables)
+            {
+                unread_at.get_or_insert(simple.at);
+            }
+        }
+
+        self.depth -= 1;
+        self.inner -= 1;
+        (states, unread_at)
+    }
+
+    /// Returns the output that a word stands for, if it is a command substitution that reads files.
+    pub(super) fn output_in(&self, state: &ShellState, word: &str) -> Option<ProgramOutput> {
+        let parts = if placeholder::is_known(word) { Vec::new() } else { placeholder::parts(word) };
+        let [StringPart::Content(path) | StringPart::Excerpt(path), ..] = parts[..] else {
+            return None;
+        };
+        Some(self.substitutions.get(word).cloned().unwrap_or_else(|| {
+            let mut output =
+                ProgramOutput { sources: vec![state.source(path)], ..ProgramOutput::default() };
+            // Another script has read the file, with filters that are not known here.
+            output.processing.filters.push(Vec::new());
+            output
+        }))
+    }
+
+    /// Sets the variables in the output of a command that reads files.
+    ///
+    /// For example, `export $(grep -v '^#' .env | xargs)` has the source `.env` and two filters. `usage` says
+    /// whether the shell exports the resulting words or runs them as commands.
+    pub(super) fn load(
+        &mut self,
+        mut state: ShellState,
+        output: &ProgramOutput,
+        usage: LoadedTextUse,
+    ) -> Vec<ShellState> {
+        let is_exported = usage == LoadedTextUse::Export || state.exports_all;
+
+        // A pattern such as the `^#.*` of `grep` can look like a path, and so be among the sources. Leave those out.
+        let paths = output.sources.iter().map(|it| &it.path);
+        let paths: Vec<_> =
+            paths.filter(|it| !it.contains(['^', '#', '\\', '$', '=', '['])).collect();
+        if paths.is_empty() {
+            // Output from an unknown source can set any variable.
+            state.others |= is_exported;
+            state.forget_literals();
+        }
+
+        let load = |runner: &mut Self, state: ShellState, found: &PathMatch| {
+            runner.load_file(state, &found.path, &output.processing.filters, &paths, usage)
+        };
+        // A path such as `$STAGE.env` can mean several files, each of which gives a state of its own.
+        let mut states = vec![state];
+        for path in self.facts.budget.cuts.take(Limit::EnvFiles, &paths) {
+            for path in self.expanded_glob(&states, path) {
+                let next = states
+                    .into_iter()
+                    .flat_map(|it| self.with_each_file(it, &path, is_exported, &load));
+                states = distinct(next.collect());
+            }
+        }
+        states
+    }
+
+    /// Returns the files that a glob matches, or else the path itself. A glob stands for all its files, and not for one of them.
+    fn expanded_glob(&self, states: &[ShellState], path: &str) -> Vec<String> {
+        let files = match states.first() {
+            Some(state) if has_glob(path) && placeholder::is_known(path) => self.glob(state, path),
+            _ => Vec::new(),
+        };
+        if files.is_empty() { vec![path.to_owned()] } else { files }
+    }
+
+    /// Sets the variables that the pipeline of `filters` prints for the env file at `path`, as in
+    /// `export $(grep -v '^#' .env)`. Returns a state for each possible result.
+    ///
+    /// Each filter is a program with its arguments. `paths` are the files that the pipeline reads, which are left out
+    /// of those arguments. `usage` says what the shell does with the output.
+    fn load_file(
+        &mut self,
+        mut state: ShellState,
+        path: &str,
+        filters: &[Vec<String>],
+        paths: &[&String],
+        usage: LoadedTextUse,
+    ) -> Vec<ShellState> {
+        let file_text = read_script(self.repository_files.tree, path).unwrap_or_default();
+        // The work limit is charged for reading the text and for each filter, at roughly 4 units for each byte. A file
+        // that SOPS has encrypted shows the names of its variables, but not their values.
+        let is_followed = self.facts.budget.spend(4 * (1 + filters.len()) * file_text.len())
+            && usage != LoadedTextUse::Unknown
+            && !is_encrypted(&file_text);
+        let text = if is_followed { apply_filters(filters, paths, &file_text) } else { None };
+        // If the output is unknown, the variables of the file count as exported with unknown values.
+        let Some(text) = text else {
+            state.forget_literals();
+            state.doubt_assignments(&file_text, true);
+            return vec![state];
+        };
+
+        let file = filtered_file(path, filters, usage);
+        match usage {
+            // `eval "$(cat .env)"` runs the lines.
+            LoadedTextUse::Run => self.run_file(state, file, &text, true),
+            // Without the quotes, the shell joins them into one line.
+            LoadedTextUse::RunWords => {
+                let line = text.split_ascii_whitespace().collect::<Vec<_>>().join(" ");
+                self.run_file(state, file, &line, true)
+            }
+            LoadedTextUse::Export | LoadedTextUse::Unknown => {
+                state.export_words(file, &text);
+                vec![state]
+            }
+        }
+    }
+
+    /// Interprets `eval` with its unexpanded arguments.
+    pub(super) fn eval(&mut self, mut state: ShellState, arguments: &[String]) -> Vec<ShellState> {
+        let words: Vec<String> =
+            arguments.iter().flat_map(|it| self.fields(&mut state, it)).collect();
+        if let ([argument], [word]) = (arguments, &words[..])
+            && let Some(output) = self.output_in(&state, word)
+        {
+            let usage = if argument.starts_with('"') {
+                LoadedTextUse::Run
+            } else {
+                LoadedTextUse::RunWords
+            };
+            return self.load(state, &output, usage);
+        }
+
+        if !words.iter().all(|it| placeholder::is_known(it)) {
+            state.forget_literals();
+        }
+        self.evals += 1;
+        let states = self.nested(vec![state], &words.join(" "));
+        self.evals -= 1;
+        states
+    }
+
+    /// Exports the words in the output of a command. Within `eval`, they are parsed once more, so only a file
+    /// without special characters is followed.
+    pub(super) fn export_output(
+        &mut self,
+        state: ShellState,
+        output: &ProgramOutput,
+    ) -> Vec<ShellState> {
+        let mut texts = output.sources.iter().filter_map(|it| self.text(&state, &it.path));
+        let is_parsed = self.evals > 0
+            && texts.any(|text| text.contains(|character| "\"'\\$`&;|<>()".contains(character)));
+        self.load(
+            state,
+            output,
+            if is_parsed { LoadedTextUse::Unknown } else { LoadedTextUse::Export },
+        )
+    }
+}
+
+/// One line of an env file, as Compose or as a shell reads it.
+struct Reading<'a> {
+    assignment: &'a env_file::EnvAssignment,
+    is_of_compose: bool,
+}
+
+impl ShellState {
+    /// Returns the path from the root for an env file that the tree lacks, if the path is known.
+    pub(super) fn absent_env_file(&self, file: &str) -> Option<String> {
+        let folder = self.folders.first().map_or("", |it| it);
+        let is_known = placeholder::is_known(file) && (1..=MAX_PATH).contains(&file.len());
+        is_known.then(|| path::join(folder, file)).filter(|it| placeholder::is_known(it))
+    }
+
+    /// Records that the deploy exports the variables of a file that the tree lacks.
+    pub(in crate::repository::discovery) fn miss_env_file(&mut self, path: &str) {
+        self.others = true;
+        if let Some(file) = self.absent_env_file(path)
+            && self.absent_env_files.len() < MAX_ABSENT_FILES
+        {
+            self.absent_env_files.push(file);
+        }
+    }
+
+    /// Takes over the env files and their values from an earlier block of a document.
+    pub(in crate::repository::discovery) fn keep_env_files_of(&mut self, earlier: &Self) {
+        self.env_files.clone_from(&earlier.env_files);
+        self.loaded_files.clone_from(&earlier.loaded_files);
+        self.from_files.clone_from(&earlier.from_files);
+    }
+
+    /// Records that a file was read, and whether all its variables are exported.
+    pub(in crate::repository::discovery) fn note_file(
+        &mut self,
+        file: LoadedFile,
+        is_exported: bool,
+    ) {
+        if is_exported && !self.env_files.contains(&file.path) {
+            self.env_files.push(file.path.clone());
+        }
+        if !self.loaded_files.contains(&file) {
+            self.loaded_files.push(file);
+        }
+    }
+
+    /// Exports the variables of an env file of the tree that a tool reads. For any `syntax` but [`EnvFileSyntax::Lines`],
+    /// a value on which Compose and a shell disagree is unknown, because such tools differ there too.
+    pub(in crate::repository::discovery) fn read_env_file(
+        &mut self,
+        world: &DiscoveryFiles,
+        path: &str,
+        syntax: EnvFileSyntax,
+        budget: &ScriptBudget,
+    ) {
+        let text = read_script(world.tree, path).unwrap_or_default();
+        if !budget.spend(8 * text.len()) || text.is_empty() {
+            return;
+        }
+        if is_encrypted(&text) {
+            return self.doubt_assignments(&text, true);
+        }
+
+        if syntax == EnvFileSyntax::Lines {
+            for (name, value) in text.lines().filter_map(|it| it.split_once('=')) {
+                self.export_from_file(name, path, Some(&UnexpandedValue::literal(value)));
+            }
+        } else {
+            self.export_agreed_values(path, &text, budget);
+        }
+        self.note_file(LoadedFile::new(path, syntax), true);
+    }
+
+    /// Exports the assignments of an env file. A value is known only if Compose reads it, and a shell does not disagree.
+    fn export_agreed_values(&mut self, path: &str, text: &str, budget: &ScriptBudget) {
+        let of_compose = env_file::parse(text).assignments;
+        let of_shell = shell_file::as_meant(text).assignments;
+        let mut readings: Vec<_> = of_compose
+            .iter()
+            .map(|assignment| Reading { assignment, is_of_compose: true })
+            .chain(of_shell.iter().map(|assignment| Reading { assignment, is_of_compose: false }))
+            .filter(|it| it.assignment.text.is_some())
+            .collect();
+
+        // The sort is stable, so Compose comes first for each line.
+        readings.sort_by_key(|it| it.assignment.line);
+        for of_line in readings.chunk_by(|a, b| a.assignment.line == b.assignment.line) {
+            let value = self.agreed_value(of_line, budget);
+            self.export_from_file(&of_line[0].assignment.name, path, value.as_ref());
+        }
+    }
+
+    /// Returns the value that Compose reads in a line, if the other readings have it too.
+    fn agreed_value(&self, readings: &[Reading], budget: &ScriptBudget) -> Option<UnexpandedValue> {
+        let value_of =
+            |reading: &Reading| self.evaluate(&UnexpandedValue(reading.assignment.text.clone()?));
+        let (first, others) = readings.split_first()?;
+        let value = value_of(first)?;
+
+        let UnexpandedValue(text) = &value;
+        let is_agreed = first.is_of_compose
+            && budget.spend(text.len())
+            && !text.contains("$(")
+            && others.iter().all(|it| value_of(it).as_ref() == Some(&value));
+        is_agreed.then_some(value)
+    }
+
+    /// Exports a variable with a value from a file, or with an unknown one.
+    pub(in crate::repository::discovery) fn export_from_file(
+        &mut self,
+        name: &str,
+        path: &str,
+        formula: Option<&UnexpandedValue>,
+    ) {
+        if is_shell_identifier(name) {
+            let value = formula.and_then(UnexpandedValue::value);
+            self.variables
+                .insert(name, &value.unwrap_or_else(|| placeholder::variable(name, None)));
+            self.give(name);
+            self.set_from_file(name, path, formula);
+        }
+    }
+
+    /// Exports each word of a text, which is `NAME=value` or `NAME`. Nothing in it is expanded.
+    fn export_words(&mut self, file: LoadedFile, text: &str) {
+        for word in text.split_ascii_whitespace() {
+            match word.split_once('=') {
+                Some((name, _)) if name.ends_with('+') => {
+                    self.export_from_file(name.trim_end_matches('+'), &file.path, None);
+                }
+                Some((name, value)) => {
+                    self.export_from_file(name, &file.path, Some(&UnexpandedValue::literal(value)));
+                }
+                None if self.variables.get(word).is_some() => self.give(word),
+                None => {}
+            }
+        }
+
+        if text.contains('=') {
+            self.note_file(file, true);
+        }
+    }
+
+    /// Forgets the exact value for each word `NAME=…` of a text.
+    fn forget_literals_in(&mut self, text: &str) {
+        for (name, _) in text.split_whitespace().filter_map(|it| it.split_once('=')) {
+            self.set_literal(name, None);
+        }
+    }
+
+    /// Makes the variables unknown that the lines of a text assign.
+    fn doubt_assignments(&mut self, text: &str, exports: bool) {
+        let names = shell_file::lines(text).flatten().map(|it| text[it.name].trim_end());
+        for name in names.filter(|it| is_shell_identifier(it)) {
+            self.set(name, &placeholder::variable(name, None));
+            if exports {
+                self.give(name);
+            }
+        }
+    }
+}
+
+/// Describes how a file is read if it passes through `filters`.
+fn filtered_file(path: &str, filters: &[Vec<String>], usage: LoadedTextUse) -> LoadedFile {
+    let has = |program: &str| filters.iter().flatten().any(|it| it == program);
+    let syntax = if usage != LoadedTextUse::Run || has("xargs") {
+        EnvFileSyntax::Words
+    } else if has("sed") {
+        EnvFileSyntax::Dotenv
+    } else {
+        EnvFileSyntax::Shell
+    };
+
+    let keeps_cr = filters.iter().flatten().all(|it| !it.contains("\\r") && it != "dos2unix");
+    let keeps_quotes = syntax == EnvFileSyntax::Words && !has("xargs");
+    LoadedFile { keeps_cr, keeps_quotes, ..LoadedFile::new(path, syntax) }
+}
+
+/// Returns what a pipeline of filters prints for a text. Their arguments can include the `paths` that they read.
+fn apply_filters(filters: &[Vec<String>], paths: &[&String], text: &str) -> Option<String> {
+    filters.iter().try_fold(text.to_owned(), |text, words| apply_filter(words, paths, text))
+}
+
+/// Returns what the filter command `words` prints for a text, or `None` if that is not known.
+fn apply_filter(words: &[String], paths: &[&String], text: String) -> Option<String> {
+    let (program, arguments) = words.split_first()?;
+    let arguments: Vec<String> =
+        arguments.iter().filter(|it| !paths.contains(it)).cloned().collect();
+    if !arguments.iter().all(|it| placeholder::is_known(it)) {
+        return None;
+    }
+
+    match program.as_str() {
+        "xargs" => xargs(&arguments, &text),
+        "dos2unix" => Some(text),
+        "tr" if arguments == ["-d", "\\r"] => Some(text),
+        _ if ProgramAction::of(program) == ProgramAction::Renders => {
+            (!text.contains('$')).then_some(text)
+        }
+        // This is the idiom that prints the lines with an assignment.
+        "awk" if arguments.concat().replace(' ', "") == "/=/{print$1}" => {
+            let lines = text.lines().filter(|it| it.contains('='));
+            let words: Vec<_> = lines.filter_map(|it| it.split_whitespace().next()).collect();
+            Some(words.join("\n"))
+        }
+        _ => filtered(program, &arguments, &text),
+    }
+}
+
+/// Returns the offset of the assignment at which a shell stops reading, if only assignments precede it.
+fn first_syntax_error(text: &str) -> Option<usize> {
+    let mut lines = shell_file::lines(text)
+        .map_while(Result::ok)
+        .take_while(|it| is_shell_identifier(text[it.name.clone()].trim_end()));
+    let line = lines.find(|it| it.misreading == Some(Misreading::Syntax))?;
+    Some(text[..line.name.start].rfind('\n').map_or(0, |it| it + 1))
+}
+
+fn is_encrypted(text: &str) -> bool {
+    text.contains("ENC[AES256")
+}
+
+/// Whether the name of a sourced file says that it is a part of the script, and not its settings.
+fn is_library(file: &str) -> bool {
+    let name = path::name(file);
+    !name.contains("env")
+        && ([".sh", ".bash", ".ps1"].iter().any(|it| name.contains(it)) || !name.contains('.'))
+}
+
+/// Whether `file` is a script such as `build.sh`, which only matches because the path `wanted` is a variable such as
+/// `$ENV_FILE`.
+fn is_mistaken_for_env_file(wanted: &str, file: &str) -> bool {
+    let [StringPart::Variable(variable, default)] = placeholder::parts(wanted)[..] else {
+        return false;
+    };
+    variable.to_ascii_lowercase().contains("env")
+        && is_library(file)
+        && !default.is_some_and(is_library)
+        && split_lowercase_words(path::name(file)).iter().all(|it| environment(it).is_none())
+}

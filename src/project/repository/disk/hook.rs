@@ -1,0 +1,141 @@
+//! Finds the place at which Git looks for a repository's `pre-commit` hook, and creates the hook there.
+
+use std::path::{Path, PathBuf};
+use std::{env, fs, io};
+
+use swarm_plan_core::source::FileKind;
+
+use crate::repository::disk::{git, normalize_path, read_regular, write};
+
+/// The folder in which npm puts the programs of a project's packages.
+const NPM_PROGRAMS: &str = "node_modules/.bin";
+
+/// The `pre-commit` hook of a repository, which need not exist.
+pub struct CommitHook {
+    /// The root of the work tree.
+    pub root: PathBuf,
+    /// The absolute path of the hook.
+    pub path: PathBuf,
+    pub folder: HookFolder,
+    /// Whether `core.hooksPath` is set.
+    pub has_custom_folder: bool,
+}
+
+/// Who else is affected by a file in the folder of the hooks.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum HookFolder {
+    /// Only this clone has it.
+    Private,
+    /// It has committed files, so every clone would get the hook.
+    Tracked,
+    /// It is outside the repository, so other repositories can use it too.
+    Outside,
+    /// It cannot hold a hook. People turn hooks off with `core.hooksPath=/dev/null`.
+    Unusable,
+}
+
+impl CommitHook {
+    /// Asks Git about the repository around a `directory`. All its work trees share one hook, unless `core.hooksPath`
+    /// is relative.
+    ///
+    /// # Errors
+    ///
+    /// If Git finds no work tree. The message is Git's reason.
+    pub fn locate(directory: &Path) -> Result<Self, String> {
+        const ROOT: [&str; 2] = ["rev-parse", "--show-toplevel"];
+        git::run(directory, &ROOT)?;
+        let ask = |place: &Path, args: &[&str]| {
+            let answer = git::answer(place, args).filter(|it| !it.is_empty());
+            answer.map(|it| normalize_path(&place.join(it))).ok_or("Git finds no work tree")
+        };
+        let root = ask(directory, &ROOT)?;
+        let path = ask(&root, &["rev-parse", "--git-path", "hooks/pre-commit"])?;
+        let git_folder = ask(&root, &["rev-parse", "--git-common-dir"])?;
+
+        let setting = git::answer(&root, &["config", "--get", "core.hooksPath"]);
+        let folder = match path.parent() {
+            Some(folder) if setting.as_deref() != Some("") => classify(folder, &root, &git_folder),
+            _ => HookFolder::Unusable,
+        };
+        Ok(Self { root, path, folder, has_custom_folder: setting.is_some() })
+    }
+
+    /// Returns the text of the hook, or `None` if there is none. One that is no text, such as a broken link, is empty.
+    pub fn text(&self) -> Option<String> {
+        self.path.symlink_metadata().ok()?;
+        Some(read_text(&self.path).unwrap_or_default())
+    }
+
+    /// Whether Git runs the hook.
+    pub fn is_active(&self) -> bool {
+        is_executable(&self.path)
+    }
+
+    /// Returns the text of a file of the work tree, given its path from the root.
+    pub fn file(&self, path: impl AsRef<Path>) -> Option<String> {
+        read_text(&self.root.join(path))
+    }
+
+    /// Returns the paths from the root of the committed files that match a `pathspec`.
+    pub fn tracked(&self, pathspec: &str) -> Vec<PathBuf> {
+        let listing =
+            git::answer(&self.root, &["ls-files", "-z", "--", pathspec]).unwrap_or_default();
+        listing.split_terminator('\0').map(PathBuf::from).collect()
+    }
+
+    /// Whether npm has installed a `program` in the root.
+    pub fn has_npm_program(&self, program: &str) -> bool {
+        is_executable(&self.root.join(NPM_PROGRAMS).join(program))
+    }
+
+    /// Creates the hook and its folder. Fails if the hook exists.
+    pub fn create(&self, script: &str) -> io::Result<()> {
+        fs::create_dir_all(self.path.parent().unwrap_or(&self.root))?;
+        write::create_executable(&self.path, script)
+    }
+}
+
+/// Whether a hook can start a `program` by its name. Git runs hooks in the root, so a relative entry does not count.
+/// Nor does the entry that npx adds for the duration of one command.
+pub fn is_on_path(program: &str) -> bool {
+    let name = format!("{program}{}", env::consts::EXE_SUFFIX);
+    let path = env::var_os("PATH").unwrap_or_default();
+    let mut lasting =
+        env::split_paths(&path).filter(|it| it.is_absolute() && !it.ends_with(NPM_PROGRAMS));
+    lasting.any(|it| is_executable(&it.join(&name)))
+}
+
+/// Follows links, because some teams make `.git/hooks` a link to a committed folder.
+fn classify(folder: &Path, root: &Path, git_folder: &Path) -> HookFolder {
+    let existing = folder.ancestors().find(|it| it.symlink_metadata().is_ok());
+    let Some(existing) = existing.filter(|it| it.is_dir()) else { return HookFolder::Unusable };
+
+    let real = |path: &Path| fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
+    let target = real(existing).join(folder.strip_prefix(existing).unwrap_or(folder));
+    if target.starts_with(real(git_folder)) {
+        return HookFolder::Private;
+    }
+    let Ok(inside) = target.strip_prefix(real(root)) else { return HookFolder::Outside };
+
+    let pattern = format!(":(literal)./{}", inside.display());
+    match git::answer(root, &["ls-files", "--", &pattern]).as_deref() {
+        Some("") => HookFolder::Private,
+        _ => HookFolder::Tracked,
+    }
+}
+
+fn read_text(path: &Path) -> Option<String> {
+    FileKind::Other.decode(&read_regular(path).ok()?).ok()
+}
+
+#[cfg(unix)]
+fn is_executable(path: &Path) -> bool {
+    use std::os::unix::fs::MetadataExt;
+
+    path.metadata().is_ok_and(|it| it.is_file() && it.mode() & 0o111 != 0)
+}
+
+#[cfg(not(unix))]
+fn is_executable(path: &Path) -> bool {
+    path.is_file()
+}

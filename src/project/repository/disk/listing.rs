@@ -1,0 +1,323 @@
+//! Lists the entries of a commit or of the index, and the differences between two trees. Git only reads for this, and
+//! takes no lock.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, OnceLock};
+
+use indexmap::IndexMap;
+use rustc_hash::FxBuildHasher;
+use swarm_plan_core::source::Files;
+
+use crate::repository::disk::{git, git_process, is_yaml};
+
+/// The entries of a tree, by their paths from the root. Names that are not UTF-8 are left out.
+///
+/// Reading a file looks its path up several times, so the entries are hashed as well as sorted. The listing of an earlier
+/// commit starts as a copy of a later one, and shares its strings.
+#[derive(Clone, Debug, Default)]
+pub(super) struct TreeListing(IndexMap<Arc<str>, TreeEntry, FxBuildHasher>);
+
+impl TreeListing {
+    pub(super) fn get(&self, path: &str) -> Option<&TreeEntry> {
+        self.0.get(path)
+    }
+
+    /// Returns the entries whose paths start with `prefix`, sorted.
+    pub(super) fn starting_with(&self, prefix: &str) -> impl Iterator<Item = (&str, &TreeEntry)> {
+        let first = self.0.partition_point(|path, _| **path < *prefix);
+        let later = self.0[first..].iter().map(|(path, entry)| (&**path, entry));
+        later.take_while(move |(path, _)| path.starts_with(prefix))
+    }
+
+    /// Returns all entries, sorted by path.
+    pub(super) fn all(&self) -> impl Iterator<Item = (&str, &TreeEntry)> {
+        self.0.iter().map(|(path, entry)| (&**path, entry))
+    }
+
+    /// Returns the listing after some `edits`, each of which gives a path its new entry, or none.
+    pub(super) fn edited(&self, edits: &BTreeMap<&str, Option<&TreeEntry>>) -> Self {
+        let mut entries = self.0.clone();
+        for (path, entry) in edits {
+            match entry {
+                Some(entry) => entries.insert((*path).into(), (*entry).clone()),
+                None => entries.swap_remove(*path),
+            };
+        }
+        Self::sorted(entries)
+    }
+
+    fn sorted(mut entries: IndexMap<Arc<str>, TreeEntry, FxBuildHasher>) -> Self {
+        if !entries.keys().is_sorted() {
+            entries.sort_keys();
+        }
+        Self(entries)
+    }
+}
+
+impl<P: Into<Arc<str>>> FromIterator<(P, TreeEntry)> for TreeListing {
+    fn from_iter<I: IntoIterator<Item = (P, TreeEntry)>>(entries: I) -> Self {
+        Self::sorted(entries.into_iter().map(|(path, entry)| (path.into(), entry)).collect())
+    }
+}
+
+/// What a tree has at one path.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct TreeEntry {
+    pub kind: EntryKind,
+    /// The hash of the content, or of the commit of a submodule, in hexadecimal. Empty outside Git.
+    pub hash: Arc<str>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum EntryKind {
+    File,
+    Link,
+    Submodule,
+}
+
+impl TreeEntry {
+    /// Returns `None` for the mode of an absent file.
+    fn new(mode: &str, hash: &str) -> Option<Self> {
+        let kind = match mode.get(..2)? {
+            "10" => EntryKind::File,
+            "12" => EntryKind::Link,
+            "16" => EntryKind::Submodule,
+            _ => return None,
+        };
+        Some(Self { kind, hash: hash.into() })
+    }
+}
+
+/// Lists a commit. Returns `None` if Git fails.
+pub(super) fn of_commit(root: &Path, commit: &str) -> Option<TreeListing> {
+    // `100644 blob <hash>\t<path>`
+    list(root, &["ls-tree", "-r", "-z", "--full-tree", commit], 2)
+}
+
+/// Lists what a commit of the index would have. Returns `None` if Git fails.
+pub(super) fn of_index(root: &Path) -> Option<TreeListing> {
+    // `100644 <hash> 0\t<path>`
+    let listing = list(root, &["ls-files", "--stage", "-z"], 1)?;
+    let announced = git::only_announced(root);
+    Some(listing.edited(&announced.iter().map(|path| (path.as_str(), None)).collect()))
+}
+
+/// Reads the output of `git ls-files --stage -z`. Returns `None` if it has a conflict.
+pub(super) fn of_merged_index(output: &[u8]) -> Option<TreeListing> {
+    let is_merged = memchr::memchr_iter(b'\t', output).all(|at| output[..at].ends_with(b" 0"));
+    is_merged.then(|| parse(output, 1))
+}
+
+fn list(root: &Path, args: &[&str], hash_column: usize) -> Option<TreeListing> {
+    let output =
+        git_process::output(git::command(root).args(args)).ok().filter(|it| it.status.success())?;
+    Some(parse(&output.stdout, hash_column))
+}
+
+fn parse(output: &[u8], hash_column: usize) -> TreeListing {
+    let entries = output.split(|byte| *byte == 0).filter_map(|line| {
+        let (head, path) = str::from_utf8(line).ok()?.split_once('\t')?;
+        Some((path, TreeEntry::new(head, head.split(' ').nth(hash_column)?)?))
+    });
+    entries.collect()
+}
+
+/// The differences between a tree and a later one, such as the index. Paths start at the root of the repository.
+#[derive(Debug, Default)]
+pub struct TreeChanges {
+    /// All paths that differ, with both names of a renamed file.
+    pub changed: BTreeSet<String>,
+    /// The changed paths that pre-commit does not pass to a hook: deleted files, links and submodules.
+    pub unpassed: BTreeSet<String>,
+    renames: Renames,
+    /// The earlier entries of the changed paths; `None` unless Git has compared the trees.
+    replaced: Option<BTreeMap<String, TreeEntry>>,
+}
+
+/// The old path of each renamed file, by its new one.
+type OldPaths = BTreeMap<String, String>;
+
+/// The files that were renamed between two trees.
+#[derive(Debug, Default)]
+enum Renames {
+    /// Renames were not searched for, as for the commits that `git log --no-renames` lists.
+    #[default]
+    Unknown,
+    Known(OldPaths),
+    /// Git is asked on first use. That is slow, because it compares each added file with each deleted one.
+    InGit {
+        root: PathBuf,
+        command: Vec<String>,
+        found: OnceLock<OldPaths>,
+    },
+}
+
+/// Runs a `command` of Git that compares two trees, with further `options`. This runs no filter.
+fn compare(root: &Path, command: &[impl AsRef<str>], options: &[&str]) -> Option<String> {
+    let mut args: Vec<_> = command.iter().map(AsRef::as_ref).collect();
+    args.extend(["-r", "-z", "--ignore-submodules=none"].iter().chain(options).chain(&["--"]));
+    git::answer(root, &args)
+}
+
+/// Asks Git for the renamed files. Returns an empty map if Git fails, which can happen in a partial clone that lacks
+/// the content of the files.
+fn find_renames(root: &Path, command: &[String]) -> OldPaths {
+    let output = compare(root, command, &["-M", "--diff-filter=R", "--name-status"]);
+    let output = output.unwrap_or_default();
+
+    // Each file has a status such as `R100`, its old path and its new path.
+    let fields: Vec<_> = output.split('\0').collect();
+    fields
+        .as_chunks()
+        .0
+        .iter()
+        .map(|[_, old, new]| ((*new).to_owned(), (*old).to_owned()))
+        .collect()
+}
+
+impl TreeChanges {
+    /// Runs a `command` of Git that compares two trees, such as `diff-tree OLD NEW`.
+    pub(super) fn of_git(root: &Path, command: &[&str]) -> Self {
+        const LISTS: [&str; 4] =
+            [".git/info/exclude", ".git/info/attributes", ".gitattributes", ".gitignore"];
+
+        // Git would wait forever for a named pipe.
+        if LISTS.iter().any(|list| root.join(list).metadata().is_ok_and(|it| !it.is_file())) {
+            return Self::default();
+        }
+
+        let output = compare(root, command, &["--no-renames"]);
+        let changes = output.and_then(|it| Self::parse(&it)).unwrap_or_default();
+        let renames = Renames::InGit {
+            root: root.to_owned(),
+            command: command.iter().map(|it| (*it).to_owned()).collect(),
+            found: OnceLock::new(),
+        };
+        Self { renames, ..changes }
+    }
+
+    /// Reads the output of a Git diff with `--raw -z --no-renames`. Returns `None` if it is malformed.
+    ///
+    /// Besides the changed paths, the result has the old tree's entries for them (`replaced`), and the
+    /// paths that pre-commit would not pass to a hook (`unpassed`).
+    pub(super) fn parse(output: &str) -> Option<Self> {
+        let mut changes = Self::default();
+        let mut replaced = BTreeMap::new();
+
+        // `:100644 100644 <hash> <hash> M`, and then the path.
+        let mut fields = output.split('\0');
+        while let Some((head, path)) = fields.next().zip(fields.next()) {
+            let words: Vec<&str> = head.trim_start_matches(':').split(' ').collect();
+            let [old_mode, mode, old_hash, _, _] = words[..] else { return None };
+            changes.changed.insert(path.to_owned());
+
+            // Deleted files, links and submodules have other modes, and pre-commit doesn't pass them to a hook.
+            let is_regular_file = mode.starts_with("100");
+            if !is_regular_file {
+                changes.unpassed.insert(path.to_owned());
+            }
+
+            // A name that was not UTF-8 has lost bytes in decoding, and so identifies no entry.
+            let was_utf8 = !path.contains(char::REPLACEMENT_CHARACTER);
+            if was_utf8 {
+                replaced.extend(TreeEntry::new(old_mode, old_hash).map(|it| (path.to_owned(), it)));
+            }
+        }
+        Some(Self { replaced: Some(replaced), ..changes })
+    }
+
+    /// Finds the changes among `paths` by reading each file in the `old` and the `new` tree. This replaces `git diff`
+    /// if Git does not have both trees, as when one is a plain directory.
+    ///
+    /// A YAML file counts as renamed if it disappears, and another with exactly its content appears.
+    pub(super) fn of_contents(
+        root: &Path,
+        paths: BTreeSet<String>,
+        old: &dyn Files,
+        new: &dyn Files,
+    ) -> Self {
+        let mut changes = Self::default();
+        let mut removed_by_content = BTreeMap::new();
+        let mut added = Vec::new();
+
+        for name in paths {
+            let path = root.join(&name);
+            match (old.read(&path).ok(), new.read(&path).ok()) {
+                (before, after) if before == after => continue,
+                (Some(content), None) if is_yaml(&path) => {
+                    removed_by_content.insert(content, name.clone());
+                }
+                (None, Some(content)) if is_yaml(&path) => added.push((content, name.clone())),
+                _ => {}
+            }
+            changes.changed.insert(name);
+        }
+
+        let renamed = added
+            .into_iter()
+            .filter_map(|(content, name)| Some((name, removed_by_content.remove(&content)?)));
+        Self { renames: Renames::Known(renamed.collect()), ..changes }
+    }
+
+    /// Returns the old path of each renamed file, by its new one.
+    pub fn renamed(&self) -> &OldPaths {
+        static NONE: OldPaths = OldPaths::new();
+
+        match &self.renames {
+            Renames::Known(renamed) => renamed,
+            // The old name of a renamed file is `unpassed`.
+            Renames::InGit { root, command, found } if !self.unpassed.is_empty() => {
+                found.get_or_init(|| find_renames(root, command))
+            }
+            Renames::InGit { .. } | Renames::Unknown => &NONE,
+        }
+    }
+
+    /// Returns the entry that the earlier tree has for a changed path.
+    pub(super) fn earlier_entry(&self, path: &str) -> Option<&TreeEntry> {
+        self.replaced.as_ref()?.get(path)
+    }
+}
+
+/// Derives the listing of an earlier tree from that of the `later` one, which saves a run of Git. The `differences`
+/// between them are newest first. Returns `None` if Git has not compared the trees.
+pub(super) fn undo(later: &TreeListing, differences: &[Arc<TreeChanges>]) -> Option<TreeListing> {
+    let mut edits = BTreeMap::new();
+    for difference in differences {
+        let replaced = difference.replaced.as_ref()?;
+        edits.extend(difference.changed.iter().map(|path| (path.as_str(), replaced.get(path))));
+    }
+    Some(later.edited(&edits))
+}
+
+#[cfg(test)]
+#[expect(clippy::unwrap_used, reason = "a test may panic")]
+mod tests {
+    use super::*;
+
+    fn listing(files: &[(&str, &str)]) -> TreeListing {
+        files.iter().map(|(path, hash)| (*path, TreeEntry::new("100644", hash).unwrap())).collect()
+    }
+
+    #[test]
+    fn undoing_commits_gives_the_oldest_entries_in_order() {
+        let later = listing(&[("conf/a", "a3"), ("conf/b", "b1"), ("kept", "k1"), ("z", "z3")]);
+        let newer = ":100644 100644 z2 z3 M\0z\0:000000 100644 00 b1 A\0conf/b\0";
+        // The file `conf` becomes a directory.
+        let older = ":100644 000000 c1 00 D\0conf\0:000000 100644 00 a3 A\0conf/a\0:100644 100644 z1 z2 M\0z\0";
+        let differences = [newer, older].map(|it| Arc::new(TreeChanges::parse(it).unwrap()));
+
+        let earlier = undo(&later, &differences).unwrap();
+        let entries: Vec<_> = earlier.all().map(|(path, it)| (path, &*it.hash)).collect();
+        assert_eq!(entries, [("conf", "c1"), ("kept", "k1"), ("z", "z1")]);
+        assert!(undo(&later, &[Arc::default()]).is_none(), "a failed comparison derives nothing");
+    }
+
+    #[test]
+    fn a_prefix_selects_only_its_own_entries() {
+        let files = listing(&[("web/b", ""), ("web.yml", ""), ("web/a", ""), ("webs/a", "")]);
+        let paths: Vec<_> = files.starting_with("web/").map(|(path, _)| path).collect();
+        assert_eq!(paths, ["web/a", "web/b"]);
+    }
+}
