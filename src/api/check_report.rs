@@ -4,8 +4,8 @@ use std::io;
 
 use termcolor::WriteColor;
 
+use crate::cli::verdicts::supplied;
 use crate::output::{CheckFormat, CheckView, ReportFormat};
-use crate::review::supplied;
 
 impl CheckFormat {
     /// Writes a report, with the secrets of its stacks masked.

@@ -13,10 +13,10 @@ use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::framework::rule::{Check, Options};
 use termcolor::NoColor;
 
+use crate::cli::verdicts::supplied;
 use crate::output::{
     CheckView, PlanFormat, PlanReport, Prints, ShownSections, SwarmPlan, Swarms, WIDTH,
 };
-use crate::review::supplied;
 
 pub use crate::output::explain::ENTRIES;
 pub use crate::output::unified_diff::write_diff;

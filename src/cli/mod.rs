@@ -57,6 +57,7 @@ mod terminal;
 mod tips;
 mod unused;
 mod usage;
+pub(crate) mod verdicts;
 mod version;
 mod watch;
 mod write;

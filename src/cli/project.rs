@@ -28,8 +28,8 @@ use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::settings_entry::SettingsEntry;
 use crate::cli::terminal;
+use crate::cli::verdicts::supplied;
 use crate::output::{CheckOptions, ReportFormat, StackDiagnostics};
-use crate::review::supplied;
 
 /// The number of named files in one batch of a thread. A batch lists each directory only once.
 const BATCH_SIZE: usize = 128;

@@ -3,14 +3,11 @@
 //!
 //! Start with `compare` for `diff`, or with `planned` for `plan` and `ports`. The other files supply parts of these
 //! reviews, such as the findings (`status_findings`), the calls (`connections`) and a deploy in steps (`order`, `steps`
-//! and `step_hazards`). Every verdict comes from `verdict`; `compared`, `commits`, `gate` and `supplied` weigh what it is given.
+//! and `step_hazards`). Every verdict comes from `verdict`.
 
 pub(crate) mod about;
-pub(crate) mod commits;
 pub(crate) mod compare;
-pub(crate) mod compared;
 mod connections;
-pub(crate) mod gate;
 mod init_scripts;
 pub(crate) mod order;
 mod outside_inputs;
@@ -21,5 +18,4 @@ pub(crate) mod single_points;
 pub(crate) mod status_findings;
 mod step_hazards;
 mod steps;
-pub(crate) mod supplied;
 pub(crate) mod verdict;

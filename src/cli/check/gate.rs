@@ -17,9 +17,9 @@ use crate::cli::ci_base::{FILES_URL, WHY_NO_BASE};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::{self, Terminal};
+use crate::cli::verdicts::gate;
 use crate::cli::write;
 use crate::output::{CheckOptions, CheckReport, GateReport, ReportFormat};
-use crate::review::gate;
 
 /// Adds the result of `diff` to a report. That command builds on this one, so the caller provides it.
 pub(in crate::cli) type AddDiffToReport =

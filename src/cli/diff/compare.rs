@@ -33,13 +33,13 @@ use crate::cli::diff::saved::{self, CurrentChanges, NewObjects};
 use crate::cli::error::Error;
 use crate::cli::live;
 use crate::cli::plan as planning;
+use crate::cli::verdicts::compared;
 use crate::cli::{refusal, terminal};
 use crate::output::{
     ComparedStack, DeployLikelihood, PlanFormat, ReportOptions, ReviewedComparison, StackState,
 };
 use crate::review::about;
 use crate::review::compare::{self, ComparisonOptions, UnchangedStackOptions};
-use crate::review::compared;
 
 /// How a stack is treated if none of its files has changed since the revision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

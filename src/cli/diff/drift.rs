@@ -27,6 +27,7 @@ use crate::cli::diff::pair::{OldSideSource, StackPair};
 use crate::cli::error::Error;
 use crate::cli::swarm_health::{missing, of_managers, of_workers, troubles};
 use crate::cli::terminal::complain;
+use crate::cli::verdicts::compared;
 use crate::output::mask_of;
 use crate::output::mask_of_private_text;
 use crate::output::{
@@ -34,7 +35,6 @@ use crate::output::{
     SwarmTrouble, UndeclaredObjects, join_abbreviated,
 };
 use crate::review::about;
-use crate::review::compared;
 
 /// How much the report on a whole swarm says.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -24,9 +24,9 @@ use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal::Terminal;
+use crate::cli::verdicts::commits;
 use crate::output::mask_of;
 use crate::output::{CommitVerdict, ComparedChange, LastCommits, PlanFormat, ReportOptions};
-use crate::review::commits;
 
 /// The most commits in a row that are compared without finding a change to a stack.
 const MAX_FRUITLESS: usize = 100;
