@@ -19,7 +19,8 @@ use swarm_plan_project::deploy::rejected_files::RejectedFiles;
 use termcolor::NoColor;
 
 use crate::cli::{args, terminal};
-use crate::output::finding::{FindingBlock, FindingLocation, group_by_remedy};
+use crate::output::finding::{FindingBlock, group_by_remedy};
+use crate::output::location::FindingLocation;
 use crate::output::{self, Rejection, ReportedFinding, StackDiagnostics};
 use crate::review::status_findings;
 

@@ -8,9 +8,10 @@ use quick_xml::Writer;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use termcolor::WriteColor;
 
+use crate::output::CheckReport;
 use crate::output::check::ListedFinding;
+use crate::output::location::place;
 use crate::output::xml::{self, fit};
-use crate::output::{CheckReport, place};
 
 pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
     let mut by_file: IndexMap<_, Vec<_>> = IndexMap::new();

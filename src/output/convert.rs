@@ -13,7 +13,8 @@ use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use termcolor::{Color, ColorSpec, WriteColor};
 
 use crate::output::json::{RangeJson, range};
-use crate::output::{escape_control_chars, place, wrap_to};
+use crate::output::location::place;
+use crate::output::{escape_control_chars, wrap_to};
 
 const SCHEMA: &str = "swarm-plan/convert/1";
 

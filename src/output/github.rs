@@ -10,7 +10,8 @@ use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::is_unchecked_input;
 use termcolor::WriteColor;
 
-use crate::output::{CheckReport, StackDiagnostics, escape_control_chars, place};
+use crate::output::location::place;
+use crate::output::{CheckReport, StackDiagnostics, escape_control_chars};
 
 /// Writes the worst findings first, because GitHub shows only ten annotations of each level.
 pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {

@@ -11,7 +11,8 @@ use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::framework::rule::Group;
 use termcolor::WriteColor;
 
-use crate::output::{CheckReport, StackDiagnostics, place};
+use crate::output::location::place;
+use crate::output::{CheckReport, StackDiagnostics};
 
 #[derive(Serialize)]
 struct Issue<'a> {

@@ -18,7 +18,9 @@ use swarm_plan_lint::rules::framework::identity::SavedSubject;
 use swarm_plan_lint::rules::framework::rule::FailureScope;
 use swarm_plan_project::repository::discovery::DeployEvidence;
 
-use crate::output::{CheckReport, CheckScope, StackDescription, StackDiagnostics, place};
+use crate::output::location::place;
+use crate::output::{CheckReport, CheckScope, StackDiagnostics};
+use crate::review::about::StackDescription;
 
 const SCHEMA: &str = "swarm-plan/check/1";
 

@@ -12,8 +12,9 @@ use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::framework::suppression::Silenced;
 use termcolor::WriteColor;
 
+use crate::output::location::place;
 use crate::output::xml::{self, fit, fit_lines};
-use crate::output::{CheckReport, StackDiagnostics, place};
+use crate::output::{CheckReport, StackDiagnostics};
 
 /// The reported and the suppressed findings of one file.
 #[derive(Default)]

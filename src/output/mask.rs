@@ -15,7 +15,7 @@ use swarm_plan_lint::rules::framework::suppression::Silenced;
 use crate::output::{ReportedFinding, StackDiagnostics};
 
 /// The findings of a stack with its secrets masked.
-pub(super) struct MaskedFindings {
+pub(crate) struct MaskedFindings {
     pub diagnostics: Vec<Finding>,
     pub silenced: Vec<Silenced>,
     pub unshown: Vec<Finding>,

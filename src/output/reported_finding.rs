@@ -1,20 +1,17 @@
 //! The findings that keep a deploy from getting `✓`, as `diff` and `plan` show them.
 
-use std::borrow::Cow;
 use std::ops::Deref;
 
 use swarm_plan_core::plan::{Cause, Plan, Problem};
-use swarm_plan_lint::analysis::outcome;
 use swarm_plan_lint::analysis::verdict::{Entry, ProblemAssessment};
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::framework::duplicates::CopyKeys;
-use swarm_plan_lint::rules::framework::finding::{Finding, NoteRole};
+use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::framework::identity::FindingIdentity;
 use swarm_plan_lint::rules::framework::rule::{Check, FailureScope, Group};
 
-use crate::output::finding::{FindingBlock, FindingLocation, IgnoreHint, OwnNames};
-use crate::output::fingerprint;
-use crate::output::status_symbols::StatusSymbol;
+use crate::output::finding::OwnNames;
+use crate::output::stable_hash;
 
 /// A finding that affects the verdict on a deploy, with its location resolved so that a report needs no sources.
 ///
@@ -38,7 +35,7 @@ pub(crate) struct ReportedFinding {
     pub weight: ProblemAssessment,
     /// What it has in common with its copies in other stacks.
     pub copies: CopyKeys,
-    /// Its [`outcome::doubted_service`] before masking, for looking it up in a plan.
+    /// Its `outcome::doubted_service` before masking, for looking it up in a plan.
     pub doubted_service: Option<String>,
     /// The name in the ignore comment that the report offers, if any.
     pub accepted_by: Option<String>,
@@ -123,62 +120,6 @@ impl ReportedFinding {
     /// Returns a fingerprint that is the same for each stack in a conflict or a shortage, so that it counts as one problem.
     pub(crate) fn conflict_key(&self) -> Option<String> {
         let (rule, _, subject) = self.copies.conflict.as_ref()?;
-        Some(fingerprint::of_conflict(rule, subject))
-    }
-
-    /// Converts the finding to the block that `diff` and `plan` print. It has no source excerpt, and its only notes are
-    /// the further effects of the problem, Docker's error, and the essential notes.
-    pub(crate) fn block(&self) -> FindingBlock {
-        let location =
-            FindingLocation { path: self.path.clone(), line: self.line, column: self.column };
-        // `accepted_by` goes between the brackets of an ignore comment that marks the change as intentional.
-        let ignore_comment =
-            self.accepted_by.clone().map(|name| IgnoreHint { location: location.clone(), name });
-        let effects = self.effects.iter().map(|it| format!("Also, {it}."));
-        let errors = self.notes().filter(|it| it.role == NoteRole::DockerError);
-        let error = errors.last().map(|it| it.text.into_owned());
-
-        FindingBlock {
-            rule: Some(self.rule),
-            locations: vec![location],
-            names: self.names.clone(),
-            services: self.services.clone(),
-            names_services: self.names_service,
-            conflict: self.conflict_key(),
-            notes: effects
-                .chain(error.clone())
-                .chain(self.essential_notes().map(Cow::into_owned))
-                .collect(),
-            // The error is in `notes` too. Listing it here lets a report drop it without `-v`.
-            docker_notes: Vec::from_iter(error),
-            help: vec![self.typed_help().clone()],
-            ignore_comments: Vec::from_iter(ignore_comment),
-            ..FindingBlock::new(self.severity, &self.message)
-        }
-    }
-}
-
-impl From<outcome::DeployStatus> for StatusSymbol {
-    fn from(status: outcome::DeployStatus) -> Self {
-        match status {
-            outcome::DeployStatus::Works => Self::Works,
-            outcome::DeployStatus::Unknown => Self::Unknown,
-            outcome::DeployStatus::Risk => Self::Risk,
-            outcome::DeployStatus::Fails => Self::Fails,
-        }
-    }
-}
-
-/// Puts the `service` in front of a `message`, as in "in web, unknown key `imgae`".
-pub(super) fn with_service(message: &str, service: Option<&str>) -> String {
-    service.map_or_else(|| message.to_owned(), |it| format!("in {it}, {message}"))
-}
-
-/// Returns the value of `verdict` in JSON.
-pub(super) fn verdict_word(status: StatusSymbol) -> &'static str {
-    match status {
-        StatusSymbol::Works => "good",
-        StatusSymbol::Unknown | StatusSymbol::Risk => "doubtful",
-        _ => "bad",
+        Some(stable_hash::of_conflict(rule, subject))
     }
 }

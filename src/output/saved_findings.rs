@@ -7,7 +7,8 @@ use swarm_plan_project::deploy::full_path;
 use swarm_plan_project::deploy::report::{SavedFinding, StackReport};
 
 use crate::output::conflict_fingerprint;
-use crate::output::{CheckOptions, CheckReport, ReportedStack, StackDiagnostics, place};
+use crate::output::location::place;
+use crate::output::{CheckOptions, CheckReport, ReportedStack, StackDiagnostics};
 
 /// Converts the findings of `stacks`, except copies. The paths in the fingerprints are relative to `folder`.
 pub(crate) fn in_saved_form(stacks: &[StackReport], folder: &Path) -> Vec<SavedFinding> {

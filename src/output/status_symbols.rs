@@ -2,6 +2,7 @@
 
 use std::io::{self, Write};
 
+use swarm_plan_lint::analysis::outcome::DeployStatus;
 use termcolor::{Color, ColorSpec, WriteColor};
 
 /// A status sign. The text next to it has the same meaning, so the sign is never the only cue.
@@ -68,6 +69,26 @@ impl StatusSymbol {
         out.set_color(ColorSpec::new().set_fg(Some(self.color())))?;
         write!(out, "{text}")?;
         out.reset()
+    }
+}
+
+impl From<DeployStatus> for StatusSymbol {
+    fn from(status: DeployStatus) -> Self {
+        match status {
+            DeployStatus::Works => Self::Works,
+            DeployStatus::Unknown => Self::Unknown,
+            DeployStatus::Risk => Self::Risk,
+            DeployStatus::Fails => Self::Fails,
+        }
+    }
+}
+
+/// Returns the value of `verdict` in JSON.
+pub(super) fn verdict_word(status: StatusSymbol) -> &'static str {
+    match status {
+        StatusSymbol::Works => "good",
+        StatusSymbol::Unknown | StatusSymbol::Risk => "doubtful",
+        _ => "bad",
     }
 }
 

@@ -2,10 +2,24 @@
 
 use std::path::PathBuf;
 
+use serde::Serialize;
 use swarm_plan_project::deploy::StackDeploy;
 use swarm_plan_project::repository::discovery::{DeployEvidence, Origin};
 
-use crate::output::StackDescription;
+/// The name and the inputs of a stack. Paths are in the form that the user sees.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+pub(crate) struct StackDescription {
+    pub name: String,
+    /// The stack files, in the order in which Docker merges them.
+    pub files: Vec<String>,
+    /// Files with `NAME=value` lines for its variables.
+    pub env_files: Vec<String>,
+    /// Variables that get their values during the deploy.
+    pub given: Vec<String>,
+    /// The location of its deploy command, such as `deployed by Makefile:12`.
+    pub from: String,
+}
 
 /// Returns the description of a stack in reports.
 pub(crate) fn describe(deploy: &StackDeploy) -> StackDescription {

@@ -30,9 +30,8 @@ use swarm_plan_project::deploy::{DeployInputs, digests, make_names_relative};
 
 use crate::output::mask_of;
 use crate::output::{
-    Comparison, DiffReview, EffectsIfAccepted, OldSideKind, OldSpecs, RejectedComparison,
-    ReviewedComparison, SafeDeployOrder, StackDiagnostics, SwarmPlan, WrittenVersions,
-    required_variables,
+    Comparison, DiffReview, OldSideKind, OldSpecs, RejectedComparison, ReviewedComparison,
+    SafeDeployOrder, StackDiagnostics, SwarmPlan, WrittenVersions, required_variables,
 };
 use crate::review::order::{OrderSections, safe_order};
 use crate::review::replaced_contents::ContentComparer;
@@ -137,13 +136,13 @@ pub(crate) fn compare<T>(
 ///
 /// The comparison only has the changes to the specs. The review adds the weighed findings, the routes and calls, the
 /// edits as they were written, and what was not checked.
-fn review(
+fn review<'a>(
     inputs: &DeployInputs,
     judged: ReportableChange,
     old: &OldState,
     comparison: Comparison,
     options: ComparisonOptions,
-) -> DiffReview {
+) -> DiffReview<'a> {
     let ReportableChange { prepared, outcome, sources, hidden, .. } = judged;
     let Comparison { diff, plan, sources: display_sources, .. } = comparison;
     let is_masked = !options.show_secrets;
@@ -314,13 +313,15 @@ fn new_variables(
 /// they are written. There are no specs to compare.
 ///
 /// `dockers_error` supplies Docker's message, and is only called if no finding explains the rejection.
-pub(crate) fn rejection(
+/// `describe_effects` words the comparison of the valid parts of both versions.
+pub(crate) fn rejection<Effects: Default>(
     inputs: &DeployInputs,
     refused: RejectedFiles,
     old: &OldState,
     options: ComparisonOptions,
     dockers_error: impl FnOnce(RejectedFiles) -> String,
-) -> RejectedComparison {
+    describe_effects: impl FnOnce(&ReviewedComparison) -> Effects,
+) -> RejectedComparison<Effects> {
     let outcome = judge_rejected(inputs, old);
     let weighed = options.scale(inputs, old).weigh_rejected(&outcome);
 
@@ -356,9 +357,9 @@ pub(crate) fn rejection(
         stand_ins,
         mask: mask_of(to_mask.map(|_| &versions[..])),
         effects: if written.new.is_some() {
-            effects_if_accepted(inputs, old)
+            effects_if_accepted(inputs, old, describe_effects).unwrap_or_default()
         } else {
-            EffectsIfAccepted::default()
+            Effects::default()
         },
         fixed_error: old.impact().and_then(|it| it.facts.fixed_error()),
         written,
@@ -369,15 +370,18 @@ pub(crate) fn rejection(
 }
 
 /// Returns what the edits between two versions that Docker cannot load would do, going by their valid parts.
-fn effects_if_accepted(inputs: &DeployInputs, old: &OldState) -> EffectsIfAccepted {
-    let effects = compare_valid_parts(inputs, old, |prepared, diff, sources| {
+fn effects_if_accepted<Effects>(
+    inputs: &DeployInputs,
+    old: &OldState,
+    describe: impl FnOnce(&ReviewedComparison) -> Effects,
+) -> Option<Effects> {
+    compare_valid_parts(inputs, old, |prepared, diff, sources| {
         // An effect quotes no value, so there is nothing to mask.
         let connections = connections::describe(prepared, sources, None, inputs, &[]);
         let review = &DiffReview { connections, ..DiffReview::default() };
         let comparison = Comparison { diff, plan: None, sources, hidden: Some(&[]) };
-        EffectsIfAccepted::of(&ReviewedComparison { comparison, review })
-    });
-    effects.unwrap_or_default()
+        describe(&ReviewedComparison { comparison, review })
+    })
 }
 
 /// The options for showing a stack that a change does not touch.

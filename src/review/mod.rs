@@ -10,6 +10,7 @@ pub(crate) mod compare;
 mod connections;
 mod init_scripts;
 pub(crate) mod order;
+pub(crate) mod order_sentence;
 mod outside_inputs;
 pub(crate) mod planned;
 mod replaced_contents;

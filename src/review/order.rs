@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome, Remark};
+use swarm_plan_core::plan::{Plan, Update};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_lint::analysis::PreparedDeploy;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
@@ -11,9 +11,10 @@ use swarm_plan_lint::rules::shared::order::Dependencies;
 use swarm_plan_project::deploy::DeployInputs;
 
 use crate::output::{
-    Comparison, DiffReview, ReportedFinding, SafeDeployOrder, UpdateChart, order_sentence,
+    Comparison, DiffReview, ReportedFinding, ReviewedComparison, SafeDeployOrder, Timeline,
 };
 use crate::review::compare::ComparisonOptions;
+use crate::review::order_sentence::order_sentence;
 use crate::review::step_hazards::{hazard, is_down};
 use crate::review::steps;
 
@@ -26,17 +27,17 @@ pub(crate) struct OrderSections {
     pub if_needed: bool,
 }
 
-/// Finds a safe order for the updates, and renders the timeline and the steps if the `options` ask for them.
+/// Finds a safe order for the updates, and prepares the timeline and the steps if the `options` ask for them.
 ///
 /// Swarm updates services in parallel, even if `web` needs the new version of `api`. Each step is a set of
 /// services that can be deployed together, after the steps before it.
-pub(super) fn safe_order(
+pub(super) fn safe_order<'a>(
     comparison: &Comparison,
     review: &DiffReview,
-    prepared: &PreparedDeploy,
+    prepared: &'a PreparedDeploy,
     inputs: &DeployInputs,
     options: ComparisonOptions,
-) -> SafeDeployOrder {
+) -> SafeDeployOrder<'a> {
     let diff = comparison.diff;
     let dependencies = &review.connections.dependencies;
     let sections = options.order;
@@ -65,7 +66,8 @@ pub(super) fn safe_order(
     // With `if_needed`, the timeline and the steps appear only if the order matters.
     let shows_both = sections.if_needed && steps.len() > 1;
     if sections.updates || shows_both {
-        order.timeline = timeline(comparison, review, prepared, options);
+        let times = options.simulation.unwrap_or_default().assumptions;
+        order.timeline = Some(Timeline { prepared, times });
     }
 
     order.shows_steps = sections.steps || shows_both;
@@ -144,32 +146,27 @@ fn order_constraints(diff: &Diff, mut dependencies: Dependencies) -> Dependencie
     dependencies
 }
 
-/// Returns the chart of the rolling updates that this deploy causes, or `None` if there are none to draw. Without known
-/// nodes, it simulates them on assumed ones, and the chart says so.
-fn timeline(
-    comparison: &Comparison,
-    review: &DiffReview,
-    prepared: &PreparedDeploy,
-    options: ComparisonOptions,
-) -> Option<UpdateChart> {
-    // The simulation assumes that the new tasks work, so leave out the services for which a finding says otherwise.
-    let failing: BTreeSet<_> = review.failing_services().collect();
-    let chart_of = |plan: &Plan| {
-        let works =
-            |service: usize| plan.services[service].key.is_none_or(|key| !failing.contains(key));
-        let updates: Vec<_> =
-            plan.updates.iter().filter(|it| it.is_deploy && works(it.service)).collect();
-        UpdateChart::new(plan, &review.connections.entrances, &updates)
-    };
-    if let Some(plan) = comparison.plan {
-        return chart_of(plan);
+impl ReviewedComparison<'_> {
+    /// Passes the rolling updates that this deploy causes to `draw`, if the report shows them. Without known nodes, they
+    /// are simulated on assumed ones. That plan only lives during this call.
+    pub(crate) fn with_timeline<T>(
+        &self,
+        draw: impl FnOnce(&Plan, &[&Update]) -> Option<T>,
+    ) -> Option<T> {
+        let Timeline { prepared, times } = self.review.order.timeline?;
+        // The simulation assumes that the new tasks work, so leave out the services for which a finding says otherwise.
+        let failing: BTreeSet<_> = self.review.failing_services().collect();
+        let draw_updates = |plan: &Plan| {
+            let works = |service: usize| {
+                plan.services[service].key.is_none_or(|key| !failing.contains(key))
+            };
+            let updates: Vec<_> =
+                plan.updates.iter().filter(|it| it.is_deploy && works(it.service)).collect();
+            draw(plan, &updates)
+        };
+        match self.plan {
+            Some(plan) => draw_updates(plan),
+            None => prepared.with_assumed_plan(self.sources, times, draw_updates)?,
+        }
     }
-
-    let times = options.simulation.unwrap_or_default().assumptions;
-    // The outer `None` means that no plan could be made, and the inner one that it has no update to draw.
-    let mut chart = prepared.with_assumed_plan(comparison.sources, times, chart_of)??;
-    chart
-        .assumptions
-        .push("The nodes are assumed too. Use --live, or list your nodes in nodes.yml.".to_owned());
-    Some(chart)
 }

@@ -2,7 +2,21 @@
 
 use swarm_plan_core::plan::Lost;
 
-use crate::output::{SinglePoints, SwarmPlan};
+use crate::output::SwarmPlan;
+
+/// The nodes whose failure loses the quorum, or leaves down a service that has clients.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct SinglePoints {
+    pub certain: Vec<u32>,
+    /// The nodes that count only for a service that might run on another one.
+    pub assumed: Vec<u32>,
+}
+
+impl SinglePoints {
+    pub(crate) fn count(&self) -> usize {
+        self.certain.len() + self.assumed.len()
+    }
+}
 
 /// Returns `None` if the question has no useful answer: for one node, for assumed nodes, and without a quorum.
 pub(crate) fn of(planned: &SwarmPlan) -> Option<SinglePoints> {

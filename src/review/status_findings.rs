@@ -14,7 +14,9 @@ use swarm_plan_project::change::assess_problems::weigh_alone;
 use swarm_plan_project::deploy::judged_swarm::RejectedStack;
 use swarm_plan_project::deploy::{DeployInputs, make_names_relative};
 
-use crate::output::finding::{FindingLocation, OwnNames};
+use crate::output::finding::OwnNames;
+use crate::output::location::FindingLocation;
+use crate::output::location::place;
 use crate::output::mask_of;
 use crate::output::mask_of_findings;
 use crate::output::{self, Outlines, ReportedFinding, StackDiagnostics};
@@ -55,7 +57,7 @@ pub(crate) fn of_loose(loose: &LooseFinding) -> Vec<ReportedFinding> {
 
 /// Returns the message of a finding, followed by its file and line.
 pub(crate) fn located(finding: &Finding, sources: &Sources) -> String {
-    let (line, _) = output::place(sources, finding.span, finding.span.start());
+    let (line, _) = place(sources, finding.span, finding.span.start());
     format!("{} ({}:{line})", finding.message(), sources.get(finding.span.source).name)
 }
 

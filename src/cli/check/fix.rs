@@ -31,6 +31,7 @@ use crate::cli::error::{Error, path_for_display};
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
 use crate::output;
+use crate::output::location::place;
 
 /// The most withheld fixes that are named. Each finding has its reason as a note too.
 const MAX_WITHHELD: usize = 10;
@@ -375,7 +376,7 @@ impl FixApplier {
         for withheld in &outcome.withheld {
             let span = fixed.analysis.diagnostics[withheld.finding].span;
             let file = path_for_display(Path::new(&fixed.sources.get(span.source).name));
-            let (line, _) = output::place(&fixed.sources, span, span.start());
+            let (line, _) = place(&fixed.sources, span, span.start());
             self.withheld.insert(format!("{file}:{line} was not fixed: {}", withheld.reason));
         }
         for finding in &fixed.analysis.diagnostics {

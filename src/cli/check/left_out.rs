@@ -17,7 +17,8 @@ use crate::cli::args::StackArgs;
 use crate::cli::error::Error;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{choose, terminal};
-use crate::output::{StackDescription, escape_control_chars, join_abbreviated};
+use crate::output::{escape_control_chars, join_abbreviated};
+use crate::review::about::StackDescription;
 
 /// The maximum number of skipped files listed in the error "no stack files found".
 const MAX_LISTED_FILES: usize = 5;

@@ -27,8 +27,9 @@ use crate::cli::error::Error;
 use crate::cli::error::path_for_display;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{live, running_stacks, terminal};
-use crate::output::{StackDescription, in_saved_form};
+use crate::output::in_saved_form;
 use crate::review::about;
+use crate::review::about::StackDescription;
 
 /// Identifies a stack by the root of its repository and its identity there.
 type StackKey = (PathBuf, Option<DeployId>);

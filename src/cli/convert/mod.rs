@@ -24,7 +24,8 @@ use crate::cli::error::{Error, path_for_display};
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
-use crate::output::{ConversionReport, place};
+use crate::output::ConversionReport;
+use crate::output::location::place;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -35,6 +35,7 @@ use crate::cli::live;
 use crate::cli::plan as planning;
 use crate::cli::verdicts::compared;
 use crate::cli::{refusal, terminal};
+use crate::output::EffectsIfAccepted;
 use crate::output::{
     ComparedStack, DeployLikelihood, PlanFormat, ReportOptions, ReviewedComparison, StackState,
 };
@@ -358,10 +359,12 @@ impl<'a> Comparer<'a> {
         old: &OldState,
         options: ComparisonOptions,
     ) -> Result<ComparedStack, Error> {
-        let rejected = compare::rejection(inputs, refused, old, options, |refused| {
+        let dockers_error = |refused| {
             let error = refusal::describe(inputs, refused, options.show_secrets);
             error.split_whitespace().collect::<Vec<_>>().join(" ")
-        });
+        };
+        let rejected =
+            compare::rejection(inputs, refused, old, options, dockers_error, EffectsIfAccepted::of);
         let deploy = &inputs.deploy;
         Ok(ComparedStack::of_rejected(
             about::describe(deploy),

@@ -31,10 +31,11 @@ use crate::cli::verdicts::compared;
 use crate::output::mask_of;
 use crate::output::mask_of_private_text;
 use crate::output::{
-    ComparedChange, ComparedStack, NO_NETWORKS, ReviewedComparison, StackDescription, StackState,
-    SwarmTrouble, UndeclaredObjects, join_abbreviated,
+    ComparedChange, ComparedStack, NO_NETWORKS, ReviewedComparison, StackState, SwarmTrouble,
+    UndeclaredObjects, join_abbreviated,
 };
 use crate::review::about;
+use crate::review::about::StackDescription;
 
 /// How much the report on a whole swarm says.
 #[derive(Clone, Copy, PartialEq, Eq)]

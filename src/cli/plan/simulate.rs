@@ -20,8 +20,9 @@ use crate::cli::error::{Error, path_for_display};
 use crate::cli::plan::arguments::{Arguments, assumptions};
 use crate::cli::plan::prepare::PreparedSwarm;
 use crate::output::{
-    AssumedNodes, DisprovedPart, PlanFormat, PlanSection, ReportedFinding, SinglePoints, SwarmPlan,
+    AssumedNodes, DisprovedPart, PlanFormat, PlanSection, ReportedFinding, SwarmPlan,
 };
+use crate::review::single_points::SinglePoints;
 use crate::review::{single_points, verdict};
 
 /// The plan of a swarm with its problems. It owns what a [`SwarmPlan`] borrows.

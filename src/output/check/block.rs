@@ -7,7 +7,8 @@ use swarm_plan_lint::rules::framework::finding::{Finding, Note, NoteRole};
 use swarm_plan_lint::rules::framework::rule::FailureScope;
 
 use crate::output::check::{CheckReport, ListedFinding};
-use crate::output::finding::{FindingBlock, FindingLocation, IgnoreHint, OwnNames};
+use crate::output::finding::{FindingBlock, IgnoreHint, OwnNames};
+use crate::output::location::FindingLocation;
 use crate::output::outline::Outlines;
 
 impl ListedFinding<'_> {

@@ -14,10 +14,10 @@ mod terminal;
 pub(super) mod view;
 
 pub(super) use report::ListedFinding;
+pub(crate) use report::RerunArgs;
 pub(crate) use report::{
     CheckOptions, CheckReport, CheckScope, ReportedDeploy, ReportedStack, Secrets,
 };
-pub(crate) use report::{RerunArgs, StackDescription};
 
 use std::io;
 

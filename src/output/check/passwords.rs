@@ -7,7 +7,8 @@ use swarm_plan_lint::rules::advice::untrack_env_files;
 use swarm_plan_lint::rules::framework::finding::{ExposedPassword, PasswordKind, PasswordStrength};
 
 use crate::output::check::{CheckReport, ListedFinding};
-use crate::output::finding::{FindingBlock, FindingLocation, OtherPlace};
+use crate::output::finding::{FindingBlock, OtherPlace};
+use crate::output::location::FindingLocation;
 use crate::output::masked;
 use crate::output::text::{join_abbreviated, join_at_most};
 

@@ -5,7 +5,6 @@ use std::cmp::Reverse;
 use std::path::Path;
 use std::sync::OnceLock;
 
-use serde::Serialize;
 use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::{SourceId, Span, normalize_path};
@@ -18,6 +17,7 @@ use swarm_plan_project::repository::discovery::DeployEvidence;
 
 use crate::output::mask::{self, MaskedFindings};
 use crate::output::{ChangeOmissions, Corrections, StackDiagnostics, WIDTH, from_folder};
+use crate::review::about::StackDescription;
 
 /// Everything that a format of `check` needs.
 pub(crate) struct CheckReport<'a> {
@@ -118,21 +118,6 @@ pub(in crate::output) struct ListedFinding<'a> {
 pub(crate) struct RerunArgs {
     pub options: Vec<String>,
     pub paths: Vec<String>,
-}
-
-/// The name and the inputs of a stack. Paths are in the form that the user sees.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(crate) struct StackDescription {
-    pub name: String,
-    /// The stack files, in the order in which Docker merges them.
-    pub files: Vec<String>,
-    /// Files with `NAME=value` lines for its variables.
-    pub env_files: Vec<String>,
-    /// Variables that get their values during the deploy.
-    pub given: Vec<String>,
-    /// The location of its deploy command, such as `deployed by Makefile:12`.
-    pub from: String,
 }
 
 impl Secrets for Redactions {

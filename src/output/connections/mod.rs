@@ -19,8 +19,9 @@ use swarm_plan_lint::behavior::traefik::route;
 use swarm_plan_lint::rules::advice::dependents::{Caller, Dependents, PublicRoute};
 use swarm_plan_lint::rules::shared::order::Dependencies;
 
+use crate::output::StackDiagnostics;
+use crate::output::location::place;
 use crate::output::mask_of;
-use crate::output::{StackDiagnostics, place};
 
 /// Who calls whom, with the services by their names in the swarm.
 #[derive(Clone, Debug, Default, Serialize)]

@@ -15,9 +15,9 @@ use crate::output::diff::value::{SAVED_AS_HASH, is_saved_as_hash};
 use crate::output::diff::{Problem, ReviewedComparison, advice, leftover_objects, words};
 use crate::output::finding_json::StatusFindingJson;
 use crate::output::plan::PlanJson;
-use crate::output::reported_finding::verdict_word;
 #[cfg(test)]
 use crate::output::schema;
+use crate::output::status_symbols::verdict_word;
 use swarm_plan_core::plan::diff::{self, Object};
 use swarm_plan_core::plan::effect::Unit;
 use swarm_plan_core::private::{MASK, StoredHash};
@@ -28,7 +28,8 @@ use swarm_plan_lint::behavior::traefik::route_change::RouteChange;
 use swarm_plan_lint::masking::escape::write_json;
 use swarm_plan_lint::masking::mask::{FieldPlace, Mask, Reader};
 
-use crate::output::{Connections, place};
+use crate::output::Connections;
+use crate::output::location::place;
 
 const SCHEMA: &str = "swarm-plan/diff/1";
 

@@ -9,13 +9,13 @@ use swarm_plan_lint::analysis::verdict::{FailureReason, Objection};
 use swarm_plan_lint::masking::escape::write_json;
 use termcolor::WriteColor;
 
-use crate::output::StackDescription;
 use crate::output::diff::document::UndeclaredStackJson;
 use crate::output::diff::report::{ComparedChange, ComparedStack, StackState};
 use crate::output::finding_json::StatusFindingJson;
-use crate::output::reported_finding::verdict_word;
 #[cfg(test)]
 use crate::output::schema;
+use crate::output::status_symbols::verdict_word;
+use crate::review::about::StackDescription;
 
 const SCHEMA: &str = "swarm-plan/diffs/1";
 

@@ -16,9 +16,10 @@ use crate::output::diff::View;
 use crate::output::diff::report::{ComparedChange, DiffReport, ReportOptions};
 use crate::output::diff::terminal::Printer;
 use crate::output::links::WebLinks;
+use crate::output::location::place;
 use crate::output::summary::{existing_findings, finding_counts};
 use crate::output::{
-    CheckOptions, CheckReport, ReportFormat, ReportedStack, StackDiagnostics, check, place,
+    CheckOptions, CheckReport, ReportFormat, ReportedStack, StackDiagnostics, check,
 };
 
 /// The part of the verdict for a job that has no changes to show.

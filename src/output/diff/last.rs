@@ -16,10 +16,10 @@ use crate::output::diff::report::Problem;
 use crate::output::doubts::sentence;
 use crate::output::escape_control_chars;
 use crate::output::finding_json::StatusFindingJson;
-use crate::output::reported_finding::verdict_word;
 #[cfg(test)]
 use crate::output::schema;
 use crate::output::status_symbols::StatusSymbol;
+use crate::output::status_symbols::verdict_word;
 use crate::output::style::Style;
 use crate::output::text::{prose_width, wrap_to};
 

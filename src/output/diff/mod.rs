@@ -28,39 +28,25 @@ pub(crate) use documents::{JsonShape, SwarmTrouble, UndeclaredObjects};
 pub(crate) use gate::{FindingKey, GateReport, key_of};
 pub(crate) use last::{CommitVerdict, JudgedCommit, LastCommits};
 pub(crate) use objects::{ExternalObject, ReplacedContent};
-pub(crate) use order::{CaptionedLines, SafeDeployOrder};
+pub(crate) use order::{CaptionedLines, SafeDeployOrder, Timeline};
 pub(crate) use report::{
     ComparedChange, ComparedStack, DeployLikelihood, DeployVerdict, DiffReport, EffectsIfAccepted,
-    Problem, ReportOptions, StackState, WrittenVersions,
+    Problem, ReportOptions, StackState,
 };
 pub(crate) use review::{
-    DiffReview, OldSideKind, OldSpecs, RejectedComparison, ReviewedComparison,
+    Comparison, DiffReview, OldSideKind, OldSpecs, RejectedComparison, ReviewedComparison,
+    WrittenVersions,
 };
 pub(crate) use value::SAVED_AS_HASH;
 pub(crate) use view::View;
 
 use std::io;
 
-use swarm_plan_core::plan::Plan;
-use swarm_plan_core::plan::diff::Diff;
-use swarm_plan_core::source::Sources;
 use swarm_plan_lint::analysis::verdict::Verdict;
 use termcolor::WriteColor;
 
+use crate::output::PlanFormat;
 use crate::output::links::WebLinks;
-use crate::output::{PlanFormat, StackDiagnostics};
-
-/// A diff with everything that is needed to print it.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Comparison<'a> {
-    pub diff: &'a Diff<'a>,
-    /// The simulation of the deploy, if the nodes are known.
-    pub plan: Option<&'a Plan<'a>>,
-    /// The source files of the new stack.
-    pub sources: &'a Sources,
-    /// The stacks whose secrets must be masked, or `None` with `--show-secrets`.
-    pub hidden: Option<&'a [StackDiagnostics<'a>]>,
-}
 
 impl ComparedChange {
     /// Writes the report in the format of the `options`.

@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Deref;
 use std::sync::Arc;
 
+use swarm_plan_core::plan::Plan;
+use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plan::diff::{Object, Outcome};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::value::shared_paths::SharedPaths;
@@ -19,20 +21,38 @@ use swarm_plan_lint::rules::framework::change::UnshownEdit;
 use swarm_plan_lint::rules::framework::rule::FailureScope;
 use swarm_plan_project::change::config_edit::ConfigEdit;
 use swarm_plan_project::change::old_values::OldValues;
+use swarm_plan_project::change::settings::WrittenStack;
 use swarm_plan_project::deploy::ChangedVariable;
 use swarm_plan_project::deploy::outside_values::ReleaseVariable;
 
-use crate::output::SinglePoints;
-use crate::output::diff::{
-    Comparison, EffectsIfAccepted, ExternalObject, ReplacedContent, SafeDeployOrder,
-    WrittenVersions,
-};
+use crate::output::StackDiagnostics;
+use crate::output::diff::{ExternalObject, ReplacedContent, SafeDeployOrder};
 use crate::output::reported_finding::DisprovedPart;
 use crate::output::{Connections, ReportedFinding};
+use crate::review::single_points::SinglePoints;
+
+/// A diff with everything that is needed to print it.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Comparison<'a> {
+    pub diff: &'a Diff<'a>,
+    /// The simulation of the deploy, if the nodes are known.
+    pub plan: Option<&'a Plan<'a>>,
+    /// The source files of the new stack.
+    pub sources: &'a Sources,
+    /// The stacks whose secrets must be masked, or `None` with `--show-secrets`.
+    pub hidden: Option<&'a [StackDiagnostics<'a>]>,
+}
+
+/// The stack as it is written on both sides. A swarm has no files, so it has no old version.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct WrittenVersions {
+    pub old: Option<WrittenStack>,
+    pub new: Option<WrittenStack>,
+}
 
 /// The parts of an outcome for which [`Comparison`] has no fields.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct DiffReview {
+#[derive(Clone, Default)]
+pub(crate) struct DiffReview<'a> {
     /// The label of the deploy, which replaces the name of the stack in text.
     pub label: Option<String>,
     /// The values that the change gives to variables in env files.
@@ -83,7 +103,7 @@ pub(crate) struct DiffReview {
     /// Those of the stack alone, if the report is a page.
     pub single_points: Option<SinglePoints>,
     pub connections: Connections,
-    pub order: SafeDeployOrder,
+    pub order: SafeDeployOrder<'a>,
     /// What the deploy does to the routes of Traefik. Secrets are not masked yet.
     pub routes: Vec<RouteChange>,
     /// The calls of old tasks that fail until the update ends.
@@ -115,7 +135,7 @@ pub(crate) enum OldSpecs {
     Unavailable,
 }
 
-impl DiffReview {
+impl DiffReview<'_> {
     /// Whether the old side is a Git revision.
     pub(crate) fn compares_with_revision(&self) -> bool {
         matches!(self.old_side, OldSideKind::Revision { .. })
@@ -131,14 +151,14 @@ impl DiffReview {
 }
 
 /// The comparison of a stack whose new files Docker cannot load.
-pub(crate) struct RejectedComparison {
+pub(crate) struct RejectedComparison<Effects> {
     /// The findings that the change adds, or else the old mistakes.
     pub findings: Vec<ReportedFinding>,
     /// Docker's error, if no finding explains it.
     pub unexplained: Option<(ProblemAssessment, String)>,
     pub written: WrittenVersions,
-    /// Empty unless Docker rejects the old files too.
-    pub effects: EffectsIfAccepted,
+    /// What the edits would do if Docker accepted them, in the words of the report. Empty unless it rejects the old files too.
+    pub effects: Effects,
     /// Another reason for which Docker rejected the old files, if the change removes one.
     pub fixed_error: Option<String>,
     /// The files of the new version.
@@ -150,10 +170,10 @@ pub(crate) struct RejectedComparison {
 }
 
 /// The outcome of a deploy as `diff` shows it.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy)]
 pub(crate) struct ReviewedComparison<'a> {
     pub comparison: Comparison<'a>,
-    pub review: &'a DiffReview,
+    pub review: &'a DiffReview<'a>,
 }
 
 impl<'a> Deref for ReviewedComparison<'a> {

@@ -9,22 +9,23 @@ mod grouping;
 mod markdown;
 mod names;
 mod orphans;
+mod reported;
 mod snippet;
 mod terminal;
 
 pub(super) use grouping::{OtherLabels, Remedy, group};
 pub(crate) use grouping::{drop_repeated_notes, group_by_remedy};
 pub(crate) use names::OwnNames;
+pub(super) use reported::with_service;
 pub(super) use snippet::Snippet;
 
 use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plural::{format_count, plural};
-use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_lint::rules::framework::acceptance;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::{Help, HelpAlternative, step_as_note};
 
-use crate::output::place;
+use crate::output::location::FindingLocation;
 use crate::output::text::join_at_most;
 
 /// With more locations than this, only the first [`MAX_LOCATIONS_PER_FILE`] of each file are listed.
@@ -87,14 +88,6 @@ pub(crate) struct OtherPlace {
     pub subject: Option<String>,
 }
 
-/// A position in a file. Lines and columns start at 1.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct FindingLocation {
-    pub path: String,
-    pub line: usize,
-    pub column: usize,
-}
-
 /// The ignore comment that marks a finding as intentional.
 #[derive(Clone, Debug)]
 pub(crate) struct IgnoreHint {
@@ -118,20 +111,6 @@ pub(crate) struct RemarkLine {
 impl RemarkLine {
     fn note(text: String) -> Self {
         Self { label: "note", text, steps: Vec::new(), commands: Vec::new() }
-    }
-}
-
-impl FindingLocation {
-    /// Returns the location at which a span starts.
-    pub(crate) fn of(sources: &Sources, span: Span) -> Self {
-        let (line, column) = place(sources, span, span.start());
-        Self { path: sources.get(span.source).name.clone(), line, column }
-    }
-}
-
-impl std::fmt::Display for FindingLocation {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{}:{}:{}", self.path, self.line, self.column)
     }
 }
 

@@ -16,8 +16,8 @@ use termcolor::{Buffer, WriteColor};
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
 use crate::output::excerpt::{self, ExcerptLine};
-use crate::output::finding::FindingLocation;
 use crate::output::finding::terminal::{FindingFrame, MIN_MARGIN, border_color, severity_color};
+use crate::output::location::FindingLocation;
 use crate::output::text::{prose_width, wrapped};
 use crate::output::{StackDiagnostics, escape_control_chars};
 

@@ -9,7 +9,8 @@ use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use termcolor::{Color, ColorSpec, WriteColor};
 
 use crate::output::escape_control_chars;
-use crate::output::finding::{ALSO, FindingBlock, FindingLocation, RemarkLine, Snippet};
+use crate::output::finding::{ALSO, FindingBlock, RemarkLine, Snippet};
+use crate::output::location::FindingLocation;
 use crate::output::style::Style;
 use crate::output::text::{MAX_PROSE_WIDTH, prose_width, wrap_to};
 use crate::output::uri::encoded;

@@ -2,6 +2,7 @@
 //! directory, and `wording` has the phrases that they share with JSON.
 
 mod chart;
+mod findings;
 mod html;
 mod human;
 mod inventory;
@@ -26,11 +27,9 @@ pub(in crate::output) use markdown::table as markdown_table;
 pub(in crate::output) use page::TerminalPage;
 pub(crate) use refusal::{NodeRefusal, node_refusals};
 pub(crate) use report::PlanReport;
-pub(crate) use single_points::SinglePoints;
 pub(crate) use swarm::{AssumedNodes, SwarmPlan};
 pub(crate) use view::PlanSection;
 pub(crate) use view::ShownSections;
-pub(crate) use wording::order_sentence;
 pub(in crate::output) use wording::{capitalized, left_out, nowhere, resumes};
 
 use std::collections::BTreeMap;

@@ -1,20 +1,9 @@
 //! The single points of failure of a swarm, as reports name them.
 
 use crate::output::plan::{SwarmPlan, wording};
-
-/// The nodes whose failure loses the quorum, or leaves down a service that has clients.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct SinglePoints {
-    pub certain: Vec<u32>,
-    /// The nodes that count only for a service that might run on another one.
-    pub assumed: Vec<u32>,
-}
+use crate::review::single_points::SinglePoints;
 
 impl SinglePoints {
-    pub(super) fn count(&self) -> usize {
-        self.certain.len() + self.assumed.len()
-    }
-
     /// Returns a list such as `m1, db-1..3`, or `None` if there are no such nodes.
     pub(super) fn names(&self, planned: &SwarmPlan) -> Option<String> {
         let lists = [(&self.certain, ""), (&self.assumed, "possibly ")];

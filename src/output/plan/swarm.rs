@@ -16,11 +16,9 @@ use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 use swarm_plan_lint::rules::advice::RemedyWriter;
 use swarm_plan_lint::rules::advice::dependents::{Caller, Dependents, PublicRoute};
 
-use crate::output::finding::FindingBlock;
-use crate::output::plan::SinglePoints;
-use crate::output::reported_finding::{DisprovedPart, with_service};
-use crate::output::status_symbols::StatusSymbol;
+use crate::output::reported_finding::DisprovedPart;
 use crate::output::{Connections, ReportedFinding};
+use crate::review::single_points::SinglePoints;
 
 /// The simulation of one swarm, with what the files of its stacks add to it.
 #[derive(Clone, Copy, Debug)]
@@ -229,11 +227,6 @@ impl<'a> SwarmPlan<'a> {
             || (!self.missing_objects.is_empty() && self.plan.succeeds())
     }
 
-    /// Returns the status of what goes wrong in the simulation, which is only a risk if it rests on a guess.
-    pub(super) fn fault(&self) -> StatusSymbol {
-        if self.is_certain { StatusSymbol::Fails } else { StatusSymbol::Risk }
-    }
-
     /// Whether something of this kind was not checked.
     pub(super) fn has_gap(&self, kind: GapKind) -> bool {
         self.not_checked.is_some_and(|it| it.iter().any(|(own, _)| own == kind))
@@ -255,20 +248,6 @@ impl<'a> SwarmPlan<'a> {
     /// Returns the key of the service of a finding, as the stack file has it.
     pub(super) fn service_of(&self, finding: &'a ReportedFinding) -> Option<&'a str> {
         finding.service.as_deref().map(|it| self.stand_ins.service(it))
-    }
-
-    /// Returns the block of a finding, with its services as the stack file has them.
-    pub(super) fn block(&self, finding: &ReportedFinding) -> FindingBlock {
-        let mut block = finding.block();
-        for service in &mut block.services {
-            *service = self.stand_ins.service(service).to_owned();
-        }
-        block
-    }
-
-    /// Returns the message of a finding, starting with its service unless it names that already.
-    pub(super) fn message_with_service(&self, finding: &'a ReportedFinding) -> String {
-        with_service(&finding.message, self.service_of(finding).filter(|_| !finding.names_service))
     }
 
     /// Returns the indexes of the deploys that have a finding, because they share its file.

@@ -12,11 +12,12 @@ use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 use swarm_plan_lint::masking::mask::Mask;
 use swarm_plan_project::change::settings::{self, Setting, SettingEdit, WrittenStack};
 
+use crate::output::diff::WrittenVersions;
 use crate::output::diff::document::{FieldChangeJson, JsonChange};
 use crate::output::diff::report::line::EditLine;
 use crate::output::diff::report::{resolved, written};
 use crate::output::diff::words::top_key;
-use crate::output::place;
+use crate::output::location::place;
 use crate::output::text::join_with_and;
 
 /// The keys whose items refer to a top-level declaration.
@@ -27,13 +28,6 @@ pub(super) const NO_EFFECT: &str = "no effect";
 
 /// The most variables that are listed for an env file that a service gets or loses.
 const MAX_FROM_ENV_FILE: usize = 5;
-
-/// The stack as it is written on both sides. A swarm has no files, so it has no old version.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct WrittenVersions {
-    pub old: Option<WrittenStack>,
-    pub new: Option<WrittenStack>,
-}
 
 /// Formats the edits of one stack.
 #[derive(Clone, Copy)]

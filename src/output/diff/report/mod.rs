@@ -28,7 +28,6 @@ mod untouched;
 mod verdict;
 mod written;
 
-pub(crate) use edits::WrittenVersions;
 pub(super) use line::{EditLine, Mark};
 pub(crate) use old_rejection::EffectsIfAccepted;
 pub(crate) use problems::Problem;

@@ -21,6 +21,7 @@ use swarm_plan_project::deploy::StackDeploy;
 use swarm_plan_project::deploy::outside_values::ReleaseVariable;
 use swarm_plan_project::repository::discovery::{EnvironmentSet, Qualifier};
 
+use crate::output::PlanFormat;
 use crate::output::diff::CaptionedLines;
 use crate::output::diff::document::DiffJson;
 use crate::output::diff::html::PlanData;
@@ -39,7 +40,7 @@ use crate::output::mask_of;
 use crate::output::needs;
 use crate::output::plan::{UpdateChart, left_out, lost_managers, placement_table};
 use crate::output::table::ColumnTable;
-use crate::output::{PlanFormat, StackDescription};
+use crate::review::about::StackDescription;
 
 /// The gaps that could hide an effect of this very deploy. They only arise with a swarm, a registry or a deploy tool.
 const HIDING: [GapKind; 8] = [
@@ -213,7 +214,7 @@ impl ComparedStack {
     pub(crate) fn of_rejected(
         about: StackDescription,
         label: String,
-        rejected: &RejectedComparison,
+        rejected: &RejectedComparison<EffectsIfAccepted>,
         options: ReportOptions,
         settle: impl FnOnce(&mut Self) -> DeployVerdict,
     ) -> io::Result<Self> {
@@ -572,7 +573,7 @@ fn optional_sections(reviewed: &ReviewedComparison, options: ReportOptions) -> D
 
     let plan = reviewed.plan.filter(|_| view.placement && !is_page);
     Details {
-        timeline: review.order.timeline.clone(),
+        timeline: update_chart(reviewed),
         listings,
         has_steps: review.order.shows_steps
             && review.order.listings.iter().any(|it| !it.lines.is_empty()),
@@ -580,6 +581,18 @@ fn optional_sections(reviewed: &ReviewedComparison, options: ReportOptions) -> D
             .map(|it| placement_table(it, &review.connections.entrances, &reviewed.broken())),
         plan: None,
     }
+}
+
+/// Returns the chart of the rolling updates, or `None` if there are none to draw.
+fn update_chart(reviewed: &ReviewedComparison) -> Option<UpdateChart> {
+    let entrances = &reviewed.review.connections.entrances;
+    let mut chart =
+        reviewed.with_timeline(|plan, updates| UpdateChart::new(plan, entrances, updates))?;
+    if reviewed.plan.is_none() {
+        let caveat = "The nodes are assumed too. Use --live, or list your nodes in nodes.yml.";
+        chart.assumptions.push(caveat.to_owned());
+    }
+    Some(chart)
 }
 
 fn captioned(title: &str, lines: Vec<String>) -> Option<CaptionedLines> {

@@ -18,14 +18,15 @@ use termcolor::{NoColor, WriteColor};
 
 use crate::output::finding::FindingBlock;
 use crate::output::finding::group_by_remedy;
-use crate::output::plan::SinglePoints;
 use crate::output::plan::html::map::ServiceMap;
 use crate::output::plan::report::{PlanSummary, SwarmSummary, cells_after, swarm_result};
 use crate::output::plan::{ShownSections, SwarmPlan, human, json, wording};
-use crate::output::reported_finding::{DisprovedPart, verdict_word};
+use crate::output::reported_finding::DisprovedPart;
 use crate::output::status_symbols::StatusSymbol;
+use crate::output::status_symbols::verdict_word;
 use crate::output::table::TableCell;
 use crate::output::{WIDTH, not_checked};
+use crate::review::single_points::SinglePoints;
 
 const PAGE: &str = include_str!("page.html");
 pub(in crate::output) const STYLE: &str = include_str!("page.css");

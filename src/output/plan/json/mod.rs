@@ -23,9 +23,9 @@ use crate::output::plan::json::pending::PendingJson;
 use crate::output::plan::json::placement::{LeavingTaskJson, ServiceJson, TaskJson};
 use crate::output::plan::json::update::UpdateJson;
 use crate::output::plan::{SwarmPlan, wording};
-use crate::output::reported_finding::verdict_word;
 #[cfg(test)]
 use crate::output::schema;
+use crate::output::status_symbols::verdict_word;
 use swarm_plan_core::plan::{self, Plan};
 use swarm_plan_lint::analysis::not_checked::NotChecked;
 use swarm_plan_lint::analysis::requests::InboundRoutes;

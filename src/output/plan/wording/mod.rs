@@ -33,7 +33,6 @@ pub(in crate::output) use nowhere::nowhere;
 pub(super) use order::order;
 pub(super) use quorum::{assumed_nodes, lost_nodes, quorum, quorum_after, shared, unknown_nodes};
 pub(super) use ranges::{is_next_name, name_range, port_ranges, runs};
-pub(crate) use steps::order_sentence;
 pub(super) use steps::{safe_order, total_duration, updated_services};
 pub(super) use tasks::{
     loses_data, new_nodes, node_names, nodes_of, placement, replaces, running, targets, times,
