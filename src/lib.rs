@@ -124,9 +124,9 @@
 #![cfg_attr(test, expect(clippy::disallowed_methods, reason = "tests read recorded answers"))]
 
 // Each folder uses only those above it, and our own code never uses the paths of `api`. `tests/conventions/` enforces both.
-pub mod output;
-
 mod review;
+
+pub mod output;
 
 #[expect(clippy::disallowed_methods, reason = "the server reads the files of a workspace")]
 mod lsp;

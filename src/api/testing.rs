@@ -14,9 +14,8 @@ use swarm_plan_lint::rules::framework::rule::{Check, Options};
 use termcolor::NoColor;
 
 use crate::cli::verdicts::supplied;
-use crate::output::{
-    CheckView, PlanFormat, PlanReport, Prints, ShownSections, SwarmPlan, Swarms, WIDTH,
-};
+use crate::output::{CheckView, PlanFormat, PlanReport, Prints, ShownSections, Swarms, WIDTH};
+use crate::review::simulation::SwarmPlan;
 
 pub use crate::output::explain::ENTRIES;
 pub use crate::output::unified_diff::write_diff;

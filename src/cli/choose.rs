@@ -15,7 +15,7 @@ use swarm_plan_project::repository::disk::{self, history};
 use crate::cli::args::StackArgs;
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::project::{OpenProjects, SearchDepth, indexes_below};
-use crate::output::join_at_most;
+use crate::review::text::join_at_most;
 
 /// The most stacks that a message names.
 const MAX_NAMED: usize = 8;

@@ -16,8 +16,9 @@ use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::rules as listing;
 use crate::cli::terminal::{self, Terminal};
+use crate::output::escape_control_chars;
 use crate::output::explain::{Explanation, ExplanationMatch, matches};
-use crate::output::{escape_control_chars, wrap_to};
+use crate::review::text::wrap_to;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

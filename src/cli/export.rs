@@ -14,7 +14,7 @@ use crate::cli::overwrite::{self, Output};
 use crate::cli::swarm_args::EngineArgs;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{live, write};
-use crate::output::join_abbreviated;
+use crate::review::text::join_abbreviated;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

@@ -6,7 +6,8 @@ use swarm_plan_project::remote::engine::Session;
 
 use crate::cli::error::Error;
 use crate::cli::swarm_args::LiveArgs;
-use crate::output::{ManagerFacts, PlanFormat, SwarmMaintenance, SwarmPlan};
+use crate::output::{ManagerFacts, PlanFormat, SwarmMaintenance};
+use crate::review::simulation::SwarmPlan;
 
 /// Plans `plan --maintenance`: the order in which to take each node of the swarm out of service, and what each step
 /// does to the services. `planned` is the swarm after the deploy.

@@ -6,17 +6,16 @@ use swarm_plan_core::hidden::{self, Redactions};
 use swarm_plan_core::source::{SourceId, Sources};
 
 use crate::cli::args::{FindingsFormat, GlobalArgs, PresetArg, SeverityArg};
-use crate::cli::error::Error;
-use crate::cli::error::path_for_display;
+use crate::cli::error::{Error, path_for_display};
 use crate::cli::live;
 use crate::cli::nodes_export::{self, NodesExport};
 use crate::cli::outcome::Outcome;
 use crate::cli::project::OpenProjects;
 use crate::cli::swarm_args::Compared;
 use crate::cli::terminal::{self, Terminal};
-use crate::output::{
-    self, CheckOptions, CheckReport, ReportFormat, ReportedStack, StackDiagnostics,
-};
+use crate::output::{self, CheckOptions, CheckReport, ReportFormat, ReportedStack};
+use crate::review::stack_diagnostics::StackDiagnostics;
+use crate::review::text::{join_at_most, wrap_to};
 use crate::review::verdict;
 use clap::{Args, Subcommand};
 use std::path::{Path, PathBuf};
@@ -93,7 +92,7 @@ fn inventories(
     let all: Vec<_> = projects.inventories(folder)?.into_iter().collect();
     if all.len() > 1 && args.live.live {
         let names: Vec<_> = all.iter().map(|it| path_for_display(it)).collect();
-        let names = output::join_at_most(&names, MAX_NAMED, "or");
+        let names = join_at_most(&names, MAX_NAMED, "or");
         return Err(Error::usage(format!(
             "specify which inventory describes the running swarm: {names}"
         )));
@@ -274,8 +273,8 @@ fn write_text(
     let names: Vec<_> =
         nodes.map(|it| output::escape_control_chars(&it.name.value).into_owned()).collect();
     if !global.quiet && !names.is_empty() {
-        let line = format!("Nodes: {}", output::join_at_most(&names, MAX_NAMED, "and"));
-        writeln!(terminal.text(), "{}\n", output::wrap_to(&line, 0, 2, report.options.width))?;
+        let line = format!("Nodes: {}", join_at_most(&names, MAX_NAMED, "and"));
+        writeln!(terminal.text(), "{}\n", wrap_to(&line, 0, 2, report.options.width))?;
     }
     Ok(ReportFormat::Human.print(report, terminal.text())?)
 }

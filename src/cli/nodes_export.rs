@@ -18,6 +18,7 @@ use crate::cli::swarm_args::{EngineArgs, Written};
 use crate::cli::terminal::Terminal;
 use crate::cli::{live, write};
 use crate::output;
+use crate::review::text::{join_at_most, wrap_to};
 
 /// The most inventories that an error lists.
 const MAX_NAMED: usize = 10;
@@ -99,8 +100,7 @@ fn update(
 
     if !global.quiet {
         for change in &updated.changes {
-            let line =
-                output::wrap_to(&output::escape_control_chars(change), 0, 4, terminal.width());
+            let line = wrap_to(&output::escape_control_chars(change), 0, 4, terminal.width());
             writeln!(terminal.text(), "{line}")?;
         }
         let gap = if updated.changes.is_empty() { "" } else { "\n" };
@@ -131,7 +131,7 @@ fn find_inventory(args: &NodesExport, global: &GlobalArgs) -> Result<PathBuf, Er
         ))),
         _ => {
             let names: Vec<_> = all.iter().map(|it| path_for_display(it)).collect();
-            let names = output::join_at_most(&names, MAX_NAMED, "or");
+            let names = join_at_most(&names, MAX_NAMED, "or");
             Err(Error::usage(format!(
                 "specify which inventory describes the running swarm: {names}"
             )))

@@ -15,7 +15,7 @@ use swarm_plan_project::repository::disk::path_for_display;
 use crate::cli::command::{Arguments, CliCommand};
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::usage;
-use crate::output::join_at_most;
+use crate::review::text::join_at_most;
 
 /// The schemas whose field names and values must survive in JSON.
 const SCHEMAS: [&str; 10] = [

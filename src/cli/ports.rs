@@ -24,11 +24,12 @@ use crate::cli::terminal::{self, Terminal};
 use crate::cli::{check, choose, refusal, running_stacks, swarm};
 use crate::output::finding::{FindingBlock, group_by_remedy};
 use crate::output::{
-    self, Clients, Peers, PortFindings, PortsNodes, PortsReport, Rejection, ReportedFinding,
-    SwarmPorts, SwarmSection, Swarms,
+    self, PortFindings, PortsNodes, PortsReport, Rejection, SwarmPorts, SwarmSection, Swarms,
 };
-use crate::review::planned::PlannedSwarm;
-use crate::review::planned::{swarm_name, telling_file};
+use crate::review::planned::{PlannedSwarm, swarm_name, telling_file};
+use crate::review::port_peers::{Clients, Peers};
+use crate::review::reported_finding::ReportedFinding;
+use crate::review::text::join_abbreviated;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {
@@ -457,7 +458,7 @@ fn published_on_nodes(
         let names: Vec<_> = inventories.iter().map(|it| error::path_for_display(it)).collect();
         return Err(Error::usage(format!(
             "the stacks belong to different swarms ({}); name a stack of one of them",
-            output::join_abbreviated(&names)
+            join_abbreviated(&names)
         )));
     }
 
@@ -484,7 +485,7 @@ fn joint_specs(all: &[Published]) -> Result<Specs, Error> {
     if !unknown.is_empty() {
         return Err(Error::usage(format!(
             "the ports or their nodes depend on {}; set the values, or add --env-file",
-            output::join_abbreviated(&unknown)
+            join_abbreviated(&unknown)
         )));
     }
     Ok(specs)
@@ -512,7 +513,7 @@ fn print_rules(
         Err(without) => {
             return Err(Error::usage(format!(
                 "the rules need the IP address of each node; add `address` to {}",
-                output::join_abbreviated(&without)
+                join_abbreviated(&without)
             )));
         }
     };

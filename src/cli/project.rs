@@ -29,7 +29,9 @@ use crate::cli::error::Error;
 use crate::cli::settings_entry::SettingsEntry;
 use crate::cli::terminal;
 use crate::cli::verdicts::supplied;
-use crate::output::{CheckOptions, ReportFormat, StackDiagnostics};
+use crate::output::{CheckOptions, ReportFormat};
+use crate::review::mask;
+use crate::review::stack_diagnostics::StackDiagnostics;
 
 /// The number of named files in one batch of a thread. A batch lists each directory only once.
 const BATCH_SIZE: usize = 128;
@@ -508,7 +510,7 @@ fn report_mistakes(
     );
 
     let findings: Vec<_> = mistakes.iter().map(|it| finding(it, sources)).collect();
-    let hidden = &crate::output::hidden_in_settings(&sources.get(SourceId::default()).text);
+    let hidden = &mask::hidden_in_settings(&sources.get(SourceId::default()).text);
     let file = StackDiagnostics { hidden, ..StackDiagnostics::new(sources, &findings) };
     let report = supplied::report(&[file], CheckOptions::default());
     let mut out = terminal::errors(global.color);

@@ -20,9 +20,11 @@ use termcolor::NoColor;
 
 use crate::cli::{args, terminal};
 use crate::output::finding::{FindingBlock, group_by_remedy};
-use crate::output::location::FindingLocation;
-use crate::output::{self, Rejection, ReportedFinding, StackDiagnostics};
-use crate::review::status_findings;
+use crate::output::{self, Rejection};
+use crate::review::location::FindingLocation;
+use crate::review::reported_finding::ReportedFinding;
+use crate::review::stack_diagnostics::StackDiagnostics;
+use crate::review::{mask, status_findings};
 
 /// Reports why Docker refuses a stack, and the command that shows all of its problems.
 pub(super) fn report(inputs: &DeployInputs, refused: RejectedFiles, args: &args::StackArgs) {
@@ -109,7 +111,7 @@ pub(super) fn describe(
         message = mask_env_lines(message, &stack.problems);
 
         let hidden = &inputs.secrets(&sources, &stack);
-        message = output::masked(
+        message = mask::masked(
             &StackDiagnostics { hidden, ..StackDiagnostics::new(&sources, &[]) },
             &message,
         );

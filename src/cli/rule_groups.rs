@@ -8,7 +8,7 @@ use swarm_plan_lint::rules::framework::rule::{Group, Rule};
 use termcolor::WriteColor;
 
 use crate::cli::terminal;
-use crate::output::wrap_to;
+use crate::review::text::wrap_to;
 
 const NEXT_STEPS: &str = "Run `swarm-plan rules WORD` to list a group, explain a rule, or search \
                           for a keyword. Use -v to list all rules.";

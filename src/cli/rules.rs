@@ -18,7 +18,8 @@ use crate::cli::outcome::Outcome;
 use crate::cli::project::OpenProjects;
 use crate::cli::rule_groups;
 use crate::cli::terminal::{self, Terminal};
-use crate::output::{escape_control_chars, wrap_to};
+use crate::output::escape_control_chars;
+use crate::review::text::wrap_to;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

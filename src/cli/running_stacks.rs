@@ -12,7 +12,7 @@ use crate::cli::error::Error;
 use crate::cli::project::OpenProjects;
 use crate::cli::swarm_args::EngineArgs;
 use crate::cli::{live, terminal};
-use crate::output::join_abbreviated;
+use crate::review::text::join_abbreviated;
 
 /// Returns a deploy of the exported file of each running stack, or only of the stack `name`.
 ///

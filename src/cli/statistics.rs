@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use swarm_plan_core::plural;
 
-use crate::output::StackDiagnostics;
+use crate::review::stack_diagnostics::StackDiagnostics;
 
 /// Writes the statistics of `check --verbose`: the number of findings for each rule, most first, and then how much was
 /// checked in the time `took`.

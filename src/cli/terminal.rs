@@ -13,7 +13,8 @@ use terminal_size::Width;
 use crate::cli::args::ColorArg;
 use crate::cli::error::Error;
 use crate::cli::version;
-use crate::output::{self, Signs, escape_control_chars, wrap_to};
+use crate::output::{self, Signs, escape_control_chars};
+use crate::review::text::wrap_to;
 
 /// Standard output, with or without colors.
 pub(super) struct Terminal {

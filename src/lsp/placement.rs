@@ -7,15 +7,13 @@ use swarm_plan_core::plan::{Plan, Update};
 use swarm_plan_core::plural::comma_list_at_most;
 use swarm_plan_core::scheduler::TaskDisposition;
 use swarm_plan_core::source::SourceId;
-use swarm_plan_lint::analysis::RulesToRun;
 use swarm_plan_lint::analysis::inventory::assume;
 use swarm_plan_lint::analysis::judge::MAX_PLACED_IN_EDITOR;
 use swarm_plan_lint::analysis::requests::InboundRoutes;
-use swarm_plan_lint::analysis::{JudgmentScope, PlanRequest, judge, prepare};
+use swarm_plan_lint::analysis::{JudgmentScope, PlanRequest, RulesToRun, judge, prepare};
 
 use crate::lsp::check::CheckSnapshot;
-use crate::output::forecast::downtime_of;
-use crate::output::forecast::rounded_duration;
+use crate::review::forecast::{downtime_of, rounded_duration};
 
 /// The placement of one service's tasks.
 #[derive(Clone, Debug)]

@@ -18,8 +18,8 @@ use crate::lsp::check::CheckSnapshot;
 use crate::lsp::commit::SinceLastCommit;
 use crate::lsp::placement::{self, PlacementSummary};
 use crate::lsp::swarm::RunningSwarm;
-use crate::output::ReviewedComparison;
 use crate::review::compare::{ComparisonOptions, compare};
+use crate::review::diff_review::ReviewedComparison;
 
 /// The predicted result of deploying a stack, as shown in code lenses, inlay hints and hovers.
 #[derive(Debug, Default)]

@@ -10,8 +10,8 @@ use termcolor::WriteColor;
 
 use crate::output::CheckReport;
 use crate::output::check::ListedFinding;
-use crate::output::location::place;
 use crate::output::xml::{self, fit};
+use crate::review::location::place;
 
 pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
     let mut by_file: IndexMap<_, Vec<_>> = IndexMap::new();

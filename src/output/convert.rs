@@ -12,9 +12,10 @@ use swarm_plan_lint::masking::escape::write_json;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use termcolor::{Color, ColorSpec, WriteColor};
 
+use crate::output::escape_control_chars;
 use crate::output::json::{RangeJson, range};
-use crate::output::location::place;
-use crate::output::{escape_control_chars, wrap_to};
+use crate::review::location::place;
+use crate::review::text::wrap_to;
 
 const SCHEMA: &str = "swarm-plan/convert/1";
 

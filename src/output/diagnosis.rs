@@ -14,10 +14,10 @@ use swarm_plan_lint::rules::advice::{SuggestedAction, Workload};
 
 use crate::output::explain::{log_command, matches};
 use crate::output::plan::{NodeRefusal, TerminalPage};
-use crate::output::text::{comma_list_abbreviated, join_with_and};
 use crate::output::watch::release::WatchedRelease;
 use crate::output::watch::undo::SwarmState;
 use crate::output::watch::without_secrets;
+use crate::review::text::{comma_list_abbreviated, join_with_and};
 
 /// An error with more characters than this is printed in full only once.
 const LONG_ERROR: usize = 100;

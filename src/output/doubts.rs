@@ -11,7 +11,7 @@ use swarm_plan_lint::rules::framework::unchecked_reason::UncheckedReason;
 
 use crate::output::not_checked::advice_for_files;
 use crate::output::plan::capitalized;
-use crate::output::text::{join_abbreviated, join_with_and};
+use crate::review::text::{join_abbreviated, join_with_and};
 
 /// The most reasons for which files were not checked, and the most other doubts.
 const MAX_DOUBTS: usize = 4;

@@ -4,7 +4,7 @@ use serde::{Serialize, Serializer};
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 
-use crate::output::ReportedFinding;
+use crate::review::reported_finding::ReportedFinding;
 
 /// A finding that affects the verdict on a deploy.
 #[derive(Clone, Debug, Serialize)]

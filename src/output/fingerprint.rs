@@ -5,9 +5,10 @@ use rustc_hash::FxHashMap;
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::framework::finding::Finding;
 
-use crate::output::outline::Outlines;
-use crate::output::stable_hash::Hash;
-use crate::output::{CheckReport, StackDiagnostics};
+use crate::output::CheckReport;
+use crate::review::outline::Outlines;
+use crate::review::stable_hash::Hash;
+use crate::review::stack_diagnostics::StackDiagnostics;
 
 /// The fingerprints of one stack's findings.
 #[derive(Debug, Default)]

@@ -10,8 +10,9 @@ use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::is_unchecked_input;
 use termcolor::WriteColor;
 
-use crate::output::location::place;
-use crate::output::{CheckReport, StackDiagnostics, escape_control_chars};
+use crate::output::{CheckReport, escape_control_chars};
+use crate::review::location::place;
+use crate::review::stack_diagnostics::StackDiagnostics;
 
 /// Writes the worst findings first, because GitHub shows only ten annotations of each level.
 pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {

@@ -11,8 +11,9 @@ use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::framework::rule::Group;
 use termcolor::WriteColor;
 
-use crate::output::location::place;
-use crate::output::{CheckReport, StackDiagnostics};
+use crate::output::CheckReport;
+use crate::review::location::place;
+use crate::review::stack_diagnostics::StackDiagnostics;
 
 #[derive(Serialize)]
 struct Issue<'a> {

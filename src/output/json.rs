@@ -6,9 +6,9 @@ use std::io;
 use serde::Serialize;
 use termcolor::WriteColor;
 
-use crate::output::conflict_fingerprint;
 #[cfg(test)]
 use crate::output::schema;
+use crate::review::stable_hash::conflict_fingerprint;
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_lint::analysis::not_checked::NotChecked;
 use swarm_plan_lint::masking::escape::write_json;
@@ -18,9 +18,10 @@ use swarm_plan_lint::rules::framework::identity::SavedSubject;
 use swarm_plan_lint::rules::framework::rule::FailureScope;
 use swarm_plan_project::repository::discovery::DeployEvidence;
 
-use crate::output::location::place;
-use crate::output::{CheckReport, CheckScope, StackDiagnostics};
+use crate::output::{CheckReport, CheckScope};
 use crate::review::about::StackDescription;
+use crate::review::location::place;
+use crate::review::stack_diagnostics::StackDiagnostics;
 
 const SCHEMA: &str = "swarm-plan/check/1";
 

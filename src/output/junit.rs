@@ -12,9 +12,10 @@ use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::framework::suppression::Silenced;
 use termcolor::WriteColor;
 
-use crate::output::location::place;
+use crate::output::CheckReport;
 use crate::output::xml::{self, fit, fit_lines};
-use crate::output::{CheckReport, StackDiagnostics};
+use crate::review::location::place;
+use crate::review::stack_diagnostics::StackDiagnostics;
 
 /// The reported and the suppressed findings of one file.
 #[derive(Default)]

@@ -45,7 +45,9 @@ use swarm_plan_lint::masking::escape::escape_within_lines;
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::framework::{diagnostic, finding};
 
-use crate::output::{StackDiagnostics, escape_control_chars, mask};
+use crate::output::escape_control_chars;
+use crate::review::mask;
+use crate::review::stack_diagnostics::StackDiagnostics;
 
 /// The text of a file, with stars for its secrets.
 type Text = NamedSource<Arc<str>>;
@@ -192,7 +194,7 @@ mod tests {
     use swarm_plan_lint::rules::framework::finding::Finding;
 
     use super::of;
-    use crate::output::StackDiagnostics;
+    use crate::review::stack_diagnostics::StackDiagnostics;
 
     #[test]
     fn miette_prints_all_spans_and_masks_secrets() {

@@ -7,7 +7,7 @@ use termcolor::WriteColor;
 use crate::output::escape_control_chars;
 use crate::output::markdown::message_to_markdown;
 use crate::output::style::Style;
-use crate::output::text::{prose_width, wrap_to};
+use crate::review::text::{prose_width, wrap_to};
 
 /// A sentence, or a title with the items of its list. The texts are not escaped.
 pub(super) struct Paragraph {

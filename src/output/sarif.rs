@@ -5,17 +5,17 @@ use std::io;
 use indexmap::IndexMap;
 use serde_json::{Map, Value, json};
 use swarm_plan_core::source::{Columns, SourceId, Span};
-use swarm_plan_lint::masking::escape::escape_within_lines;
-use swarm_plan_lint::masking::escape::write_json;
+use swarm_plan_lint::masking::escape::{escape_within_lines, write_json};
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::framework::diagnostic::{Fix, Severity};
 use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::framework::rule::Group;
 use termcolor::WriteColor;
 
-use crate::output::outline::Outlines;
 use crate::output::uri::encoded;
-use crate::output::{CheckReport, StackDiagnostics, escape_control_chars};
+use crate::output::{CheckReport, escape_control_chars};
+use crate::review::outline::Outlines;
+use crate::review::stack_diagnostics::StackDiagnostics;
 
 const SCHEMA: &str = "https://json.schemastore.org/sarif-2.1.0.json";
 

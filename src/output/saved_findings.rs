@@ -6,9 +6,10 @@ use swarm_plan_lint::analysis::verdict::Verdict;
 use swarm_plan_project::deploy::full_path;
 use swarm_plan_project::deploy::report::{SavedFinding, StackReport};
 
-use crate::output::conflict_fingerprint;
-use crate::output::location::place;
-use crate::output::{CheckOptions, CheckReport, ReportedStack, StackDiagnostics};
+use crate::output::{CheckOptions, CheckReport, ReportedStack};
+use crate::review::location::place;
+use crate::review::stable_hash::conflict_fingerprint;
+use crate::review::stack_diagnostics::StackDiagnostics;
 
 /// Converts the findings of `stacks`, except copies. The paths in the fingerprints are relative to `folder`.
 pub(crate) fn in_saved_form(stacks: &[StackReport], folder: &Path) -> Vec<SavedFinding> {

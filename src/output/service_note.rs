@@ -3,7 +3,7 @@
 use swarm_plan_core::plan::host_ports::HostPortMove;
 use swarm_plan_core::plural::format_count;
 
-use crate::output::text::{join_abbreviated, join_abbreviated_with_or};
+use crate::review::text::{join_abbreviated, join_abbreviated_with_or};
 
 /// Returns a sentence such as "Host port 443 will move from edge1 to edge2." `predicate` follows the ports.
 pub(super) fn host_port_move(moved: &HostPortMove, predicate: &str) -> String {

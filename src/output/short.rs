@@ -6,8 +6,8 @@ use std::io;
 
 use termcolor::WriteColor;
 
-use crate::output::location::place;
 use crate::output::{CheckReport, escape_control_chars};
+use crate::review::location::place;
 
 pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
     for stack in report.masked_stacks() {

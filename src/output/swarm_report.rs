@@ -11,14 +11,13 @@ use swarm_plan_lint::analysis::outcome::DeployStatus;
 use swarm_plan_lint::masking::escape::write_json;
 use termcolor::{ColorSpec, NoColor, WriteColor};
 
-use crate::output::finding::with_service;
-use crate::output::finding::{FindingBlock, drop_repeated_notes, group_by_remedy};
+use crate::output::finding::{FindingBlock, drop_repeated_notes, group_by_remedy, with_service};
 use crate::output::links::WebLinks;
 use crate::output::markdown::{escape_markdown, message_to_markdown};
 use crate::output::not_checked;
 use crate::output::plan::TerminalPage;
 use crate::output::status_symbols::StatusSymbol;
-use crate::output::text::{join_abbreviated, join_with_and};
+use crate::review::text::{join_abbreviated, join_with_and};
 
 /// A stack that Docker rejects, and that a report therefore leaves out.
 #[derive(Clone, Debug)]

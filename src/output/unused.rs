@@ -19,7 +19,7 @@ use swarm_plan_lint::masking::escape::write_json;
 use swarm_plan_lint::rules::advice::SuggestedAction;
 
 use crate::output::status_symbols::StatusSymbol;
-use crate::output::text::{join_abbreviated, join_abbreviated_with_or, join_with_and};
+use crate::review::text::{join_abbreviated, join_abbreviated_with_or, join_with_and};
 
 /// The unused objects of a swarm, with the context that the output needs.
 #[derive(Clone, Copy, Debug)]

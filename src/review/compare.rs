@@ -28,15 +28,19 @@ use swarm_plan_project::change::settings::WrittenStack;
 use swarm_plan_project::deploy::rejected_files::RejectedFiles;
 use swarm_plan_project::deploy::{DeployInputs, digests, make_names_relative};
 
-use crate::output::mask_of;
-use crate::output::{
+use crate::review::diff_review::{
     Comparison, DiffReview, OldSideKind, OldSpecs, RejectedComparison, ReviewedComparison,
-    SafeDeployOrder, StackDiagnostics, SwarmPlan, WrittenVersions, required_variables,
+    WrittenVersions,
 };
-use crate::review::order::{OrderSections, safe_order};
+use crate::review::mask::mask_of;
+use crate::review::needs::required_variables;
+use crate::review::order::{OrderSections, SafeDeployOrder, safe_order};
 use crate::review::replaced_contents::ContentComparer;
-use crate::review::single_points;
-use crate::review::{connections, init_scripts, outside_inputs, revert, status_findings};
+use crate::review::simulation::SwarmPlan;
+use crate::review::stack_diagnostics::StackDiagnostics;
+use crate::review::{
+    connections, init_scripts, outside_inputs, revert, single_points, status_findings,
+};
 
 /// How a comparison is made.
 #[derive(Clone, Copy, Debug, Default)]

@@ -3,20 +3,52 @@
 use std::collections::BTreeSet;
 
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome, Remark};
-use swarm_plan_core::plan::{Plan, Update};
+use swarm_plan_core::plan::{Assumptions, Plan, Update};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_lint::analysis::PreparedDeploy;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::shared::order::Dependencies;
 use swarm_plan_project::deploy::DeployInputs;
 
-use crate::output::{
-    Comparison, DiffReview, ReportedFinding, ReviewedComparison, SafeDeployOrder, Timeline,
-};
 use crate::review::compare::ComparisonOptions;
+use crate::review::diff_review::{Comparison, DiffReview, ReviewedComparison};
 use crate::review::order_sentence::order_sentence;
+use crate::review::reported_finding::ReportedFinding;
 use crate::review::step_hazards::{hazard, is_down};
 use crate::review::steps;
+
+/// Sentences, followed by lines that keep their layout.
+#[derive(Clone, Debug)]
+pub(crate) struct CaptionedLines {
+    pub text: String,
+    pub lines: Vec<String>,
+}
+
+impl From<String> for CaptionedLines {
+    fn from(text: String) -> Self {
+        Self { text, lines: Vec::new() }
+    }
+}
+
+/// A safe order for the services that a deploy changes.
+#[derive(Clone, Default)]
+pub(crate) struct SafeDeployOrder<'a> {
+    /// The names of the services in each step. Empty if one step is enough.
+    pub steps: Vec<Vec<String>>,
+    /// `None` unless the report shows the updates on one time axis.
+    pub timeline: Option<Timeline<'a>>,
+    /// The content of the other sections.
+    pub listings: Vec<CaptionedLines>,
+    /// Whether the `listings` have the steps, or say why there are none.
+    pub shows_steps: bool,
+}
+
+/// What it takes to simulate the updates of a deploy if its nodes are not known.
+#[derive(Clone, Copy)]
+pub(crate) struct Timeline<'a> {
+    pub prepared: &'a PreparedDeploy<'a>,
+    pub times: Assumptions,
+}
 
 /// The sections that the user asks for.
 #[derive(Clone, Copy, Debug, Default)]

@@ -4,7 +4,7 @@ use swarm_plan_core::swarm::facts::SpecFacts;
 use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_lint::rules::shared::order::Dependencies;
 
-use crate::output::join_at_most;
+use crate::review::text::join_at_most;
 
 /// The most steps in a sentence, and the most services in each.
 const MAX_STEPS: usize = 12;

@@ -10,7 +10,7 @@ use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_lint::analysis::not_checked::GapKind;
 
-use crate::output::ExternalObject;
+use crate::review::objects::ExternalObject;
 
 /// Returns the networks, secrets and configs of a stack, with whether a service used each before the deploy.
 ///

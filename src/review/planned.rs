@@ -28,7 +28,9 @@ use swarm_plan_project::deploy::not_checked::nodes_without_size;
 use swarm_plan_project::deploy::report::requirements::UnmatchedRequirement;
 use swarm_plan_project::deploy::{InputError, StackDeploy};
 
-use crate::output::{Connections, DisprovedPart, ReportedFinding, join_abbreviated};
+use crate::review::connections::Connections;
+use crate::review::reported_finding::{DisprovedPart, ReportedFinding};
+use crate::review::text::join_abbreviated;
 use crate::review::{connections, status_findings};
 
 /// Names the swarm after the labels of its chosen stacks.

@@ -14,7 +14,7 @@ use swarm_plan_project::change::config_edit::{ConfigEdit, ConfigVersions, LineDe
 use swarm_plan_project::change::old_state::OldState;
 use swarm_plan_project::deploy::DeployInputs;
 
-use crate::output::ReplacedContent;
+use crate::review::objects::ReplacedContent;
 
 /// Compares the contents of the configs and secrets of a deploy with those that run.
 pub(super) struct ContentComparer<'a> {

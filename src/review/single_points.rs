@@ -2,7 +2,7 @@
 
 use swarm_plan_core::plan::Lost;
 
-use crate::output::SwarmPlan;
+use crate::review::simulation::SwarmPlan;
 
 /// The nodes whose failure loses the quorum, or leaves down a service that has clients.
 #[derive(Clone, Debug, Default)]

@@ -14,12 +14,13 @@ use swarm_plan_project::change::assess_problems::weigh_alone;
 use swarm_plan_project::deploy::judged_swarm::RejectedStack;
 use swarm_plan_project::deploy::{DeployInputs, make_names_relative};
 
-use crate::output::finding::OwnNames;
-use crate::output::location::FindingLocation;
-use crate::output::location::place;
-use crate::output::mask_of;
-use crate::output::mask_of_findings;
-use crate::output::{self, Outlines, ReportedFinding, StackDiagnostics};
+use crate::review::finding_names::OwnNames;
+use crate::review::location::{FindingLocation, place};
+use crate::review::mask;
+use crate::review::mask::{mask_of, mask_of_findings};
+use crate::review::outline::Outlines;
+use crate::review::reported_finding::ReportedFinding;
+use crate::review::stack_diagnostics::StackDiagnostics;
 
 /// Describes the status findings of an outcome for a report. The `hidden` secrets are masked.
 pub(super) fn describe(
@@ -145,7 +146,7 @@ fn to_reported_finding(
     let FindingLocation { path, line, column } = FindingLocation::of(sources, finding.span);
     let mut names = OwnNames::of(finding.service.as_deref(), original, finding.span, stack);
     names.keys = keys;
-    let joined = original.joined_services.iter().map(|(_, it)| output::masked(stack, it));
+    let joined = original.joined_services.iter().map(|(_, it)| mask::masked(stack, it));
     let services: IndexSet<_> = finding.service.iter().cloned().chain(joined).collect();
     ReportedFinding {
         accepted_by: finding.intentional_name(),

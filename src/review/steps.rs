@@ -15,8 +15,9 @@ use swarm_plan_project::deploy::{DeployInputs, StackDeploy, is_stdin};
 use swarm_plan_project::repository::discovery::Origin;
 use swarm_plan_project::repository::disk::is_handed_over;
 
-use crate::output::{CaptionedLines, join_abbreviated, join_at_most};
+use crate::review::order::CaptionedLines;
 use crate::review::step_hazards::share_storage;
+use crate::review::text::{join_abbreviated, join_at_most};
 
 /// Docker's default `stop_grace_period`, in seconds.
 const STOP_GRACE_PERIOD: i64 = 10;

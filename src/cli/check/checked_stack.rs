@@ -10,9 +10,10 @@ use swarm_plan_project::repository::discovery::{DeployEvidence, is_repository, i
 use swarm_plan_project::repository::disk::Disk;
 
 use crate::cli::check::arguments::Arguments;
-use crate::output::{ReportedDeploy, ReportedStack, Secrets, StackDiagnostics};
+use crate::output::{ReportedDeploy, ReportedStack, Secrets};
 use crate::review::about;
 use crate::review::about::StackDescription;
+use crate::review::stack_diagnostics::StackDiagnostics;
 
 /// Explains why a file can fail although its directory passes.
 const NAMED_FILE: &str = "No deploy command uses this file, so only the variables of this shell are used. \

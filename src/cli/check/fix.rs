@@ -31,7 +31,7 @@ use crate::cli::error::{Error, path_for_display};
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::write;
 use crate::output;
-use crate::output::location::place;
+use crate::review::location::place;
 
 /// The most withheld fixes that are named. Each finding has its reason as a note too.
 const MAX_WITHHELD: usize = 10;

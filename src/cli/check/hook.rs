@@ -5,8 +5,7 @@ use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::Files;
-use swarm_plan_project::change::documentation_edits;
-use swarm_plan_project::change::earlier;
+use swarm_plan_project::change::{documentation_edits, earlier};
 use swarm_plan_project::deploy::{self, full_path};
 use swarm_plan_project::repository::discovery::root_of;
 use swarm_plan_project::repository::disk::revision::TreeSource;
@@ -21,7 +20,8 @@ use crate::cli::check::push::{Push, PushHook, variable};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
-use crate::output::{escape_control_chars, join_abbreviated};
+use crate::output::escape_control_chars;
+use crate::review::text::join_abbreviated;
 
 /// Returns the width of the report. pre-commit captures the output and prints it to a terminal of unknown width.
 pub(super) fn report_width(available: usize) -> usize {

@@ -17,8 +17,9 @@ use crate::cli::args::StackArgs;
 use crate::cli::error::Error;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{choose, terminal};
-use crate::output::{escape_control_chars, join_abbreviated};
+use crate::output::escape_control_chars;
 use crate::review::about::StackDescription;
+use crate::review::text::join_abbreviated;
 
 /// The maximum number of skipped files listed in the error "no stack files found".
 const MAX_LISTED_FILES: usize = 5;

@@ -24,8 +24,10 @@ use crate::cli::check::hook;
 use crate::cli::error::Error;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal;
-use crate::output::location::place;
-use crate::output::{ChangeOmissions, OldFailure, StackDiagnostics, in_saved_form, masked};
+use crate::output::{ChangeOmissions, OldFailure, in_saved_form};
+use crate::review::location::place;
+use crate::review::mask::masked;
+use crate::review::stack_diagnostics::StackDiagnostics;
 use crate::review::status_findings::located;
 
 /// Sets up the comparison for `check --new` and `--changed`: finds the commit that the change starts from, and which of

@@ -22,7 +22,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::printed_stack::PrintedStackMask;
 use crate::cli::refusal;
 use crate::cli::terminal::{self, Terminal};
-use crate::output::join_abbreviated;
+use crate::review::text::join_abbreviated;
 
 /// Prints a stack file with only the services of `--only`, to be piped to `docker stack deploy -c -`.
 ///

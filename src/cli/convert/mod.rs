@@ -25,7 +25,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
 use crate::output::ConversionReport;
-use crate::output::location::place;
+use crate::review::location::place;
 
 #[derive(Debug, Args)]
 pub(super) struct Arguments {

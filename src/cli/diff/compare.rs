@@ -9,10 +9,9 @@ use std::sync::Arc;
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::value::namespace::Namespace;
-use swarm_plan_lint::analysis::PreparationDepth;
 use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
 use swarm_plan_lint::analysis::vocabulary::VOCABULARY;
-use swarm_plan_lint::analysis::{DeployContext, PlanRequest, prepare};
+use swarm_plan_lint::analysis::{DeployContext, PlanRequest, PreparationDepth, prepare};
 use swarm_plan_lint::behavior::services::known_replica_count;
 use swarm_plan_lint::behavior::stand_ins::{StandIns, shown_mark};
 use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
@@ -31,16 +30,14 @@ use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::pair::{OldSideSource, StackPair};
 use crate::cli::diff::saved::{self, CurrentChanges, NewObjects};
 use crate::cli::error::Error;
-use crate::cli::live;
-use crate::cli::plan as planning;
 use crate::cli::verdicts::compared;
-use crate::cli::{refusal, terminal};
-use crate::output::EffectsIfAccepted;
+use crate::cli::{live, plan as planning, refusal, terminal};
 use crate::output::{
-    ComparedStack, DeployLikelihood, PlanFormat, ReportOptions, ReviewedComparison, StackState,
+    ComparedStack, DeployLikelihood, EffectsIfAccepted, PlanFormat, ReportOptions, StackState,
 };
 use crate::review::about;
 use crate::review::compare::{self, ComparisonOptions, UnchangedStackOptions};
+use crate::review::diff_review::ReviewedComparison;
 
 /// How a stack is treated if none of its files has changed since the revision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -28,14 +28,14 @@ use crate::cli::error::Error;
 use crate::cli::swarm_health::{missing, of_managers, of_workers, troubles};
 use crate::cli::terminal::complain;
 use crate::cli::verdicts::compared;
-use crate::output::mask_of;
-use crate::output::mask_of_private_text;
 use crate::output::{
-    ComparedChange, ComparedStack, NO_NETWORKS, ReviewedComparison, StackState, SwarmTrouble,
-    UndeclaredObjects, join_abbreviated,
+    ComparedChange, ComparedStack, NO_NETWORKS, StackState, SwarmTrouble, UndeclaredObjects,
 };
 use crate::review::about;
 use crate::review::about::StackDescription;
+use crate::review::diff_review::ReviewedComparison;
+use crate::review::mask::{mask_of, mask_of_private_text};
+use crate::review::text::join_abbreviated;
 
 /// How much the report on a whole swarm says.
 #[derive(Clone, Copy, PartialEq, Eq)]

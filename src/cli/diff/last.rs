@@ -25,8 +25,8 @@ use crate::cli::outcome::Outcome;
 use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::terminal::Terminal;
 use crate::cli::verdicts::commits;
-use crate::output::mask_of;
 use crate::output::{CommitVerdict, ComparedChange, LastCommits, PlanFormat, ReportOptions};
+use crate::review::mask::mask_of;
 
 /// The most commits in a row that are compared without finding a change to a stack.
 const MAX_FRUITLESS: usize = 100;

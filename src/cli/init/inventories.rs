@@ -9,7 +9,8 @@ use swarm_plan_project::deploy::{StackDeploy, Workspace, neighbors};
 use swarm_plan_project::repository::discovery::mark_as_assumed;
 
 use crate::cli::init::conflicts;
-use crate::output::{escape_control_chars, join_abbreviated};
+use crate::output::escape_control_chars;
+use crate::review::text::join_abbreviated;
 
 const NODES: &str = include_str!("nodes.yml");
 

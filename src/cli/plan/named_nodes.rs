@@ -9,7 +9,7 @@ use swarm_plan_project::deploy::judged_swarm::SwarmDeploys;
 use crate::cli::error::Error;
 use crate::cli::plan::arguments::Arguments;
 use crate::cli::swarm::{self, NodeSource};
-use crate::output::join_abbreviated;
+use crate::review::text::join_abbreviated;
 
 /// The names in `--down` and `--drain` that are meant for one swarm.
 pub(super) struct UnavailableNodes {

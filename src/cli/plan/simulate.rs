@@ -19,9 +19,9 @@ use crate::cli::diff::is_outside_git;
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::plan::arguments::{Arguments, assumptions};
 use crate::cli::plan::prepare::PreparedSwarm;
-use crate::output::{
-    AssumedNodes, DisprovedPart, PlanFormat, PlanSection, ReportedFinding, SwarmPlan,
-};
+use crate::output::{PlanFormat, PlanSection};
+use crate::review::reported_finding::{DisprovedPart, ReportedFinding};
+use crate::review::simulation::{AssumedNodes, SwarmPlan};
 use crate::review::single_points::SinglePoints;
 use crate::review::{single_points, verdict};
 

@@ -17,7 +17,9 @@ use crate::cli::error::{Error, path_for_display};
 use crate::cli::project::OpenProjects;
 use crate::cli::terminal::Terminal;
 use crate::cli::write;
-use crate::output::{escape_control_chars, hidden_in_settings, wrap_to};
+use crate::output::escape_control_chars;
+use crate::review::mask::hidden_in_settings;
+use crate::review::text::wrap_to;
 
 /// A settings file that is being edited.
 #[derive(Clone)]

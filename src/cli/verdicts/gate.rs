@@ -7,8 +7,9 @@ use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_project::deploy::full_path;
 
-use crate::output::conflict_fingerprint;
-use crate::output::{ComparedChange, FindingKey, GateReport, Problem, ReportedFinding, key_of};
+use crate::output::{ComparedChange, FindingKey, GateReport, Problem, key_of};
+use crate::review::reported_finding::ReportedFinding;
+use crate::review::stable_hash::conflict_fingerprint;
 use crate::review::verdict;
 
 /// The listed findings of one stack of `check`.

@@ -3,7 +3,8 @@
 use swarm_plan_lint::analysis::verdict::{Entry, Policy, ProblemAssessment};
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 
-use crate::output::{CheckOptions, CheckReport, ReportedStack, StackDiagnostics};
+use crate::output::{CheckOptions, CheckReport, ReportedStack};
+use crate::review::stack_diagnostics::StackDiagnostics;
 use crate::review::verdict;
 
 /// Returns the report of these findings, which fails if one is an error.

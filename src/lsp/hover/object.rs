@@ -6,7 +6,7 @@ use swarm_plan_core::yaml::Node;
 
 use crate::lsp::symbols::{self, SymbolCategory};
 use crate::lsp::trees::ParsedStackFile;
-use crate::output::join_abbreviated;
+use crate::review::text::join_abbreviated;
 
 /// Describes a declared service, network, volume, secret or config.
 pub(super) fn describe(

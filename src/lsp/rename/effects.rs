@@ -7,7 +7,7 @@ use swarm_plan_project::change::old_state::OldFiles;
 use swarm_plan_project::deploy::footprint::LoadedStack;
 use swarm_plan_project::deploy::{StackDeploy, Workspace};
 
-use crate::output::join_abbreviated;
+use crate::review::text::join_abbreviated;
 
 /// Returns a warning if a renamed service keeps running under its old name.
 ///

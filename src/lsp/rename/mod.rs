@@ -24,7 +24,7 @@ use crate::lsp::project::CheckJob;
 use crate::lsp::server::{RequestError, Server};
 use crate::lsp::symbols::{self, Symbol, SymbolCategory};
 use crate::lsp::trees::ParsedStackFile;
-use crate::output::join_abbreviated;
+use crate::review::text::join_abbreviated;
 
 /// A rename and its edits.
 struct Rename<'a> {

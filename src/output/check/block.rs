@@ -7,9 +7,10 @@ use swarm_plan_lint::rules::framework::finding::{Finding, Note, NoteRole};
 use swarm_plan_lint::rules::framework::rule::FailureScope;
 
 use crate::output::check::{CheckReport, ListedFinding};
-use crate::output::finding::{FindingBlock, IgnoreHint, OwnNames};
-use crate::output::location::FindingLocation;
-use crate::output::outline::Outlines;
+use crate::output::finding::{FindingBlock, IgnoreHint};
+use crate::review::finding_names::OwnNames;
+use crate::review::location::FindingLocation;
+use crate::review::outline::Outlines;
 
 impl ListedFinding<'_> {
     /// Converts the finding to a printable block, and decides by the role of each note whether and where it appears.

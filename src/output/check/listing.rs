@@ -22,7 +22,7 @@ use crate::output::finding::{
     FindingBlock, OtherLabels, Remedy, Snippet, drop_repeated_notes, group,
 };
 use crate::output::summary::finding_counts;
-use crate::output::text::join_abbreviated;
+use crate::review::text::join_abbreviated;
 
 /// A longer report takes too long to read, so it counts the other findings. Each topic with errors still has a block.
 const MAX_BLOCKS: usize = 6;

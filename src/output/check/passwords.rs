@@ -8,9 +8,9 @@ use swarm_plan_lint::rules::framework::finding::{ExposedPassword, PasswordKind, 
 
 use crate::output::check::{CheckReport, ListedFinding};
 use crate::output::finding::{FindingBlock, OtherPlace};
-use crate::output::location::FindingLocation;
-use crate::output::masked;
-use crate::output::text::{join_abbreviated, join_at_most};
+use crate::review::location::FindingLocation;
+use crate::review::mask::masked;
+use crate::review::text::{join_abbreviated, join_at_most};
 
 /// The most lines under `also:`. They stand for the blocks that each variable would otherwise have.
 const MAX_OTHER_LINES: usize = 10;

@@ -15,9 +15,10 @@ use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_project::repository::discovery::DeployEvidence;
 
-use crate::output::mask::{self, MaskedFindings};
-use crate::output::{ChangeOmissions, Corrections, StackDiagnostics, WIDTH, from_folder};
+use crate::output::{ChangeOmissions, Corrections, WIDTH, from_folder};
 use crate::review::about::StackDescription;
+use crate::review::mask::{self, MaskedFindings};
+use crate::review::stack_diagnostics::StackDiagnostics;
 
 /// Everything that a format of `check` needs.
 pub(crate) struct CheckReport<'a> {

@@ -9,8 +9,8 @@ use crate::output::check::{CheckReport, suggestion};
 use crate::output::paragraph::Paragraph;
 use crate::output::style::Style;
 use crate::output::summary::{CheckSummary, finding_counts, next_steps};
-use crate::output::text::{prose_width, wrap_to};
 use crate::output::{escape_control_chars, not_checked};
+use crate::review::text::{prose_width, wrap_to};
 
 /// Writes the report of `check` for a terminal: the findings, the optional tables, the closing sentences, and the
 /// verdict as the last line.

@@ -4,7 +4,8 @@ use std::path::Path;
 
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 
-use crate::output::{CheckOptions, ReportFormat, StackDiagnostics, WIDTH};
+use crate::output::{CheckOptions, ReportFormat, WIDTH};
+use crate::review::stack_diagnostics::StackDiagnostics;
 
 /// The results and display options that a format needs to write a report.
 #[derive(Clone, Copy, Debug)]

@@ -10,7 +10,7 @@ use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use swarm_plan_lint::rules::advice::{SuggestedAction, new_name, stack_placeholder_hint};
 use swarm_plan_lint::rules::framework::finding::Help;
 
-use crate::output::diff::ReviewedComparison;
+use crate::review::diff_review::ReviewedComparison;
 
 /// How to avoid a refusal.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -10,14 +10,14 @@ use serde_json::{Value, json};
 use termcolor::NoColor;
 
 use crate::output::diff::documents::{FailureJson, SwarmTrouble};
-use crate::output::diff::routes;
 use crate::output::diff::value::{SAVED_AS_HASH, is_saved_as_hash};
-use crate::output::diff::{Problem, ReviewedComparison, advice, leftover_objects, words};
+use crate::output::diff::{Problem, advice, leftover_objects, routes, words};
 use crate::output::finding_json::StatusFindingJson;
 use crate::output::plan::PlanJson;
 #[cfg(test)]
 use crate::output::schema;
 use crate::output::status_symbols::verdict_word;
+use crate::review::diff_review::ReviewedComparison;
 use swarm_plan_core::plan::diff::{self, Object};
 use swarm_plan_core::plan::effect::Unit;
 use swarm_plan_core::private::{MASK, StoredHash};
@@ -28,8 +28,8 @@ use swarm_plan_lint::behavior::traefik::route_change::RouteChange;
 use swarm_plan_lint::masking::escape::write_json;
 use swarm_plan_lint::masking::mask::{FieldPlace, Mask, Reader};
 
-use crate::output::Connections;
-use crate::output::location::place;
+use crate::review::connections::Connections;
+use crate::review::location::place;
 
 const SCHEMA: &str = "swarm-plan/diff/1";
 

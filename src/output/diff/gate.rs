@@ -16,11 +16,10 @@ use crate::output::diff::View;
 use crate::output::diff::report::{ComparedChange, DiffReport, ReportOptions};
 use crate::output::diff::terminal::Printer;
 use crate::output::links::WebLinks;
-use crate::output::location::place;
 use crate::output::summary::{existing_findings, finding_counts};
-use crate::output::{
-    CheckOptions, CheckReport, ReportFormat, ReportedStack, StackDiagnostics, check,
-};
+use crate::output::{CheckOptions, CheckReport, ReportFormat, ReportedStack, check};
+use crate::review::location::place;
+use crate::review::stack_diagnostics::StackDiagnostics;
 
 /// The part of the verdict for a job that has no changes to show.
 const NO_BASE: &str = "could not compare with a base, so the changes are not checked";

@@ -7,13 +7,14 @@ use swarm_plan_lint::analysis::outcome::DeployStatus;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use termcolor::WriteColor;
 
-use crate::output::diff::ReviewedComparison;
 use crate::output::diff::report::{ComparedStack, DiffReport, EditLine, Mark, Section, ShownRow};
 use crate::output::finding::{ALSO, FindingBlock};
 use crate::output::plan::{STYLE, SwarmPage};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::split_at_code;
-use crate::output::{escape_control_chars, join_abbreviated, not_checked};
+use crate::output::{escape_control_chars, not_checked};
+use crate::review::diff_review::ReviewedComparison;
+use crate::review::text::join_abbreviated;
 
 /// The CSS that the diff adds to that of the plan.
 const OWN: &str = include_str!("changes.css");

@@ -18,10 +18,9 @@ use crate::output::escape_control_chars;
 use crate::output::finding_json::StatusFindingJson;
 #[cfg(test)]
 use crate::output::schema;
-use crate::output::status_symbols::StatusSymbol;
-use crate::output::status_symbols::verdict_word;
+use crate::output::status_symbols::{StatusSymbol, verdict_word};
 use crate::output::style::Style;
-use crate::output::text::{prose_width, wrap_to};
+use crate::review::text::{prose_width, wrap_to};
 
 const SCHEMA: &str = "swarm-plan/commits/1";
 

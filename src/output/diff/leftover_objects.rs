@@ -4,7 +4,7 @@ use swarm_plan_core::plan::diff::{Diff, KeptVolume, Left, Object};
 use swarm_plan_core::plural::plural;
 use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 
-use crate::output::text::join_abbreviated;
+use crate::review::text::join_abbreviated;
 
 /// Objects of a kind that are used by the same services.
 #[derive(PartialEq, Eq, Hash)]

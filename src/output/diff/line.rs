@@ -9,13 +9,14 @@ use swarm_plan_core::plan::diff::{Change, Diff, Field, Object, Outcome, Reach, R
 use swarm_plan_core::plural::format_count;
 
 use crate::output::diff::report::Problem;
-use crate::output::diff::restart::RestartImpact;
+use crate::output::diff::words;
 use crate::output::diff::words::top_key;
-use crate::output::diff::{ReviewedComparison, words};
-use crate::output::forecast::rounded_duration;
-use crate::output::mask_of;
 use crate::output::plan::nowhere;
-use crate::output::text::join_abbreviated;
+use crate::review::diff_review::ReviewedComparison;
+use crate::review::forecast::rounded_duration;
+use crate::review::mask::mask_of;
+use crate::review::restart::RestartImpact;
+use crate::review::text::join_abbreviated;
 
 impl ReviewedComparison<'_> {
     /// Returns the words of a service's row that replace the duration of its update, such as `down for 13s`.

@@ -7,8 +7,8 @@ use crate::output::markdown::{
 };
 use crate::output::plan::markdown_table;
 use crate::output::status_symbols::StatusSymbol;
-use crate::output::text::{MAX_PROSE_WIDTH, wrap_to};
 use crate::output::{escape_control_chars, not_checked};
+use crate::review::text::{MAX_PROSE_WIDTH, wrap_to};
 
 impl DiffReport<'_> {
     /// Returns the comment. Its locations lead to the `links`.

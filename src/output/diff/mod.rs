@@ -13,11 +13,7 @@ mod last;
 mod leftover_objects;
 mod line;
 mod markdown;
-mod objects;
-mod order;
 mod report;
-mod restart;
-mod review;
 mod routes;
 mod terminal;
 mod value;
@@ -27,15 +23,9 @@ mod words;
 pub(crate) use documents::{JsonShape, SwarmTrouble, UndeclaredObjects};
 pub(crate) use gate::{FindingKey, GateReport, key_of};
 pub(crate) use last::{CommitVerdict, JudgedCommit, LastCommits};
-pub(crate) use objects::{ExternalObject, ReplacedContent};
-pub(crate) use order::{CaptionedLines, SafeDeployOrder, Timeline};
 pub(crate) use report::{
     ComparedChange, ComparedStack, DeployLikelihood, DeployVerdict, DiffReport, EffectsIfAccepted,
     Problem, ReportOptions, StackState,
-};
-pub(crate) use review::{
-    Comparison, DiffReview, OldSideKind, OldSpecs, RejectedComparison, ReviewedComparison,
-    WrittenVersions,
 };
 pub(crate) use value::SAVED_AS_HASH;
 pub(crate) use view::View;

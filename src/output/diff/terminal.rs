@@ -10,8 +10,8 @@ use crate::output::diff::report::{ComparedStack, DiffReport, EditLine, Mark, Sec
 use crate::output::plan::TerminalPage;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::Style;
-use crate::output::text::wrap_to;
 use crate::output::{escape_control_chars, not_checked};
+use crate::review::text::wrap_to;
 
 /// The indentation of a row, of its further lines, of its edits, and of their further lines.
 const ROW: usize = 2;

@@ -90,7 +90,7 @@ mod tests {
     use swarm_plan_core::plan::effect::Unit;
 
     use super::written;
-    use crate::output::mask_of;
+    use crate::review::mask::mask_of;
     use serde_json::json;
 
     #[test]

@@ -8,8 +8,8 @@ use swarm_plan_project::deploy::relativize_path;
 
 use crate::output::plan::resumes;
 use crate::output::service_note;
-use crate::output::text::join_abbreviated;
 use crate::output::watch::release::SHORT_DIGEST;
+use crate::review::text::join_abbreviated;
 
 /// Shortens a field name to its key in the service, or to its key under `deploy`.
 pub(super) fn top_key(name: &str) -> &str {

@@ -9,8 +9,8 @@ use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::Help;
 use swarm_plan_lint::rules::framework::rule::Grouping;
 
-use crate::output::finding::names::distinguishing_name;
 use crate::output::finding::{FindingBlock, OtherPlace, orphans};
+use crate::review::finding_names::distinguishing_name;
 
 /// The most other findings that a block names.
 const MAX_OTHERS: usize = 4;

@@ -7,7 +7,6 @@
 
 mod grouping;
 mod markdown;
-mod names;
 mod orphans;
 mod reported;
 mod snippet;
@@ -15,7 +14,6 @@ mod terminal;
 
 pub(super) use grouping::{OtherLabels, Remedy, group};
 pub(crate) use grouping::{drop_repeated_notes, group_by_remedy};
-pub(crate) use names::OwnNames;
 pub(super) use reported::with_service;
 pub(super) use snippet::Snippet;
 
@@ -25,8 +23,9 @@ use swarm_plan_lint::rules::framework::acceptance;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::{Help, HelpAlternative, step_as_note};
 
-use crate::output::location::FindingLocation;
-use crate::output::text::join_at_most;
+use crate::review::finding_names::OwnNames;
+use crate::review::location::FindingLocation;
+use crate::review::text::join_at_most;
 
 /// With more locations than this, only the first [`MAX_LOCATIONS_PER_FILE`] of each file are listed.
 const MAX_LOCATIONS: usize = 20;

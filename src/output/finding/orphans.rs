@@ -6,7 +6,8 @@
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::RuleTopic;
 
-use crate::output::finding::{FindingBlock, OwnNames};
+use crate::output::finding::FindingBlock;
+use crate::review::finding_names::OwnNames;
 
 /// Returns the name in the swarm of the service that a finding of this `rule` reports as left running.
 pub(super) fn name<'a>(rule: Option<&'static str>, names: &'a OwnNames) -> Option<&'a str> {

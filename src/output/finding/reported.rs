@@ -5,8 +5,8 @@ use std::borrow::Cow;
 use swarm_plan_lint::rules::framework::finding::NoteRole;
 
 use crate::output::finding::{FindingBlock, IgnoreHint};
-use crate::output::location::FindingLocation;
-use crate::output::reported_finding::ReportedFinding;
+use crate::review::location::FindingLocation;
+use crate::review::reported_finding::ReportedFinding;
 
 impl ReportedFinding {
     /// Converts the finding to the block that `diff` and `plan` print. It has no source excerpt, and its only notes are

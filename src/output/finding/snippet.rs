@@ -15,11 +15,12 @@ use swarm_plan_lint::rules::framework::finding::Finding;
 use termcolor::{Buffer, WriteColor};
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
+use crate::output::escape_control_chars;
 use crate::output::excerpt::{self, ExcerptLine};
 use crate::output::finding::terminal::{FindingFrame, MIN_MARGIN, border_color, severity_color};
-use crate::output::location::FindingLocation;
-use crate::output::text::{prose_width, wrapped};
-use crate::output::{StackDiagnostics, escape_control_chars};
+use crate::review::location::FindingLocation;
+use crate::review::stack_diagnostics::StackDiagnostics;
+use crate::review::text::{prose_width, wrapped};
 
 /// The maximum number of related spans that are underlined.
 const MAX_RELATED: usize = 3;

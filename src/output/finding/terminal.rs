@@ -10,10 +10,10 @@ use termcolor::{Color, ColorSpec, WriteColor};
 
 use crate::output::escape_control_chars;
 use crate::output::finding::{ALSO, FindingBlock, RemarkLine, Snippet};
-use crate::output::location::FindingLocation;
 use crate::output::style::Style;
-use crate::output::text::{MAX_PROSE_WIDTH, prose_width, wrap_to};
 use crate::output::uri::encoded;
+use crate::review::location::FindingLocation;
+use crate::review::text::{MAX_PROSE_WIDTH, prose_width, wrap_to};
 
 /// The minimum width of the line numbers.
 pub(super) const MIN_MARGIN: usize = 2;

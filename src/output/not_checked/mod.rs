@@ -18,7 +18,7 @@ use crate::output::markdown::{escape_markdown, message_to_markdown};
 use crate::output::not_checked::sentences::{offline_limits, unread_inputs};
 use crate::output::not_checked::topic::{Coverage, UncheckedTopic, topics};
 use crate::output::style::Style;
-use crate::output::text::{padded, prose_width, wrap_to};
+use crate::review::text::{padded, prose_width, wrap_to};
 
 /// The part of a verdict for the stacks that a limit hides, whose number is not known.
 pub(super) const STACKS_BEYOND_LIMIT: &str = "some stacks were not checked";

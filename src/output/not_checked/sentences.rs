@@ -6,7 +6,7 @@ use swarm_plan_lint::analysis::not_checked::{GapKind, GapWeight, NotChecked};
 use crate::output::escape_control_chars;
 use crate::output::not_checked::topic::{Coverage, UncheckedTopic, topics};
 use crate::output::paragraph::Paragraph;
-use crate::output::text::{join_at_most, join_with_and};
+use crate::review::text::{join_at_most, join_with_and};
 
 /// The most reasons that a report gives for inputs that it could not read.
 const MAX_REASONS: usize = 2;

@@ -8,7 +8,7 @@ use swarm_plan_lint::rules::shared::engines;
 
 use crate::output::escape_control_chars;
 use crate::output::not_checked::sentences::Phrasing;
-use crate::output::text::join_at_most;
+use crate::review::text::join_at_most;
 
 /// How much the section lists.
 #[derive(Clone, Copy, PartialEq, Eq)]

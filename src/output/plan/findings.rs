@@ -1,9 +1,9 @@
 //! Presents the findings of a [`SwarmPlan`], and what goes wrong in its simulation.
 
 use crate::output::finding::{FindingBlock, with_service};
-use crate::output::plan::SwarmPlan;
-use crate::output::reported_finding::ReportedFinding;
 use crate::output::status_symbols::StatusSymbol;
+use crate::review::reported_finding::ReportedFinding;
+use crate::review::simulation::SwarmPlan;
 
 impl<'a> SwarmPlan<'a> {
     /// Returns the status of what goes wrong in the simulation, which is only a risk if it rests on a guess.

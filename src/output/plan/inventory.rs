@@ -15,7 +15,7 @@ use crate::output::plan::page::TerminalPage;
 use crate::output::plan::wording;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
-use crate::output::text::join_at_most;
+use crate::review::text::join_at_most;
 
 /// The most nodes that have a row.
 const MOST: usize = 100;

@@ -7,9 +7,10 @@ use swarm_plan_core::plan::Failure;
 
 use crate::output::markdown::escape_markdown;
 use crate::output::plan::report::{PlanSummary, SwarmSummary, table_after};
-use crate::output::plan::{ShownSections, SwarmPlan, human, mermaid, wording};
+use crate::output::plan::{ShownSections, human, mermaid, wording};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::ColumnTable;
+use crate::review::simulation::SwarmPlan;
 
 pub(super) fn write(
     summary: &PlanSummary,

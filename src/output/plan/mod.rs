@@ -14,7 +14,6 @@ mod page;
 mod refusal;
 mod report;
 mod single_points;
-mod swarm;
 mod view;
 mod wording;
 
@@ -27,7 +26,6 @@ pub(in crate::output) use markdown::table as markdown_table;
 pub(in crate::output) use page::TerminalPage;
 pub(crate) use refusal::{NodeRefusal, node_refusals};
 pub(crate) use report::PlanReport;
-pub(crate) use swarm::{AssumedNodes, SwarmPlan};
 pub(crate) use view::PlanSection;
 pub(crate) use view::ShownSections;
 pub(in crate::output) use wording::{capitalized, left_out, nowhere, resumes};
@@ -38,8 +36,9 @@ use swarm_plan_core::plan::Plan;
 use swarm_plan_lint::analysis::requests::InboundRoutes;
 use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 
-use crate::output::reported_finding::DisprovedPart;
 use crate::output::table::ColumnTable;
+use crate::review::reported_finding::DisprovedPart;
+use crate::review::simulation::SwarmPlan;
 
 /// Returns a clause for each kind of problem for which a plan fails.
 pub(in crate::output) fn causes(plan: &Plan) -> Vec<String> {

@@ -9,7 +9,7 @@ use crate::output::finding::FindingBlock;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::Style;
 use crate::output::table::ColumnTable;
-use crate::output::text::{padded, wrap_to};
+use crate::review::text::{padded, wrap_to};
 
 /// An output stream and its width in columns.
 pub(in crate::output) struct TerminalPage<'o> {

@@ -1,6 +1,7 @@
 //! The single points of failure of a swarm, as reports name them.
 
-use crate::output::plan::{SwarmPlan, wording};
+use crate::output::plan::wording;
+use crate::review::simulation::SwarmPlan;
 use crate::review::single_points::SinglePoints;
 
 impl SinglePoints {

@@ -7,9 +7,9 @@ use swarm_plan_core::cluster::firewall::Ports;
 use swarm_plan_core::ports::{Matrix, Purpose, Row};
 
 use crate::output::escape_control_chars;
-use crate::output::ports::access::ClientAccess;
 use crate::output::ports::hcl::{arguments, clients_of, given_clients, text};
 use crate::output::ports::words;
+use crate::review::port_access::ClientAccess;
 
 const HEAD: &str = "\
 # Security groups for the nodes of the swarm. Written by swarm-plan from the inventory.

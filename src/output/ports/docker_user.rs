@@ -6,8 +6,8 @@ use std::io::{self, Write};
 use swarm_plan_core::ports::{Matrix, Row};
 
 use crate::output::escape_control_chars;
-use crate::output::ports::access::ClientAccess;
 use crate::output::ports::words;
+use crate::review::port_access::ClientAccess;
 
 /// The chain for our rules. `DOCKER-USER` also holds those of administrators and other tools, which must stay.
 const CHAIN: &str = "SWARM-PLAN";

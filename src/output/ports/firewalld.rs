@@ -4,8 +4,8 @@ use std::io::{self, Write};
 
 use swarm_plan_core::ports::{Matrix, Row};
 
-use crate::output::ports::peers::Peers;
 use crate::output::ports::{script, words};
+use crate::review::port_peers::Peers;
 
 /// The IP set with the addresses of the nodes for one version of IP.
 struct IpSet {

@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use swarm_plan_core::ports::Row;
 
-use crate::output::ports::access::ClientAccess;
+use crate::review::port_access::ClientAccess;
 
 /// Writes the arguments of a block with their equals signs aligned.
 pub(super) fn arguments(

@@ -6,10 +6,10 @@ use std::io::{self, Write};
 use swarm_plan_core::ports::{Matrix, Purpose, Row};
 
 use crate::output::escape_control_chars;
-use crate::output::ports::access::ClientAccess;
 use crate::output::ports::hcl::{arguments, clients_of, given_clients, list, text};
-use crate::output::ports::peers::Peers;
 use crate::output::ports::words;
+use crate::review::port_access::ClientAccess;
+use crate::review::port_peers::Peers;
 
 const HEAD: &str = "\
 # Firewalls for the nodes of the swarm. Written by swarm-plan from the inventory.

@@ -4,7 +4,6 @@
 //! Start with `report`, which each format takes. The firewalls share `peers` for addresses, `script` for shell
 //! scripts, and `hcl` for Terraform.
 
-mod access;
 mod aws;
 mod docker_user;
 mod firewalld;
@@ -15,7 +14,6 @@ mod json;
 mod markdown;
 mod nftables;
 mod objection;
-mod peers;
 mod report;
 mod script;
 mod ufw;
@@ -29,10 +27,10 @@ use swarm_plan_core::ports::{Matrix, Row};
 use termcolor::WriteColor;
 
 use crate::output::escape_control_chars;
-use crate::output::ports::access::ClientAccess;
+use crate::review::port_access::ClientAccess;
+use crate::review::port_peers::{Clients, Peers};
 
 pub(crate) use objection::PortFindings;
-pub(crate) use peers::{Clients, Peers};
 pub(crate) use report::{PortsNodes, PortsReport, SwarmPorts};
 
 /// The format of a report on the required ports.

@@ -8,9 +8,9 @@ use swarm_plan_core::cluster::firewall::Ports;
 use swarm_plan_core::ports::{Matrix, Row};
 
 use crate::output::escape_control_chars;
-use crate::output::ports::access::ClientAccess;
-use crate::output::ports::peers::Peers;
 use crate::output::ports::words;
+use crate::review::port_access::ClientAccess;
+use crate::review::port_peers::Peers;
 
 const HEAD: &str = "\
 #!/usr/sbin/nft -f

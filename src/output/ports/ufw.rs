@@ -4,8 +4,8 @@ use std::io::{self, Write};
 
 use swarm_plan_core::ports::{Matrix, Row};
 
-use crate::output::ports::peers::Peers;
 use crate::output::ports::{script, words};
+use crate::review::port_peers::Peers;
 
 /// Writes the script.
 pub(super) fn write(matrix: &Matrix, peers: &Peers, out: &mut dyn Write) -> io::Result<()> {

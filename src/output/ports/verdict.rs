@@ -8,7 +8,7 @@ use swarm_plan_lint::rules::inventory::swarm_port_open_to_all::first_open_port;
 
 use crate::output::ports::{PortsNodes, SwarmPorts};
 use crate::output::swarm_report::{SwarmResult, Swarms};
-use crate::output::text::join_abbreviated;
+use crate::review::text::join_abbreviated;
 
 /// Returns the result of the swarms with the most serious outcome.
 pub(super) fn result(swarms: &Swarms<SwarmPorts>) -> Option<SwarmResult> {

@@ -12,7 +12,7 @@ use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use crate::output::finding::FindingBlock;
 use crate::output::ports::{PortsNodes, SwarmPorts};
 use crate::output::table::{ColumnTable, TableCell};
-use crate::output::text::{comma_list_at_most, join_abbreviated, join_with_and};
+use crate::review::text::{comma_list_at_most, join_abbreviated, join_with_and};
 
 /// The most nodes that a comment names.
 const NAMED: usize = 8;

@@ -7,12 +7,12 @@ use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::is_doubt;
 
 use crate::output::doubts::UnknownEffects;
-use crate::output::needs::{self, required_variables};
 use crate::output::not_checked::STACKS_BEYOND_LIMIT;
 use crate::output::paragraph::Paragraph;
 use crate::output::summary::{existing_findings, finding_counts, printed, threshold};
-use crate::output::text::join_abbreviated;
 use crate::output::{CheckReport, ReportedStack, not_checked};
+use crate::review::needs::{self, required_variables};
+use crate::review::text::join_abbreviated;
 
 /// The findings that a report about a change does not list.
 #[derive(Clone, Debug, Default)]

@@ -6,7 +6,7 @@ use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
 use swarm_plan_project::deploy::supplied::SuppliedInput;
 
 use crate::output::escape_control_chars;
-use crate::output::text::join_abbreviated;
+use crate::review::text::join_abbreviated;
 
 /// What the owner of a repository might have to correct.
 #[derive(Clone, Debug, Default)]

@@ -3,7 +3,7 @@
 use swarm_plan_core::plural::format_count;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 
-use crate::output::text::join_with_and;
+use crate::review::text::join_with_and;
 
 /// Counts findings, as in `2 errors and 5 warnings`. Returns an empty string if there are none.
 pub(in crate::output) fn finding_counts(severities: impl Iterator<Item = Severity>) -> String {

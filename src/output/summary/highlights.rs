@@ -7,8 +7,9 @@ use swarm_plan_lint::rules::RuleTopic;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::FindingCause;
 
+use crate::output::CheckReport;
 use crate::output::check::ListedFinding;
-use crate::output::{CheckReport, masked};
+use crate::review::mask::masked;
 
 /// Returns one sentence about all such findings that the report does not print. Its blocks report the passwords of the
 /// `reported_variables`.

@@ -26,8 +26,9 @@ use crate::output::check::ListedFinding;
 use crate::output::doubts::UnknownEffects;
 use crate::output::not_checked::STACKS_BEYOND_LIMIT;
 use crate::output::paragraph::Paragraph;
-use crate::output::text::{join_abbreviated, join_at_most};
-use crate::output::{CheckReport, CheckScope, ReportedStack, StatusSymbol, masked, not_checked};
+use crate::output::{CheckReport, CheckScope, ReportedStack, StatusSymbol, not_checked};
+use crate::review::mask::masked;
+use crate::review::text::{join_abbreviated, join_at_most};
 
 /// The most rejected stacks that the verdict names. Beyond that, the reader has to go through the findings anyway.
 const MAX_REJECTED: usize = 30;

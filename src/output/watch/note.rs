@@ -8,7 +8,7 @@ use swarm_plan_core::plan::moved::MovedTask;
 use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
 
 use crate::output::service_note::host_port_move;
-use crate::output::text::join_abbreviated;
+use crate::review::text::join_abbreviated;
 
 /// A remark that does not change the exit code.
 #[derive(Clone, Debug)]

@@ -5,16 +5,15 @@ use std::io;
 
 use serde::Serialize;
 use swarm_plan_core::cluster::running::VersionState;
-use swarm_plan_core::plural::format_count;
-use swarm_plan_core::plural::join_abbreviated;
+use swarm_plan_core::plural::{format_count, join_abbreviated};
 
 use swarm_plan_core::watch::{PreviousSpecState, Progress, ProgressDetails, State};
 use swarm_plan_lint::rules::advice::force_restart_advice;
 
 use crate::output::diagnosis::WatchEvidence;
 use crate::output::plan::TerminalPage;
-use crate::output::text::join_with_and;
 use crate::output::watch::undo::Undo;
+use crate::review::text::join_with_and;
 
 /// What is known about the command that deployed.
 #[derive(Debug, Default)]

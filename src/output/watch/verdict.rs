@@ -12,10 +12,10 @@ use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::output::diagnosis::{self, WatchEvidence, has_log, long_error};
 use crate::output::plan::TerminalPage;
 use crate::output::status_symbols::StatusSymbol;
-use crate::output::text::join_abbreviated;
 use crate::output::watch::note::WatchNote;
 use crate::output::watch::release::versions;
 use crate::output::watch::{NO_NETWORKS, WatchEnd, WatchView, with_current_error};
+use crate::review::text::join_abbreviated;
 
 /// All that is known at the end of a followed deploy.
 pub(super) struct WatchVerdict<'a> {

@@ -30,10 +30,10 @@ use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::saved::changes::{Counterparts, OTHER_CHANGES, SavedComparison, SavedDiff};
 use crate::cli::diff::saved::hidden_values::HiddenValuesHash;
 use crate::cli::diff::saved::new_objects::items;
-use crate::cli::error::Error;
-use crate::cli::error::path_for_display;
+use crate::cli::error::{Error, path_for_display};
 use crate::cli::{terminal, write};
-use crate::output::{ComparedChange, ComparedStack, Comparison, JsonShape, ReviewedComparison};
+use crate::output::{ComparedChange, ComparedStack, JsonShape};
+use crate::review::diff_review::{Comparison, ReviewedComparison};
 
 /// The file of `--check`.
 pub(super) struct SavedChanges {

@@ -4,8 +4,8 @@ use swarm_plan_core::plan::diff::{Change, Object, Outcome};
 use swarm_plan_core::plural::plural;
 use swarm_plan_core::swarm::spec::{PortConfig, ServiceSpec};
 
-use crate::output::diff::ReviewedComparison;
-use crate::output::text::join_abbreviated;
+use crate::review::diff_review::ReviewedComparison;
+use crate::review::text::join_abbreviated;
 
 impl ReviewedComparison<'_> {
     /// Returns a clause such as "port 8080 {will} close", if the clients of a service lose a published port.

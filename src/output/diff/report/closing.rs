@@ -7,8 +7,8 @@ use swarm_plan_lint::rules::framework::finding::Help;
 use crate::output::diff::report::problems::Problem;
 use crate::output::diff::report::stack::{ComparedStack, StackState};
 use crate::output::doubts::UnknownEffects;
-use crate::output::needs;
 use crate::output::status_symbols::StatusSymbol;
+use crate::review::needs;
 
 /// Returns the sentence about the external objects and variables that the deploys did not need before.
 pub(super) fn needs(stacks: &[ComparedStack]) -> Option<String> {

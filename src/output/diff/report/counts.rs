@@ -9,7 +9,7 @@ use crate::output::diff::report::effect::EffectKind;
 use crate::output::diff::report::stack::{ComparedStack, StackState};
 use crate::output::diff::report::subject::ObjectKind;
 use crate::output::diff::report::unedited;
-use crate::output::text::{join_abbreviated, join_abbreviated_with_or};
+use crate::review::text::{join_abbreviated, join_abbreviated_with_or};
 
 /// The most variables that "no changes" names.
 const MAX_VARIABLES: usize = 3;

@@ -12,13 +12,13 @@ use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 use swarm_plan_lint::masking::mask::Mask;
 use swarm_plan_project::change::settings::{self, Setting, SettingEdit, WrittenStack};
 
-use crate::output::diff::WrittenVersions;
 use crate::output::diff::document::{FieldChangeJson, JsonChange};
 use crate::output::diff::report::line::EditLine;
 use crate::output::diff::report::{resolved, written};
 use crate::output::diff::words::top_key;
-use crate::output::location::place;
-use crate::output::text::join_with_and;
+use crate::review::diff_review::WrittenVersions;
+use crate::review::location::place;
+use crate::review::text::join_with_and;
 
 /// The keys whose items refer to a top-level declaration.
 const DECLARED: [&str; 4] = ["volumes", "secrets", "configs", "networks"];

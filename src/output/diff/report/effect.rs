@@ -12,12 +12,13 @@ use swarm_plan_lint::rules::RuleTopic;
 use swarm_plan_lint::rules::framework::rule::FailureScope;
 
 use crate::output::diff::report::subject::ExistsIn;
-use crate::output::diff::restart::{RestartImpact, parallelism};
+use crate::output::diff::words;
 use crate::output::diff::words::top_key;
-use crate::output::diff::{ReviewedComparison, words};
-use crate::output::forecast::{Downtime, UpdateEffect, UpdateForecast};
 use crate::output::status_symbols::StatusSymbol;
-use crate::output::text::join_abbreviated_with_or;
+use crate::review::diff_review::ReviewedComparison;
+use crate::review::forecast::{Downtime, UpdateEffect, UpdateForecast};
+use crate::review::restart::{RestartImpact, parallelism};
+use crate::review::text::join_abbreviated_with_or;
 
 /// The keys of a service that need not replace its tasks.
 const KEYS_WITHOUT_RESTART: [&str; 5] = [

@@ -12,11 +12,12 @@ use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
 use swarm_plan_lint::rules::RuleTopic;
 use swarm_plan_lint::rules::framework::finding::Help;
 
-use crate::output::diff::ReviewedComparison;
 use crate::output::diff::report::effect::{Effect, EffectKind};
 use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
 use crate::output::diff::report::{ComparedStack, Problem};
 use crate::output::finding::FindingBlock;
+use crate::review::diff_review::ReviewedComparison;
+use crate::review::text::join_at_most;
 
 /// What a deploy would do to each edited or removed service if Docker accepted it, by the key of the service.
 #[derive(Default)]
@@ -145,7 +146,7 @@ pub(super) fn suggest_listing(blocks: &mut [FindingBlock], stacks: &[ComparedSta
     }
 
     for (index, commands) in commands_by_block {
-        let commands = crate::output::join_at_most(&commands, MAX_COMMANDS, "or");
+        let commands = join_at_most(&commands, MAX_COMMANDS, "or");
         let action = format!("run {commands} with another `-c` or with `--rewritten-by`");
         blocks[index].help.push(Help::from(action).provided("your deploy adds or edits files"));
     }

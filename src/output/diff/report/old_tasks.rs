@@ -6,9 +6,9 @@ use swarm_plan_core::swarm::lifetime::has_health_check;
 use swarm_plan_core::swarm::spec::Mode;
 use swarm_plan_lint::rules::RuleTopic;
 
-use crate::output::diff::ReviewedComparison;
-use crate::output::diff::restart::parallelism;
 use crate::output::diff::words::scaling;
+use crate::review::diff_review::ReviewedComparison;
+use crate::review::restart::parallelism;
 
 impl ReviewedComparison<'_> {
     /// Whether a server gets new tasks, and the swarm shows that none of its tasks is running.

@@ -3,19 +3,18 @@
 use swarm_plan_core::plan::diff::{Change, Object, Outcome};
 use swarm_plan_lint::analysis::verdict::{Blame, Effect, Entry, ProblemAssessment};
 use swarm_plan_lint::masking::mask::Mask;
-use swarm_plan_lint::rules::RuleTopic;
-use swarm_plan_lint::rules::SEE_STEPS;
 use swarm_plan_lint::rules::framework::diagnostic::docker_note;
-use swarm_plan_lint::rules::framework::finding::step_as_note;
-use swarm_plan_lint::rules::framework::finding::{FindingOrigin, Help, NoteRole};
+use swarm_plan_lint::rules::framework::finding::{FindingOrigin, Help, NoteRole, step_as_note};
 use swarm_plan_lint::rules::framework::rule::FailureScope;
+use swarm_plan_lint::rules::{RuleTopic, SEE_STEPS};
 
 use crate::output::diff::document::{DiffJson, JsonChange};
-use crate::output::diff::{ReviewedComparison, words};
+use crate::output::diff::words;
 use crate::output::finding::FindingBlock;
-use crate::output::join_abbreviated;
 use crate::output::plan::causes;
-use crate::output::reported_finding::ReportedFinding;
+use crate::review::diff_review::ReviewedComparison;
+use crate::review::reported_finding::ReportedFinding;
+use crate::review::text::join_abbreviated;
 
 /// One problem. Its secrets are masked.
 #[derive(Clone, Debug)]

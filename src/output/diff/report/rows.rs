@@ -15,14 +15,14 @@ use swarm_plan_lint::rules::framework::change::WrittenEdit;
 use swarm_plan_project::change::settings::SECTIONS;
 
 use crate::output::diff::document::{DiffJson, JsonChange};
-use crate::output::diff::report::ReportOptions;
 use crate::output::diff::report::edits::{self, EditWriter};
 use crate::output::diff::report::effect::{Effect, EffectKind, replaces_tasks};
 use crate::output::diff::report::line::{EditLine, Mark};
 use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
-use crate::output::diff::report::{config_lines, unedited, written};
-use crate::output::diff::{OldSpecs, ReviewedComparison, words};
-use crate::output::text::join_abbreviated;
+use crate::output::diff::report::{ReportOptions, config_lines, unedited, written};
+use crate::output::diff::words;
+use crate::review::diff_review::{OldSpecs, ReviewedComparison};
+use crate::review::text::join_abbreviated;
 
 /// What happens to one or more objects of a kind.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -11,7 +11,7 @@ use crate::output::diff::report::line::EditLine;
 use crate::output::diff::report::rows::Row;
 use crate::output::diff::report::stack::ComparedStack;
 use crate::output::status_symbols::StatusSymbol;
-use crate::output::text::{join_abbreviated, join_at_most, join_with_and};
+use crate::review::text::{join_abbreviated, join_at_most, join_with_and};
 
 /// The most rows of a stack, edits of a row, and names in a row. The rest is counted.
 const MAX_ROWS: usize = 12;

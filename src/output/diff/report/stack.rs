@@ -10,8 +10,7 @@ use swarm_plan_core::plan::diff::{Object, Outcome, Reach, Stage};
 use swarm_plan_core::plural::plural;
 use swarm_plan_lint::analysis::not_checked::{Gap, GapKind, NotChecked};
 use swarm_plan_lint::analysis::outcome::DeployStatus;
-use swarm_plan_lint::analysis::verdict::ProblemAssessment;
-use swarm_plan_lint::analysis::verdict::{Entry, Verdict};
+use swarm_plan_lint::analysis::verdict::{Entry, ProblemAssessment, Verdict};
 use swarm_plan_lint::behavior::stand_ins::StandIns;
 use swarm_plan_lint::masking::mask::{Mask, Reader};
 use swarm_plan_lint::rules::RuleTopic;
@@ -22,7 +21,6 @@ use swarm_plan_project::deploy::outside_values::ReleaseVariable;
 use swarm_plan_project::repository::discovery::{EnvironmentSet, Qualifier};
 
 use crate::output::PlanFormat;
-use crate::output::diff::CaptionedLines;
 use crate::output::diff::document::DiffJson;
 use crate::output::diff::html::PlanData;
 use crate::output::diff::report::edits::EditWriter;
@@ -33,14 +31,14 @@ use crate::output::diff::report::subject::ObjectKind;
 use crate::output::diff::report::{
     DeployLikelihood, EffectsIfAccepted, ReportOptions, counts, unedited,
 };
-use crate::output::diff::{
-    OldSideKind, RejectedComparison, ReviewedComparison, View, leftover_objects, words,
-};
-use crate::output::mask_of;
-use crate::output::needs;
+use crate::output::diff::{View, leftover_objects, words};
 use crate::output::plan::{UpdateChart, left_out, lost_managers, placement_table};
 use crate::output::table::ColumnTable;
 use crate::review::about::StackDescription;
+use crate::review::diff_review::{OldSideKind, RejectedComparison, ReviewedComparison};
+use crate::review::mask::mask_of;
+use crate::review::needs;
+use crate::review::order::CaptionedLines;
 
 /// The gaps that could hide an effect of this very deploy. They only arise with a swarm, a registry or a deploy tool.
 const HIDING: [GapKind; 8] = [

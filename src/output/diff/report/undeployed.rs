@@ -11,7 +11,7 @@ use crate::output::diff::report::line::ValueKind;
 use crate::output::diff::report::rows::Row;
 use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
 use crate::output::diff::report::{ComparedStack, StackState};
-use crate::output::text::join_abbreviated;
+use crate::review::text::join_abbreviated;
 
 /// How likely it is that the files of a compared stack are deployed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

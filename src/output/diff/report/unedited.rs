@@ -12,8 +12,9 @@ use crate::output::diff::report::effect::{Effect, EffectKind};
 use crate::output::diff::report::rows::Row;
 use crate::output::diff::report::stack::ComparedStack;
 use crate::output::diff::report::subject::ObjectKind;
-use crate::output::diff::{OldSpecs, ReviewedComparison, View, words};
-use crate::output::text::join_at_most;
+use crate::output::diff::{View, words};
+use crate::review::diff_review::{OldSpecs, ReviewedComparison};
+use crate::review::text::join_at_most;
 
 /// The most services, and the most variables, that a caveat names.
 const MAX_NAMES: usize = 3;

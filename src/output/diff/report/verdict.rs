@@ -14,7 +14,7 @@ use crate::output::diff::report::stack::{ComparedStack, StackState};
 use crate::output::doubts::UnknownEffects;
 use crate::output::not_checked::STACKS_BEYOND_LIMIT;
 use crate::output::summary::finding_counts;
-use crate::output::text::{join_at_most, join_with_and};
+use crate::review::text::{join_at_most, join_with_and};
 
 /// The most stacks that the verdict names.
 const MAX_STACKS: usize = 2;

@@ -7,7 +7,7 @@ use swarm_plan_core::plan::{Happens, Track, Update};
 
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::Style;
-use crate::output::text::padded;
+use crate::review::text::padded;
 
 /// The time of an event that does not happen during the update.
 const NEVER: u64 = u64::MAX;

@@ -12,11 +12,10 @@ use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_lint::analysis::requests::InboundRoutes;
 
-use crate::output::forecast::Downtime;
-use crate::output::forecast::downtime_of;
 use crate::output::plan::chart::bar::Handover;
 use crate::output::plan::wording;
-use crate::output::text::comma_list_abbreviated;
+use crate::review::forecast::{Downtime, downtime_of};
+use crate::review::text::comma_list_abbreviated;
 
 /// The maximum number of services in a chart.
 const MAX_SERVICES: usize = 60;

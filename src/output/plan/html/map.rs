@@ -7,10 +7,10 @@ use serde::Serialize;
 use swarm_plan_core::plan::Service;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
-use crate::output::connections::ShownCall;
-use crate::output::forecast::Downtime;
-use crate::output::plan::SwarmPlan;
 use crate::output::plan::report::{ServiceRow, SwarmSummary};
+use crate::review::connections::ShownCall;
+use crate::review::forecast::Downtime;
+use crate::review::simulation::SwarmPlan;
 
 /// A plan with more services than this has no map.
 const MAX_SERVICES: usize = 1_000;

@@ -16,16 +16,15 @@ use swarm_plan_lint::analysis::requests::InboundRoutes;
 use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 use termcolor::{NoColor, WriteColor};
 
-use crate::output::finding::FindingBlock;
-use crate::output::finding::group_by_remedy;
+use crate::output::finding::{FindingBlock, group_by_remedy};
 use crate::output::plan::html::map::ServiceMap;
 use crate::output::plan::report::{PlanSummary, SwarmSummary, cells_after, swarm_result};
-use crate::output::plan::{ShownSections, SwarmPlan, human, json, wording};
-use crate::output::reported_finding::DisprovedPart;
-use crate::output::status_symbols::StatusSymbol;
-use crate::output::status_symbols::verdict_word;
+use crate::output::plan::{ShownSections, human, json, wording};
+use crate::output::status_symbols::{StatusSymbol, verdict_word};
 use crate::output::table::TableCell;
 use crate::output::{WIDTH, not_checked};
+use crate::review::reported_finding::DisprovedPart;
+use crate::review::simulation::SwarmPlan;
 use crate::review::single_points::SinglePoints;
 
 const PAGE: &str = include_str!("page.html");

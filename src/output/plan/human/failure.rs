@@ -12,12 +12,12 @@ use swarm_plan_core::plural::format_count;
 use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use swarm_plan_lint::rules::advice::SuggestedAction;
 
-use crate::output::plan::SwarmPlan;
 use crate::output::plan::maintenance::fallback::SpreadFallback;
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::wording::{self, FailureRow};
 use crate::output::table::{ColumnTable, PIPED_WIDTH, TableCell};
-use crate::output::text::{join_abbreviated, join_abbreviated_with_or};
+use crate::review::simulation::SwarmPlan;
+use crate::review::text::{join_abbreviated, join_abbreviated_with_or};
 
 /// The maximum number of failures and of services that are listed.
 const MOST: usize = 40;

@@ -15,7 +15,8 @@ use termcolor::WriteColor;
 
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::report::{PlanSummary, SwarmSummary, table_after};
-use crate::output::plan::{PlanSection, ShownSections, SwarmPlan, wording};
+use crate::output::plan::{PlanSection, ShownSections, wording};
+use crate::review::simulation::SwarmPlan;
 
 pub(super) fn write(
     summary: &PlanSummary,

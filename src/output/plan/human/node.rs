@@ -13,7 +13,7 @@ use crate::output::plan::page::TerminalPage;
 use crate::output::plan::wording;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
-use crate::output::text::join_abbreviated;
+use crate::review::text::join_abbreviated;
 
 /// The maximum number of rows.
 const SHOWN: usize = 60;

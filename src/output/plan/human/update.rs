@@ -6,7 +6,8 @@ use swarm_plan_core::plan::Update;
 
 use crate::output::plan::chart::update_title;
 use crate::output::plan::page::TerminalPage;
-use crate::output::plan::{SwarmPlan, UpdateChart, wording};
+use crate::output::plan::{UpdateChart, wording};
+use crate::review::simulation::SwarmPlan;
 
 /// Writes the section of `--show updates`: a chart of the rolling updates, and lists of what it doesn't show.
 ///

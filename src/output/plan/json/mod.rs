@@ -14,7 +14,6 @@ use std::io;
 use serde::Serialize;
 use termcolor::WriteColor;
 
-use crate::output::Connections;
 use crate::output::finding_json::StatusFindingJson;
 use crate::output::plan::json::failure::FailureJson;
 use crate::output::plan::json::limits::{AddressesJson, CapacityJson, QuorumJson};
@@ -22,17 +21,17 @@ use crate::output::plan::json::node::NodeJson;
 use crate::output::plan::json::pending::PendingJson;
 use crate::output::plan::json::placement::{LeavingTaskJson, ServiceJson, TaskJson};
 use crate::output::plan::json::update::UpdateJson;
-use crate::output::plan::{SwarmPlan, wording};
+use crate::output::plan::wording;
 #[cfg(test)]
 use crate::output::schema;
-use crate::output::status_symbols::verdict_word;
+use crate::output::status_symbols::{StatusSymbol, verdict_word};
+use crate::review::connections::Connections;
+use crate::review::simulation::SwarmPlan;
 use swarm_plan_core::plan::{self, Plan};
 use swarm_plan_lint::analysis::not_checked::NotChecked;
 use swarm_plan_lint::analysis::requests::InboundRoutes;
 use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 use swarm_plan_lint::masking::escape::write_json;
-
-use crate::output::status_symbols::StatusSymbol;
 
 const SCHEMA: &str = "swarm-plan/plan/1";
 

@@ -5,7 +5,8 @@ use swarm_plan_core::plan;
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_lint::masking::mask::stream;
 
-use crate::output::plan::{SwarmPlan, wording};
+use crate::output::plan::wording;
+use crate::review::simulation::SwarmPlan;
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]

@@ -6,8 +6,9 @@ use swarm_plan_core::rollout::{DeadEndKind, UpdateState};
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_lint::analysis::requests::{InboundRoutes, RequestPath};
 
-use crate::output::forecast::downtime_of;
-use crate::output::plan::{SwarmPlan, wording};
+use crate::output::plan::wording;
+use crate::review::forecast::downtime_of;
+use crate::review::simulation::SwarmPlan;
 
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]

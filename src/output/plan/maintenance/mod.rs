@@ -25,10 +25,11 @@ use termcolor::WriteColor;
 
 use crate::output::plan::maintenance::fallback::SpreadFallback;
 use crate::output::plan::maintenance::step::{ShownMaintenanceStep, set_availability};
-use crate::output::plan::{PlanFormat, SwarmPlan, wording};
+use crate::output::plan::{PlanFormat, wording};
 use crate::output::swarm_report::{Conclusion, SwarmResult, Swarms};
 use crate::output::table::ColumnTable;
-use crate::output::text::{
+use crate::review::simulation::SwarmPlan;
+use crate::review::text::{
     comma_list_abbreviated, join_abbreviated, join_abbreviated_with_or, join_with_and,
 };
 

@@ -13,14 +13,13 @@ use swarm_plan_core::plural::format_count;
 use swarm_plan_lint::analysis::outcome::DeployStatus;
 use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use swarm_plan_lint::rules::advice::dependents::Dependents;
-use swarm_plan_lint::rules::advice::known_as;
-use swarm_plan_lint::rules::advice::{self, ActionCost, Drain};
+use swarm_plan_lint::rules::advice::{self, ActionCost, Drain, known_as};
 
-use crate::output::plan::SwarmPlan;
 use crate::output::plan::maintenance::ManagerFacts;
 use crate::output::plan::maintenance::fallback::SpreadFallback;
 use crate::output::plan::wording;
-use crate::output::text::{join_abbreviated, join_with_and};
+use crate::review::simulation::SwarmPlan;
+use crate::review::text::{join_abbreviated, join_with_and};
 
 /// The maintenance of one node.
 #[derive(Serialize)]

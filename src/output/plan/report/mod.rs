@@ -29,11 +29,10 @@ use termcolor::{NoColor, WriteColor};
 use crate::output::finding::FindingBlock;
 use crate::output::plan::page::TerminalPage;
 use crate::output::plan::report::risks::NodeRisks;
-use crate::output::plan::{
-    PlanFormat, ShownSections, SwarmPlan, html, human, json, markdown, wording,
-};
+use crate::output::plan::{PlanFormat, ShownSections, html, human, json, markdown, wording};
 use crate::output::swarm_report::{Conclusion, Swarms};
 use crate::output::table::ColumnTable;
+use crate::review::simulation::SwarmPlan;
 
 /// The limits of running offline that a report without nodes lists only on request. It predicts too little for them to
 /// matter, and `check` lists them.

@@ -3,9 +3,9 @@
 use indexmap::IndexSet;
 use swarm_plan_lint::rules::framework::assumption::Assumption;
 
-use crate::output::ReportedFinding;
-use crate::output::plan::SwarmPlan;
-use crate::output::text::join_abbreviated;
+use crate::review::reported_finding::ReportedFinding;
+use crate::review::simulation::SwarmPlan;
+use crate::review::text::join_abbreviated;
 
 /// Returns the `outcome` that `all` findings have, followed by the message of the `first`, as in "the deploy will fail
 /// at web: port 80/tcp is already used by …". `outcome` gets their services, unless the message names the only one.

@@ -5,7 +5,7 @@ use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 use swarm_plan_lint::behavior::constraints::with_spaces;
 
-use crate::output::text::join_abbreviated;
+use crate::review::text::join_abbreviated;
 
 /// Lists what a node must offer a task: its constraints, its reservations, and its ports in host mode.
 ///

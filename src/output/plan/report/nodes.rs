@@ -7,10 +7,11 @@ use swarm_plan_core::plan::failure_effect::Outage;
 use swarm_plan_core::plan::{Load, Share};
 
 use crate::output::plan::report::risks::NodeRisks;
+use crate::output::plan::wording;
 use crate::output::plan::wording::FailureText;
-use crate::output::plan::{SwarmPlan, wording};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
+use crate::review::simulation::SwarmPlan;
 
 /// If more nodes than this can fail without an outage, they share a row.
 const MAX_HARMLESS: usize = 3;

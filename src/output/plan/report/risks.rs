@@ -7,10 +7,11 @@ use swarm_plan_core::plan::failure_effect::{GuessedPlacement, Outage};
 use swarm_plan_core::plan::{Lost, local_volumes};
 use swarm_plan_core::plural::plural;
 
+use crate::output::plan::wording;
 use crate::output::plan::wording::{FailureCosts, FailureText, MAX_LISTED};
-use crate::output::plan::{SwarmPlan, wording};
 use crate::output::table::TableCell;
-use crate::output::text::join_at_most;
+use crate::review::simulation::SwarmPlan;
+use crate::review::text::join_at_most;
 
 /// The simulated failure of each node of one swarm.
 pub(super) struct NodeRisks<'a> {

@@ -13,14 +13,14 @@ use swarm_plan_lint::rules::RuleTopic;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::rule::{FailureScope, Group};
 
-use crate::output::ReportedFinding;
-use crate::output::forecast::{Downtime, UpdateEffect, UpdateForecast, UpdatedTasks};
 use crate::output::plan::report::needs::node_needs;
-use crate::output::plan::{SwarmPlan, wording};
-use crate::output::reported_finding::DisprovedPart;
+use crate::output::plan::wording;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::TableCell;
-use crate::output::text::join_abbreviated;
+use crate::review::forecast::{Downtime, UpdateEffect, UpdateForecast, UpdatedTasks};
+use crate::review::reported_finding::{DisprovedPart, ReportedFinding};
+use crate::review::simulation::SwarmPlan;
+use crate::review::text::join_abbreviated;
 
 /// One service of a planned stack.
 pub(in crate::output::plan) struct ServiceRow<'a> {

@@ -11,10 +11,11 @@ use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
 use swarm_plan_lint::rules::RuleTopic;
 
 use crate::output::doubts::sentence;
-use crate::output::forecast::outage_advice;
 use crate::output::plan::report::{ServiceRow, ServiceTable, SwarmSummary};
-use crate::output::plan::{SwarmPlan, wording};
-use crate::output::text::join_abbreviated;
+use crate::output::plan::wording;
+use crate::review::forecast::outage_advice;
+use crate::review::simulation::SwarmPlan;
+use crate::review::text::join_abbreviated;
 
 /// The most stacks of which a report says that they come before others.
 const MAX_EARLIER_STACKS: usize = 3;

@@ -6,12 +6,13 @@ use indexmap::IndexMap;
 use swarm_plan_core::plan::{Failure, Hit, Outcome, Service};
 use swarm_plan_core::plural::format_count;
 
-use crate::output::forecast::UpdateMethod;
 use crate::output::plan::report::rows::{ServiceRow, rows};
+use crate::output::plan::wording;
 use crate::output::plan::wording::{loses_data, running};
-use crate::output::plan::{SwarmPlan, wording};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::{ColumnTable, TableCell};
+use crate::review::forecast::UpdateMethod;
+use crate::review::simulation::SwarmPlan;
 
 /// With more services than this in several stacks, a stack without problems shrinks to one row.
 const MANY_SERVICES: usize = 40;

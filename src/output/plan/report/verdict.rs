@@ -8,16 +8,17 @@ use swarm_plan_lint::rules::RuleTopic;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::rule::{FailureScope, Group};
 
-use crate::output::ReportedFinding;
-use crate::output::forecast::Downtime;
 use crate::output::plan::report::SwarmSummary;
 use crate::output::plan::report::named_problem::named_problem;
 use crate::output::plan::wording::{
     answer, down_nodes_clause, might_stop_tasks, simulated_causes, success, tasks, verdict,
 };
-use crate::output::plan::{PlanSection, ShownSections, SwarmPlan};
+use crate::output::plan::{PlanSection, ShownSections};
 use crate::output::swarm_report::{SwarmResult, Swarms};
-use crate::output::text::{join_abbreviated, join_with_and};
+use crate::review::forecast::Downtime;
+use crate::review::reported_finding::ReportedFinding;
+use crate::review::simulation::SwarmPlan;
+use crate::review::text::{join_abbreviated, join_with_and};
 
 /// Returns the main part of the last line of `plan`: the result of the swarm with the worst problem, or else that of
 /// all swarms together.

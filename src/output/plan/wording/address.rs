@@ -3,7 +3,7 @@
 use swarm_plan_core::plan::{DisplacedTask, Plan};
 use swarm_plan_core::plural::plural;
 
-use crate::output::text::join_abbreviated;
+use crate::review::text::join_abbreviated;
 
 /// What keeps an address alive when tasks move.
 pub(in crate::output::plan) const KEEP_ADDRESS: &str = "A host-mode port is only reachable on the node that runs the task. \

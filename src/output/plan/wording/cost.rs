@@ -7,11 +7,11 @@ use swarm_plan_core::plan::Service;
 use swarm_plan_core::plan::failure_effect::Outage;
 use swarm_plan_lint::rules::advice::dependents::Dependents;
 
-use crate::output::plan::SwarmPlan;
 use crate::output::plan::wording::{FailureText, port_ranges};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::table::TableCell;
-use crate::output::text::{comma_list_at_most, join_abbreviated_with_or};
+use crate::review::simulation::SwarmPlan;
+use crate::review::text::{comma_list_at_most, join_abbreviated_with_or};
 
 /// The longest list of ports, of stacks, or of the services of several stacks.
 pub(in crate::output::plan) const MAX_LISTED: usize = 8;

@@ -6,8 +6,9 @@ use swarm_plan_core::plan::Failure;
 use swarm_plan_core::plan::failure_effect::{FailureEffect, Outage};
 use swarm_plan_core::plural::plural;
 
-use crate::output::plan::{SwarmPlan, wording};
-use crate::output::text::{join_abbreviated, join_abbreviated_with_or, join_at_most};
+use crate::output::plan::wording;
+use crate::review::simulation::SwarmPlan;
+use crate::review::text::{join_abbreviated, join_abbreviated_with_or, join_at_most};
 
 /// The most characters of the names in one part of a verdict, unless one name is longer.
 const LONGEST_NAMES: usize = 52;

@@ -9,7 +9,7 @@ use swarm_plan_lint::rules::advice::dependents::Dependents;
 
 use crate::output::plan::wording::changed;
 use crate::output::plan::wording::loss::reason;
-use crate::output::text::{join_abbreviated, join_abbreviated_with_or, join_with_and};
+use crate::review::text::{join_abbreviated, join_abbreviated_with_or, join_with_and};
 
 /// Returns a short label for a failure, such as `w1`, `zone a` or `m1 + m2`.
 pub(in crate::output::plan) fn lost_short(plan: &Plan, lost: &Lost) -> String {

@@ -7,7 +7,7 @@ use swarm_plan_core::plan::{Plan, Reason, Service, is_running};
 use swarm_plan_core::scheduler::{HostPort, UnmetNodeRequirement};
 use swarm_plan_core::swarm::spec::{PortConfig, Reservations};
 
-use crate::output::text::join_at_most;
+use crate::review::text::join_at_most;
 
 /// Returns a suffix such as ` (3 GiB each)` if a service's tasks hold a resource, otherwise `None`.
 type Held<'h> = Box<dyn Fn(&Service) -> Option<String> + 'h>;

@@ -8,7 +8,7 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_lint::behavior::constraints::with_spaces;
 
 use crate::output::plan::wording::holder::port_users;
-use crate::output::text::{join_at_most, join_with_and};
+use crate::review::text::{join_at_most, join_with_and};
 
 /// Describes one reason for a single node, such as `has only 1 CPU free (2 CPUs needed)`.
 pub(in crate::output::plan) fn lack(lack: &UnmetNodeRequirement) -> String {

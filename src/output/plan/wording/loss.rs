@@ -11,7 +11,7 @@ use swarm_plan_lint::behavior::constraints::with_spaces;
 use crate::output::plan::wording::address::moved_ports;
 use crate::output::plan::wording::effect::port_list;
 use crate::output::plan::wording::needs;
-use crate::output::text::join_with_and;
+use crate::review::text::join_with_and;
 
 /// Returns whether a failure is worth listing. A worker without tasks is not.
 pub(in crate::output::plan) fn is_worth_listing(plan: &Plan, failure: &Failure) -> bool {

@@ -50,7 +50,7 @@ pub(super) use why::{RULE, why};
 
 use swarm_plan_core::plan::Plan;
 
-use crate::output::text::comma_list_abbreviated;
+use crate::review::text::comma_list_abbreviated;
 
 /// Lists nodes by name, such as `w1, w2, w3 and 4 more`.
 pub(super) fn nodes(plan: &Plan, nodes: &[u32]) -> String {

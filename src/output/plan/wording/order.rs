@@ -3,7 +3,7 @@
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::scheduler::OrderMatters;
 
-use crate::output::text::join_abbreviated;
+use crate::review::text::join_abbreviated;
 
 /// Describes how many simulated orders leave tasks pending, and of which services.
 pub(in crate::output::plan) fn order(plan: &Plan, order: &OrderMatters) -> String {

@@ -5,8 +5,8 @@ use swarm_plan_core::cluster::quorum::WeakSpot;
 use swarm_plan_core::plan::{Failure, Plan, Quorum};
 use swarm_plan_core::plural::{format_count, plural};
 
-use crate::output::plan::{AssumedNodes, SwarmPlan};
-use crate::output::text::{join_abbreviated, join_with_and};
+use crate::review::simulation::{AssumedNodes, SwarmPlan};
+use crate::review::text::{join_abbreviated, join_with_and};
 
 /// Says how many managers can fail, or returns `None` if no manager is known.
 pub(in crate::output) fn quorum(quorum: &Quorum) -> Option<String> {

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::Service;
 
-use crate::output::plan::SwarmPlan;
 use crate::output::plan::wording::replaces;
+use crate::review::simulation::SwarmPlan;
 
 /// Returns a safe order for the whole swarm, or nothing if no order is needed.
 pub(in crate::output::plan) fn safe_order<'a>(planned: &SwarmPlan<'a>) -> Vec<Vec<&'a str>> {

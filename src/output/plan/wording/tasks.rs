@@ -7,7 +7,7 @@ use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::facts::SpecFacts;
 
 use crate::output::plan::wording::{is_next_name, name_range, runs};
-use crate::output::text::join_abbreviated;
+use crate::review::text::join_abbreviated;
 
 /// With more nodes and ranges than this, a cell names only the first [`NAMED_OF_MANY`].
 const MAX_NAMED: usize = 8;

@@ -10,7 +10,7 @@ use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 use swarm_plan_core::value::image;
 use swarm_plan_lint::analysis::requests::InboundRoutes;
 
-use crate::output::text::join_with_and;
+use crate::review::text::join_with_and;
 
 /// Whether an update replaces tasks that are meant to keep running. A migration or a cron job is never down, so no
 /// report draws its update or forecasts its crash.

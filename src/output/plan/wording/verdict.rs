@@ -9,13 +9,13 @@ use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::framework::assumption::Assumption;
 use swarm_plan_lint::rules::framework::rule::FailureScope;
 
-use crate::output::ReportedFinding;
-use crate::output::plan::SwarmPlan;
 use crate::output::plan::wording::address::dead_address_clause;
 use crate::output::plan::wording::nowhere::nowhere;
 use crate::output::plan::wording::{FailureText, lost, lost_nodes};
 use crate::output::status_symbols::StatusSymbol;
-use crate::output::text::join_abbreviated;
+use crate::review::reported_finding::ReportedFinding;
+use crate::review::simulation::SwarmPlan;
+use crate::review::text::join_abbreviated;
 
 /// The most characters in a list of names in a verdict.
 const LONGEST_CLAUSE: usize = 52;

@@ -6,7 +6,7 @@ use swarm_plan_core::scheduler::UnmetNodeRequirement;
 use swarm_plan_lint::behavior::constraints::with_spaces;
 
 use crate::output::plan::wording;
-use crate::output::text::join_with_and;
+use crate::review::text::join_with_and;
 
 /// Swarm's rule for choosing among suitable nodes, which is printed once per plan.
 pub(in crate::output::plan) const RULE: &str = "Among suitable nodes, Swarm prefers the one with the fewest tasks of the service, then the one with \

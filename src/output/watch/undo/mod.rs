@@ -5,7 +5,6 @@
 
 mod callees;
 mod callers;
-mod data;
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::{DeployedState, RunningService, RunningTask, VersionState};
@@ -18,6 +17,7 @@ use swarm_plan_lint::rules::advice::SuggestedAction;
 
 use crate::output::diagnosis::WatchEvidence;
 use crate::output::watch::release::{SHORT_DIGEST, without_digest};
+use crate::review::undo_risks;
 
 const PREVIOUS_FAILED: &str = "its previous version has failed too";
 
@@ -169,7 +169,7 @@ impl WatchEvidence {
         }
 
         for method in methods {
-            match (data::risk(target, method, cluster), method) {
+            match (undo_risks::risk(target, method, cluster), method) {
                 (Some(risk), _) => reason = risk,
                 (None, UndoMethod::SetImage) => return self.set_image(target),
                 (None, UndoMethod::RollBack) => return self.roll_back(target, progress, details),

@@ -10,8 +10,8 @@ use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::framework::identity::FindingIdentity;
 use swarm_plan_lint::rules::framework::rule::{Check, FailureScope, Group};
 
-use crate::output::finding::OwnNames;
-use crate::output::stable_hash;
+use crate::review::finding_names::OwnNames;
+use crate::review::stable_hash;
 
 /// A finding that affects the verdict on a deploy, with its location resolved so that a report needs no sources.
 ///
@@ -70,7 +70,7 @@ impl ReportedFinding {
     }
 
     /// Whether it is about placing tasks, which a plan explains in more detail.
-    pub(super) fn is_of_placement(&self) -> bool {
+    pub(crate) fn is_of_placement(&self) -> bool {
         let checks_nodes = || {
             rules::has_check(self.rule, |it| matches!(it, Check::Cluster(_) | Check::Placement(_)))
         };
@@ -79,7 +79,7 @@ impl ReportedFinding {
     }
 
     /// Returns the problem in a few words, for a cell of a table.
-    pub(super) fn short_cause(&self) -> &'static str {
+    pub(crate) fn short_cause(&self) -> &'static str {
         let rule = rules::definition(self.rule);
         rule.in_table.unwrap_or(rule.summary)
     }
@@ -100,7 +100,7 @@ impl ReportedFinding {
     }
 
     /// Whether a plan reports the same problem, at least as severely.
-    pub(super) fn is_in_plan(&self, plan: &Plan) -> bool {
+    pub(crate) fn is_in_plan(&self, plan: &Plan) -> bool {
         let is_enough = |it: &Problem| match self.stops {
             // Pending tasks don't explain why the deploy command fails.
             FailureScope::Deploy => matches!(it.cause, Cause::NoQuorum | Cause::Refused),

@@ -3,9 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
-use swarm_plan_core::plan::Service;
 use swarm_plan_core::plan::failure_effect::FailureModel;
-use swarm_plan_core::plan::{OneShot, Plan};
+use swarm_plan_core::plan::{OneShot, Plan, Service};
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
@@ -16,8 +15,8 @@ use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 use swarm_plan_lint::rules::advice::RemedyWriter;
 use swarm_plan_lint::rules::advice::dependents::{Caller, Dependents, PublicRoute};
 
-use crate::output::reported_finding::DisprovedPart;
-use crate::output::{Connections, ReportedFinding};
+use crate::review::connections::Connections;
+use crate::review::reported_finding::{DisprovedPart, ReportedFinding};
 use crate::review::single_points::SinglePoints;
 
 /// The simulation of one swarm, with what the files of its stacks add to it.
@@ -119,7 +118,7 @@ impl<'a> SwarmPlan<'a> {
     }
 
     /// Returns the writer of the remedies for the service with this index.
-    pub(super) fn remedy_writer(&self, service: usize) -> RemedyWriter<'a> {
+    pub(crate) fn remedy_writer(&self, service: usize) -> RemedyWriter<'a> {
         RemedyWriter {
             plan: self.plan,
             swarm: self.selection,
@@ -129,25 +128,25 @@ impl<'a> SwarmPlan<'a> {
     }
 
     /// Returns the plan as it is reported if the user asks about the assumed nodes.
-    pub(super) fn showing_nodes(&self) -> Self {
+    pub(crate) fn showing_nodes(&self) -> Self {
         let assumed_nodes = self.assumed_nodes.map(|it| AssumedNodes { are_shown: true, ..it });
         Self { assumed_nodes, ..*self }
     }
 
     /// Returns the plan whose capacities and updates a report shows: after `--down` or `--drain`, if one is given. Returns
     /// `None` if the managers have no quorum then, so that nothing can be deployed.
-    pub(super) fn on_remaining_nodes(&self) -> Option<Self> {
+    pub(crate) fn on_remaining_nodes(&self) -> Option<Self> {
         let plan = if self.plan.what_if.is_some() { self.after_loss? } else { self.plan };
         self.plan.quorum.is_kept().then_some(Self { plan, ..*self })
     }
 
     /// Whether the report has only what the files prove, and not the result on the assumed nodes.
-    pub(super) fn hides_nodes(&self) -> bool {
+    pub(crate) fn hides_nodes(&self) -> bool {
         self.assumed_nodes.is_some_and(|it| !it.are_shown)
     }
 
     /// Returns the status of the whole swarm, including the stacks that Docker rejects.
-    pub(super) fn status_with_rejected(&self) -> DeployStatus {
+    pub(crate) fn status_with_rejected(&self) -> DeployStatus {
         self.status.with_rejections(!self.rejected.is_empty())
     }
 
@@ -187,23 +186,23 @@ impl<'a> SwarmPlan<'a> {
     }
 
     /// Returns the label of the only deploy, or else the title of the plan.
-    pub(super) fn title(&self) -> &'a str {
+    pub(crate) fn title(&self) -> &'a str {
         if let [only] = self.labels { only } else { self.plan.stack }
     }
 
     /// Returns the labels of the deploys, unless each is just the name of its stack.
-    pub(super) fn telling_labels(&self) -> &'a [&'a str] {
+    pub(crate) fn telling_labels(&self) -> &'a [&'a str] {
         let are_names = self.labels == self.stacks || self.labels == [self.plan.stack];
         if are_names { &[] } else { self.labels }
     }
 
     /// Returns the variables and placeholders that decide where one service runs, as its stack file has them.
-    pub(super) fn names_of_placement(&self, unknown: &ServiceUnknowns) -> Vec<String> {
+    pub(crate) fn names_of_placement(&self, unknown: &ServiceUnknowns) -> Vec<String> {
         unknown.names_of_placement().iter().map(|it| self.stand_ins.in_value(it)).collect()
     }
 
     /// Returns the sorted names of the unknown values that decide how many tasks run, or where.
-    pub(super) fn unknown_names(&self) -> Vec<String> {
+    pub(crate) fn unknown_names(&self) -> Vec<String> {
         let names = self.unknown_placement.values().flat_map(|it| self.names_of_placement(it));
         let mut names = Vec::from_iter(names.collect::<BTreeSet<_>>());
         names.extend(
@@ -214,7 +213,7 @@ impl<'a> SwarmPlan<'a> {
 
     /// Returns the unknown values of a service if a report shows its constraints instead of its nodes, because the node
     /// that the simulation has assumed for `node.hostname == ${DB_NODE}` can be any.
-    pub(super) fn constraints_in_place_of_nodes(
+    pub(crate) fn constraints_in_place_of_nodes(
         &self,
         service: &Service,
     ) -> Option<&'a ServiceUnknowns> {
@@ -222,18 +221,18 @@ impl<'a> SwarmPlan<'a> {
     }
 
     /// Whether the tasks will run, at least once the missing external objects have been created.
-    pub(super) fn can_run(&self) -> bool {
+    pub(crate) fn can_run(&self) -> bool {
         self.status != DeployStatus::Fails
             || (!self.missing_objects.is_empty() && self.plan.succeeds())
     }
 
     /// Whether something of this kind was not checked.
-    pub(super) fn has_gap(&self, kind: GapKind) -> bool {
+    pub(crate) fn has_gap(&self, kind: GapKind) -> bool {
         self.not_checked.is_some_and(|it| it.iter().any(|(own, _)| own == kind))
     }
 
     /// Returns the name of a service in a sentence. It needs the name of its stack only if there are several.
-    pub(super) fn name_of(&self, service: &Service<'a>) -> &'a str {
+    pub(crate) fn name_of(&self, service: &Service<'a>) -> &'a str {
         let key = service.short_name();
         // `grafana_grafana` says no more than `grafana`.
         let repeats_stack =
@@ -246,12 +245,12 @@ impl<'a> SwarmPlan<'a> {
     }
 
     /// Returns the key of the service of a finding, as the stack file has it.
-    pub(super) fn service_of(&self, finding: &'a ReportedFinding) -> Option<&'a str> {
+    pub(crate) fn service_of(&self, finding: &'a ReportedFinding) -> Option<&'a str> {
         finding.service.as_deref().map(|it| self.stand_ins.service(it))
     }
 
     /// Returns the indexes of the deploys that have a finding, because they share its file.
-    pub(super) fn deploys_with(&self, finding: &ReportedFinding) -> impl Iterator<Item = usize> {
+    pub(crate) fn deploys_with(&self, finding: &ReportedFinding) -> impl Iterator<Item = usize> {
         let is_same = |it: &ReportedFinding| {
             (it.line, it.rule, &it.path) == (finding.line, finding.rule, &finding.path)
         };
@@ -262,7 +261,7 @@ impl<'a> SwarmPlan<'a> {
     }
 
     /// Returns the findings that the plan does not explain itself, starting with those that fail the deploy.
-    pub(super) fn other_findings(&self) -> Vec<&'a ReportedFinding> {
+    pub(crate) fn other_findings(&self) -> Vec<&'a ReportedFinding> {
         let others = self.status_findings.iter().filter(|it| !it.is_in_plan(self.plan));
         let mut others: Vec<_> = others.collect();
         others.sort_by_key(|it| !it.fails_deploy);

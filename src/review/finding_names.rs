@@ -3,7 +3,8 @@
 use swarm_plan_core::source::Span;
 use swarm_plan_lint::rules::framework::finding::Finding;
 
-use crate::output::{StackDiagnostics, masked};
+use crate::review::mask::masked;
+use crate::review::stack_diagnostics::StackDiagnostics;
 
 /// No message quotes a longer part of a file in full.
 const MAX_QUOTED: usize = 200;
@@ -45,7 +46,7 @@ impl OwnNames {
     }
 
     /// Takes the names out of a message, so that it can be compared with that of another finding.
-    pub(super) fn removed_from(&self, sentence: &str) -> String {
+    pub(crate) fn removed_from(&self, sentence: &str) -> String {
         let names = self.text.iter().chain(&self.subject).filter(|it| !it.is_empty());
         // The key of a service also ends a full name, as in `shop_db`, and is in labels, as in `services.shop-db.port`.
         let surroundings = [("`", "`"), ("_", "`"), ("-", "."), ("services.", ".")];
@@ -60,7 +61,7 @@ impl OwnNames {
 
     /// Returns what tells the finding with these names and this `message` from the `first` of its group: its text or
     /// its key if the message quotes that, or else its service, or the key that it is under.
-    pub(super) fn difference_from(&self, first: &Self, message: &str) -> Option<String> {
+    pub(crate) fn difference_from(&self, first: &Self, message: &str) -> Option<String> {
         let is_quoted = |name: &&String| message.contains(&format!("`{name}`"));
         let text = self.text.as_ref().filter(|it| first.text.as_ref() != Some(*it));
         let key = self.keys.last().filter(|it| first.keys.last() != Some(*it));
@@ -73,7 +74,7 @@ impl OwnNames {
 }
 
 /// Returns the first port, or else the first name, that a `message` has and the `quoted` one lacks.
-pub(super) fn distinguishing_name(message: &str, quoted: &str) -> Option<String> {
+pub(crate) fn distinguishing_name(message: &str, quoted: &str) -> Option<String> {
     let port = ports(message).find(|own| ports(quoted).all(|it| it != *own));
     let name = || code_spans(message).find(|own| code_spans(quoted).all(|it| it != *own));
     port.map(|it| format!("port {it}")).or_else(|| name().map(str::to_owned))

@@ -3,25 +3,28 @@
 mod caddy;
 
 use std::collections::BTreeSet;
+use std::path::Path;
 
 use serde::Serialize;
-use swarm_plan_core::source::Named;
-use swarm_plan_core::source::Sources;
+use swarm_plan_core::hidden::Redactions;
+use swarm_plan_core::source::{Named, Sources};
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_lint::analysis::PreparedDeploy;
 use swarm_plan_lint::analysis::requests::InboundRoutes;
-use swarm_plan_lint::behavior::calls::incoming;
 use swarm_plan_lint::behavior::calls::{
-    Balancing, HostResolution, ServiceCall, ServiceCalls, ServiceId,
+    Balancing, HostResolution, ServiceCall, ServiceCalls, ServiceId, incoming,
 };
 use swarm_plan_lint::behavior::proxy_networks::ProxyKind;
 use swarm_plan_lint::behavior::stand_ins::StandIns;
 use swarm_plan_lint::behavior::traefik::route;
 use swarm_plan_lint::rules::advice::dependents::{Caller, Dependents, PublicRoute};
 use swarm_plan_lint::rules::shared::order::Dependencies;
+use swarm_plan_project::deploy::{DeployInputs, relativize_path};
+use swarm_plan_project::repository::disk;
 
-use crate::output::StackDiagnostics;
-use crate::output::location::place;
-use crate::output::mask_of;
+use crate::review::location::place;
+use crate::review::mask::mask_of;
+use crate::review::stack_diagnostics::StackDiagnostics;
 
 /// Who calls whom, with the services by their names in the swarm.
 #[derive(Clone, Debug, Default, Serialize)]
@@ -30,11 +33,11 @@ pub(crate) struct Connections {
     /// The addresses that the services connect to, and the calls of other stacks to these services.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(test, schemars(default))]
-    pub(in crate::output) calls: Vec<ShownCall>,
+    pub(crate) calls: Vec<ShownCall>,
     /// The public hosts in the Traefik and Caddy labels of the services and of their callers.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(test, schemars(default))]
-    pub(in crate::output) routes: Vec<ShownRoute>,
+    pub(crate) routes: Vec<ShownRoute>,
     /// How requests reach each service.
     #[serde(skip)]
     pub entrances: InboundRoutes,
@@ -46,7 +49,7 @@ pub(crate) struct Connections {
 /// An address that a service connects to.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(in crate::output) struct ShownCall {
+pub(crate) struct ShownCall {
     /// The name of the calling service in the swarm, such as `shop_web`.
     pub caller: String,
     pub host: String,
@@ -74,7 +77,7 @@ pub(in crate::output) struct ShownCall {
 /// A line of a file.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(in crate::output) struct Line {
+pub(crate) struct Line {
     file: String,
     /// Starts at 1.
     line: usize,
@@ -83,7 +86,7 @@ pub(in crate::output) struct Line {
 /// A public address that Traefik or Caddy forwards to a service.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub(in crate::output) struct ShownRoute {
+pub(crate) struct ShownRoute {
     host: String,
     path: Option<String>,
     /// The name of the service in the swarm.
@@ -97,7 +100,7 @@ pub(in crate::output) struct ShownRoute {
 
 impl ShownRoute {
     /// Returns the host with the path, such as `example.org/api`.
-    pub(in crate::output) fn address(&self) -> String {
+    pub(crate) fn address(&self) -> String {
         let path = self.path.as_deref().unwrap_or_default();
         self.written.clone().unwrap_or_else(|| format!("{}{path}", self.host))
     }
@@ -174,7 +177,7 @@ impl Connections {
     }
 
     /// Indexes the connections by the service that they lead to.
-    pub(in crate::output) fn dependents(&self) -> Dependents<'_> {
+    pub(crate) fn dependents(&self) -> Dependents<'_> {
         let mut index = Dependents::default();
         for call in self.calls.iter().filter(|it| it.shares_network != Some(false)) {
             for service in call.services.iter().filter(|it| **it != call.caller) {
@@ -307,7 +310,7 @@ fn targets(call: &ServiceCall) -> impl Iterator<Item = &ServiceId> {
 
 impl ShownCall {
     /// Whether no service can answer to the host.
-    pub(in crate::output) fn is_missing(&self) -> bool {
+    pub(crate) fn is_missing(&self) -> bool {
         self.resolution == HostResolution::Missing.name()
     }
 
@@ -325,4 +328,38 @@ impl ShownCall {
             is_scrape: call.balancing == Balancing::Scrape,
         }
     }
+}
+
+/// Returns who connects to whom in a deploy, such as `web` to `db` through `DATABASE_URL`, and the public routes to its
+/// services. A report uses this to say who notices an outage. The `hidden` secrets are masked.
+///
+/// Calls from other stacks are included, except from the stacks named in `others`, for which the caller collects them
+/// separately.
+pub(super) fn describe(
+    prepared: &PreparedDeploy,
+    sources: &Sources,
+    hidden: Option<&Redactions>,
+    inputs: &DeployInputs,
+    others: &[String],
+) -> Connections {
+    let file_name = |name: &str| match Path::new(name) {
+        path if path.is_absolute() => {
+            relativize_path(disk::normalize_path(path)).display().to_string()
+        }
+        _ => name.to_owned(),
+    };
+    let hidden =
+        hidden.map(|hidden| StackDiagnostics { hidden, ..StackDiagnostics::new(sources, &[]) });
+
+    let own = CallingStack {
+        name: &inputs.name,
+        stack: &prepared.stack,
+        calls: prepared.calls(sources),
+        sources,
+        file_name: &file_name,
+        hidden: hidden.as_ref(),
+    };
+    let mut connections = Connections::of(own, |name| others.iter().any(|it| it == name));
+    connections.entrances = InboundRoutes::new(prepared, sources);
+    connections
 }

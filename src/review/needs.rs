@@ -6,10 +6,10 @@ use swarm_plan_core::plural::plural;
 use swarm_plan_core::source::Sources;
 use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
 
-use crate::output::text::join_with_and;
+use crate::review::text::join_with_and;
 
 /// The kinds of inputs that must exist before a deploy.
-pub(super) const KINDS: [GapKind; 4] = [
+pub(crate) const KINDS: [GapKind; 4] = [
     GapKind::ExternalSecrets,
     GapKind::ExternalConfigs,
     GapKind::ExternalNetworks,
@@ -18,7 +18,7 @@ pub(super) const KINDS: [GapKind; 4] = [
 
 /// Returns the sentence that names the `needs`, which have one of the [`KINDS`]. People work through this list before
 /// they deploy, so it is never shortened.
-pub(super) fn sentence(needs: &NotChecked) -> Option<String> {
+pub(crate) fn sentence(needs: &NotChecked) -> Option<String> {
     let phrases = needs.iter().map(|(kind, names)| {
         let noun = match kind {
             GapKind::ExternalSecrets => "secret",

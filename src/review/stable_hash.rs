@@ -9,7 +9,7 @@ pub(crate) fn conflict_fingerprint(finding: &Finding) -> Option<String> {
 }
 
 /// Returns the fingerprint of a conflict between stacks.
-pub(super) fn of_conflict(rule: &str, conflict: &FindingSubject) -> String {
+pub(crate) fn of_conflict(rule: &str, conflict: &FindingSubject) -> String {
     let mut hash = Hash::new();
     hash.add(rule);
     if let FindingSubject::Shared { claim, stacks } = conflict {

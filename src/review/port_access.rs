@@ -7,19 +7,19 @@ use swarm_plan_core::cluster::firewall::{Allow, Firewall, Peer, Policy, Ports};
 use swarm_plan_core::ports::{Matrix, Row};
 use swarm_plan_core::value::constraint::Address;
 
-use crate::output::ports::peers::Clients;
+use crate::review::port_peers::Clients;
 
 /// The clients of the published ports.
-pub(super) struct ClientAccess<'a> {
+pub(crate) struct ClientAccess<'a> {
     /// The value of `--clients`, which applies to every published port unless it is empty.
-    pub(super) given: &'a Clients,
+    pub(crate) given: &'a Clients,
     /// The ports that the inventory opens only to some sources. These are empty if they are nodes without an address.
-    pub(super) limits: Vec<(Ports, Clients)>,
+    pub(crate) limits: Vec<(Ports, Clients)>,
 }
 
 impl<'a> ClientAccess<'a> {
     /// Reads the limits of the published ports from the inventory. Splits a row if its ports have different limits.
-    pub(super) fn read(matrix: &mut Matrix, given: &'a Clients) -> Self {
+    pub(crate) fn read(matrix: &mut Matrix, given: &'a Clients) -> Self {
         let mut limits = Vec::new();
         for row in std::mem::take(&mut matrix.rows) {
             if row.purpose.is_inner() {
@@ -35,7 +35,7 @@ impl<'a> ClientAccess<'a> {
     }
 
     /// Returns the networks of the inventory that may use the ports of a row, unless `--clients` overrides them.
-    pub(super) fn own_limit(&self, row: &Row) -> Option<&Clients> {
+    pub(crate) fn own_limit(&self, row: &Row) -> Option<&Clients> {
         if !self.given.is_everybody() {
             return None;
         }
@@ -43,7 +43,7 @@ impl<'a> ClientAccess<'a> {
     }
 
     /// Returns the networks that may use the ports of a row, or `None` if everyone may.
-    pub(super) fn limit(&self, row: &Row) -> Option<&Clients> {
+    pub(crate) fn limit(&self, row: &Row) -> Option<&Clients> {
         self.own_limit(row).or((!self.given.is_everybody()).then_some(self.given))
     }
 }

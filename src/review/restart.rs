@@ -8,13 +8,14 @@ use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 use swarm_plan_lint::analysis::requests::InboundRoutes;
 use swarm_plan_lint::behavior::listening::switches_routed_port;
 
-use crate::output::diff::ReviewedComparison;
-use crate::output::forecast::outage_advice;
-use crate::output::forecast::{Downtime, UpdateEffect, UpdateForecast, UpdatedTasks};
+use crate::review::diff_review::ReviewedComparison;
+use crate::review::forecast::{
+    Downtime, UpdateEffect, UpdateForecast, UpdatedTasks, outage_advice,
+};
 
 /// What the callers of a service notice of its restart.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum RestartImpact {
+pub(crate) enum RestartImpact {
     Unknown,
     /// The deploy removes the stack, and then creates the service again.
     RemovedFirst,
@@ -31,7 +32,7 @@ pub(super) enum RestartImpact {
 
 impl RestartImpact {
     /// Returns the words for a lens, if callers notice anything.
-    pub(super) fn words(&self) -> Option<String> {
+    pub(crate) fn words(&self) -> Option<String> {
         match self {
             Self::Unknown | Self::RemovedFirst => None,
             Self::AlreadyDown => Some("not currently running".to_owned()),
@@ -45,7 +46,7 @@ impl RestartImpact {
 
 impl ReviewedComparison<'_> {
     /// Says how many tasks restart, and how long that takes if it was simulated.
-    pub(super) fn pace(&self, change: &diff::Change) -> String {
+    pub(crate) fn pace(&self, change: &diff::Change) -> String {
         let tasks =
             change.replaced().map_or_else(|| "all tasks".to_owned(), |it| format_count(it, "task"));
         match self.restart(change) {
@@ -55,7 +56,7 @@ impl ReviewedComparison<'_> {
     }
 
     /// Returns the course of the update of a service, unless it fails or replaces no running task.
-    pub(super) fn forecast(&self, change: &diff::Change) -> Option<UpdateForecast> {
+    pub(crate) fn forecast(&self, change: &diff::Change) -> Option<UpdateForecast> {
         if let RestartImpact::Proceeds(forecast) = self.restart(change) {
             Some(forecast)
         } else {
@@ -68,7 +69,7 @@ impl ReviewedComparison<'_> {
     }
 
     /// Returns the actions with which the updates of this deploy stop losing requests.
-    pub(super) fn remedy(&self) -> Vec<String> {
+    pub(crate) fn remedy(&self) -> Vec<String> {
         if self.diff.reach(Stage::Services) != Reach::All {
             return Vec::new();
         }
@@ -87,7 +88,7 @@ impl ReviewedComparison<'_> {
         )
     }
 
-    pub(in crate::output) fn spec(&self, change: &diff::Change) -> Option<&ServiceSpec> {
+    pub(crate) fn spec(&self, change: &diff::Change) -> Option<&ServiceSpec> {
         if change.object != Object::Service {
             return None;
         }
@@ -96,7 +97,7 @@ impl ReviewedComparison<'_> {
 
     /// Returns the simulation of a service's update. The plan assumes that all tasks run the service's
     /// current spec, so it counts only if it replaces as many tasks as the diff does.
-    pub(super) fn simulation(&self, change: &diff::Change) -> Option<(&Plan<'_>, &Update)> {
+    pub(crate) fn simulation(&self, change: &diff::Change) -> Option<(&Plan<'_>, &Update)> {
         let plan = self.plan?;
         let update = planned_update(plan, &change.name)?;
         let planned = plan.services[update.service].change.as_ref().map(|it| it.replaced as u64);
@@ -108,7 +109,7 @@ impl ReviewedComparison<'_> {
     ///
     /// A forecast assumes that working tasks are replaced with other working ones. The early returns are the cases in
     /// which that is not so.
-    pub(super) fn restart(&self, change: &diff::Change) -> RestartImpact {
+    pub(crate) fn restart(&self, change: &diff::Change) -> RestartImpact {
         let Some(spec) = self.spec(change) else { return RestartImpact::Unknown };
         // The deploy removes the stack first, so the service is down whatever its `update_config` says.
         if change.remarks.contains(&diff::Remark::RemovedFirst) {
@@ -172,7 +173,7 @@ impl ReviewedComparison<'_> {
     }
 
     /// Whether a finding says that the new tasks of a service get a node, but do not work.
-    pub(super) fn fails(&self, change: &diff::Change) -> bool {
+    pub(crate) fn fails(&self, change: &diff::Change) -> bool {
         self.review.failing_services().any(|it| Some(it) == change.key.as_deref())
     }
 
@@ -183,7 +184,7 @@ impl ReviewedComparison<'_> {
         }
     }
 
-    pub(super) fn planned(&self, change: &diff::Change) -> Option<&Service<'_>> {
+    pub(crate) fn planned(&self, change: &diff::Change) -> Option<&Service<'_>> {
         let plan = self.plan?;
         plan.services.get(plan.place_of(&self.spec(change)?.name)?)
     }
@@ -217,6 +218,6 @@ fn planned_update<'p>(plan: &'p Plan, service: &str) -> Option<&'p Update> {
     plan.update_of(plan.place_of(service)?).filter(|it| it.is_deploy)
 }
 
-pub(super) fn parallelism(spec: &ServiceSpec) -> u64 {
+pub(crate) fn parallelism(spec: &ServiceSpec) -> u64 {
     spec.update_config.as_ref().map_or(1, |it| it.parallelism)
 }

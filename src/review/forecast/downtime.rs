@@ -12,7 +12,7 @@ use swarm_plan_lint::analysis::requests::{
 };
 use swarm_plan_lint::behavior::calls::stale::StaleCall;
 
-use crate::output::text::join_abbreviated;
+use crate::review::text::join_abbreviated;
 
 /// The requests that an update loses. A length is `None` if the update was not simulated.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -168,7 +168,7 @@ pub(crate) fn downtime_of(
 
 /// Returns help on how the updates of these services stop losing requests, such as by adding a health check. Each
 /// item is one action, and the first names the goal. Empty if no edit would help.
-pub(in crate::output) fn outage_advice<'a>(
+pub(crate) fn outage_advice<'a>(
     routes: &InboundRoutes,
     services: impl IntoIterator<Item = &'a ServiceSpec>,
     facts: &SpecFacts,

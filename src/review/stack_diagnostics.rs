@@ -5,7 +5,7 @@ use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::framework::suppression::Silenced;
 
-use crate::output::mask::MaskedFindings;
+use crate::review::mask::MaskedFindings;
 
 /// A stack and its findings.
 #[derive(Clone, Copy, Debug)]

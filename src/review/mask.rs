@@ -12,7 +12,8 @@ use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::framework::suppression::Silenced;
 
-use crate::output::{ReportedFinding, StackDiagnostics};
+use crate::review::reported_finding::ReportedFinding;
+use crate::review::stack_diagnostics::StackDiagnostics;
 
 /// The findings of a stack with its secrets masked.
 pub(crate) struct MaskedFindings {
@@ -22,7 +23,7 @@ pub(crate) struct MaskedFindings {
 }
 
 /// Returns masked copies of a stack's findings, or `None` if there is nothing to mask.
-pub(super) fn findings(stack: &StackDiagnostics) -> Option<MaskedFindings> {
+pub(crate) fn findings(stack: &StackDiagnostics) -> Option<MaskedFindings> {
     if stack.diagnostics.is_empty() && stack.silenced.is_empty() {
         return None;
     }

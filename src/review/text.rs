@@ -5,14 +5,14 @@ pub(crate) use swarm_plan_core::plural::{comma_list_at_most, join_abbreviated, j
 use textwrap::core::Word;
 use textwrap::{Options, WordSeparator, WordSplitter};
 
-use crate::output::escape_control_chars;
+use swarm_plan_lint::masking::escape::escape_control_chars;
 
 /// The minimum and maximum width to which prose is wrapped.
 const MIN_PROSE_WIDTH: usize = 40;
-pub(super) const MAX_PROSE_WIDTH: usize = 100;
+pub(crate) const MAX_PROSE_WIDTH: usize = 100;
 
 /// Returns the width of prose in a terminal of `width` columns. `usize::MAX` means no limit.
-pub(super) fn prose_width(width: usize) -> usize {
+pub(crate) fn prose_width(width: usize) -> usize {
     if width == usize::MAX { width } else { width.clamp(MIN_PROSE_WIDTH, MAX_PROSE_WIDTH) }
 }
 
@@ -58,29 +58,29 @@ pub(crate) fn wrap_to(text: &str, column: usize, indent: usize, most: usize) -> 
 
 /// Escapes `text` and wraps it to `most` columns. `lead` begins the first line and sets the
 /// indentation of the others.
-pub(super) fn wrapped(lead: &str, text: &str, most: usize) -> String {
+pub(crate) fn wrapped(lead: &str, text: &str, most: usize) -> String {
     let indent = lead.chars().count();
     format!("{lead}{}", wrap_to(&escape_control_chars(text), indent, indent, most))
 }
 
 /// Pads text with spaces to `width` characters.
-pub(super) fn padded(text: &str, width: usize) -> String {
+pub(crate) fn padded(text: &str, width: usize) -> String {
     let missing = width.saturating_sub(text.chars().count());
     format!("{text}{}", " ".repeat(missing))
 }
 
 /// Joins items as `a`, `a and b`, or `a, b and c`.
-pub(super) fn join_with_and(items: &[impl AsRef<str>]) -> String {
+pub(crate) fn join_with_and(items: &[impl AsRef<str>]) -> String {
     joined(items, "and")
 }
 
 /// Like [`join_abbreviated`], but for alternatives, such as `w1, w2 or w3`.
-pub(super) fn join_abbreviated_with_or(names: &[impl AsRef<str>]) -> String {
+pub(crate) fn join_abbreviated_with_or(names: &[impl AsRef<str>]) -> String {
     join_at_most(names, NAMED, "or")
 }
 
 /// Like [`join_abbreviated`], but for a table cell: a complete list has only commas, such as `w1, w2, w3`.
-pub(super) fn comma_list_abbreviated(names: &[impl AsRef<str>]) -> String {
+pub(crate) fn comma_list_abbreviated(names: &[impl AsRef<str>]) -> String {
     comma_list_at_most(names, NAMED)
 }
 

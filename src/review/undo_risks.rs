@@ -10,7 +10,7 @@ use swarm_plan_lint::rules::shared::data::{
 };
 
 /// Returns why `method` must not restore the target, as a clause, or `None` if no data is at risk.
-pub(super) fn risk(target: &UndoTarget, method: UndoMethod, cluster: &Cluster) -> Option<String> {
+pub(crate) fn risk(target: &UndoTarget, method: UndoMethod, cluster: &Cluster) -> Option<String> {
     converted_data(target).or_else(|| {
         let left = dropped_mount(target).or_else(|| {
             node_local_mount(target).filter(|_| target.may_change_node(method, cluster))

@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use swarm_plan_core::source::{Source, SourceId, Span};
 
-use crate::output::StackDiagnostics;
+use crate::review::stack_diagnostics::StackDiagnostics;
 
 /// The maximum number of keys in a path.
 const DEEPEST: usize = 32;
@@ -37,7 +37,7 @@ impl<'a> Outlines<'a> {
     }
 
     /// Returns the keys that enclose a span, including the key on its line, joined by dots.
-    pub(super) fn path(&mut self, span: Span) -> String {
+    pub(crate) fn path(&mut self, span: Span) -> String {
         self.enclosing_keys(span).join(".")
     }
 
@@ -61,7 +61,7 @@ impl<'a> Outlines<'a> {
 
     /// Like `path`, but adds the inline key of the span. The result ends with `environment.B` for
     /// both `environment: {A: 1, B: 2}` and the list item `- B=2`.
-    pub(super) fn entry(&mut self, span: Span) -> String {
+    pub(crate) fn entry(&mut self, span: Span) -> String {
         let path = self.path(span);
         self.inline_key(span).map_or_else(|| path.clone(), |key| format!("{path}.{key}"))
     }
@@ -184,7 +184,7 @@ mod tests {
     use swarm_plan_core::source::{Sources, Span};
 
     use super::Outlines;
-    use crate::output::StackDiagnostics;
+    use crate::review::stack_diagnostics::StackDiagnostics;
 
     #[test]
     fn keys_are_read_from_the_indentation() {

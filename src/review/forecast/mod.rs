@@ -5,7 +5,7 @@
 mod downtime;
 mod method;
 
-pub(in crate::output) use downtime::outage_advice;
+pub(crate) use downtime::outage_advice;
 pub(crate) use downtime::{Downtime, downtime_of};
 pub(crate) use method::UpdateMethod;
 

@@ -34,7 +34,7 @@ impl Peers {
     }
 
     /// Returns all addresses, IPv4 first.
-    pub(super) fn all(&self) -> impl Iterator<Item = IpAddr> {
+    pub(crate) fn all(&self) -> impl Iterator<Item = IpAddr> {
         let v4 = self.v4.iter().map(|it| IpAddr::V4(*it));
         v4.chain(self.v6.iter().map(|it| IpAddr::V6(*it)))
     }
@@ -58,7 +58,7 @@ impl Clients {
     }
 
     /// Adds an address or a network, unless it is listed.
-    pub(super) fn add(&mut self, source: &Address) {
+    pub(crate) fn add(&mut self, source: &Address) {
         // Some firewalls reject a network that has host bits.
         let network = source.network().trunc();
         let of = if network.addr().is_ipv4() { &mut self.v4 } else { &mut self.v6 };
@@ -69,12 +69,12 @@ impl Clients {
     }
 
     /// Returns all networks, IPv4 first.
-    pub(super) fn all(&self) -> impl Iterator<Item = String> {
+    pub(crate) fn all(&self) -> impl Iterator<Item = String> {
         self.v4.iter().chain(&self.v6).cloned()
     }
 
     /// Returns whether access is unrestricted.
-    pub(super) fn is_everybody(&self) -> bool {
+    pub(crate) fn is_everybody(&self) -> bool {
         self.v4.is_empty() && self.v6.is_empty()
     }
 }

@@ -5,8 +5,7 @@ use std::ops::Deref;
 use std::sync::Arc;
 
 use swarm_plan_core::plan::Plan;
-use swarm_plan_core::plan::diff::Diff;
-use swarm_plan_core::plan::diff::{Object, Outcome};
+use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::value::shared_paths::SharedPaths;
 use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
@@ -25,11 +24,12 @@ use swarm_plan_project::change::settings::WrittenStack;
 use swarm_plan_project::deploy::ChangedVariable;
 use swarm_plan_project::deploy::outside_values::ReleaseVariable;
 
-use crate::output::StackDiagnostics;
-use crate::output::diff::{ExternalObject, ReplacedContent, SafeDeployOrder};
-use crate::output::reported_finding::DisprovedPart;
-use crate::output::{Connections, ReportedFinding};
+use crate::review::connections::Connections;
+use crate::review::objects::{ExternalObject, ReplacedContent};
+use crate::review::order::SafeDeployOrder;
+use crate::review::reported_finding::{DisprovedPart, ReportedFinding};
 use crate::review::single_points::SinglePoints;
+use crate::review::stack_diagnostics::StackDiagnostics;
 
 /// A diff with everything that is needed to print it.
 #[derive(Clone, Copy, Debug)]
@@ -186,7 +186,7 @@ impl<'a> Deref for ReviewedComparison<'a> {
 
 impl ReviewedComparison<'_> {
     /// Returns what the errors break, by the name of the service in the swarm. The simulation assumes that tasks work.
-    pub(super) fn broken(&self) -> BTreeMap<String, DisprovedPart> {
+    pub(crate) fn broken(&self) -> BTreeMap<String, DisprovedPart> {
         let mut broken = BTreeMap::new();
         for finding in &self.review.status_findings {
             let spec = finding.service.as_ref().and_then(|it| self.diff.specs.services.get(it));
@@ -199,7 +199,7 @@ impl ReviewedComparison<'_> {
     }
 
     /// Returns the names of the services whose tasks the deploy replaces.
-    pub(super) fn restarting_services(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn restarting_services(&self) -> impl Iterator<Item = &str> {
         let services = self.diff.changes().filter(|it| it.object == Object::Service);
         services.filter(|it| it.outcome == Outcome::Restart).map(|it| it.name.as_str())
     }

@@ -6,7 +6,7 @@ use std::fmt;
 
 use swarm_plan_core::plural::format_count;
 
-use crate::output::forecast::UpdateForecast;
+use crate::review::forecast::UpdateForecast;
 
 /// How Swarm replaces the tasks of a service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
