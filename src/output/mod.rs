@@ -2,7 +2,7 @@
 //!
 //! Start with the folder of a command, such as `check`, `plan` or `ports`. Each builds one report value, which its
 //! formats print. They share the layout of a finding (`finding`), the list of unchecked inputs (`not_checked`), and
-//! `table` and `text`. Nothing here judges a deploy: `review` does that, and fills in the types that reports print.
+//! `table`. Nothing here judges a deploy: `review` does that, and owns the types of its results.
 
 mod check;
 mod checkstyle;

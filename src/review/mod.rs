@@ -1,9 +1,10 @@
-//! Judges a deploy for a report: runs the analysis, weighs the findings, and masks the secrets. The results are the
-//! types that `output` prints.
+//! Says what a deploy does: runs the analysis, weighs the findings, and masks the secrets. It owns the types of the
+//! results, for which `output` chooses words, order and format.
 //!
-//! Start with `compare` for `diff`, or with `planned` for `plan` and `ports`. The other files supply parts of these
-//! reviews, such as the findings (`status_findings`), the calls (`connections`) and a deploy in steps (`order`, `steps`
-//! and `step_hazards`). Every verdict comes from `verdict`.
+//! Start with `compare` for `diff`, which makes a `diff_review`, or with `planned` for `plan` and `ports`, whose reports
+//! print a `simulation`. The other files supply parts of these, such as the findings (`status_findings`), the calls
+//! (`connections`), the course of an update (`forecast`) and a deploy in steps (`order`, `steps` and `step_hazards`).
+//! Every verdict comes from `verdict`.
 
 pub(crate) mod about;
 pub(crate) mod compare;

@@ -1,4 +1,4 @@
-//! Decides a verdict. `output` cannot import this module, and so only prints the verdicts that it is given.
+//! Decides a verdict. `output` only prints the verdicts that it is given, which `tests/conventions/` enforces.
 
 use indexmap::IndexSet;
 use swarm_plan_lint::analysis::outcome::DeployStatus;

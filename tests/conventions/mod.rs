@@ -51,6 +51,7 @@ fn modules_use_only_modules_above_them() {
     assert!(
         core["yaml"] < core["stack"]
             && lint["rules"] < lint["analysis"]
+            && main["review"] < main["output"]
             && main["output"] < main["cli"]
     );
 
@@ -311,10 +312,11 @@ fn reports_judge_nothing() {
     found.retain(|it| it.starts_with("output/"));
     assert_eq!(found, [""; 0], "src/output only prints, so call this in src/review");
 
-    // The layers keep `review::verdict` out of reach. These are in a lower layer, and Rust can limit an item only to a
-    // module that contains it, so it cannot offer them to `review` without offering them to `output`.
-    let reweighs = r"\.(with_effect|with_blame|joined_with)\(|\bVerdict::new\(|\bid::[A-Z]";
-    let examples = [".with_effect(", ".with_blame(", ".joined_with(", "Verdict::new("];
+    // Rust can limit an item only to a module that contains it, so it cannot offer these to `cli` without offering them
+    // to `output`.
+    let reweighs = r"\.(with_effect|with_blame|joined_with)\(|\bVerdict::new\(|\bverdict::decide\b|\breview::verdict\b|\bid::[A-Z]";
+    let examples =
+        [".with_effect(", ".with_blame(", ".joined_with(", "Verdict::new(", "verdict::decide("];
     let mut found = files_with(reweighs, &examples);
     found.retain(|it| it.starts_with("output/"));
     assert_eq!(found, [""; 0], "weigh in src/review, and ask for the `RuleTopic` of a rule");

@@ -1,5 +1,6 @@
 //! Counts the services of a report by their effect, for the verdict.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 
 use indexmap::{IndexMap, IndexSet};
@@ -134,59 +135,16 @@ fn distinct_effects(stacks: &[&ComparedStack]) -> Vec<EffectKind> {
 /// Counts the services by their `effects`, the worst first, as in "3 services will restart (1 with downtime), 1 will be
 /// removed". `will` is "would" for a deploy that does not happen as things are.
 fn service_counts(effects: &[EffectKind], will: &str) -> Option<String> {
-    use EffectKind as Kind;
-    let number = |kinds: &[Kind]| effects.iter().filter(|it| kinds.contains(it)).count();
+    let mut numbers: BTreeMap<Clause, usize> = BTreeMap::new();
+    for clause in effects.iter().filter_map(|it| Clause::of(*it)) {
+        *numbers.entry(clause).or_default() += 1;
+    }
 
-    // All kinds of restart share one clause, and its suffix counts those that clients notice.
-    let restarts = number(&[Kind::Fails, Kind::Downtime, Kind::FailedRequests, Kind::Restarts]);
-    let disruptions =
-        [(Kind::Downtime, "with downtime"), (Kind::FailedRequests, "with failed requests")];
-    let disruptions: Vec<_> = disruptions
-        .iter()
-        .map(|(kind, text)| (number(&[*kind]), text))
-        .filter(|(it, _)| *it > 0)
-        .collect();
-    let disruption_suffix = match disruptions[..] {
-        [] => String::new(),
-        [(all, text)] if all == restarts => format!(" {text}"),
-        _ => format!(
-            " ({})",
-            disruptions
-                .iter()
-                .map(|(it, text)| format!("{it} {text}"))
-                .collect::<Vec<_>>()
-                .join(", ")
-        ),
-    };
-
-    let counted = |kind: Kind, one: &str, several: &str| {
-        let number = number(&[kind]);
-        (number, (if number == 1 { one } else { several }).to_owned())
-    };
-    let future = |kind: Kind, verb: &str| (number(&[kind]), format!("{will} {verb}"));
-    let clauses = [
-        future(Kind::GoesDown, "go down"),
-        future(Kind::Stalls, "not finish updating"),
-        counted(Kind::MightStall, "might not finish updating", "might not finish updating"),
-        (restarts, format!("{will} restart{disruption_suffix}")),
-        future(Kind::Removed, "be removed"),
-        future(Kind::Stops, "stop"),
-        counted(Kind::MightRestart, "might restart", "might restart"),
-        counted(Kind::MightScale, "might scale", "might scale"),
-        counted(Kind::MightUpdate, "might be updated", "might be updated"),
-        future(Kind::RunsAgain, "run again"),
-        future(Kind::Starts, "start"),
-        future(Kind::Scales, "scale"),
-        future(Kind::Updated, "be updated"),
-        future(Kind::Created, "be created"),
-        future(Kind::Deployed, "be deployed"),
-        counted(Kind::Changed, "has changed", "have changed"),
-        counted(Kind::New, "is new", "are new"),
-        counted(Kind::Dropped, "is no longer in the file", "are no longer in the file"),
-    ];
-
-    let clauses = clauses.into_iter().filter(|(number, _)| *number > 0).enumerate();
-    let clauses = clauses.map(|(index, (number, text))| {
+    let clauses = numbers.into_iter().enumerate().map(|(index, (clause, number))| {
+        let mut text = clause.words(number, will);
+        if clause == Clause::Restart {
+            text += &disruptions(effects, number);
+        }
         if index == 0 {
             format!("{} {text}", format_count(number, "service"))
         } else {
@@ -194,4 +152,101 @@ fn service_counts(effects: &[EffectKind], will: &str) -> Option<String> {
         }
     });
     clauses.reduce(|all, it| format!("{all}, {it}"))
+}
+
+/// Counts those of the `restarts` that clients notice, as in " (1 with downtime)".
+fn disruptions(effects: &[EffectKind], restarts: usize) -> String {
+    let kinds = [
+        (EffectKind::Downtime, "with downtime"),
+        (EffectKind::FailedRequests, "with failed requests"),
+    ];
+    let counted =
+        kinds.map(|(kind, text)| (effects.iter().filter(|it| **it == kind).count(), text));
+    let counted: Vec<_> = counted.into_iter().filter(|(number, _)| *number > 0).collect();
+    match counted[..] {
+        [] => String::new(),
+        [(all, text)] if all == restarts => format!(" {text}"),
+        _ => {
+            let parts: Vec<_> =
+                counted.iter().map(|(number, text)| format!("{number} {text}")).collect();
+            format!(" ({})", parts.join(", "))
+        }
+    }
+}
+
+/// What the verdict says about a number of services, in the order of the sentence.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Clause {
+    GoDown,
+    Stall,
+    MightStall,
+    Restart,
+    Remove,
+    Stop,
+    MightRestart,
+    MightScale,
+    MightUpdate,
+    RunAgain,
+    Start,
+    Scale,
+    Update,
+    Create,
+    Deploy,
+    Changed,
+    New,
+    Dropped,
+}
+
+impl Clause {
+    /// Returns the clause that counts an effect. A new kind of effect does not compile until it has one.
+    fn of(effect: EffectKind) -> Option<Self> {
+        use EffectKind as Kind;
+        Some(match effect {
+            Kind::GoesDown => Self::GoDown,
+            Kind::Stalls => Self::Stall,
+            Kind::MightStall => Self::MightStall,
+            Kind::Fails | Kind::Downtime | Kind::FailedRequests | Kind::Restarts => Self::Restart,
+            Kind::Removed => Self::Remove,
+            Kind::Stops => Self::Stop,
+            Kind::MightRestart => Self::MightRestart,
+            Kind::MightScale => Self::MightScale,
+            Kind::MightUpdate => Self::MightUpdate,
+            Kind::RunsAgain => Self::RunAgain,
+            Kind::Starts => Self::Start,
+            Kind::Scales => Self::Scale,
+            Kind::Updated => Self::Update,
+            Kind::Created => Self::Create,
+            Kind::Deployed => Self::Deploy,
+            Kind::Changed => Self::Changed,
+            Kind::New => Self::New,
+            Kind::Dropped => Self::Dropped,
+            Kind::Noted => return None,
+        })
+    }
+
+    /// Returns the words after the `number` of services.
+    fn words(self, number: usize, will: &str) -> String {
+        let (has, is) = if number == 1 { ("has", "is") } else { ("have", "are") };
+        let (auxiliary, rest) = match self {
+            Self::GoDown => (will, "go down"),
+            Self::Stall => (will, "not finish updating"),
+            Self::MightStall => ("might", "not finish updating"),
+            Self::Restart => (will, "restart"),
+            Self::Remove => (will, "be removed"),
+            Self::Stop => (will, "stop"),
+            Self::MightRestart => ("might", "restart"),
+            Self::MightScale => ("might", "scale"),
+            Self::MightUpdate => ("might", "be updated"),
+            Self::RunAgain => (will, "run again"),
+            Self::Start => (will, "start"),
+            Self::Scale => (will, "scale"),
+            Self::Update => (will, "be updated"),
+            Self::Create => (will, "be created"),
+            Self::Deploy => (will, "be deployed"),
+            Self::Changed => (has, "changed"),
+            Self::New => (is, "new"),
+            Self::Dropped => (is, "no longer in the file"),
+        };
+        format!("{auxiliary} {rest}")
+    }
 }

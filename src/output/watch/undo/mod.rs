@@ -1,6 +1,6 @@
 //! The way back after a failed deploy. An undo repairs its service, or is not printed.
 //!
-//! This file chooses the commands. `data` finds the data that an undo would put at risk, `callees` the outages of
+//! This file chooses the commands. `review::undo_risks` finds the data at risk, `callees` the outages of
 //! other services that can make a good release crash, and `callers` the services that may have to go back too.
 
 mod callees;
