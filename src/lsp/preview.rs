@@ -19,7 +19,7 @@ use crate::lsp::commit::SinceLastCommit;
 use crate::lsp::placement::{self, PlacementSummary};
 use crate::lsp::swarm::RunningSwarm;
 use crate::review::compare::{ComparisonOptions, compare};
-use crate::review::diff_review::ReviewedComparison;
+use crate::review::comparison::ReviewedComparison;
 
 /// The predicted result of deploying a stack, as shown in code lenses, inlay hints and hovers.
 #[derive(Debug, Default)]
@@ -55,7 +55,7 @@ impl PreviewBaseline {
 fn placements_after(comparison: &ReviewedComparison) -> Vec<PlacementSummary> {
     let Some(plan) = comparison.plan else { return Vec::new() };
 
-    let mut placements = placement::of_plan(plan, &comparison.review.connections.entrances);
+    let mut placements = placement::of_plan(plan, &comparison.review.connections().entrances);
     for placement in &mut placements {
         if comparison.review.failing_services().any(|it| it == placement.service) {
             placement.update = Some("the update will fail".to_owned());

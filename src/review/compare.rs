@@ -1,5 +1,6 @@
 //! Reviews a deploy that follows an earlier state, for `diff` and the editor's lenses.
 
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
@@ -11,36 +12,29 @@ use swarm_plan_lint::analysis::verdict::ProblemAssessment;
 use swarm_plan_lint::analysis::vocabulary::VOCABULARY;
 use swarm_plan_lint::analysis::{JudgmentScope, PlanRequest};
 use swarm_plan_lint::behavior::stand_ins::StandIns;
-use swarm_plan_lint::deploy_tools::command::SwarmSelection;
-use swarm_plan_lint::rules::advice::ObjectNames;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::{Finding, FindingCause};
 use swarm_plan_project::change::assess_problems::Scale;
 use swarm_plan_project::change::compare::{compare_valid_parts, judge_rejected, judge_unchanged};
 use swarm_plan_project::change::config_edit::LineDetail;
-use swarm_plan_project::change::difference::fixes_rejection;
 use swarm_plan_project::change::first_deploy;
-use swarm_plan_project::change::history::FixedRejection;
 use swarm_plan_project::change::not_checked::{hashed_settings, not_checked};
 use swarm_plan_project::change::old_state::{OldStack, OldState};
 use swarm_plan_project::change::reportable::{ChangeQuestion, ReportableChange, judge_for_report};
 use swarm_plan_project::change::settings::WrittenStack;
 use swarm_plan_project::deploy::rejected_files::RejectedFiles;
-use swarm_plan_project::deploy::{DeployInputs, digests, make_names_relative};
+use swarm_plan_project::deploy::{DeployInputs, make_names_relative};
 
-use crate::review::diff_review::{
-    Comparison, DiffReview, OldSideKind, OldSpecs, RejectedComparison, ReviewedComparison,
-    WrittenVersions,
+use crate::review::comparison::{
+    Comparison, RejectedComparison, ReviewedComparison, WrittenVersions,
 };
+use crate::review::diff_review::DiffReview;
+use crate::review::diff_review::JudgedChange;
 use crate::review::mask::mask_of;
-use crate::review::needs::required_variables;
 use crate::review::order::{OrderSections, SafeDeployOrder, safe_order};
-use crate::review::replaced_contents::ContentComparer;
-use crate::review::simulation::SwarmPlan;
+use crate::review::reported_finding::ReportedFinding;
 use crate::review::stack_diagnostics::StackDiagnostics;
-use crate::review::{
-    connections, init_scripts, outside_inputs, revert, single_points, status_findings,
-};
+use crate::review::{connections, status_findings};
 
 /// How a comparison is made.
 #[derive(Clone, Copy, Debug, Default)]
@@ -67,7 +61,7 @@ impl ComparisonOptions<'_> {
         self.fail_on.map_or(Severity::Warning, |it| it.min(Severity::Warning))
     }
 
-    fn line_detail(self) -> LineDetail {
+    pub(super) fn line_detail(self) -> LineDetail {
         match (self.shows_lines, self.show_secrets) {
             (false, _) => LineDetail::Counted,
             (true, false) => LineDetail::Masked,
@@ -122,11 +116,7 @@ pub(crate) fn compare<T>(
             sources: &display_sources,
             hidden: secrets,
         };
-        let mut review = review(inputs, change, old, comparison, options);
-        if change.is_judged_on_hashes && diff.running.is_real_swarm() {
-            let unchecked = hashed_settings(diff, &prepared.stack, prepared.calls(sources));
-            review.not_checked.add(GapKind::HashedValues, unchecked);
-        }
+        let mut review = review(inputs, JudgedChange { new: change, old, options }, comparison);
         // An order is no use for a deploy that Docker rejects, and the editor shows none.
         if diff.succeeds() && !inputs.in_editor {
             review.order = safe_order(&comparison, &review, prepared, inputs, options);
@@ -136,132 +126,68 @@ pub(crate) fn compare<T>(
     })
 }
 
-/// Collects what is reported together with a comparison, except for the order of the updates.
-///
-/// The comparison only has the changes to the specs. The review adds the weighed findings, the routes and calls, the
-/// edits as they were written, and what was not checked.
+/// Computes the parts of a review that several readers share, except for the order of the updates: the weighed findings,
+/// the calls, the edits as they were written, and what was not checked.
 fn review<'a>(
-    inputs: &DeployInputs,
-    judged: ReportableChange,
-    old: &OldState,
+    inputs: &'a DeployInputs,
+    change: JudgedChange<'a>,
     comparison: Comparison,
-    options: ComparisonOptions,
 ) -> DiffReview<'a> {
-    let ReportableChange { prepared, outcome, sources, hidden, .. } = judged;
-    let Comparison { diff, plan, sources: display_sources, .. } = comparison;
-    let is_masked = !options.show_secrets;
-    let to_mask = is_masked.then_some(hidden);
+    let JudgedChange { new, old, options } = change;
+    let ReportableChange { prepared, outcome, sources, hidden, .. } = new;
+    let Comparison { diff, plan, .. } = comparison;
+    let to_mask = (!options.show_secrets).then_some(hidden);
 
-    let old_variables = old.stack().and_then(OldStack::environment);
-    let change = outcome.report.change.clone().unwrap_or_default();
-    let gaps = not_checked(inputs, old, &prepared.stack, sources, diff, &change, plan.is_some());
+    let facts = outcome.report.change.clone().unwrap_or_default();
+    let mut gaps = not_checked(inputs, old, &prepared.stack, sources, diff, &facts, plan.is_some());
+    if new.is_judged_on_hashes && diff.running.is_real_swarm() {
+        let unchecked = hashed_settings(diff, &prepared.stack, prepared.calls(sources));
+        gaps.add(GapKind::HashedValues, unchecked);
+    }
 
-    let old_specs = old_specs(old);
-    // Decide how much each finding counts in the verdict.
-    let weighed = options.scale(inputs, old).weigh(outcome, diff);
-    let findings =
-        with_fitting_help(&weighed.findings, &first_deploy::new_services(diff, old, &change));
-    // Loading the files as they are written is only worth it if there are edits to show: the specs differ, only the
-    // deploy can evaluate an edit, or an edit has repaired files that Docker rejected. The editor shows none.
-    let has_edits =
-        !diff.is_empty() || !change.unshown_edits.is_empty() || old.fixed_rejection().is_some();
-    let has_effect = has_edits || change.restarts_with_mounted_edit;
-    let written = if has_edits && !inputs.in_editor {
+    // Loading the files as they are written is only worth it if there are edits to show. The editor shows none.
+    let written = if change.has_edits() && !inputs.in_editor {
         written_versions(&prepared.stack, sources, old)
     } else {
         WrittenVersions::default()
     };
-
     let old_marks = written.old.as_ref().map_or(&[][..], |it| &it.marks);
     let versions: Vec<&Sources> =
         std::iter::once(sources).chain(old.stack().map(|it| &it.sources)).collect();
     let stand_ins =
         StandIns::of_versions(&prepared.stack, diff.name, old_marks, &versions, &VOCABULARY);
+
+    // Decide how much each finding counts in the verdict.
+    let weighed = options.scale(inputs, old).weigh(outcome, diff);
+    let findings =
+        with_fitting_help(&weighed.findings, &first_deploy::new_services(diff, old, &facts));
     let findings: Vec<_> = findings.iter().map(|(finding, weight)| (finding, *weight)).collect();
     let mut reported = status_findings::weighed(&findings, sources, to_mask, !inputs.in_editor);
     status_findings::restore_placeholders(&mut reported, &stand_ins, sources, to_mask);
 
-    let was_rejected = old_specs == OldSpecs::Unavailable
-        || old.fixed_rejection().is_some()
-        || fixes_rejection(&change);
-    let has_new_rejection =
-        || outcome.report.findings.iter().any(|it| it.is_new() && it.is_rejection());
-
-    let contents = ContentComparer {
-        inputs,
-        stack: &prepared.stack,
-        diff,
-        old,
-        detail: options.line_detail(),
-        secret_files: options.secret_files,
-    };
-
     DiffReview {
-        order: SafeDeployOrder::default(),
-        // The changes of routes assume that the whole deploy is applied.
-        routes: if diff.succeeds() { change.routes.clone() } else { Vec::new() },
-        stale_calls: change.stale_calls.clone(),
-        swarm: inputs.deploy.swarm_selection().cloned().unwrap_or_default(),
-        label: Some(inputs.deploy.label()),
-        variables: old_variables.map_or_default(|it| inputs.changed_variables(&prepared.stack, it)),
-        // The variables that can restart services besides the edits. A swarm has their values, so only a comparison
-        // with old files needs them.
-        release_variables: if has_effect && old.stack().is_some() {
-            let outside = inputs.outside_values(&prepared.stack);
-            inputs.release_variables(&prepared.stack, sources, |name| outside.contains(name))
-        } else {
-            BTreeSet::new()
-        },
-        has_mounted_edit: change.restarts_with_mounted_edit,
-        status_findings: reported,
+        inputs,
+        change: Some(change),
+        status_findings: masked_for_both_versions(reported, comparison.hidden),
         unexplained: weighed.unexplained,
-        single_points: plan.filter(|_| options.shows_failures).and_then(|it| {
-            single_points::of(&SwarmPlan::of_simulation(it, SwarmSelection::DEFAULT))
-        }),
-        connections: connections::describe(prepared, sources, to_mask, inputs, &[]),
-        image_reasons: digests::reasons(prepared, old.shown_services()),
-        init_script_notes: init_scripts::notes(diff, &change),
-        old_specs,
-        base_note: change.base_note.clone(),
-        revert_notes: revert::sentences(diff, &change),
-
-        old_side: match old.impact() {
-            Some(impact) => OldSideKind::Revision { gaps: impact.old_gaps.clone() },
-            None => OldSideKind::Given,
-        },
-        is_untouched: old.impact().is_some_and(|it| !it.is_touched),
-        object_names: ObjectNames::of(&prepared.stack),
         stand_ins,
-        // If no swarm confirms a guessed stack name, suggested commands have a placeholder for it.
-        is_name_guessed: prepared.stack.unknown.name && !diff.running.is_real_swarm(),
-        // These sentences mention the findings that comments ignore without naming them.
-        asides: status_findings::asides(outcome, display_sources),
         not_checked: gaps,
-        external_objects: outside_inputs::external_objects(&prepared.stack, diff),
-        new_variables: new_variables(inputs, &prepared.stack, sources, old),
-        replaced_contents: contents.replaced_contents(),
-        config_edits: contents.edits_in_place(),
         written,
-        old_values: judged.old_values.clone(),
-        unshown_edits: change.unshown_edits.clone(),
-        fixed_error: change.fixed_error(),
-        shared_paths: prepared.context.inventory_facts.shared_paths.clone(),
-        // Docker rejected the old version, and accepts the new one. Replacing one rejection with another is no fix.
-        fixes_rejection: was_rejected && diff.succeeds() && !has_new_rejection(),
+        connections: connections::describe(prepared, sources, to_mask, inputs, &[]),
+        order: SafeDeployOrder::default(),
     }
 }
 
-fn old_specs(old: &OldState) -> OldSpecs {
-    let stack = old.stack();
-    if stack.is_some_and(|it| it.is_refused) {
-        OldSpecs::Unavailable
-    } else if stack.is_some_and(OldStack::is_guessed)
-        || old.fixed_rejection() == Some(&FixedRejection::WithoutHistory)
-    {
-        OldSpecs::FromValidParts
-    } else {
-        OldSpecs::Exact
+/// Masks the secrets of all `versions`. A rule about changes may quote the old side, whose secrets its analysis does not know.
+fn masked_for_both_versions(
+    mut findings: Vec<ReportedFinding>,
+    versions: Option<&[StackDiagnostics]>,
+) -> Vec<ReportedFinding> {
+    let mask = LazyCell::new(|| mask_of(versions));
+    for finding in &mut findings {
+        finding.mask_again(&mask);
     }
+    findings
 }
 
 /// Returns copies of the `findings`. Those that are only about `new_services` get the help for a first deploy.
@@ -293,24 +219,6 @@ fn written_versions(stack: &Stack, sources: &Sources, old: &OldState) -> Written
         old: old.stack().map(|_| earlier.unwrap_or_default()),
         new: Some(WrittenStack::of(stack, sources)),
     }
-}
-
-/// Returns the variables that a stack uses without a default, and that its old files didn't need, unless the deploy
-/// computes them itself. A swarm has no files to tell.
-fn new_variables(
-    inputs: &DeployInputs,
-    stack: &Stack,
-    sources: &Sources,
-    old: &OldState,
-) -> BTreeSet<String> {
-    let Some(old) = old.stack() else { return BTreeSet::new() };
-    let known = required_variables(&old.sources);
-    let required = required_variables(sources);
-
-    let computed = &inputs.deploy.source.method.computed_variables;
-    let names =
-        stack.variables.iter().map(|it| it.name.as_str()).filter(|it| !computed.contains(*it));
-    names.filter(|it| required.contains(it) && !known.contains(it)).map(str::to_owned).collect()
 }
 
 /// Collects what `diff` shows if Docker cannot load the new stack files: the findings, and the edits since `old` as
@@ -356,10 +264,11 @@ pub(crate) fn rejection<Effects: Default>(
     let mut findings = status_findings::weighed(&weighed.findings, &refused.sources, to_mask, true);
     status_findings::restore_placeholders(&mut findings, &stand_ins, &refused.sources, to_mask);
 
+    let versions = to_mask.map(|_| &versions[..]);
     RejectedComparison {
-        findings,
+        findings: masked_for_both_versions(findings, versions),
         stand_ins,
-        mask: mask_of(to_mask.map(|_| &versions[..])),
+        mask: mask_of(versions),
         effects: if written.new.is_some() {
             effects_if_accepted(inputs, old, describe_effects).unwrap_or_default()
         } else {
@@ -382,7 +291,7 @@ fn effects_if_accepted<Effects>(
     compare_valid_parts(inputs, old, |prepared, diff, sources| {
         // An effect quotes no value, so there is nothing to mask.
         let connections = connections::describe(prepared, sources, None, inputs, &[]);
-        let review = &DiffReview { connections, ..DiffReview::default() };
+        let review = &DiffReview { connections, ..DiffReview::without_change(inputs) };
         let comparison = Comparison { diff, plan: None, sources, hidden: Some(&[]) };
         describe(&ReviewedComparison { comparison, review })
     })
@@ -437,15 +346,10 @@ pub(crate) fn unchanged<T>(
             let weighed = Scale::of_unchanged(&inputs.deploy).weigh(outcome, diff);
             let status_findings =
                 status_findings::weighed(&weighed.findings, sources, hidden.as_ref(), true);
-            let label = Some(inputs.deploy.label());
-            let swarm = inputs.deploy.swarm_selection().cloned().unwrap_or_default();
             let mut review = DiffReview {
-                label,
-                status_findings,
-                swarm,
-                is_untouched: true,
+                status_findings: masked_for_both_versions(status_findings, comparison.hidden),
                 unexplained: weighed.unexplained,
-                ..DiffReview::default()
+                ..DiffReview::without_change(inputs)
             };
 
             if with_calls {

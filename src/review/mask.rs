@@ -86,14 +86,12 @@ pub(crate) fn mask_of_findings(stack: &StackDiagnostics) -> Option<Mask> {
 }
 
 impl ReportedFinding {
-    /// Returns a masked copy. A rule about changes may quote the old side, whose secrets its analysis does not know.
-    pub(crate) fn masked(&self, mask: &Mask) -> Self {
-        let mut masked = self.clone();
-        masked.finding.mask_texts(|it| mask.redact(it));
-        masked.accepted_by.take_if(|it| mask.redact(it) != *it);
-        for name in masked.services.iter_mut().chain(&mut masked.names.subject) {
+    /// Applies another `mask` than that of its own stack, and withdraws an ignore comment that it would change.
+    pub(super) fn mask_again(&mut self, mask: &Mask) {
+        self.finding.mask_texts(|it| mask.redact(it));
+        self.accepted_by.take_if(|it| mask.redact(it) != *it);
+        for name in self.services.iter_mut().chain(&mut self.names.subject) {
             *name = mask.redact(name);
         }
-        masked
     }
 }

@@ -8,6 +8,7 @@
 
 pub(crate) mod about;
 pub(crate) mod compare;
+pub(crate) mod comparison;
 pub(crate) mod connections;
 pub(crate) mod diff_review;
 pub(crate) mod finding_names;
@@ -28,6 +29,7 @@ mod replaced_contents;
 pub(crate) mod reported_finding;
 pub(crate) mod restart;
 mod revert;
+mod routes;
 pub(crate) mod simulation;
 pub(crate) mod single_points;
 pub(crate) mod stable_hash;

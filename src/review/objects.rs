@@ -1,6 +1,12 @@
 //! Describes, for `diff`, which networks, secrets and configs a deploy starts to use or replaces.
 
+use std::collections::BTreeMap;
+
+use swarm_plan_lint::analysis::not_checked::GapKind;
 use swarm_plan_project::change::config_edit::ConfigEdit;
+
+/// The external objects of a stack, by their kind and their key.
+pub(crate) type ExternalObjects = BTreeMap<(GapKind, String), ExternalObject>;
 
 /// A network, secret or config that the stack file declares.
 #[derive(Clone, Debug)]

@@ -11,7 +11,8 @@ use swarm_plan_lint::rules::shared::order::Dependencies;
 use swarm_plan_project::deploy::DeployInputs;
 
 use crate::review::compare::ComparisonOptions;
-use crate::review::diff_review::{Comparison, DiffReview, ReviewedComparison};
+use crate::review::comparison::{Comparison, ReviewedComparison};
+use crate::review::diff_review::DiffReview;
 use crate::review::order_sentence::order_sentence;
 use crate::review::reported_finding::ReportedFinding;
 use crate::review::step_hazards::{hazard, is_down};

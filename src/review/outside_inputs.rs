@@ -11,15 +11,13 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_lint::analysis::not_checked::GapKind;
 
 use crate::review::objects::ExternalObject;
+use crate::review::objects::ExternalObjects;
 
 /// Returns the networks, secrets and configs of a stack, with whether a service used each before the deploy.
 ///
 /// This lets a report tell an external secret that is newly needed from one that was already in use. The map is keyed
 /// by the kind of gap and the key in the stack file, and also has the objects that are not external.
-pub(super) fn external_objects(
-    stack: &Stack,
-    diff: &Diff,
-) -> BTreeMap<(GapKind, String), ExternalObject> {
+pub(super) fn external_objects(stack: &Stack, diff: &Diff) -> ExternalObjects {
     let used_in_stack: FxHashSet<_> =
         diff.running.services_of(diff.name).flat_map(|(_, it)| used_names(&it.spec)).collect();
     let used_in_swarm: LazyCell<FxHashSet<_>, _> = LazyCell::new(|| {

@@ -8,7 +8,7 @@ use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 use swarm_plan_lint::analysis::requests::InboundRoutes;
 use swarm_plan_lint::behavior::listening::switches_routed_port;
 
-use crate::review::diff_review::ReviewedComparison;
+use crate::review::comparison::ReviewedComparison;
 use crate::review::forecast::{
     Downtime, UpdateEffect, UpdateForecast, UpdatedTasks, outage_advice,
 };
@@ -65,7 +65,7 @@ impl ReviewedComparison<'_> {
     }
 
     fn entrances(&self) -> &InboundRoutes {
-        &self.review.connections.entrances
+        &self.review.connections().entrances
     }
 
     /// Returns the actions with which the updates of this deploy stop losing requests.
@@ -159,7 +159,7 @@ impl ReviewedComparison<'_> {
         // No health check helps against this cause, so it replaces that of a missing one.
         let stale = self
             .review
-            .stale_calls
+            .stale_calls()
             .iter()
             .find(|it| change.key.as_ref().is_some_and(|key| it.concerns(key)));
         let has_no_worse_cause = matches!(

@@ -37,7 +37,7 @@ use crate::output::{
 };
 use crate::review::about;
 use crate::review::compare::{self, ComparisonOptions, UnchangedStackOptions};
-use crate::review::diff_review::ReviewedComparison;
+use crate::review::comparison::ReviewedComparison;
 
 /// How a stack is treated if none of its files has changed since the revision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -323,7 +323,7 @@ impl<'a> Comparer<'a> {
         // In JSON, the variables that are assumed to be unchanged are listed with what was not checked.
         let mut review = Cow::Borrowed(reviewed.review);
         if self.args.is_saved() || self.options.format == PlanFormat::Json {
-            review.to_mut().not_checked.extend(new.assumed);
+            review.to_mut().add_gaps(new.assumed);
         }
         let reviewed = &ReviewedComparison { review: &review, ..*reviewed };
         self.has_differences |= !reviewed.diff.is_empty();

@@ -33,7 +33,7 @@ use crate::output::{
 };
 use crate::review::about;
 use crate::review::about::StackDescription;
-use crate::review::diff_review::ReviewedComparison;
+use crate::review::comparison::ReviewedComparison;
 use crate::review::mask::{mask_of, mask_of_private_text};
 use crate::review::text::join_abbreviated;
 
@@ -193,7 +193,7 @@ impl SwarmOverview {
         // These services get another image digest although the file has the same tag, as when the tag has moved in the
         // registry. They count as differing, but no edit of the file explains it. So remove the keys that follow from
         // the digest, for which `add_origins` would otherwise search Git.
-        for service in reviewed.review.image_reasons.keys() {
+        for service in reviewed.review.image_reasons().keys() {
             let keys = differences.entry(service.clone()).or_default();
             keys.retain(|it| it != "image" && !it.contains("platforms"));
         }

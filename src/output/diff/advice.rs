@@ -7,10 +7,11 @@ use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
 use swarm_plan_core::stack;
 use swarm_plan_core::swarm::spec::PortConfig;
 use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use swarm_plan_lint::rules::advice::ObjectNames;
 use swarm_plan_lint::rules::advice::{SuggestedAction, new_name, stack_placeholder_hint};
 use swarm_plan_lint::rules::framework::finding::Help;
 
-use crate::review::diff_review::ReviewedComparison;
+use crate::review::comparison::ReviewedComparison;
 
 /// How to avoid a refusal.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -49,15 +50,16 @@ impl fmt::Display for RejectionAdvice {
 /// or config, a new service mode, and a renamed service.
 pub(super) fn advice(
     reviewed: &ReviewedComparison,
+    object_names: &ObjectNames,
     change: &Change,
     message: Option<&str>,
 ) -> Option<RejectionAdvice> {
     let diff = reviewed.diff;
-    let swarm = &*reviewed.review.swarm;
+    let swarm = reviewed.review.swarm();
     let changes_field = |path: &str| change.fields.iter().any(|it| it.path == path);
 
     // A command with a guessed stack name could hit the wrong service, so it gets a placeholder instead.
-    let guessed_stack = reviewed.review.is_name_guessed.then_some(diff.name);
+    let guessed_stack = reviewed.review.is_name_guessed().then_some(diff.name);
     let placeholder = stack_placeholder_hint(guessed_stack);
     if let Some(commands) = free_ports(swarm, diff, change, guessed_stack) {
         return Some(RejectionAdvice {
@@ -80,13 +82,13 @@ pub(super) fn advice(
     match (change.object, change.outcome) {
         // Swarm cannot change the content of a secret or config, so new content needs a new name.
         (Object::Secret | Object::Config, Outcome::Fails) if changes_field("Data") => {
-            Some(RejectionAdvice::edit(new_name(change, diff, &reviewed.review.object_names)))
+            Some(RejectionAdvice::edit(new_name(change, diff, object_names)))
         }
         // Swarm cannot change the mode of a service, as from `replicated` to `global`.
         (Object::Service, Outcome::Fails) if changes_field("Mode") => {
             let spec = diff.specs.services.get(change.key.as_ref()?)?;
             Some(advise_removal(
-                SuggestedAction::Recreate(spec, &reviewed.review.shared_paths)
+                SuggestedAction::Recreate(spec, reviewed.review.shared_paths())
                     .sentence_with_caveats("remove the service first"),
                 &change.name,
             ))

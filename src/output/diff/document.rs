@@ -1,23 +1,26 @@
 //! The result of `diff`, as JSON. These types and their comments
 //! generate `schemas/diff.schema.json`.
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::sync::LazyLock;
 
 use serde::Serialize;
 use serde_json::{Value, json};
+use swarm_plan_lint::rules::advice::ObjectNames;
+use swarm_plan_project::deploy::ChangedVariable;
 use termcolor::NoColor;
 
 use crate::output::diff::documents::{FailureJson, SwarmTrouble};
 use crate::output::diff::value::{SAVED_AS_HASH, is_saved_as_hash};
-use crate::output::diff::{Problem, advice, leftover_objects, routes, words};
+use crate::output::diff::{Problem, advice, leftover_objects, words};
 use crate::output::finding_json::StatusFindingJson;
 use crate::output::plan::PlanJson;
 #[cfg(test)]
 use crate::output::schema;
 use crate::output::status_symbols::verdict_word;
-use crate::review::diff_review::ReviewedComparison;
+use crate::review::comparison::ReviewedComparison;
 use swarm_plan_core::plan::diff::{self, Object};
 use swarm_plan_core::plan::effect::Unit;
 use swarm_plan_core::private::{MASK, StoredHash};
@@ -50,7 +53,7 @@ pub(super) struct DiffJson<'a> {
     /// the name.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, schemars(with = "String", transform = schema::may_be_absent))]
-    label: Option<&'a str>,
+    label: Option<String>,
     /// The old side of the comparison: a file, a revision or a swarm.
     old: &'a str,
     summary: Summary,
@@ -223,7 +226,7 @@ pub(super) struct FieldChangeJson<'a> {
 #[derive(Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(super) struct LocationJson<'a> {
-    pub(super) file: &'a str,
+    pub(super) file: Cow<'a, str>,
     /// Starts at 1.
     #[cfg_attr(test, schemars(range(min = 1)))]
     pub(super) line: usize,
@@ -259,19 +262,27 @@ impl<'a> DiffJson<'a> {
     /// Later steps add the verdict to the summary, and fill in `undeclared` and `standalone_services`, which are about
     /// the whole swarm.
     pub(super) fn of(reviewed: &ReviewedComparison<'a>, mask: &Mask, reader: Reader) -> Self {
-        let swarm = &reviewed.review.swarm;
+        let review = reviewed.review;
+        let swarm = review.swarm();
         let diff = reviewed.diff;
-        let builder = StepBuilder { comparison: reviewed, mask, reader };
+        let builder = StepBuilder {
+            comparison: reviewed,
+            mask,
+            reader,
+            image_reasons: review.image_reasons(),
+            init_script_notes: review.init_script_notes(mask),
+            variables: review.variables(),
+            object_names: review.object_names(),
+        };
         let steps = diff.steps.iter().enumerate().map(|(at, step)| builder.step(at, step));
-        let status_findings: Vec<_> =
-            reviewed.review.status_findings.iter().map(|it| it.masked(mask)).collect();
+        let status_findings = review.status_findings();
         let counts = diff.counts().into_iter().map(|(outcome, count)| (outcome.word(), count));
 
         Self {
             schema: SCHEMA,
             version: env!("CARGO_PKG_VERSION"),
             stack: diff.name,
-            label: reviewed.review.label.as_deref().filter(|it| *it != diff.name),
+            label: Some(review.label()).filter(|it| it != diff.name),
             old: &diff.running.name,
             summary: Summary {
                 changes: !diff.is_empty(),
@@ -299,15 +310,15 @@ impl<'a> DiffJson<'a> {
             earlier_findings: StatusFindingJson::all(
                 status_findings.iter().filter(|it| !it.is_new()),
             ),
-            not_checked: &reviewed.review.not_checked,
-            connections: &reviewed.review.connections,
-            safe_order: &reviewed.review.order.steps,
-            route_changes: routes::masked(&reviewed.review.routes, mask),
+            not_checked: &reviewed.review.not_checked(),
+            connections: &reviewed.review.connections(),
+            safe_order: &reviewed.review.order().steps,
+            route_changes: review.routes(mask),
             versions: diff.running.versions(),
             plan: reviewed.plan.map(|plan| PlanJson {
                 plan,
-                swarm: &reviewed.review.swarm,
-                entrances: &reviewed.review.connections.entrances,
+                swarm: reviewed.review.swarm(),
+                entrances: &reviewed.review.connections().entrances,
             }),
             undeclared: Vec::new(),
             standalone_services: Vec::new(),
@@ -378,6 +389,10 @@ struct StepBuilder<'w, 'a> {
     comparison: &'w ReviewedComparison<'a>,
     mask: &'w Mask,
     reader: Reader,
+    image_reasons: BTreeMap<String, &'static str>,
+    init_script_notes: BTreeMap<String, String>,
+    variables: Vec<ChangedVariable>,
+    object_names: ObjectNames,
 }
 
 impl<'a> StepBuilder<'_, 'a> {
@@ -395,7 +410,8 @@ impl<'a> StepBuilder<'_, 'a> {
 
     fn change(&self, change: &'a diff::Change) -> JsonChange<'a> {
         let message = change.message().as_ref().map(|it| self.mask.redact(it));
-        let advice = advice::advice(self.comparison, change, message.as_deref());
+        let advice =
+            advice::advice(self.comparison, &self.object_names, change, message.as_deref());
 
         let mut notes = self.notes(change, change.remarks.iter());
         notes.extend(advice.iter().map(ToString::to_string));
@@ -446,10 +462,8 @@ impl<'a> StepBuilder<'_, 'a> {
         let mut notes: Vec<_> = sentences.map(|it| self.mask.redact(&it)).collect();
 
         if change.object == Object::Service {
-            let review = &self.comparison.review;
-            let reason = review.image_reasons.get(&change.name).copied();
-            let about_scripts = review.init_script_notes.get(&change.name).map(String::as_str);
-            notes.extend(reason.into_iter().chain(about_scripts).map(|it| self.mask.redact(it)));
+            notes.extend(self.image_reasons.get(&change.name).map(|it| self.mask.redact(it)));
+            notes.extend(self.init_script_notes.get(&change.name).cloned());
         }
         notes
     }
@@ -473,9 +487,8 @@ impl<'a> StepBuilder<'_, 'a> {
         };
         // The running value of a variable can be only a hash. If a commit has its text, show that instead.
         let is_hash = field.old.as_ref().and_then(|it| StoredHash::read(it.as_str()?)).is_some();
-        let old_values = &self.comparison.review.old_values;
-        let committed =
-            is_hash.then(|| old_values.get(&(change.name.clone(), field.path.clone()))).flatten();
+        let values = self.comparison.review.committed_values().filter(|_| is_hash);
+        let committed = values.and_then(|it| it.get(&(change.name.clone(), field.path.clone())));
         let old =
             committed.map(|it| it.text(self.reader).into()).or_else(|| for_display(&field.old));
         let new = for_display(&field.new);
@@ -513,18 +526,18 @@ impl<'a> StepBuilder<'_, 'a> {
 
         let span = field.span?;
         let text = &self.comparison.sources.get(span.source).text;
-        let variable = self.comparison.review.variables.iter().find(|variable| {
+        let variable = self.variables.iter().find(|variable| {
             let before = text.get(span.start()..variable.used_at.start()).unwrap_or_default();
             span.contains(variable.used_at) && !leads_to_sibling(before, &field.name)
         })?;
-        Some(LocationJson { file: &variable.file, line: variable.line, column: 1 })
+        Some(LocationJson { file: variable.file.clone().into(), line: variable.line, column: 1 })
     }
 
     fn place(&self, span: Option<Span>) -> Option<LocationJson<'a>> {
         let span = span?;
         let sources = self.comparison.sources;
         let (line, column) = place(sources, span, span.start());
-        Some(LocationJson { file: &sources.get(span.source).name, line, column })
+        Some(LocationJson { file: sources.get(span.source).name.as_str().into(), line, column })
     }
 }
 

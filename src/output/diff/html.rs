@@ -13,7 +13,7 @@ use crate::output::plan::{STYLE, SwarmPage};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::split_at_code;
 use crate::output::{escape_control_chars, not_checked};
-use crate::review::diff_review::ReviewedComparison;
+use crate::review::comparison::ReviewedComparison;
 use crate::review::text::join_abbreviated;
 
 /// The CSS that the diff adds to that of the plan.
@@ -45,10 +45,10 @@ impl PlanData {
 
         let mut data = SwarmPage::data_of_diff(
             plan,
-            &review.swarm,
-            &review.connections.entrances,
+            review.swarm(),
+            &review.connections().entrances,
             &broken,
-            review.single_points.as_ref(),
+            review.single_points().as_ref(),
         )?;
         data["label"] = stack.label.as_str().into();
         data["stops"] = reviewed.diff.halt.is_some().into();

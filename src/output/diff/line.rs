@@ -12,7 +12,7 @@ use crate::output::diff::report::Problem;
 use crate::output::diff::words;
 use crate::output::diff::words::top_key;
 use crate::output::plan::nowhere;
-use crate::review::diff_review::ReviewedComparison;
+use crate::review::comparison::ReviewedComparison;
 use crate::review::forecast::rounded_duration;
 use crate::review::mask::mask_of;
 use crate::review::restart::RestartImpact;
@@ -78,7 +78,7 @@ impl ReviewedComparison<'_> {
 
     /// Returns the first problem that a successful deploy causes for a service. Its secrets are not masked yet.
     fn problem_for(&self, change: &Change) -> Option<Problem> {
-        let status_findings = self.review.status_findings.iter();
+        let status_findings = self.review.status_findings().iter();
         let mut impacts =
             status_findings.filter(|it| it.accepted_by.is_some() || !it.outages.is_empty());
         let impact = impacts

@@ -14,7 +14,6 @@ mod leftover_objects;
 mod line;
 mod markdown;
 mod report;
-mod routes;
 mod terminal;
 mod value;
 mod view;

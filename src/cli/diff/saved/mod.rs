@@ -33,7 +33,7 @@ use crate::cli::diff::saved::new_objects::items;
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::{terminal, write};
 use crate::output::{ComparedChange, ComparedStack, JsonShape};
-use crate::review::diff_review::{Comparison, ReviewedComparison};
+use crate::review::comparison::{Comparison, ReviewedComparison};
 
 /// The file of `--check`.
 pub(super) struct SavedChanges {

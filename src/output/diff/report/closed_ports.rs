@@ -4,7 +4,7 @@ use swarm_plan_core::plan::diff::{Change, Object, Outcome};
 use swarm_plan_core::plural::plural;
 use swarm_plan_core::swarm::spec::{PortConfig, ServiceSpec};
 
-use crate::review::diff_review::ReviewedComparison;
+use crate::review::comparison::ReviewedComparison;
 use crate::review::text::join_abbreviated;
 
 impl ReviewedComparison<'_> {

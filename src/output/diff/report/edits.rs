@@ -16,7 +16,7 @@ use crate::output::diff::document::{FieldChangeJson, JsonChange};
 use crate::output::diff::report::line::EditLine;
 use crate::output::diff::report::{resolved, written};
 use crate::output::diff::words::top_key;
-use crate::review::diff_review::WrittenVersions;
+use crate::review::comparison::WrittenVersions;
 use crate::review::location::place;
 use crate::review::text::join_with_and;
 
@@ -257,7 +257,7 @@ impl<'a> EditWriter<'a> {
         // `own_file` is the file in which the field is written, or else the service. `shown.place` can point to another
         // file, such as the one that sets the variable.
         let own_file = &self.sources.get(field.span.unwrap_or(service.span).source).name;
-        if let Some(place) = shown.place.as_ref().filter(|it| it.file != own_file) {
+        if let Some(place) = shown.place.as_ref().filter(|it| it.file != *own_file) {
             return Some(format!("from {}", place.file));
         }
 

@@ -15,7 +15,7 @@ use crate::output::diff::report::subject::ExistsIn;
 use crate::output::diff::words;
 use crate::output::diff::words::top_key;
 use crate::output::status_symbols::StatusSymbol;
-use crate::review::diff_review::ReviewedComparison;
+use crate::review::comparison::ReviewedComparison;
 use crate::review::forecast::{Downtime, UpdateEffect, UpdateForecast};
 use crate::review::restart::{RestartImpact, parallelism};
 use crate::review::text::join_abbreviated_with_or;
@@ -319,7 +319,7 @@ impl ReviewedComparison<'_> {
     /// Whether Docker rejects the deploy, or would if it got the files as they are written.
     pub(super) fn might_be_rejected(&self) -> bool {
         !self.diff.succeeds()
-            || self.review.status_findings.iter().any(|it| it.is_new() && it.is_rejection())
+            || self.review.status_findings().iter().any(|it| it.is_new() && it.is_rejection())
     }
 
     fn exists(&self, change: &Change) -> bool {
@@ -419,7 +419,7 @@ impl ReviewedComparison<'_> {
     /// Returns the effect if a finding says that the new tasks will not get a node, or might not work. The simulation
     /// assumes that they work, and does not run without nodes.
     fn doubtful_update(&self, change: &Change) -> Option<Effect> {
-        let findings = self.review.status_findings.iter().filter(|it| it.weight.is_notable());
+        let findings = self.review.status_findings().iter().filter(|it| it.weight.is_notable());
         let mut findings =
             findings.filter(|it| it.stops == FailureScope::Tasks && it.service == change.key);
         let finding = findings.next()?;
@@ -440,13 +440,13 @@ impl ReviewedComparison<'_> {
 
     /// Whether a new finding says that the tasks of a service will lack their clients or their files.
     fn is_cut_off(&self, change: &Change) -> bool {
-        let mut findings = self.review.status_findings.iter().filter(|it| it.is_new());
+        let mut findings = self.review.status_findings().iter().filter(|it| it.is_new());
         findings.any(|it| it.service == change.key && rules::definition(it.rule).cuts_service_off)
     }
 
     /// Completes the `restart` of a service that starts each new task before it stops the old one.
     fn start_first_effect(&self, spec: &ServiceSpec, restart: Effect) -> Effect {
-        let entrance = self.review.connections.entrances.of(spec);
+        let entrance = self.review.connections().entrances.of(spec);
         match entrance.has_health_check {
             _ if entrance.way == RequestPath::None => restart.followed_by(" without downtime"),
             Some(false) => restart

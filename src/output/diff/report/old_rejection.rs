@@ -16,7 +16,7 @@ use crate::output::diff::report::effect::{Effect, EffectKind};
 use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
 use crate::output::diff::report::{ComparedStack, Problem};
 use crate::output::finding::FindingBlock;
-use crate::review::diff_review::ReviewedComparison;
+use crate::review::comparison::ReviewedComparison;
 use crate::review::text::join_at_most;
 
 /// What a deploy would do to each edited or removed service if Docker accepted it, by the key of the service.

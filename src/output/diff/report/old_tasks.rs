@@ -7,7 +7,7 @@ use swarm_plan_core::swarm::spec::Mode;
 use swarm_plan_lint::rules::RuleTopic;
 
 use crate::output::diff::words::scaling;
-use crate::review::diff_review::ReviewedComparison;
+use crate::review::comparison::ReviewedComparison;
 use crate::review::restart::parallelism;
 
 impl ReviewedComparison<'_> {
@@ -37,7 +37,8 @@ impl ReviewedComparison<'_> {
     /// once its successor counts as running, or the update has completed.
     pub(super) fn keeps_old_tasks(&self, change: &Change) -> bool {
         let Some(spec) = self.spec(change) else { return false };
-        let mut findings = self.review.status_findings.iter().filter(|it| it.service == change.key);
+        let mut findings =
+            self.review.status_findings().iter().filter(|it| it.service == change.key);
         let never_runs = has_health_check(spec)
             || findings.any(|it| RuleTopic::of(it.rule) == RuleTopic::MissingImage);
         let resumes_update =

@@ -12,7 +12,7 @@ use crate::output::diff::document::{DiffJson, JsonChange};
 use crate::output::diff::words;
 use crate::output::finding::FindingBlock;
 use crate::output::plan::causes;
-use crate::review::diff_review::ReviewedComparison;
+use crate::review::comparison::ReviewedComparison;
 use crate::review::reported_finding::ReportedFinding;
 use crate::review::text::join_abbreviated;
 
@@ -110,10 +110,10 @@ pub(super) fn of_comparison(
     document: &DiffJson,
     mask: &Mask,
 ) -> Vec<Problem> {
-    let findings = reviewed.review.status_findings.iter();
-    let mut problems: Vec<_> = findings.map(|it| Problem::of(it.masked(mask))).collect();
+    let findings = reviewed.review.status_findings().iter();
+    let mut problems: Vec<_> = findings.map(|it| Problem::of(it.clone())).collect();
     // The steps are printed, so no note needs to say how to see them.
-    if reviewed.review.order.shows_steps {
+    if reviewed.review.order().shows_steps {
         for problem in &mut problems {
             problem.block.notes.retain(|it| *it != step_as_note(SEE_STEPS));
         }
@@ -139,9 +139,9 @@ pub(super) fn of_comparison(
         }
     }
 
-    // `review.unexplained` is set if the deploy fails although no finding says so. With `Breaks`, Docker accepts the
+    // `review.unexplained()` is set if the deploy fails although no finding says so. With `Breaks`, Docker accepts the
     // deploy but tasks fail, so the simulation has the reason. Otherwise, the rejected changes have it.
-    if let Some(weight) = reviewed.review.unexplained {
+    if let Some(weight) = reviewed.review.unexplained() {
         let blocks = if weight.effect() == Effect::Breaks {
             Vec::from_iter(failure_of_plan(reviewed, weight, mask))
         } else {

@@ -1,5 +1,7 @@
 //! The rows of one stack: which objects change, what that does, and which edits cause it.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::image::has_role;
 use swarm_plan_core::image::program::Role;
@@ -12,7 +14,9 @@ use swarm_plan_lint::behavior::traefik::route_change::{RouteChange, RouteEvent};
 use swarm_plan_lint::masking::mask::Mask;
 use swarm_plan_lint::rules::advice::dependents::Dependents;
 use swarm_plan_lint::rules::framework::change::WrittenEdit;
+use swarm_plan_project::change::config_edit::ConfigEdit;
 use swarm_plan_project::change::settings::SECTIONS;
+use swarm_plan_project::deploy::outside_values::ReleaseVariable;
 
 use crate::output::diff::document::{DiffJson, JsonChange};
 use crate::output::diff::report::edits::{self, EditWriter};
@@ -21,7 +25,9 @@ use crate::output::diff::report::line::{EditLine, Mark};
 use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
 use crate::output::diff::report::{ReportOptions, config_lines, unedited, written};
 use crate::output::diff::words;
-use crate::review::diff_review::{OldSpecs, ReviewedComparison};
+use crate::review::comparison::ReviewedComparison;
+use crate::review::diff_review::OldSpecs;
+use crate::review::objects::ReplacedContent;
 use crate::review::text::join_abbreviated;
 
 /// What happens to one or more objects of a kind.
@@ -85,14 +91,15 @@ fn keys_with_effect(edits: &[EditLine]) -> Vec<&str> {
 pub(super) fn of_comparison(
     reviewed: &ReviewedComparison,
     document: &DiffJson,
+    release_variables: &BTreeSet<ReleaseVariable>,
     mask: &Mask,
     options: ReportOptions,
 ) -> Vec<Row> {
     let review = reviewed.review;
     let shows_locations = options.view.shows_all();
     let writer =
-        EditWriter { versions: &review.written, sources: reviewed.sources, mask, shows_locations };
-    let can_compare_specs = match review.old_specs {
+        EditWriter { versions: review.written(), sources: reviewed.sources, mask, shows_locations };
+    let can_compare_specs = match review.old_specs() {
         OldSpecs::Exact => true,
         // After a syntax error, even the parts that look valid are unreliable.
         OldSpecs::FromValidParts => writer.is_fully_read(),
@@ -101,11 +108,17 @@ pub(super) fn of_comparison(
     if !can_compare_specs {
         let rows = as_written(writer);
         // Such rows claim no effect. If Docker accepts the new files, they can say that services will be deployed.
-        return if review.fixes_rejection { of_repair(rows) } else { rows };
+        return if review.fixes_rejection() { of_repair(rows) } else { rows };
     }
 
-    let builder =
-        RowBuilder { reviewed, writer, dependents: review.connections.dependents(), options };
+    let builder = RowBuilder {
+        reviewed,
+        writer,
+        dependents: review.connections().dependents(),
+        replaced_contents: review.replaced_contents(),
+        config_edits: review.config_edits(),
+        options,
+    };
     let changes = reviewed.diff.changes().zip(document.steps.iter().flat_map(|it| &it.changes));
     let mut rows: Vec<_> =
         changes.filter_map(|(change, shown)| builder.row(change, shown)).collect();
@@ -119,7 +132,7 @@ pub(super) fn of_comparison(
 
     // With guessed old specs, only the rows of services are kept. Those of networks and other declarations come from
     // the files instead.
-    if review.old_specs == OldSpecs::FromValidParts {
+    if review.old_specs() == OldSpecs::FromValidParts {
         let declarations =
             as_written(writer).into_iter().filter(|it| it.kind != ObjectKind::Service);
         rows.retain(|it| it.kind == ObjectKind::Service);
@@ -148,7 +161,7 @@ pub(super) fn of_comparison(
     rows.extend(builder.orphaned_services());
     builder.add_unshown_edits(&mut rows);
     builder.add_routes(&mut rows, &document.route_changes);
-    unedited::add_fresh_restarts(&mut rows, reviewed, mask);
+    unedited::add_fresh_restarts(&mut rows, release_variables, reviewed, mask);
     rows
 }
 
@@ -235,6 +248,8 @@ struct RowBuilder<'a> {
     reviewed: &'a ReviewedComparison<'a>,
     writer: EditWriter<'a>,
     dependents: Dependents<'a>,
+    replaced_contents: Vec<ReplacedContent>,
+    config_edits: BTreeMap<String, ConfigEdit>,
     options: ReportOptions,
 }
 
@@ -260,7 +275,7 @@ impl RowBuilder<'_> {
             (_, Outcome::None | Outcome::Delete) => Vec::new(),
             // Docker rejects the old files, so the old spec is a guess. Compare the files as they are written instead.
             (Some(key), _)
-                if self.reviewed.review.old_specs == OldSpecs::FromValidParts
+                if self.reviewed.review.old_specs() == OldSpecs::FromValidParts
                     && change.object == Object::Service =>
             {
                 self.writer.as_written("services", key)
@@ -315,7 +330,7 @@ impl RowBuilder<'_> {
     /// forces a new name on a changed one, so the name alone says little.
     fn add_content_remarks(&self, change: &Change, edits: &mut Vec<EditLine>) {
         let mask = self.writer.mask;
-        let all = self.reviewed.review.replaced_contents.iter();
+        let all = self.replaced_contents.iter();
         for replaced in
             all.filter(|it| change.object == Object::Service && it.service == change.name)
         {
@@ -342,7 +357,7 @@ impl RowBuilder<'_> {
 
     /// Describes the new content of a config that keeps its name by its lines, instead of its size.
     fn add_edit_in_place(&self, change: &Change, edits: &mut Vec<EditLine>) {
-        let edit = self.reviewed.review.config_edits.get(&change.name);
+        let edit = self.config_edits.get(&change.name);
         let Some(edit) = edit.filter(|_| change.object == Object::Config) else { return };
         for line in edits.iter_mut().filter(|it| it.key == "content") {
             let remarks = std::mem::take(&mut line.remarks);
@@ -366,7 +381,7 @@ impl RowBuilder<'_> {
             _ if change.is_unread() && change.fields.len() == 1 => false,
             // Docker rejects the old files, so the old spec is a guess, and can differ where nothing was edited. Trust
             // the files instead.
-            _ if review.old_specs == OldSpecs::FromValidParts && is_service => {
+            _ if review.old_specs() == OldSpecs::FromValidParts && is_service => {
                 change.key.as_ref().is_none_or(|it| self.writer.is_edited(it))
             }
             // A restart without a changed field, such as the next run of a job, is only news if the deploy succeeds.
@@ -411,10 +426,7 @@ impl RowBuilder<'_> {
             return vec!["all routes".to_owned()];
         }
         let mut affected = self.dependents.of(&change.name);
-        // A route that the deploy adds has no clients yet.
-        let added =
-            || self.reviewed.review.routes.iter().filter(|it| it.change == RouteEvent::Appears);
-        affected.routes.retain(|route| added().all(|it| it.address != *route));
+        affected.routes.retain(|route| !self.reviewed.review.adds_route(route));
         let callers = affected.callers.iter().map(|it| self.namespace().strip(it).to_owned());
         // A route to a path adds nothing if its whole host is named.
         let is_below_other = |route: &String| {
@@ -430,7 +442,7 @@ impl RowBuilder<'_> {
         let reported: Vec<_> = self
             .reviewed
             .review
-            .status_findings
+            .status_findings()
             .iter()
             .filter_map(|it| it.cause.removed_service())
             .collect();
@@ -446,7 +458,7 @@ impl RowBuilder<'_> {
     fn add_unshown_edits(&self, rows: &mut Vec<Row>) {
         let mask = self.writer.mask;
         let mut variables: IndexMap<&str, IndexSet<String>> = IndexMap::new();
-        for unshown in &self.reviewed.review.unshown_edits {
+        for unshown in self.reviewed.review.unshown_edits() {
             match &unshown.edit.keys[..] {
                 [section, service, ..]
                     if section == "services" && !unshown.variables.is_empty() =>

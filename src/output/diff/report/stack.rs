@@ -35,9 +35,11 @@ use crate::output::diff::{View, leftover_objects, words};
 use crate::output::plan::{UpdateChart, left_out, lost_managers, placement_table};
 use crate::output::table::ColumnTable;
 use crate::review::about::StackDescription;
-use crate::review::diff_review::{OldSideKind, RejectedComparison, ReviewedComparison};
+use crate::review::comparison::{RejectedComparison, ReviewedComparison};
+use crate::review::diff_review::OldSideKind;
 use crate::review::mask::mask_of;
 use crate::review::needs;
+use crate::review::objects::ExternalObjects;
 use crate::review::order::CaptionedLines;
 
 /// The gaps that could hide an effect of this very deploy. They only arise with a swarm, a registry or a deploy tool.
@@ -163,29 +165,32 @@ impl ComparedStack {
         let reader =
             if options.format == PlanFormat::Json { Reader::Program } else { Reader::Person };
         let mut document = DiffJson::of(reviewed, &mask, reader);
-        let label = review.label.clone().unwrap_or_else(|| reviewed.diff.name.to_owned());
+        let release_variables = review.release_variables();
+        let external_objects = review.external_objects();
 
         let mut stack = Self {
-            rows: rows::of_comparison(reviewed, &document, &mask, options),
+            rows: rows::of_comparison(reviewed, &document, &release_variables, &mask, options),
             problems: problems::of_comparison(reviewed, &document, &mask),
-            is_fixed: review.fixes_rejection,
-            fixed_error: review.fixed_error.clone(),
-            base_note: review.base_note.clone(),
-            needs: needs(reviewed, &mask),
-            all_gaps: review.not_checked.clone(),
+            is_fixed: review.fixes_rejection(),
+            fixed_error: review.fixed_error(),
+            base_note: review.base_note(),
+            needs: needs(reviewed, &external_objects, &mask),
+            all_gaps: review.not_checked().clone(),
             details: optional_sections(reviewed, options),
-            ..Self::new(about, label, StackState::Unchanged)
+            ..Self::new(about, review.label(), StackState::Unchanged)
         };
         if !options.view.shows_all() {
-            stack.remove_rows_of_needs(reviewed, &mask);
+            stack.remove_rows_of_needs(reviewed, &external_objects, &mask);
         }
         stack.add_gaps(reviewed);
         stack.add_notes(reviewed, &mask, options.view);
+        stack.possible_releases =
+            unedited::possible_releases(&stack.rows, &release_variables, reviewed, &mask);
         if stack.is_still_rejected() {
             stack.look_past_rejection(&EffectsIfAccepted::of(reviewed));
         }
         let verdict = settle(&mut stack);
-        stack.restore_placeholders(&review.stand_ins, &mask);
+        stack.restore_placeholders(review.stand_ins(), &mask);
         if options.format == PlanFormat::Html {
             stack.details.plan = PlanData::of(reviewed, &stack)?;
         }
@@ -220,8 +225,7 @@ impl ComparedStack {
         let shows_locations = options.view.shows_all();
         let writer = EditWriter { versions: written, sources, mask, shows_locations };
 
-        let mut problems: Vec<_> =
-            rejected.findings.iter().map(|it| Problem::of(it.masked(mask))).collect();
+        let mut problems: Vec<_> = rejected.findings.iter().cloned().map(Problem::of).collect();
         problems.extend(rejected.unexplained.iter().map(|(weight, error)| {
             let message = format!("Docker will reject the file: {error}");
             Problem::without_finding(*weight, message, problems::SEE_CHECK)
@@ -393,7 +397,12 @@ impl ComparedStack {
     }
 
     /// Removes the rows of the new external objects that "The deploy now needs" names.
-    fn remove_rows_of_needs(&mut self, reviewed: &ReviewedComparison, mask: &Mask) {
+    fn remove_rows_of_needs(
+        &mut self,
+        reviewed: &ReviewedComparison,
+        external_objects: &ExternalObjects,
+        mask: &Mask,
+    ) {
         self.rows.retain(|row| {
             let kind = match (row.effect.kind, row.kind) {
                 (EffectKind::New, ObjectKind::Network) => GapKind::ExternalNetworks,
@@ -401,7 +410,7 @@ impl ComparedStack {
                 (EffectKind::New, ObjectKind::Config) => GapKind::ExternalConfigs,
                 _ => return true,
             };
-            let object = reviewed.review.external_objects.get(&(kind, row.names[0].clone()));
+            let object = external_objects.get(&(kind, row.names[0].clone()));
             !object.is_some_and(|it| {
                 self.needs.has(kind, &shown_name(&it.name, reviewed, mask).into())
             })
@@ -440,7 +449,7 @@ impl ComparedStack {
     }
 
     fn add_gaps(&mut self, reviewed: &ReviewedComparison) {
-        let gaps = reviewed.review.not_checked.each();
+        let gaps = reviewed.review.not_checked().each();
         for (kind, gap) in gaps.filter(|(kind, _)| HIDING.contains(kind)) {
             self.hiding_gaps.add(kind, [gap.clone()]);
         }
@@ -477,20 +486,20 @@ impl ComparedStack {
             ));
         }
 
-        self.notes.extend(reviewed.review.revert_notes.clone());
+        self.notes.extend(reviewed.review.revert_notes());
 
         // Add the caveats: managers that are down, simulations that were skipped in a large swarm, findings that
         // comments ignore, and what is not known about images and placement.
         self.notes
             .extend(reviewed.plan.and_then(lost_managers).map(|it| format!("Note that {it}.")));
         self.notes.extend(reviewed.plan.and_then(left_out).map(|it| it + "."));
-        self.notes.extend(reviewed.review.asides.iter().map(|it| mask.redact(it)));
-        self.possible_releases = unedited::possible_releases(&self.rows, reviewed, mask);
+        self.notes.extend(reviewed.review.asides(reviewed.sources, mask));
+
         self.notes.extend(unedited::placement_caveat(&self.rows, reviewed).map(str::to_owned));
 
         // A deploy without changes can still restart tasks, as when a tag has a new image. That is true of every
         // commit, so it is left to `-v` for a Git revision, or if the change does not touch this stack.
-        if (!reviewed.review.compares_with_revision() && !reviewed.review.is_untouched)
+        if (!reviewed.review.compares_with_revision() && !reviewed.review.is_untouched())
             || view.shows_all()
         {
             self.notes.extend(restarts_without_change(reviewed).map(str::to_owned));
@@ -499,19 +508,24 @@ impl ComparedStack {
 }
 
 /// Returns the external objects and the variables that a deploy did not need before.
-fn needs(reviewed: &ReviewedComparison, mask: &Mask) -> NotChecked {
+fn needs(
+    reviewed: &ReviewedComparison,
+    external_objects: &ExternalObjects,
+    mask: &Mask,
+) -> NotChecked {
     let review = reviewed.review;
+    let new_variables = review.new_variables();
     let mut needs = NotChecked::default();
-    for (kind, gap) in review.not_checked.each().filter(|(kind, _)| needs::KINDS.contains(kind)) {
+    for (kind, gap) in review.not_checked().each().filter(|(kind, _)| needs::KINDS.contains(kind)) {
         let is_new =
-            matches!(&review.old_side, OldSideKind::Revision { gaps } if !gaps.has(kind, gap));
+            matches!(review.old_side(), OldSideKind::Revision { gaps } if !gaps.has(kind, gap));
         // A rotated secret keeps its key, and gets another name.
-        match review.external_objects.get(&(kind, gap.name.clone())) {
-            _ if review.is_untouched => {}
+        match external_objects.get(&(kind, gap.name.clone())) {
+            _ if review.is_untouched() => {}
             Some(object) if (is_new && !object.was_used) || object.is_newly_used => {
                 needs.add(kind, [shown_name(&object.name, reviewed, mask)]);
             }
-            None if review.new_variables.contains(&gap.name) => needs.add(kind, [&gap.name]),
+            None if new_variables.contains(gap.name.as_str()) => needs.add(kind, [&gap.name]),
             _ => {}
         }
     }
@@ -520,7 +534,7 @@ fn needs(reviewed: &ReviewedComparison, mask: &Mask) -> NotChecked {
 
 /// Returns the name of an external object as the stack file has it, masked.
 fn shown_name(name: &str, reviewed: &ReviewedComparison, mask: &Mask) -> String {
-    mask.redact(&reviewed.review.stand_ins.in_value(name))
+    mask.redact(&reviewed.review.stand_ins().in_value(name))
 }
 
 /// Says what a deploy without changes still restarts.
@@ -556,12 +570,12 @@ fn optional_sections(reviewed: &ReviewedComparison, options: ReportOptions) -> D
     let review = reviewed.review;
     let is_page = format == PlanFormat::Html;
 
-    let mut listings = review.order.listings.clone();
+    let mut listings = review.order().listings.clone();
     if view.placement || is_page {
         listings.extend(reviewed.remedy().iter().map(|it| format!("help: {it}").into()));
     }
     if view.unchanged || is_page {
-        let left = leftover_objects::groups(reviewed.diff, &review.swarm);
+        let left = leftover_objects::groups(reviewed.diff, review.swarm());
         let left = left.iter().map(|it| leftover_objects::sentence(it, true));
         listings.extend(captioned(leftover_objects::TITLE, left.collect()));
     }
@@ -573,17 +587,17 @@ fn optional_sections(reviewed: &ReviewedComparison, options: ReportOptions) -> D
     Details {
         timeline: update_chart(reviewed),
         listings,
-        has_steps: review.order.shows_steps
-            && review.order.listings.iter().any(|it| !it.lines.is_empty()),
+        has_steps: review.order().shows_steps
+            && review.order().listings.iter().any(|it| !it.lines.is_empty()),
         placement: plan
-            .map(|it| placement_table(it, &review.connections.entrances, &reviewed.broken())),
+            .map(|it| placement_table(it, &review.connections().entrances, &reviewed.broken())),
         plan: None,
     }
 }
 
 /// Returns the chart of the rolling updates, or `None` if there are none to draw.
 fn update_chart(reviewed: &ReviewedComparison) -> Option<UpdateChart> {
-    let entrances = &reviewed.review.connections.entrances;
+    let entrances = &reviewed.review.connections().entrances;
     let mut chart =
         reviewed.with_timeline(|plan, updates| UpdateChart::new(plan, entrances, updates))?;
     if reviewed.plan.is_none() {

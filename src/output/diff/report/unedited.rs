@@ -1,5 +1,7 @@
 //! What a deploy does, or might do, that a comparison of its files cannot show.
 
+use std::collections::BTreeSet;
+
 use indexmap::IndexSet;
 use swarm_plan_core::plan::diff::{Change, Outcome};
 use swarm_plan_core::swarm::spec::Mode;
@@ -13,15 +15,21 @@ use crate::output::diff::report::rows::Row;
 use crate::output::diff::report::stack::ComparedStack;
 use crate::output::diff::report::subject::ObjectKind;
 use crate::output::diff::{View, words};
-use crate::review::diff_review::{OldSpecs, ReviewedComparison};
+use crate::review::comparison::ReviewedComparison;
+use crate::review::diff_review::OldSpecs;
 use crate::review::text::join_at_most;
 
 /// The most services, and the most variables, that a caveat names.
 const MAX_NAMES: usize = 3;
 
 /// Adds the services that restart because they use the commit or the clock to the `rows` of a changed stack.
-pub(super) fn add_fresh_restarts(rows: &mut Vec<Row>, reviewed: &ReviewedComparison, mask: &Mask) {
-    for variable in &reviewed.review.release_variables {
+pub(super) fn add_fresh_restarts(
+    rows: &mut Vec<Row>,
+    variables: &BTreeSet<ReleaseVariable>,
+    reviewed: &ReviewedComparison,
+    mask: &Mask,
+) {
+    for variable in variables {
         let Some(fresh) = variable.fresh else { continue };
         if !adds_restart(variable, rows, reviewed) {
             continue;
@@ -50,11 +58,11 @@ pub(super) fn add_fresh_restarts(rows: &mut Vec<Row>, reviewed: &ReviewedCompari
 /// Returns the variables whose new value would restart a service that the `rows` leave running. Their texts are masked.
 pub(super) fn possible_releases(
     rows: &[Row],
+    variables: &BTreeSet<ReleaseVariable>,
     reviewed: &ReviewedComparison,
     mask: &Mask,
 ) -> Vec<ReleaseVariable> {
-    let variables = reviewed.review.release_variables.iter();
-    let restarting = variables.filter(|it| adds_restart(it, rows, reviewed));
+    let restarting = variables.iter().filter(|it| adds_restart(it, rows, reviewed));
     restarting
         .map(|it| ReleaseVariable {
             name: mask.redact(&it.name),
@@ -140,7 +148,7 @@ fn adds_restart(variable: &ReleaseVariable, rows: &[Row], reviewed: &ReviewedCom
     };
 
     has_tasks
-        && (!rows.is_empty() || reviewed.review.has_mounted_edit)
+        && (!rows.is_empty() || reviewed.review.has_mounted_edit())
         && !reviewed.might_be_rejected()
         && rows.iter().filter(|it| it.is_of_service(&variable.service)).all(may_keep_tasks)
 }
@@ -172,7 +180,7 @@ pub(super) fn placement_caveat(
     };
 
     // If Docker rejects the old files, the specs can differ where nothing was edited.
-    let has_reliable_specs = reviewed.review.old_specs == OldSpecs::Exact;
+    let has_reliable_specs = reviewed.review.old_specs() == OldSpecs::Exact;
     let may_add_requirement = |row: &Row| {
         row.effect.kind == EffectKind::Created
             || row.edits.iter().any(|it| it.key.starts_with("deploy"))
@@ -182,7 +190,7 @@ pub(super) fn placement_caveat(
     }
 
     let lacks_nodes = reviewed.plan.is_none()
-        && reviewed.review.not_checked.each().any(|(kind, _)| kind == GapKind::Placement);
+        && reviewed.review.not_checked().each().any(|(kind, _)| kind == GapKind::Placement);
     (lacks_nodes && !reviewed.might_be_rejected() && reviewed.diff.changes().any(adds_requirement))
         .then_some("Not checked: placement on your nodes (use --nodes or --live).")
 }
