@@ -258,7 +258,7 @@ fn rules_with_spelling_suggestions_are_listed_in_guessing() {
         .filter(|finding| finding.help_text().is_some_and(|help| help.contains("did you mean")));
     let silent: BTreeSet<_> =
         guesses.map(|it| it.rule).filter(|it| !testing::GUESSING.contains(it)).collect();
-    assert!(silent.is_empty(), "set `suggests_spelling` in the `RULE` of: {silent:?}");
+    assert!(silent.is_empty(), "add the tag `SuggestsSpelling` to the `RULE` of: {silent:?}");
 }
 
 fn words(diagnostics: &[Finding]) -> Vec<(&'static str, String)> {

@@ -3,6 +3,7 @@
 use serde::{Serialize, Serializer};
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::rule::RuleTag;
 
 use crate::review::reported_finding::ReportedFinding;
 
@@ -33,7 +34,7 @@ impl StatusFindingJson {
     /// Converts the errors and warnings among some findings.
     pub(super) fn all<'a>(findings: impl Iterator<Item = &'a ReportedFinding>) -> Vec<Self> {
         let listed = findings.filter(|it| {
-            it.severity >= Severity::Warning || rules::definition(it.rule).is_always_shown
+            it.severity >= Severity::Warning || rules::definition(it.rule).has(RuleTag::AlwaysShown)
         });
         listed.map(Self::from).collect()
     }

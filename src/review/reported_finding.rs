@@ -8,7 +8,7 @@ use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::framework::duplicates::CopyKeys;
 use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::framework::identity::FindingIdentity;
-use swarm_plan_lint::rules::framework::rule::{Check, FailureScope, Group};
+use swarm_plan_lint::rules::framework::rule::{Check, FailureScope, Group, RuleTag};
 
 use crate::review::finding_names::OwnNames;
 use crate::review::stable_hash;
@@ -75,7 +75,7 @@ impl ReportedFinding {
             rules::has_check(self.rule, |it| matches!(it, Check::Cluster(_) | Check::Placement(_)))
         };
         let checks_change = || rules::has_check(self.rule, |it| matches!(it, Check::Change(_)));
-        rules::definition(self.rule).is_in_plan || (checks_nodes() && !checks_change())
+        rules::definition(self.rule).has(RuleTag::InPlan) || (checks_nodes() && !checks_change())
     }
 
     /// Returns the problem in a few words, for a cell of a table.

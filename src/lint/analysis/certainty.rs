@@ -18,7 +18,7 @@ use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Safety, Severity};
 use crate::rules::framework::finding::{Finding, FindingOrigin};
-use crate::rules::framework::rule::{Absence, FailureScope, Group, Rule};
+use crate::rules::framework::rule::{Absence, FailureScope, Group, Rule, RuleTag};
 use crate::rules::framework::suppression::Directive;
 
 /// The parts of one stack that are unknown or assumed.
@@ -137,8 +137,8 @@ impl<'a> Uncertainty<'a> {
         }
 
         (self.stack.context.nodes.are_for_development()
-            && rules::definition(finding.rule).needs_visitors)
-            .then_some(Assumption::Reachable)
+            && rules::definition(finding.rule).has(RuleTag::NeedsVisitors))
+        .then_some(Assumption::Reachable)
     }
 
     /// Returns what an error assumes about a deploy that might give Docker other input.

@@ -14,7 +14,7 @@ use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::found::Unlisted;
-use crate::rules::framework::rule::{ChangeRole, FailureScope, Group, Impact, Rule};
+use crate::rules::framework::rule::{ChangeRole, FailureScope, Group, Impact, Rule, RuleTag};
 use crate::rules::framework::suppression::Silenced;
 
 /// The result of `judge` for one deploy. Each command shows a part of it.
@@ -470,7 +470,7 @@ impl Finding {
         let is_of_placement =
             rules::lookup(self.rule).is_some_and(|it| it.group == Group::Placement);
         self.stops == FailureScope::Tasks
-            && (is_of_placement || rules::definition(self.rule).is_in_plan)
+            && (is_of_placement || rules::definition(self.rule).has(RuleTag::InPlan))
     }
 
     /// Whether it can keep a deploy from getting `✓`.

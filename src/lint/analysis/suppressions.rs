@@ -14,7 +14,7 @@ use crate::rules;
 use crate::rules::framework::acceptance;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, FindingOrigin};
-use crate::rules::framework::rule::{Rule, Subjects};
+use crate::rules::framework::rule::{Rule, RuleTag, Subjects};
 use crate::rules::framework::suppression::{self, Directive, Silenced, SuppressionUsage};
 
 /// Returns the suppression comments in all stack files and env files, with former rule IDs replaced
@@ -178,8 +178,10 @@ fn why_unused(id: &str, is_uncertain: bool, prepared: &PreparedDeploy) -> Suppre
 fn has_run(rule: &Rule, PreparedDeploy { stack, context, .. }: &PreparedDeploy) -> bool {
     let needs = |subjects| rule.check.subjects().intersects(subjects);
     let lacks_inventory = || needs(Subjects::CLUSTER) && context.inventory().known().is_none();
-    let lacks_images =
-        || rule.needs_registry && stack.services.iter().any(|it| stack.images.facts(it).is_none());
+    let lacks_images = || {
+        rule.has(RuleTag::NeedsRegistry)
+            && stack.services.iter().any(|it| stack.images.facts(it).is_none())
+    };
     let is_disabled = context.request.levels.disables(rule);
     !(is_disabled || needs(Subjects::CHANGES) || lacks_inventory() || lacks_images())
 }

@@ -1,6 +1,6 @@
 //! Lists the rules whose findings are grouped or kept apart in the output.
 
-use crate::rules::framework::rule::Grouping;
+use crate::rules::framework::rule::{Grouping, RuleTag};
 use crate::rules::list::BUILT_IN;
 
 /// The IDs of the rules that have a property, followed by any others.
@@ -34,4 +34,4 @@ pub const ONE_CAUSE: &[&str] = ids_with!(|rule| matches!(rule.grouping, Grouping
 
 /// Rules that can suggest a spelling. Their findings are not grouped, because each suggestion is
 /// different.
-pub const GUESSING: &[&str] = ids_with!(|rule| rule.suggests_spelling, "settings");
+pub const GUESSING: &[&str] = ids_with!(|rule| rule.has(RuleTag::SuggestsSpelling), "settings");

@@ -13,7 +13,7 @@ use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::RuleTopic;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::Finding;
-use swarm_plan_lint::rules::framework::rule::FailureScope;
+use swarm_plan_lint::rules::framework::rule::{FailureScope, RuleTag};
 
 use crate::change::existing_failures::{
     ExistingOutage, accepts_new_failure, has_only_old_failures, is_new_reason_to_fail,
@@ -229,8 +229,8 @@ impl<'o> Scale<'o> {
             candidates.iter().map(|it| std::ptr::from_ref(it.finding)).collect();
         for finding in &outcome.report.findings {
             let is_listed = listed.contains(&std::ptr::from_ref(finding));
-            let is_shown =
-                finding.severity >= self.least || rules::definition(finding.rule).is_always_shown;
+            let is_shown = finding.severity >= self.least
+                || rules::definition(finding.rule).has(RuleTag::AlwaysShown);
             if finding.is_new() && is_shown && !is_listed {
                 candidates.push(StatusFinding::without_effect(finding));
             }

@@ -47,7 +47,9 @@ use crate::behavior::message_format::{
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    Check, Group, Rule, RuleContext, RuleImpact, RuleTag, StackOnCluster,
+};
 use crate::rules::placement::placing::nodes_matching_constraints;
 use crate::rules::shared::engines::{
     complete_tables_assumption, describe_node_engine, nodes_with_engine_version,
@@ -60,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
     check: Check::Several(&[Check::Service(check), Check::Placement(check_removed)]),
-    suggests_spelling: true,
+    tags: &[RuleTag::SuggestsSpelling],
     ..Rule::DEFAULT
 };
 

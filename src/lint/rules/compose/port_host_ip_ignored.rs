@@ -45,7 +45,7 @@ use crate::behavior::message_format::backticked;
 use crate::rules::advice::{SuggestedAction, USE_FIREWALL, keep_port_for_daemon};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleContext, RuleImpact, RuleTag};
 
 pub(crate) const RULE: Rule = Rule {
     id: "port-host-ip-ignored",
@@ -56,7 +56,7 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Problem(check),
     mark: Mark::Unnecessary,
     can_be_info: true,
-    needs_visitors: true,
+    tags: &[RuleTag::NeedsVisitors],
     ..Rule::DEFAULT
 };
 

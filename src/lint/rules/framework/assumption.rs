@@ -5,7 +5,7 @@ use swarm_plan_core::stack::nodes::HoldsOnNodes;
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, FindingOrigin};
-use crate::rules::framework::rule::{ChangeRole, FailureScope, Group, Rule};
+use crate::rules::framework::rule::{ChangeRole, FailureScope, Group, Rule, RuleTag};
 
 /// Something that a finding rests on, and that the files do not prove.
 ///
@@ -100,7 +100,7 @@ impl Assumption {
                 let can_be_repaired = finding.severity == Severity::Error
                     && finding.origin != FindingOrigin::Change
                     && rule.group != Group::Secrets
-                    && !rule.needs_visitors;
+                    && !rule.has(RuleTag::NeedsVisitors);
                 (!rule.reports_absence() && !can_be_repaired).then_some(Severity::Warning)
             }
             _ => Some(Severity::Warning),
@@ -227,7 +227,7 @@ pub fn decide(
     let usual_stops =
         if finding.severity < usual_level { FailureScope::Nothing } else { impact.stops() };
     let stops = finding.stated_stops.unwrap_or(usual_stops);
-    if rule.is_some_and(|it| it.has_certain_warnings) {
+    if rule.is_some_and(|it| it.has(RuleTag::HasCertainWarnings)) {
         usual_level = finding.severity;
     }
     finding.stops = stops;

@@ -48,8 +48,9 @@ use crate::behavior::services::{command_line, known_env_value, parsed_image_refe
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::{CostRole, Help};
-use crate::rules::framework::rule::FailureScope;
-use crate::rules::framework::rule::{Check, Group, Mark, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{
+    Check, FailureScope, Group, Mark, Rule, RuleContext, RuleImpact, RuleTag,
+};
 use crate::rules::shared::built::is_built;
 use crate::rules::shared::minio::OldDrive;
 
@@ -62,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Service(check),
     mark: Mark::Deprecated,
     can_be_info: true,
-    needs_registry: true,
+    tags: &[RuleTag::NeedsRegistry],
     in_table: Some("the image was withdrawn"),
     ..Rule::DEFAULT
 };

@@ -50,7 +50,7 @@ use crate::behavior::services::parsed_image_reference;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-not-found",
@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
-    needs_registry: true,
+    tags: &[RuleTag::NeedsRegistry],
     ..Rule::DEFAULT
 };
 

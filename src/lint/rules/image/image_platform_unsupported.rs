@@ -65,7 +65,9 @@ use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    Check, Group, Rule, RuleContext, RuleImpact, RuleTag, StackOnCluster,
+};
 use crate::rules::placement::placing::nodes_matching_constraints;
 
 pub(crate) const RULE: Rule = Rule {
@@ -75,7 +77,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
     check: Check::Placement(check),
-    needs_registry: true,
+    tags: &[RuleTag::NeedsRegistry],
     ..Rule::DEFAULT
 };
 

@@ -38,7 +38,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::behavior::message_format::backticked;
 use crate::behavior::services::parsed_image_reference;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact, RuleTag};
 
 /// Registries whose images are usually public.
 pub(super) const PUBLIC: &[&str] = &[
@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
     preset: Preset::All,
     check: Check::Service(check),
     covered_by: &[super::registry_login_not_forwarded::RULE.id],
-    needs_registry: true,
+    tags: &[RuleTag::NeedsRegistry],
     ..Rule::DEFAULT
 };
 

@@ -48,7 +48,7 @@ use crate::behavior::message_format::backticked;
 use crate::behavior::services::parsed_image_reference;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 use crate::rules::image::registry_login_needed::PUBLIC;
 
 pub(crate) const RULE: Rule = Rule {
@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
     can_be_info: true,
-    needs_registry: true,
+    tags: &[RuleTag::NeedsRegistry],
     ..Rule::DEFAULT
 };
 

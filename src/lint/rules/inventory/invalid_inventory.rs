@@ -32,7 +32,7 @@ use swarm_plan_core::source::Sources;
 use crate::behavior::message_format::{backticked, backticked_sorted_list, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 
 pub const RULE: Rule = Rule {
     id: "invalid-inventory",
@@ -41,7 +41,7 @@ pub const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::Breaks,
     check: Check::Inventory(check),
-    suggests_spelling: true,
+    tags: &[RuleTag::SuggestsSpelling],
     ..Rule::DEFAULT
 };
 

@@ -43,7 +43,7 @@ use crate::behavior::calls::config::{ProxyConfigFile, config_files};
 use crate::behavior::services::{known_env_value, published_port_location};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 
 pub(crate) const RULE: Rule = Rule {
     id: "caddy-admin-published",
@@ -53,7 +53,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Exposes,
     check: Check::Service(check),
     can_be_info: true,
-    needs_visitors: true,
+    tags: &[RuleTag::NeedsVisitors],
     ..Rule::DEFAULT
 };
 

@@ -53,7 +53,7 @@ use crate::behavior::services::{
 };
 use crate::rules::advice::{SuggestedAction, keep_port_for_daemon};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 
 pub(crate) const RULE: Rule = Rule {
     id: "database-port-published",
@@ -67,7 +67,7 @@ pub(crate) const RULE: Rule = Rule {
         crate::rules::security::database_without_password::RULE.id,
     ],
     can_be_info: true,
-    needs_visitors: true,
+    tags: &[RuleTag::NeedsVisitors],
     ..Rule::DEFAULT
 };
 

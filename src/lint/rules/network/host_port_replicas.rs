@@ -48,7 +48,7 @@ use crate::behavior::services::{has_one_node, host_port, known_replica_count};
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-port-replicas",
@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
-    is_in_plan: true,
+    tags: &[RuleTag::InPlan],
     ..Rule::DEFAULT
 };
 

@@ -54,7 +54,7 @@
 
 use crate::behavior::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact, RuleTag};
 use crate::rules::shared::traefik::report;
 
 pub(crate) const RULE: Rule = Rule {
@@ -64,6 +64,6 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
     check: Check::Stack(|stack, context| report(FaultTopic::File, stack, context)),
-    suggests_spelling: true,
+    tags: &[RuleTag::SuggestsSpelling],
     ..Rule::DEFAULT
 };

@@ -45,7 +45,7 @@
 
 use crate::behavior::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact, RuleTag};
 use crate::rules::shared::traefik::report;
 
 pub(crate) const RULE: Rule = Rule {
@@ -55,6 +55,6 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::Breaks,
     check: Check::Stack(|stack, context| report(FaultTopic::Label, stack, context)),
-    suggests_spelling: true,
+    tags: &[RuleTag::SuggestsSpelling],
     ..Rule::DEFAULT
 };

@@ -59,7 +59,7 @@
 //! Measured with Traefik 2.11.2 and 3.7.1.
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact, RuleTag};
 use crate::rules::shared::traefik::unconfirmed::report;
 
 pub(crate) const RULE: Rule = Rule {
@@ -69,6 +69,6 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Change(|diff, deployment, context| report(diff, deployment.stack, context)),
-    suggests_spelling: true,
+    tags: &[RuleTag::SuggestsSpelling],
     ..Rule::DEFAULT
 };

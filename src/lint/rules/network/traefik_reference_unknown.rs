@@ -52,7 +52,7 @@
 
 use crate::behavior::traefik::FaultTopic;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleImpact, RuleTag};
 use crate::rules::shared::traefik::report;
 
 pub(crate) const RULE: Rule = Rule {
@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Stack(|stack, context| report(FaultTopic::Reference, stack, context)),
-    suggests_spelling: true,
+    tags: &[RuleTag::SuggestsSpelling],
     absence: Absence::Specific,
     can_rise_to: Some(Severity::Error),
     ..Rule::DEFAULT

@@ -49,7 +49,9 @@ use swarm_plan_core::stack::Service;
 
 use crate::behavior::message_format::{backticked, closest_spelling, did_you_mean_help};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    Check, Group, Rule, RuleContext, RuleImpact, RuleTag, StackOnCluster,
+};
 use crate::rules::placement::placing::{
     Obstacle, is_blocked_by, missing_generic_resources, nodes_matching_constraints,
 };
@@ -61,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
     check: Check::Placement(check),
-    suggests_spelling: true,
+    tags: &[RuleTag::SuggestsSpelling],
     ..Rule::DEFAULT
 };
 

@@ -44,15 +44,16 @@
 use swarm_plan_core::plan::Cause;
 use swarm_plan_core::rollout::DeadEndKind;
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::Service;
-use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::field::FieldValue;
+use swarm_plan_core::stack::{Service, Stack};
 
 use crate::behavior::services::{backticked_name, known_replica_count, start_first_setting};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    Check, Group, Rule, RuleContext, RuleImpact, RuleTag, StackOnCluster,
+};
 use crate::rules::placement::updating::report_blocked;
 
 pub(crate) const RULE: Rule = Rule {
@@ -62,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::of(Cause::NextUpdateStuck),
     impact: RuleImpact::StopsTasks,
     check: Check::Several(&[Check::Cluster(check), Check::Service(check_on_assumed_nodes)]),
-    is_in_plan: true,
+    tags: &[RuleTag::InPlan],
     ..Rule::DEFAULT
 };
 

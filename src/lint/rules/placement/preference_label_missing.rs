@@ -49,7 +49,9 @@ use swarm_plan_core::stack::field::known_items;
 use crate::behavior::message_format::{backticked, did_you_mean};
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    Check, Group, Rule, RuleContext, RuleImpact, RuleTag, StackOnCluster,
+};
 use crate::rules::placement::placing::label_in_other_case;
 
 pub(crate) const RULE: Rule = Rule {
@@ -60,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Minor,
     check: Check::Placement(check),
     covered_by: &[super::preference_ignored::RULE.id],
-    suggests_spelling: true,
+    tags: &[RuleTag::SuggestsSpelling],
     in_table: Some("its preference has no effect"),
     ..Rule::DEFAULT
 };

@@ -47,7 +47,9 @@ use crate::behavior::services::{image_basename, recognized_image};
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{
+    Absence, Check, Group, Rule, RuleContext, RuleImpact, RuleTag,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "misspelt-host",
@@ -61,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
         super::nginx_upstream_unresolved::RULE.id,
     ],
     can_be_info: true,
-    suggests_spelling: true,
+    tags: &[RuleTag::SuggestsSpelling],
     absence: Absence::Specific,
     ..Rule::DEFAULT
 };

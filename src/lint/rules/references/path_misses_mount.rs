@@ -54,7 +54,7 @@ use crate::behavior::unmounted_paths::UnmountedPath;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{
-    Absence, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+    Absence, Check, Group, Rule, RuleContext, RuleImpact, RuleTag, StackOnCluster,
 };
 use crate::rules::shared::built::is_built;
 use crate::rules::shared::data::data_mounts;
@@ -66,7 +66,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Several(&[Check::Service(check), Check::Change(check_change)]),
-    cuts_service_off: true,
+    tags: &[RuleTag::CutsServiceOff],
     covered_by: &[super::secret_file_path_mismatch::RULE.id],
     absence: Absence::Specific,
     ..Rule::DEFAULT

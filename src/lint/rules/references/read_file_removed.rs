@@ -79,7 +79,9 @@ use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    Check, Group, Rule, RuleContext, RuleImpact, RuleTag, StackOnCluster,
+};
 use crate::rules::shared::named_files::{SECRETS, is_shared, missing_files, settings_with};
 
 pub(crate) const RULE: Rule = Rule {
@@ -89,7 +91,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Change(check),
-    cuts_service_off: true,
+    tags: &[RuleTag::CutsServiceOff],
     ..Rule::DEFAULT
 };
 

@@ -46,7 +46,9 @@ use crate::behavior::message_format::{backticked, closest_spelling, did_you_mean
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{
+    Absence, Check, Group, Rule, RuleContext, RuleImpact, RuleTag,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "tasks-of-no-service",
@@ -59,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
         super::called_service_removed::RULE.id,
         super::nginx_upstream_unresolved::RULE.id,
     ],
-    suggests_spelling: true,
+    tags: &[RuleTag::SuggestsSpelling],
     absence: Absence::Specific,
     ..Rule::DEFAULT
 };

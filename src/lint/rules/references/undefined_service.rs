@@ -40,7 +40,9 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::behavior::message_format::{backticked, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Absence, Check, Group, Preset, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{
+    Absence, Check, Group, Preset, Rule, RuleContext, RuleImpact, RuleTag,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "undefined-service",
@@ -50,7 +52,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Minor,
     preset: Preset::Pedantic,
     check: Check::Service(check),
-    suggests_spelling: true,
+    tags: &[RuleTag::SuggestsSpelling],
     absence: Absence::Specific,
     ..Rule::DEFAULT
 };

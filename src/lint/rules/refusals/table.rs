@@ -4,7 +4,9 @@ use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::Group::{Compose, References, Swarm, Variables, Yaml};
-use crate::rules::framework::rule::{Absence, Check, Group, Grouping, Mark, Rule, RuleImpact};
+use crate::rules::framework::rule::{
+    Absence, Check, Group, Grouping, Mark, Rule, RuleImpact, RuleTag,
+};
 use crate::rules::refusals::{check, created, descriptor};
 
 pub(crate) const COMMAND_SYNTAX: Rule =
@@ -14,7 +16,7 @@ pub(crate) const COMPOSE_ONLY_KEY: Rule =
         .marking_unnecessary();
 pub(crate) const CONFIG_EMPTY: Rule = refusal("config-empty", Swarm, "file of a config is empty");
 pub(crate) const CONFIG_TOO_LARGE: Rule = Rule {
-    has_certain_warnings: true,
+    tags: &[RuleTag::HasCertainWarnings],
     ..refusal("config-too-large", Swarm, "file of a config is too large")
 };
 pub(crate) const DEPENDS_ON_LONG_FORM: Rule =
@@ -210,7 +212,8 @@ impl Rule {
     }
 
     const fn suggesting_spelling(mut self) -> Self {
-        self.suggests_spelling = true;
+        assert!(self.tags.is_empty(), "list all tags of the rule in `tags`");
+        self.tags = &[RuleTag::SuggestsSpelling];
         self
     }
 
@@ -224,7 +227,8 @@ impl Finding {
     /// Whether Docker refuses the deploy for it. That doesn't hold for a warning that the settings made an error.
     #[doc(hidden)]
     pub fn is_refusal(&self) -> bool {
-        let can_be_raised = || rules::lookup(self.rule).is_some_and(|it| it.has_certain_warnings);
+        let can_be_raised =
+            || rules::lookup(self.rule).is_some_and(|it| it.has(RuleTag::HasCertainWarnings));
         rules::is_refusal(self.rule, self.severity) && (self.is_certain || !can_be_raised())
     }
 }

@@ -41,7 +41,7 @@ use crate::behavior::calls::CallSource;
 use crate::behavior::listening::published_targets;
 use crate::behavior::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact, RuleTag};
 
 pub(crate) const RULE: Rule = Rule {
     id: "healthcheck-port-mismatch",
@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Minor,
     preset: Preset::All,
     check: Check::Service(check),
-    needs_registry: true,
+    tags: &[RuleTag::NeedsRegistry],
     ..Rule::DEFAULT
 };
 

@@ -47,7 +47,7 @@ use crate::behavior::message_format::backticked;
 use crate::behavior::services::{command_line, resolved_image_text, service_report_location};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 use crate::rules::shared::health::HealthCommand;
 
 pub(crate) const RULE: Rule = Rule {
@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
-    needs_registry: true,
+    tags: &[RuleTag::NeedsRegistry],
     ..Rule::DEFAULT
 };
 

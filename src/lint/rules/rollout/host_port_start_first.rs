@@ -50,7 +50,7 @@ use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 
 pub(crate) const RULE: Rule = Rule {
     id: "host-port-start-first",
@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
     check: Check::Service(check),
-    is_in_plan: true,
+    tags: &[RuleTag::InPlan],
     in_table: Some("cannot finish: its port is in use"),
     ..Rule::DEFAULT
 };

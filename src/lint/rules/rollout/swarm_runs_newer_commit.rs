@@ -101,7 +101,9 @@ use crate::behavior::message_format::backticked_short_list;
 use crate::behavior::revert::NoRevert;
 use crate::behavior::services::services_key_span;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    Check, Group, Rule, RuleContext, RuleImpact, RuleTag, StackOnCluster,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "swarm-runs-newer-commit",
@@ -111,7 +113,7 @@ pub(crate) const RULE: Rule = Rule {
     can_rise_to: Some(Severity::Warning),
     impact: RuleImpact::Minor,
     check: Check::Change(check),
-    is_always_shown: true,
+    tags: &[RuleTag::AlwaysShown],
     ..Rule::DEFAULT
 };
 

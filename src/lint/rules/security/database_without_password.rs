@@ -60,7 +60,7 @@ use crate::behavior::services::{
 use crate::rules::advice::{SuggestedAction, keep_port_for_daemon};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 use crate::rules::shared::built::unmodified_image_assumption;
 
 pub(crate) const RULE: Rule = Rule {
@@ -71,7 +71,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Exposes,
     check: Check::Service(check),
     can_be_info: true,
-    needs_visitors: true,
+    tags: &[RuleTag::NeedsVisitors],
     ..Rule::DEFAULT
 };
 

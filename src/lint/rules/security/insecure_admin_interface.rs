@@ -67,7 +67,7 @@ use crate::behavior::traefik::{
 use crate::rules::advice::{SuggestedAction, keep_port_for_daemon};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{CostRole, Finding, Help};
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 use crate::rules::secrets::access_keys;
 use crate::rules::security::routed_without_login::{has_no_login, may_be_protected};
 use crate::rules::shared::start::default_arguments_step;
@@ -123,7 +123,7 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Several(&[Check::Service(check), Check::Service(check_published_page)]),
     can_be_info: true,
     can_rise_to: Some(Severity::Error),
-    needs_visitors: true,
+    tags: &[RuleTag::NeedsVisitors],
     ..Rule::DEFAULT
 };
 

@@ -68,7 +68,7 @@ use crate::behavior::traefik::{
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{
-    Absence, Check, Group, Grouping, Rule, RuleContext, RuleImpact,
+    Absence, Check, Group, Grouping, Rule, RuleContext, RuleImpact, RuleTag,
 };
 
 pub(crate) const RULE: Rule = Rule {
@@ -81,7 +81,7 @@ pub(crate) const RULE: Rule = Rule {
     grouping: Grouping::OneRemedy,
     can_rise_to: Some(Severity::Warning),
     absence: Absence::Specific,
-    needs_visitors: true,
+    tags: &[RuleTag::NeedsVisitors],
     ..Rule::DEFAULT
 };
 

@@ -35,7 +35,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::behavior::services::{backticked_name, service_report_location};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact, RuleTag};
 use crate::rules::shared::socket::user_with_socket_group;
 
 pub(crate) const RULE: Rule = Rule {
@@ -46,7 +46,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Exposes,
     preset: Preset::Pedantic,
     check: Check::Service(check),
-    needs_registry: true,
+    tags: &[RuleTag::NeedsRegistry],
     ..Rule::DEFAULT
 };
 

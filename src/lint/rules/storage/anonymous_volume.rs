@@ -55,7 +55,9 @@ use crate::rules::advice::{SuggestedAction, mount_volume_at};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{ChangeRole, Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{
+    ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, RuleTag,
+};
 use crate::rules::shared::data::{is_data_directory, is_scratch};
 use crate::rules::storage::windows_path::may_be_for_windows;
 
@@ -68,7 +70,7 @@ pub(crate) const RULE: Rule = Rule {
     check: Check::Several(&[Check::Service(check), Check::Service(check_image)]),
     covered_by: &[crate::rules::refusals::DUPLICATE_MOUNT_TARGET.id],
     can_be_info: true,
-    needs_registry: true,
+    tags: &[RuleTag::NeedsRegistry],
     in_change: ChangeRole::EachRestart,
     in_table: Some("a restart empties its volume"),
     ..Rule::DEFAULT

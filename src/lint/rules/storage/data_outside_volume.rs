@@ -67,7 +67,7 @@ use crate::rules::advice::{SuggestedAction, mount_volume_at};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{
-    Absence, ChangeRole, Check, Group, Rule, RuleContext, RuleImpact,
+    Absence, ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, RuleTag,
 };
 use crate::rules::image::image_data_path_moved;
 
@@ -81,7 +81,7 @@ pub(crate) const RULE: Rule = Rule {
     covered_by: &[image_data_path_moved::RULE.id],
     absence: Absence::Common,
     can_be_info: true,
-    needs_registry: true,
+    tags: &[RuleTag::NeedsRegistry],
     in_change: ChangeRole::EachRestart,
     in_table: Some("a restart loses its data"),
     ..Rule::DEFAULT

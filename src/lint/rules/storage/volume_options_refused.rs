@@ -48,7 +48,7 @@ use swarm_plan_core::stack::{Stack, Volume};
 use crate::behavior::message_format::{backticked, did_you_mean};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 
 pub(crate) const RULE: Rule = Rule {
     id: "volume-options-refused",
@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::StopsTasks,
     check: Check::Stack(check),
     covered_by: &[super::nfs_volume_options::RULE.id],
-    suggests_spelling: true,
+    tags: &[RuleTag::SuggestsSpelling],
     ..Rule::DEFAULT
 };
 

@@ -30,7 +30,7 @@ use crate::behavior::message_format::{backticked, did_you_mean_help, spelling_fi
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 use crate::rules::framework::suppression::{Directive, SuppressionUsage};
 
 pub(crate) const RULE: Rule = Rule {
@@ -40,7 +40,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Minor,
     check: Check::Suppression(check),
-    suggests_spelling: true,
+    tags: &[RuleTag::SuggestsSpelling],
     ..Rule::DEFAULT
 };
 

@@ -48,7 +48,9 @@ use crate::deploy_tools::command::SwarmSelection;
 use crate::rules::advice::{SuggestedAction, remove_service};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    Check, Group, Rule, RuleContext, RuleImpact, RuleTag, StackOnCluster,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "service-mode-changed",
@@ -57,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::of(Cause::Refused),
     impact: RuleImpact::StopsDeploy,
     check: Check::Several(&[Check::Cluster(listed), Check::Change(check)]),
-    is_in_plan: true,
+    tags: &[RuleTag::InPlan],
     ..Rule::DEFAULT
 };
 

@@ -51,7 +51,7 @@ use crate::behavior::files::as_typed;
 use crate::behavior::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 use crate::rules::variables::variable_not_passed::decisive_use;
 
 pub(crate) const RULE: Rule = Rule {
@@ -61,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Stack(check),
-    loses_variable: true,
+    tags: &[RuleTag::LosesVariable],
     ..Rule::DEFAULT
 };
 

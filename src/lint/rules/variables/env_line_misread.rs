@@ -57,7 +57,7 @@ use crate::behavior::message_format::backticked;
 use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::diagnostic::{Edit, Severity};
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 
 pub(crate) const RULE: Rule = Rule {
     id: "env-line-misread",
@@ -66,7 +66,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Stack(check),
-    loses_variable: true,
+    tags: &[RuleTag::LosesVariable],
     can_be_info: true,
     ..Rule::DEFAULT
 };

@@ -57,7 +57,9 @@ use crate::behavior::message_format::{
 use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity};
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{
+    Check, Group, Grouping, Rule, RuleContext, RuleImpact, RuleTag,
+};
 use crate::rules::shared::dollars::is_meant_for_container;
 
 pub(crate) const RULE: Rule = Rule {
@@ -68,7 +70,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::StopsDeploy,
     check: Check::Stack(check),
     grouping: Grouping::OneCause,
-    suggests_spelling: true,
+    tags: &[RuleTag::SuggestsSpelling],
     ..Rule::DEFAULT
 };
 

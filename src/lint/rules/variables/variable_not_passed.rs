@@ -64,7 +64,7 @@ use crate::behavior::message_format::{backticked, backticked_sorted_list};
 use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 use crate::rules::framework::shared_cause::SharedCause;
 use crate::rules::shared::dollars::is_meant_for_container;
 use crate::rules::variables::unset_variable::may_be_secret;
@@ -76,7 +76,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Stack(check),
-    loses_variable: true,
+    tags: &[RuleTag::LosesVariable],
     can_be_info: true,
     ..Rule::DEFAULT
 };

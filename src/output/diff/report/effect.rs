@@ -9,7 +9,7 @@ use swarm_plan_lint::analysis::requests::RequestPath;
 use swarm_plan_lint::behavior::calls::stale::{LostAddress, StaleCall};
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::RuleTopic;
-use swarm_plan_lint::rules::framework::rule::FailureScope;
+use swarm_plan_lint::rules::framework::rule::{FailureScope, RuleTag};
 
 use crate::output::diff::report::subject::ExistsIn;
 use crate::output::diff::words;
@@ -441,7 +441,9 @@ impl ReviewedComparison<'_> {
     /// Whether a new finding says that the tasks of a service will lack their clients or their files.
     fn is_cut_off(&self, change: &Change) -> bool {
         let mut findings = self.review.status_findings().iter().filter(|it| it.is_new());
-        findings.any(|it| it.service == change.key && rules::definition(it.rule).cuts_service_off)
+        findings.any(|it| {
+            it.service == change.key && rules::definition(it.rule).has(RuleTag::CutsServiceOff)
+        })
     }
 
     /// Completes the `restart` of a service that starts each new task before it stops the old one.

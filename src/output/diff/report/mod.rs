@@ -43,11 +43,11 @@ use swarm_plan_lint::analysis::verdict::{Blame, Effect, Entry, Policy, Verdict};
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::RuleTopic;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::rule::RuleTag;
 
-use crate::output::PlanFormat;
 use crate::output::diff::{JsonShape, SwarmTrouble, UndeclaredObjects, View};
 use crate::output::finding::{FindingBlock, drop_repeated_notes, group_by_remedy};
-use crate::output::not_checked;
+use crate::output::{PlanFormat, not_checked};
 
 /// The options that decide what a report contains.
 #[derive(Clone, Copy, Debug)]
@@ -278,8 +278,10 @@ fn shown_problems<'a>(
         let mut explained = IndexSet::new();
         problems.retain(|(stack, problem @ Problem { weight, .. })| {
             if weight.is_of_change() {
-                let is_always_shown =
-                    problem.block.rule.is_some_and(|it| rules::definition(it).is_always_shown);
+                let is_always_shown = problem
+                    .block
+                    .rule
+                    .is_some_and(|it| rules::definition(it).has(RuleTag::AlwaysShown));
                 weight.is_notable() || policy.rejects(*weight) || is_always_shown
             } else {
                 has_room

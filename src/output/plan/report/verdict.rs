@@ -6,7 +6,7 @@ use swarm_plan_lint::analysis::outcome::DeployStatus;
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::RuleTopic;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
-use swarm_plan_lint::rules::framework::rule::{FailureScope, Group};
+use swarm_plan_lint::rules::framework::rule::{FailureScope, Group, RuleTag};
 
 use crate::output::plan::report::SwarmSummary;
 use crate::output::plan::report::named_problem::named_problem;
@@ -205,7 +205,8 @@ fn result_despite_findings<'a>(
 /// Says which tasks might not start because of some `risks`. There must be at least one.
 fn uncertain_start<'a>(planned: &SwarmPlan<'a>, risks: &[&'a ReportedFinding]) -> String {
     let lacks_required_variable = |finding: &&&ReportedFinding| {
-        finding.stops == FailureScope::Deploy && rules::definition(finding.rule).loses_variable
+        finding.stops == FailureScope::Deploy
+            && rules::definition(finding.rule).has(RuleTag::LosesVariable)
     };
     if let Some(finding) = risks.iter().find(lacks_required_variable) {
         return format!(
@@ -215,7 +216,10 @@ fn uncertain_start<'a>(planned: &SwarmPlan<'a>, risks: &[&'a ReportedFinding]) -
     }
 
     // If the findings name no service, and each says that Docker will not get a variable, name their stacks instead.
-    if risks.iter().all(|it| it.service.is_none() && rules::definition(it.rule).loses_variable) {
+    if risks
+        .iter()
+        .all(|it| it.service.is_none() && rules::definition(it.rule).has(RuleTag::LosesVariable))
+    {
         let deploys = risks.iter().flat_map(|it| planned.deploys_with(it));
         let stacks = Vec::from_iter(deploys.map(|it| planned.labels[it]).collect::<IndexSet<_>>());
         return format!(

@@ -7,7 +7,7 @@ use swarm_plan_lint::analysis::outcome::DeployStatus;
 use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::framework::assumption::Assumption;
-use swarm_plan_lint::rules::framework::rule::FailureScope;
+use swarm_plan_lint::rules::framework::rule::{FailureScope, RuleTag};
 
 use crate::output::plan::wording::address::dead_address_clause;
 use crate::output::plan::wording::nowhere::nowhere;
@@ -206,7 +206,8 @@ fn deploy_stops(planned: &SwarmPlan) -> String {
 
 /// Whether tasks might not run although the simulation has placed them, as with the mount `d:/d`.
 pub(in crate::output::plan) fn might_stop_tasks(finding: &ReportedFinding) -> bool {
-    finding.stops != FailureScope::Nothing || rules::definition(finding.rule).loses_variable
+    finding.stops != FailureScope::Nothing
+        || rules::definition(finding.rule).has(RuleTag::LosesVariable)
 }
 
 /// Returns the headline of plans without a fatal problem. With `--down` or `--drain`, it answers

@@ -124,7 +124,7 @@ mod ports;
 mod references;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact, RuleTag};
 
 pub(crate) const RULE: Rule = Rule {
     id: "mount-key-ignored",
@@ -149,6 +149,6 @@ pub(crate) const RULE: Rule = Rule {
     ],
     can_be_info: true,
     can_rise_to: Some(Severity::Error),
-    suggests_spelling: true,
+    tags: &[RuleTag::SuggestsSpelling],
     ..Rule::DEFAULT
 };

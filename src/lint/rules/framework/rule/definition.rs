@@ -10,7 +10,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{
-    Absence, CapacityRole, ChangeRole, Group, Grouping, Preset, RuleContext, RuleImpact,
+    Absence, CapacityRole, ChangeRole, Group, Grouping, Preset, RuleContext, RuleImpact, RuleTag,
     StackOnCluster,
 };
 use crate::rules::framework::suppression::Directive;
@@ -46,25 +46,10 @@ pub struct Rule {
     pub can_be_info: bool,
     /// The level of its worst findings, if that is above the usual one.
     pub can_rise_to: Option<Severity>,
-    /// Whether its warnings are about a milder problem, and not a doubtful one, so that the settings can raise them.
-    pub has_certain_warnings: bool,
-    /// Whether `plan` explains the same problem. This is implied for the rules that place tasks.
-    pub is_in_plan: bool,
     /// The words that mark a service in the table of a plan, in place of the `summary`. A minor rule needs them to
     /// concern a plan, as `concerns_plan` decides.
     pub in_table: Option<&'static str>,
-    /// Whether the findings say that Docker does not get the value of a variable, on which a plan rests.
-    pub loses_variable: bool,
-    /// Whether the findings can suggest a spelling.
-    pub suggests_spelling: bool,
-    /// Whether the findings are about an open port or page, which does no harm on a developer's machine.
-    pub needs_visitors: bool,
-    /// Whether some findings need what only the registry knows about an image.
-    pub needs_registry: bool,
-    /// Whether the new tasks run, but without their clients or their files, so that no update is "without downtime".
-    pub cuts_service_off: bool,
-    /// Whether `diff` shows the findings at any level, because they say what the deploy as a whole is.
-    pub is_always_shown: bool,
+    pub tags: &'static [RuleTag],
 }
 
 impl Rule {
@@ -87,16 +72,19 @@ impl Rule {
         in_change: ChangeRole::Ordinary,
         can_be_info: false,
         can_rise_to: None,
-        has_certain_warnings: false,
-        is_in_plan: false,
         in_table: None,
-        loses_variable: false,
-        suggests_spelling: false,
-        needs_visitors: false,
-        needs_registry: false,
-        cuts_service_off: false,
-        is_always_shown: false,
+        tags: &[],
     };
+
+    /// Whether the rule has this tag.
+    pub const fn has(&self, tag: RuleTag) -> bool {
+        // Constant lists of rules call this, and they can use neither an iterator nor `==`.
+        let mut index = 0;
+        while index < self.tags.len() && self.tags[index] as u8 != tag as u8 {
+            index += 1;
+        }
+        index < self.tags.len()
+    }
 
     /// Returns the rule's checks in the order in which they run.
     pub const fn checks(&self) -> &[Check] {
@@ -130,7 +118,7 @@ impl Rule {
             Group::Rollout => is_marked,
             _ => false,
         };
-        is_topic || self.loses_variable
+        is_topic || self.has(RuleTag::LosesVariable)
     }
 
     /// Returns the levels that the rule's findings can have without settings, the lowest first.

@@ -15,6 +15,7 @@ mod refusal;
 mod roles;
 mod run;
 mod subject;
+mod tag;
 
 pub use definition::Rule;
 pub use definition::{Check, Mark, Options, RulePageSource};
@@ -26,3 +27,4 @@ pub use impact::{FailureScope, Impact, RuleImpact};
 pub use roles::Absence;
 pub use roles::{CapacityRole, ChangeRole, Grouping};
 pub use subject::Subjects;
+pub use tag::RuleTag;

@@ -57,7 +57,7 @@ mod served;
 mod wording;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact, RuleTag};
 
 pub(crate) const RULE: Rule = Rule {
     id: "image-port-not-exposed",
@@ -73,7 +73,6 @@ pub(crate) const RULE: Rule = Rule {
         Check::Change(moved::check),
     ]),
     can_rise_to: Some(Severity::Warning),
-    cuts_service_off: true,
-    needs_registry: true,
+    tags: &[RuleTag::CutsServiceOff, RuleTag::NeedsRegistry],
     ..Rule::DEFAULT
 };

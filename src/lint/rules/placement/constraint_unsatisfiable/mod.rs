@@ -110,7 +110,9 @@ use swarm_plan_core::value::constraint::{Key, Operator};
 use crate::behavior::constraints::ParsedConstraint;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::{Check, FailureScope, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{
+    Check, FailureScope, Group, Rule, RuleContext, RuleImpact, RuleTag,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "constraint-unsatisfiable",
@@ -140,7 +142,7 @@ pub(crate) const RULE: Rule = Rule {
         "constraint-role-value",
         "constraint-unknown-key",
     ],
-    suggests_spelling: true,
+    tags: &[RuleTag::SuggestsSpelling],
     in_table: Some("no node matches"),
     ..Rule::DEFAULT
 };

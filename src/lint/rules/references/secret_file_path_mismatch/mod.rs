@@ -71,7 +71,7 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{
-    Absence, ChangeRole, Check, FailureScope, Group, Rule, RuleContext, RuleImpact,
+    Absence, ChangeRole, Check, FailureScope, Group, Rule, RuleContext, RuleImpact, RuleTag,
 };
 use crate::rules::references::secret_file_path_mismatch::affix::Affix;
 use crate::rules::shared::named_files::SECRETS;
@@ -90,7 +90,7 @@ pub(crate) const RULE: Rule = Rule {
     covered_by: &[crate::rules::secrets::secret_path_as_value::RULE.id],
     absence: Absence::Specific,
     in_change: ChangeRole::EachRestart,
-    cuts_service_off: true,
+    tags: &[RuleTag::CutsServiceOff],
     ..Rule::DEFAULT
 };
 

@@ -83,7 +83,7 @@ use swarm_plan_core::value::namespace::Namespace;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{
-    ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+    ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, RuleTag, StackOnCluster,
 };
 use crate::rules::shared::data::data_mounts;
 use crate::rules::storage::data_left_behind::home::DataHomes;
@@ -96,7 +96,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Breaks,
     check: Check::Several(&[Check::Change(check), Check::Placement(restart::of_listed_tasks)]),
     can_be_info: true,
-    cuts_service_off: true,
+    tags: &[RuleTag::CutsServiceOff],
     in_change: ChangeRole::Intentional,
     in_table: Some("might start without its data"),
     ..Rule::DEFAULT
