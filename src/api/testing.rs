@@ -10,7 +10,7 @@ use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 use swarm_plan_lint::rules::framework::collected::CollectedFindings;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::Finding;
-use swarm_plan_lint::rules::framework::rule::{Check, Options};
+use swarm_plan_lint::rules::framework::rule::{Check, CheckedStack, Options, Surroundings};
 use termcolor::NoColor;
 
 use crate::cli::verdicts::supplied;
@@ -36,10 +36,13 @@ pub fn findings_of_problem(problem: &Problem, sources: &Sources) -> Vec<Finding>
     let mut stack = Stack::default();
     stack.problems.push(problem.clone());
 
+    let calls = &OnceLock::new();
+    let input =
+        CheckedStack { stack: &stack, sources, calls, surroundings: Surroundings::default() };
     let mut findings = CollectedFindings::default();
     for rule in BUILT_IN {
         if rule.checks().iter().any(|it| matches!(it, Check::Problem(_))) {
-            rule.check_stack(&stack, &OnceLock::new(), sources, &Options::default(), &mut findings);
+            rule.check_stack(input, &Options::default(), &mut findings);
         }
     }
     findings.listed

@@ -296,8 +296,12 @@ impl MaskingClues {
             resolved: Resolved::all(stack, environment),
             naming,
             names: names_and_images(stack),
-            running: stack.context.running_texts.clone(),
-            private: stack.context.private_text.clone(),
+            running: stack
+                .context
+                .secret_search
+                .as_ref()
+                .map_or_default(|it| it.running_texts.clone()),
+            private: stack.context.private_text().cloned(),
         }
     }
 

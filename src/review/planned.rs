@@ -134,7 +134,7 @@ impl PlannedSwarm {
                 missing.extend(objects.map(|(kind, name)| (kind, name.to_owned())));
             }
             let label = inputs.deploy.label();
-            let private_text = prepared.stack.context.private_text.clone();
+            let private_text = prepared.stack.context.private_text().cloned();
             accepted.push(Accepted {
                 member,
                 label,

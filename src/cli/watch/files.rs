@@ -6,8 +6,7 @@ use std::sync::Arc;
 use swarm_plan_core::plan::Assumptions;
 use swarm_plan_core::plan::diff::{Change, Remark};
 use swarm_plan_core::private::PrivateText;
-use swarm_plan_lint::analysis::RulesToRun;
-use swarm_plan_lint::analysis::{JudgmentScope, PlanRequest, judge, prepare};
+use swarm_plan_lint::analysis::{JudgmentScope, PlanRequest, RulesToRun, judge, prepare};
 use swarm_plan_project::deploy::drift::{self, DriftedKeys};
 use swarm_plan_project::deploy::{DeployInputs, LiveSwarm, StackDeploy};
 use swarm_plan_project::repository::disk::normalize_path;
@@ -66,7 +65,8 @@ impl DeclaredState {
 
     /// Returns what the stack files and their history prove to be public.
     pub(super) fn private_text(&self) -> Option<Arc<PrivateText>> {
-        prepare(&mut self.inputs.sources.clone(), self.inputs.context()).stack.context.private_text
+        let prepared = prepare(&mut self.inputs.sources.clone(), self.inputs.context());
+        prepared.stack.context.private_text().cloned()
     }
 
     /// Returns the estimated duration of each service's update, in milliseconds.

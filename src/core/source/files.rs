@@ -179,3 +179,14 @@ impl Files for NoFiles {
         Err(io::ErrorKind::NotFound.into())
     }
 }
+
+/// The size in bytes of the largest config that Swarm accepts. No larger file of settings is read.
+pub const LARGEST_CONFIG: u64 = 1_024_000;
+
+/// Reads a file, unless that fails or it has more than `limit` bytes.
+pub fn read_within(limit: u64, path: &Path, disk: &dyn Files) -> Option<Vec<u8>> {
+    if disk.size(path).ok()? > limit {
+        return None;
+    }
+    disk.read(path).ok()
+}

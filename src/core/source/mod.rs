@@ -18,7 +18,10 @@ use std::sync::Arc;
 pub use encoding::{
     FileKind, NotText, decode_lossy, has_byte_order_mark, has_replaced_bytes, utf8_mark,
 };
-pub use files::{Files, NoFiles, Unreadable, go_error, is_ours, normalize_path, without_number};
+pub use files::{
+    Files, LARGEST_CONFIG, NoFiles, Unreadable, go_error, is_ours, normalize_path, read_within,
+    without_number,
+};
 pub use json::read_json;
 
 /// Identifies a file in [`Sources`].

@@ -15,11 +15,12 @@
 //! - Output: `show` prints a stack as `docker stack config` does.
 
 pub mod assumed_nodes;
-pub mod beside;
 pub mod candidates;
 pub mod check;
 pub mod committed_text;
 pub mod committed_value;
+pub mod config_facts;
+pub mod context;
 mod decode;
 pub mod derived;
 mod docker_message;
@@ -118,7 +119,7 @@ pub struct Stack {
     pub exposures: Vec<exposure::Exposure>,
     /// The name of the stack, and facts about the files of its configs and secrets.
     #[doc(hidden)]
-    pub context: beside::StackContext,
+    pub context: context::StackContext,
     /// Facts about the images, from lookups and Dockerfiles.
     #[doc(hidden)]
     pub images: images::StackImages,

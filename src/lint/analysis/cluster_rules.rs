@@ -5,11 +5,9 @@ use std::sync::OnceLock;
 
 use rustc_hash::FxHashSet;
 use swarm_plan_core::cluster::Cluster;
-use swarm_plan_core::plan::AddressUsage;
-use swarm_plan_core::plan::Shortage;
 use swarm_plan_core::plan::diff::{Diff, Object};
 use swarm_plan_core::plan::failure_effect::FailureModel;
-use swarm_plan_core::plan::{Plan, Policy, Survive};
+use swarm_plan_core::plan::{AddressUsage, Plan, Policy, Shortage, Survive};
 use swarm_plan_core::rollout::DeadEnd;
 use swarm_plan_core::scheduler::{self, Options, PlacementSearch, Schedule, Scheduled};
 use swarm_plan_core::source::Sources;
@@ -22,7 +20,7 @@ use crate::analysis::problems::lacks_file_object;
 use crate::analysis::simulation::Simulation;
 use crate::analysis::swarm::StackInSwarm;
 use crate::analysis::unparsed::UnparsedLines;
-use crate::analysis::{JudgmentScope, PreparedDeploy};
+use crate::analysis::{JudgmentScope, PreparedDeploy, Request};
 use crate::behavior::message_format::backticked_short_list;
 use crate::behavior::subject::FindingSubject;
 use crate::behavior::traefik::route_change;
@@ -31,8 +29,9 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::finding::{Finding, FindingCause, FindingOrigin};
-use crate::rules::framework::rule::{CapacityRole, FailureScope, Group};
-use crate::rules::framework::rule::{Rule, SimulationView, StackOnCluster, Subjects};
+use crate::rules::framework::rule::{
+    CapacityRole, FailureScope, Group, Rule, SimulationView, StackOnCluster, Subjects,
+};
 
 /// Runs the rules that need the nodes or the running services, and adds their findings to `found`. Does nothing if the
 /// swarm is unknown.
@@ -189,13 +188,17 @@ impl Runner<'_> {
         view: Option<&View>,
         found: &mut CollectedFindings,
     ) {
-        let PreparedDeploy { context, calls, .. } = self.prepared;
-        let levels = context.request.levels;
+        let Request { levels, disk, .. } = self.prepared.context.request;
+        let mut input = self.prepared.for_rules(self.sources);
+        // A search of the history skips the files to save time, but must still judge each change as `diff` does.
+        if deployment.diff.is_some() {
+            input.surroundings.files = Some(disk);
+        }
         let view = view.map(|it| it as &dyn SimulationView);
 
         for rule in selected.filter(|it| self.scope.includes(it) && !levels.disables(it)) {
             let options = levels.options(rule.id);
-            rule.check_deployment(&deployment, view, calls, self.sources, options, found);
+            rule.check_deployment(&deployment, view, input, options, found);
         }
     }
 

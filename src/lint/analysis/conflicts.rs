@@ -25,13 +25,13 @@ pub(super) fn find(
     // Start with the markers that were found while reading how the stack is deployed. Lines count from 0.
     let mut marker_line_by_path: BTreeMap<PathBuf, usize> = context.method.conflicts.clone();
 
-    let contents = &stack.context.config_contents;
+    let contents = &stack.context.config_texts.contents;
     for (path, text) in contents {
         marker_line_by_path.extend(first_line(text).map(|line| (path.into(), line)));
     }
 
-    // These are the files of the other configs. Having a hash shows that they are readable and small.
-    let configs = stack.context.hashes.keys().filter(|it| !contents.contains_key(*it));
+    // These are the files of the other configs. Only those that are readable and small have facts.
+    let configs = stack.context.configs.keys().filter(|it| !contents.contains_key(*it));
     for path in configs.map(Path::new).chain(env_files.iter().map(PathBuf::as_path)) {
         let Ok(Ok(text)) = context.request.disk.read(path).map(|it| FileKind::Other.decode(&it))
         else {

@@ -10,7 +10,8 @@ use crate::analysis::{DeployContext, PreparedDeploy};
 /// Returns the secret variables that the shell sets to an empty string, although they have a value in the real swarm.
 pub(super) fn find(prepared: &PreparedDeploy) -> BTreeSet<String> {
     let PreparedDeploy { stack, context, .. } = prepared;
-    let running = &stack.context.running_texts;
+    let Some(search) = &stack.context.secret_search else { return BTreeSet::new() };
+    let running = &search.running_texts;
     if running.is_empty() || context.variable_origins.is_none() {
         return BTreeSet::new();
     }

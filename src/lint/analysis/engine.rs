@@ -42,7 +42,7 @@ pub(super) fn run_on_assumed(
     scope: JudgmentScope,
     found: &mut CollectedFindings,
 ) {
-    let PreparedDeploy { stack, specs, context, calls, .. } = prepared;
+    let PreparedDeploy { stack, specs, context, .. } = prepared;
     let levels = context.request.levels;
     // `levels.engine` is the version that the user has given. With known nodes, `cluster_rules::run` runs these rules.
     if levels.engine.is_none() || context.inventory().known().is_some() {
@@ -71,6 +71,12 @@ pub(super) fn run_on_assumed(
     for rule in
         rules::ABOUT_ENGINES.into_iter().filter(|it| scope.includes(it) && !levels.disables(it))
     {
-        rule.check_deployment(&deployment, None, calls, sources, levels.options(rule.id), found);
+        rule.check_deployment(
+            &deployment,
+            None,
+            prepared.for_rules(sources),
+            levels.options(rule.id),
+            found,
+        );
     }
 }

@@ -16,14 +16,14 @@ use crate::analysis::filters::{
 use crate::analysis::identify::identify;
 use crate::analysis::indentation::{explain_indentation, reports_symptoms};
 use crate::analysis::outcome::{DeployAnalysis, DeployFindings};
-use crate::analysis::policy;
 use crate::analysis::settings::Levels;
 use crate::analysis::suppressions::{
     self, SuppressedFindings, classify_unused, directives, take_refused,
 };
 use crate::analysis::unparsed::UnparsedLines;
 use crate::analysis::{
-    PreparedDeploy, Request, cluster_rules, debug_log, manual_changes, merge_by_cause, private_text,
+    PreparedDeploy, Request, cluster_rules, debug_log, manual_changes, merge_by_cause, policy,
+    private_text,
 };
 use crate::rules;
 use crate::rules::framework::assumption::{self, Assumption, FindingVisibility};
@@ -199,7 +199,7 @@ impl PreparedDeploy<'_> {
         let running: Vec<_> =
             plan.services.iter().filter(|it| it.key.is_none()).map(|it| it.name).collect();
         let mut plan = in_swarm.rows(plan, simulation, &running);
-        let private = self.stack.context.private_text.as_ref();
+        let private = self.stack.context.private_text();
         super::private_text::hide_in_plan(&mut plan, self.context.request.stack_name, private);
         Some(plan)
     }
@@ -234,8 +234,7 @@ impl<'a> Trial<'a, '_> {
         }
 
         let options = levels.options(rule.id);
-        let PreparedDeploy { stack, calls, .. } = self.prepared;
-        rule.check_stack(stack, calls, self.sources, options, &mut self.found);
+        rule.check_stack(self.prepared.for_rules(self.sources), options, &mut self.found);
         if !inventory.is_empty() {
             rule.check_inventory(inventory, self.sources, options, &mut self.found);
         }

@@ -11,13 +11,13 @@ use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::plan::diff::{self, Diff};
 use swarm_plan_core::plan::hash_assumed_values;
 use swarm_plan_core::source::{Files, Sources, normalize_path};
+use swarm_plan_core::stack::config_facts::ConfigFacts;
+use swarm_plan_core::stack::context::SecretSearch;
 use swarm_plan_core::stack::exposure::Section;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::stack::nodes::NodeSigns;
 use swarm_plan_core::stack::running_text::RunningTexts;
-use swarm_plan_core::stack::{
-    self, Object, Stack, StackProblemDetails, Step, Verdict, beside, exposure,
-};
+use swarm_plan_core::stack::{self, Stack, Step, Verdict, exposure};
 use swarm_plan_core::swarm::env_files::EnvFilePath;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::{convert, manager, newer, unknown};
@@ -34,11 +34,12 @@ use crate::analysis::{Request, adapt_specs, defaults, private_text, removed_serv
 use crate::behavior::calls::{self, ServiceCalls};
 use crate::behavior::stand_ins::add_written_names;
 use crate::behavior::traefik::polling::RunningProxies;
-use crate::deploy_tools::Tool;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::deploy_tools::compose::mounted_file;
 use crate::deploy_tools::{DeployFlags, DeployMethod};
 use crate::rules;
+use crate::rules::framework::collected::CollectedFindings;
+use crate::rules::framework::rule::{CheckedStack, RuleTag, Surroundings};
 
 /// The argument of [`prepare`]: the borrowed inputs of a deploy, and the options for one analysis of it.
 ///
@@ -147,21 +148,11 @@ pub fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> Prepare
     } else if context.depth == PreparationDepth::Configs {
         read_configs(&mut stack, &context);
     }
-    if context.depth >= PreparationDepth::Secrets {
-        find_secrets(&mut stack, sources, &context);
-        stack.context.possible_configs =
-            mounted_file::possible_configs(&stack, context.request.disk);
-    }
-
+    let search = (context.depth >= PreparationDepth::Secrets)
+        .then(|| find_secrets(&mut stack, sources, &context));
     adapt_specs::adapt(&mut specs, &stack, &context);
-    if context.depth >= PreparationDepth::Secrets
-        && let Some(running) = context.running().filter(|it| it.is_real_swarm())
-    {
-        private_text::find_on_swarm(&mut stack, &specs, running, sources, &context);
-        stack.context.used_secrets = Arc::clone(&running.used_secrets);
-    } else if context.depth >= PreparationDepth::Secrets {
-        private_text::find_in_files(&mut stack, sources, &context);
-    }
+    stack.context.secret_search =
+        search.map(|it| with_private_text(it, &stack, &specs, sources, &context));
     // An unknown value, as in `image: app:${TAG}`, must not look like a change to the running service.
     let assumed = with_running_values(&specs, &stack, &context);
 
@@ -185,8 +176,8 @@ pub fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> Prepare
     }
 }
 
-/// Adds the secrets, and the markers of unfinished merges, in the stack files and in the files that the deploy loads.
-fn find_secrets(stack: &mut Stack, sources: &mut Sources, context: &DeployContext) {
+/// Adds the secrets in the stack files and in the files that the deploy loads. Returns what else those files show.
+fn find_secrets(stack: &mut Stack, sources: &mut Sources, context: &DeployContext) -> SecretSearch {
     let Request { environment, disk, .. } = context.request;
     let mut exposures = exposure::find(stack, sources, disk);
     exposures.retain(|it| !rules::is_overwritten_placeholder(it, stack, sources, disk));
@@ -201,8 +192,29 @@ fn find_secrets(stack: &mut Stack, sources: &mut Sources, context: &DeployContex
         stack.exposures.extend(found);
     }
 
-    stack.context.outside_git = files_outside_git(stack, sources, disk).into_iter().collect();
-    stack.context.conflicts = super::conflicts::find(stack, context, &paths, sources);
+    SecretSearch {
+        outside_git: files_outside_git(stack, sources, disk).into_iter().collect(),
+        conflicts: super::conflicts::find(stack, context, &paths, sources),
+        possible_configs: mounted_file::possible_configs(stack, disk),
+        ..SecretSearch::default()
+    }
+}
+
+/// Completes a `search` with what reports may show of the swarm, and of the values that Git doesn't have.
+fn with_private_text(
+    search: SecretSearch,
+    stack: &Stack,
+    specs: &Specs,
+    sources: &Sources,
+    context: &DeployContext,
+) -> SecretSearch {
+    let Some(running) = context.running().filter(|it| it.is_real_swarm()) else {
+        let private_text = private_text::find_in_files(stack, sources, context).map(Arc::new);
+        return SecretSearch { private_text, ..search };
+    };
+    let (private, running_texts) =
+        private_text::find_on_swarm(stack, specs, running, sources, context);
+    SecretSearch { private_text: Some(Arc::new(private)), running_texts, ..search }
 }
 
 /// Returns the files that are already outside Git, so that no help tells the user to keep them out of it.
@@ -344,87 +356,29 @@ fn certain_verdict(
     )
 }
 
-/// Adds what rules need to know besides the stack files: the files that they name, and the rest of the deploy.
-///
-/// Rules do not read files themselves, so this stores what they need in `stack.context`, such as the
-/// content of an `nginx.conf` or the configuration of Traefik.
+/// Adds what many rules need to know besides the stack files: the files that they name, and the rest of the deploy.
 fn read_surroundings(stack: &mut Stack, context: &DeployContext) {
-    let request = &context.request;
+    let Request { disk, cluster, levels, .. } = context.request;
     read_configs(stack, context);
+    stack.context.mounted_texts = crate::behavior::mounted_texts::read(stack, disk);
+    stack.context.configs = ConfigFacts::of_stack(stack, disk);
 
-    // This replaces the whole context, so a field that was set earlier is lost unless it is copied here. The calls
-    // among the fields still see the old context.
-    stack.context = beside::StackContext {
-        is_established: context.node_signs.is_complete,
-        nodes: context.inventory().nodes_of(stack),
-        inventory: context.inventory_facts.clone(),
-        builds: context.method.builds.clone(),
-        engine: super::engine::newest(request.cluster, request.levels.engine),
-        existing_undeclared_networks: existing_undeclared_networks(stack, context),
-        // The loader of the deploy has recorded these two.
-        refused_commands: stack.context.refused_commands.clone(),
-        has_working_command: stack.context.has_working_command,
-        path_origin: context.method.working_dir.clone(),
-        is_deployed_by_powershell: context.method.is_in_powershell,
-        mounted_texts: crate::behavior::mounted_texts::read(stack, request.disk),
-        // These were set by `read_configs`.
-        config_contents: std::mem::take(&mut stack.context.config_contents),
-        unread_configs: std::mem::take(&mut stack.context.unread_configs),
-        marked_configs: std::mem::take(&mut stack.context.marked_configs),
-        config_targets: stack.context.config_targets.clone(),
-        routing: stack.context.routing.clone(),
-        neighborhood: context.neighbors.clone().into(),
-        ..beside::StackContext::read(stack, request.stack_name, request.disk)
-    };
-
-    // `docker stack deploy` ignores `.env`, but rules must not blame that if the script might load the file itself.
-    if may_load_dotenv(stack, context) {
-        stack.context.dotenv.clear();
-    }
-    // The rule about unpushed images uses these names to recognize a tag that the deploy computes.
-    if !context.method.builds.unpushed.is_empty() {
-        stack.context.given_variables = request.environment.given().names.iter().cloned().collect();
-    }
-    // The finding about an unset variable looks among these names for a similar one.
-    if stack.variables.iter().any(|it| !it.is_set) {
-        stack.context.set_variables = request.environment.keys().cloned().collect();
-    }
-    // The application's source code is searched only if a finding depends on it.
-    stack.context.reads_secret_paths = match &context.method.source_code {
-        Some(code) if rules::depends_on_source_code(stack) => code.reads_secret_paths(request.disk),
-        _ => None,
-    };
-    stack.context.data_path_port =
-        request.cluster.and_then(|it| it.settings.data_path_port.as_ref()).map(|it| it.value);
+    stack.context.nodes = context.inventory().nodes_of(stack);
+    stack.context.is_established = context.node_signs.is_complete;
+    stack.context.inventory = context.inventory_facts.clone();
+    stack.context.builds = context.method.builds.clone();
+    stack.context.engine = super::engine::newest(cluster, levels.engine);
+    stack.context.neighborhood = context.neighbors.clone().into();
 }
 
 /// Reads the configuration files of proxies and of other programs that name services.
 fn read_configs(stack: &mut Stack, context: &DeployContext) {
     let Request { disk, stack_name, .. } = context.request;
     stack_name.clone_into(&mut stack.context.stack_name);
-    // These steps depend on each other through `stack.context`. `traefik::files` takes from `routing` the paths of the
-    // files that Traefik loads. `config::contents` needs those to find such a file if only its directory is mounted.
     stack.context.routing = crate::behavior::traefik::read(stack, &context.method.builds, disk);
-    stack.context.config_targets = crate::behavior::traefik::files(stack);
-    // `marked_configs` are the files that start with a byte order mark.
-    (stack.context.config_contents, stack.context.unread_configs, stack.context.marked_configs) =
-        calls::config::contents(stack, disk);
-}
-
-/// Returns the networks that services use without declaring them, and that the swarm has or a script creates.
-fn existing_undeclared_networks(stack: &Stack, context: &DeployContext) -> Vec<String> {
-    let exists = |name: &String| {
-        context.request.existing.networks.as_ref().is_some_and(|it| it.contains_key(name))
-            || context.method.created_objects.contains(&(Object::Network, name.clone()))
-            || context.method.builds.created.contains(&(Object::Network.word(), name.clone()))
-    };
-    let networks = stack.problems.iter().filter_map(|problem| match &problem.fact {
-        StackProblemDetails::Undefined { object: Object::Network, name, .. } if exists(name) => {
-            Some(name.clone())
-        }
-        _ => None,
-    });
-    networks.collect()
+    // If only its directory is mounted, a file of Traefik is found through the path that `routing` has for it.
+    let targets = crate::behavior::traefik::files(stack);
+    stack.context.config_texts = calls::config::texts(stack, targets, disk);
 }
 
 impl<'a> DeployContext<'a> {
@@ -505,7 +459,9 @@ impl PreparedDeploy<'_> {
             hash_assumed_values(assumed, &self.specs, revealed, hashed);
         }
         let mut stack = self.stack.clone();
-        stack.context.running_texts = RunningTexts::default();
+        if let Some(search) = &mut stack.context.secret_search {
+            search.running_texts = RunningTexts::default();
+        }
         PreparedDeploy {
             context,
             stack,
@@ -517,6 +473,26 @@ impl PreparedDeploy<'_> {
             stored: OnceCell::new(),
             in_swarm: OnceCell::new(),
             calls: self.calls.clone(),
+        }
+    }
+
+    /// Returns the stack, which was prepared with these sources, as the rules get it.
+    pub(super) fn for_rules<'s>(&'s self, sources: &'s Sources) -> CheckedStack<'s> {
+        let DeployContext { request, method, depth, .. } = self.context;
+        let mut surroundings = Surroundings::with_variables(request.environment);
+        surroundings.files = (depth >= PreparationDepth::Surroundings).then_some(request.disk);
+        surroundings.method = method;
+        surroundings.cluster = request.cluster;
+        surroundings.existing = request.existing;
+        CheckedStack { stack: &self.stack, sources, calls: &self.calls, surroundings }
+    }
+
+    /// Runs the rules that read files, whatever the settings say, and drops their findings. A caller that records the
+    /// reads learns from them which files the findings of the stack depend on.
+    pub fn read_files_of_rules(&self, sources: &Sources) {
+        for rule in rules::BUILT_IN.iter().filter(|it| it.has(RuleTag::ReadsFiles)) {
+            let options = self.context.request.levels.options(rule.id);
+            rule.check_stack(self.for_rules(sources), options, &mut CollectedFindings::default());
         }
     }
 
@@ -594,22 +570,4 @@ impl PreparedDeploy<'_> {
 /// Returns Docker's error if it refuses the stack before it changes anything in the swarm.
 pub fn refusal(stack: &Stack) -> Option<Verdict> {
     stack::verdict(&stack.problems).filter(|it| it.step < Step::Networks)
-}
-
-/// Whether the deploy might load the `.env` next to the stack although we have no values from it: Git ignores the file, or
-/// the script exports variables whose names it computes.
-fn may_load_dotenv(stack: &Stack, context: &DeployContext) -> bool {
-    let method = context.method;
-    let has_computed_exports = method.tool == Some(Tool::Docker)
-        && context.request.environment.given().others
-        && method.absent_env_files.is_empty();
-    if has_computed_exports {
-        return true;
-    }
-
-    let (Some(root), Some(dotenv)) = (&stack.unknown.files.repository, beside::dotenv_path(stack))
-    else {
-        return false;
-    };
-    method.absent_env_files.iter().any(|file| root.join(file) == dotenv)
 }

@@ -1,6 +1,5 @@
 //! Tells a misspelled path from the path of another file, which only the deploy has.
 
-use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
 
 use crate::behavior::message_format::edit_distance_within;
@@ -15,8 +14,12 @@ const LONG_WORD: usize = 9;
 const ENVIRONMENTS: [&[&str]; 5] =
     [&["prd", "pro", "prod"], &["pprd", "pprod", "ppd", "pre"], &["fat"], &["sat"], &["uat"]];
 
-/// Returns the name of the tracked file that the missing `file` at `span` is probably a misspelling of.
-pub(crate) fn meant_name<'s>(file: &str, span: Span, stack: &'s Stack) -> Option<&'s str> {
+/// Returns the one of its `neighbors` that a missing `file` is probably a misspelling of.
+pub(crate) fn meant_name<'s>(
+    file: &str,
+    neighbors: &'s [String],
+    stack: &Stack,
+) -> Option<&'s str> {
     let is_used = |name: &str| {
         let objects = stack.configs.iter().chain(&stack.secrets).flat_map(|it| &it.value.file);
         let env_files = stack.services.iter().flat_map(|it| &it.env_file);
@@ -24,8 +27,7 @@ pub(crate) fn meant_name<'s>(file: &str, span: Span, stack: &'s Stack) -> Option
     };
 
     let written = file_name(file);
-    let mut neighbors = stack.context.files_beside_missing.get(&span)?.iter().map(String::as_str);
-    neighbors.find(|name| match likeness(written, name) {
+    neighbors.iter().map(String::as_str).find(|name| match likeness(written, name) {
         Likeness::Slip => true,
         // If the stack uses `app.env` too, `api.env` belongs to another service.
         Likeness::SlipOrOtherWord => !is_used(name),

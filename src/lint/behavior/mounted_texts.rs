@@ -32,7 +32,7 @@ pub(crate) fn read(stack: &Stack, disk: &dyn Files) -> BTreeMap<String, String> 
     let mut paths: Vec<&str> = mounts.filter_map(|it| it.source).collect();
     paths.sort_unstable();
     paths.dedup();
-    paths.retain(|it| !stack.context.config_contents.contains_key(*it));
+    paths.retain(|it| !stack.context.config_texts.contents.contains_key(*it));
 
     let text_at = |path: &str| {
         let text = decode_lossy(&read_bytes(path, disk)?);
@@ -54,7 +54,8 @@ pub(crate) fn of_service<'a>(service: &Service, stack: &'a Stack) -> Vec<Mounted
     let context = &stack.context;
     for mount in ContainerMounts::of(service, stack).all {
         let Some(path) = mount.source else { continue };
-        let text = context.mounted_texts.get(path).or_else(|| context.config_contents.get(path));
+        let text =
+            context.mounted_texts.get(path).or_else(|| context.config_texts.contents.get(path));
         if let Some(text) = text.filter(|_| texts.iter().all(|it| it.path != path)) {
             let path = path.to_owned();
             texts.push(MountedText { path, mount_target: mount.target, text, place: mount.place });

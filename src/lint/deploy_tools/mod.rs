@@ -391,12 +391,8 @@ impl StackLoader for ToolLoader {
             file.record(sources, input.environment, &mut stack.tool);
         }
 
-        // These are deploy commands that Docker refuses. `has_alternative` says that another command or a tool still
-        // deploys the stack.
-        let refused = &self.method.refused;
         stack.context.refused_commands =
-            refused.commands.iter().map(|it| it.locate(sources)).collect();
-        stack.context.has_working_command = refused.has_alternative;
+            self.method.refused.commands.iter().map(|it| it.locate(sources)).collect();
 
         // `docker stack rm` returns before the networks are gone. It only endangers the deploy if the script doesn't
         // wait in between.

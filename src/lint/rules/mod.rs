@@ -90,7 +90,6 @@ pub use rollout::orphaned_service::{
 };
 pub use rollout::partial_release::offer_all as offer_partial_releases;
 pub use rollout::restarts::SEE_STEPS;
-pub use secrets::secret_path_as_value::depends_on_source_code;
 pub use security::insecure_admin_interface::admin_ports;
 pub use shared::first_start::warn_about_kept_values;
 pub use shared::overwritten::is_overwritten_placeholder;

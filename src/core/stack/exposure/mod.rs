@@ -9,7 +9,7 @@ mod deploy_env_files;
 mod references;
 mod replaced;
 mod samples;
-pub(super) mod secret_file;
+pub mod secret_file;
 
 use std::collections::BTreeSet;
 use std::path::Path;

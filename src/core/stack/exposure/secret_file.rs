@@ -7,7 +7,7 @@ use crate::stack::model::text;
 
 /// Whether the file of the secret with this key gives nothing away: it is encrypted, is empty, or has a
 /// placeholder, a public key or a setting such as the name of a database.
-pub(in crate::stack) fn is_harmless(key: &str, content: &[u8], stack: &Stack) -> bool {
+pub fn is_harmless(key: &str, content: &[u8], stack: &Stack) -> bool {
     if is_encrypted(content) {
         return true;
     }

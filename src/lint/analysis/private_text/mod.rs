@@ -17,6 +17,7 @@ use swarm_plan_core::private::{PrivateText, TextOrigin};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::committed_text::committed_pieces;
+use swarm_plan_core::stack::running_text::RunningTexts;
 use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::outcome::DeployFindings;
@@ -26,28 +27,33 @@ use crate::analysis::{DeployContext, PreparedDeploy, running_values};
 use crate::behavior::calls::ServiceCalls;
 use crate::masking::mask::{Mask, stream};
 
-/// Stores in the context of a `stack` what its reports may show of the values that Git doesn't have, if it has such values.
-pub(super) fn find_in_files(stack: &mut Stack, sources: &Sources, context: &DeployContext) {
+/// Returns what the reports of a `stack` may show of the values that Git doesn't have, if it has such values.
+pub(super) fn find_in_files(
+    stack: &Stack,
+    sources: &Sources,
+    context: &DeployContext,
+) -> Option<PrivateText> {
     let inputs = PrivateInputs::of(stack, sources, context);
     variables::hide_in_streams(&inputs, stack, context);
     if inputs.is_empty() {
-        return;
+        return None;
     }
 
     let mut private = PrivateText::new(TextOrigin::Files, Arc::default());
     private.withheld = inputs.withheld(stack, sources, context);
     inputs.ignored.into_iter().chain(inputs.generated).for_each(|it| private.add_variable(it));
-    stack.context.private_text = Some(Arc::new(private));
+    Some(private)
 }
 
-/// Stores in the context of a `stack` what its reports may show of the `running` swarm and of the deploy's variables.
+/// Returns what the reports of a `stack` may show of the `running` swarm and of the deploy's variables, and the strings in
+/// which that swarm differs from the files.
 pub(super) fn find_on_swarm(
-    stack: &mut Stack,
+    stack: &Stack,
     specs: &Specs,
     running: &DeployedState,
     sources: &Sources,
     context: &DeployContext,
-) {
+) -> (PrivateText, RunningTexts) {
     let origin = if context.is_export { TextOrigin::Swarm } else { TextOrigin::SwarmAndFiles };
     let mut private = PrivateText::new(origin, Arc::clone(&running.pieces));
     // An exported file only repeats the swarm, and proves nothing.
@@ -70,8 +76,7 @@ pub(super) fn find_on_swarm(
 
     let mut texts = running_values::trace(specs, stack, running, &mut private, sources, context);
     texts.set_passwords(passwords);
-    stack.context.running_texts = texts;
-    stack.context.private_text = Some(Arc::new(private));
+    (private, texts)
 }
 
 impl PreparedDeploy<'_> {
@@ -84,7 +89,7 @@ impl PreparedDeploy<'_> {
         old_files: Option<&Sources>,
     ) -> Option<Arc<PrivateText>> {
         let Self { stack, specs, context, .. } = self;
-        let known = stack.context.private_text.as_ref();
+        let known = stack.context.private_text();
         let uses_shell = context.variable_origins.is_some_and(|origins| {
             used_variables(stack).into_iter().any(|it| origins.is_from_shell(it))
         });
@@ -174,7 +179,7 @@ pub(super) fn hide_in_findings(
     prepared: &PreparedDeploy,
     sources: &Sources,
 ) {
-    let Some(private) = &prepared.stack.context.private_text else { return };
+    let Some(private) = prepared.stack.context.private_text() else { return };
     if private.origin() == TextOrigin::Files || stream::shows_secrets() {
         return;
     }

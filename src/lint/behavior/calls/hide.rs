@@ -23,7 +23,8 @@ pub(crate) struct HiddenPlaces<'a> {
 impl<'a> HiddenPlaces<'a> {
     pub(crate) fn new(stack: &'a Stack, sources: &'a Sources) -> Self {
         let files = sources.all().filter(|(_, file)| is_outside(&file.text));
-        let configs = stack.context.config_contents.iter().filter(|(_, text)| is_outside(text));
+        let configs =
+            stack.context.config_texts.contents.iter().filter(|(_, text)| is_outside(text));
         let uses = stack.variables.iter().filter(|it| it.is_set);
         let uses = uses.filter(|it| is_secret_name(&it.name) || is_outside_variable(&it.name));
         Self {

@@ -40,7 +40,7 @@ impl PortUse {
             let values = caller.environment.iter().flat_map(|it| &it.value);
             let texts = values.chain(command_line(caller)).map(|it| &it.value);
             let file =
-                call.file.as_ref().and_then(|it| stack.context.config_contents.get(&it.path));
+                call.file.as_ref().and_then(|it| stack.context.config_texts.contents.get(&it.path));
             let with_port = format!("{}:", call.host);
             default_port(&call.scheme)
                 .filter(|_| !texts.chain(file).any(|it| it.contains(&with_port)))

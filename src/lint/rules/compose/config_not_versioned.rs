@@ -49,7 +49,7 @@
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::beside::DIGITS;
+use swarm_plan_core::stack::config_facts::DIGITS;
 use swarm_plan_core::stack::model::{FileObject, Text, is_true, text};
 
 use crate::behavior::message_format::{backticked, backticked_snippet};
@@ -75,7 +75,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
 
     for config in &stack.configs {
         let Some(file) = &config.file else { continue };
-        let hash = stack.context.hashes.get(&file.value).map(String::as_str);
+        let hash = stack.context.configs.get(&file.value).map(|it| it.hash.as_str());
         check_name(config, hash, stack, context);
     }
 }

@@ -71,7 +71,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     }
 
     let Some((written, image)) = parsed_image_reference(service) else { return };
-    if stays_on_old_build(service, written, stack) {
+    if stays_on_old_build(service, written, stack, context) {
         context
             .report(written, format!("the deploy rebuilds {}, but {} will keep the old image", backticked(written), backticked_name(service)))
             .note("An image that is not pushed has no digest, so with the same tag the service does not change.")
@@ -162,9 +162,14 @@ fn push_help(name: &str) -> String {
 }
 
 /// Whether the deploy builds the image under a fixed tag, and nothing else replaces the tasks.
-fn stays_on_old_build(service: &Named<Service>, image: &Text, stack: &Stack) -> bool {
+fn stays_on_old_build(
+    service: &Named<Service>,
+    image: &Text,
+    stack: &Stack,
+    context: &RuleContext,
+) -> bool {
     let changes_service = |it: &VariableUse| {
-        it.path.get(1) == Some(&service.name.value) && may_differ_per_build(&it.name, stack)
+        it.path.get(1) == Some(&service.name.value) && may_differ_per_build(&it.name, context)
     };
     // A version in a variable is probably raised for each release.
     let is_fixed = !image.place.is_interpolated() || tag(image).is_none_or(|it| it == "latest");
@@ -176,7 +181,7 @@ fn stays_on_old_build(service: &Named<Service>, image: &Text, stack: &Stack) -> 
 
 /// Whether a variable might get a new value with each build, as its time or its commit does. Swarm then replaces the
 /// tasks.
-fn may_differ_per_build(variable: &str, stack: &Stack) -> bool {
+fn may_differ_per_build(variable: &str, context: &RuleContext) -> bool {
     const OF_BUILD: [&str; 12] = [
         "BUILD",
         "BUILT",
@@ -193,7 +198,8 @@ fn may_differ_per_build(variable: &str, stack: &Stack) -> bool {
     ];
     const OF_SHELL: [&str; 6] = ["HOME", "LOGNAME", "PATH", "PWD", "SHELL", "USER"];
 
-    let is_computed = stack.context.given_variables.iter().any(|it| it == variable)
+    let is_computed = !context.surroundings.method.builds.unpushed.is_empty()
+        && context.surroundings.gives_variable(variable)
         && !OF_SHELL.contains(&variable);
     !is_secret_name(variable)
         && (is_computed || variable.split('_').any(|it| OF_BUILD.contains(&it)))

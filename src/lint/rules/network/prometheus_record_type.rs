@@ -78,7 +78,9 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         }
 
         let Some(file) = &call.file else { continue };
-        let Some(config_text) = stack.context.config_contents.get(&file.path) else { continue };
+        let Some(config_text) = stack.context.config_texts.contents.get(&file.path) else {
+            continue;
+        };
         // A call only knows its position in the file, so find the item around it. Each file is scanned once.
         let types = types_by_file.entry(&file.path).or_insert_with(|| record_types(config_text));
         let Some((_, record_type)) =

@@ -183,7 +183,8 @@ fn may_be_included(service: &Service, target: &str, reason: Unread, stack: &Stac
         Unread::Command => others.any(|it| is_settings_in_command(&it, service)),
         Unread::End(_) => {
             let (directory, name) = target.rsplit_once('/').unwrap_or_default();
-            let is_mentioned = stack.context.config_contents.values().any(|it| it.contains(name));
+            let is_mentioned =
+                stack.context.config_texts.contents.values().any(|it| it.contains(name));
             is_mentioned || others.any(|other| may_load(&other, directory, name))
         }
     }

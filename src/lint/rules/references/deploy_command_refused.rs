@@ -44,6 +44,7 @@ use swarm_plan_core::shell::deploy::{CommandRefusal, option_names};
 use swarm_plan_core::stack::Stack;
 
 use crate::behavior::message_format::{backticked, closest_spelling};
+use crate::deploy_tools::DeployMethod;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
@@ -58,11 +59,12 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(stack: &Stack, context: &mut RuleContext) {
+    let method = context.surroundings.method;
     for (span, refusal) in &stack.context.refused_commands {
-        let (reason, help) = describe(refusal, stack);
+        let (reason, help) = describe(refusal, method);
         context
             .draft()
-            .downgrade_if(stack.context.has_working_command, Severity::Warning)
+            .downgrade_if(method.refused.has_alternative, Severity::Warning)
             .report_known_part(*span, format!("Docker will reject this command, because {reason}"))
             .help(help);
     }
@@ -72,10 +74,10 @@ fn check(stack: &Stack, context: &mut RuleContext) {
 /// `--env-file prod.env`, which only Compose has.
 ///
 /// Returns a clause for the message, in which "it" is Docker's command, and the help.
-fn describe(refusal: &CommandRefusal, stack: &Stack) -> (String, String) {
+fn describe(refusal: &CommandRefusal, method: &DeployMethod) -> (String, String) {
     match refusal {
         CommandRefusal::UnknownOption(option) => {
-            (format!("it has no option {}", backticked(option)), help_for_option(option, stack))
+            (format!("it has no option {}", backticked(option)), help_for_option(option, method))
         }
         CommandRefusal::MissingValue(option) => {
             (format!("{} has no value", backticked(option)), format!("add {}", values_of(option)))
@@ -112,10 +114,10 @@ fn values_of(option: &str) -> &'static str {
 }
 
 /// Says how to get the effect of an option that the command does not have. Most are those of Compose.
-fn help_for_option(option: &str, stack: &Stack) -> String {
+fn help_for_option(option: &str, method: &DeployMethod) -> String {
     let name = backticked(option);
     match option {
-        "--env-file" if stack.context.is_deployed_by_powershell => {
+        "--env-file" if method.is_in_powershell => {
             "remove the option, and set the variables of that file in `$env:` first".to_owned()
         }
         "--env-file" => {

@@ -62,7 +62,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         SuggestedAction::EditConfig.help_with_caveats(help)
     };
 
-    for marker in &stack.context.conflicts {
+    for marker in stack.context.secret_search.iter().flat_map(|it| &it.conflicts) {
         context
             .report_known_part(*marker, "the file has an unresolved merge conflict")
             .help(help.clone());

@@ -170,7 +170,7 @@ fn check_upstream(
 
 /// Whether `haproxy` exits if the host of a call does not resolve.
 fn stops_haproxy(call: &ServiceCall, service: &Service, stack: &Stack) -> bool {
-    let mut contents = stack.context.config_contents.values();
+    let mut contents = stack.context.config_texts.contents.values();
     call.source == CallSource::Config(ConfiguredProgram::HaProxy)
         && call.setting == "server"
         && !command_line(service).any(|it| it.contains("-dr") || it.place.is_unset())
@@ -179,7 +179,8 @@ fn stops_haproxy(call: &ServiceCall, service: &Service, stack: &Stack) -> bool {
 
 /// Whether a mount or a config that was not read can define more `upstream` blocks.
 fn has_unread_file(service: &Service, stack: &Stack) -> bool {
-    let is_read = |path: Option<&Text>| stack.context.config_contents.contains_key(text(path));
+    let is_read =
+        |path: Option<&Text>| stack.context.config_texts.contents.contains_key(text(path));
     let mut mounts = service.volumes.iter().map(|it| (text(it.target.as_ref()), &it.source));
     let mut configs =
         service.configs.iter().filter(|it| config_path(it).starts_with("/etc/nginx/"));

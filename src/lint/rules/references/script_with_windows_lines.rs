@@ -79,7 +79,9 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         let config = stack.configs.iter().find(|it| it.name.value == source);
         let Some(file) = config.and_then(|it| it.file.as_ref()) else { continue };
         let target = config_path(reference);
-        if !stack.context.with_windows_lines.contains(&file.value) || !is_run(service, &target) {
+        let has_windows_lines =
+            stack.context.configs.get(&file.value).is_some_and(|it| it.has_windows_lines);
+        if !has_windows_lines || !is_run(service, &target) {
             continue;
         }
 

@@ -19,10 +19,9 @@ use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::schema::choice;
-use crate::rules::refusals::table;
 use crate::rules::refusals::{
     FindingWording, ProblemReporter, amounts, durations, files, images, interpolation, keys,
-    manager, repeated_keys, schema, types, words,
+    manager, repeated_keys, schema, table, types, words,
 };
 use crate::rules::shared::fixes::{correction_fix, drop_version};
 
@@ -286,9 +285,7 @@ fn is_outside_git(span: Span, context: &RuleContext) -> bool {
         .secrets
         .iter()
         .find(|it| it.name.span() == span || it.value.place.span.contains(span));
-    secret
-        .and_then(|it| it.file.as_ref())
-        .is_some_and(|it| stack.context.outside_git.contains(&it.value))
+    secret.and_then(|it| it.file.as_ref()).is_some_and(|it| stack.context.is_outside_git(&it.value))
 }
 
 fn empty_file(object: Object, is_outside_git: bool) -> FindingWording {

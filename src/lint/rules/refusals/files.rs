@@ -6,10 +6,9 @@ use swarm_plan_core::stack::problem::Object;
 use swarm_plan_core::yaml::{Node, Value};
 
 use crate::behavior::files::is_same_secret;
-use crate::behavior::message_format::backticked_short_list;
 use crate::behavior::message_format::{
-    self as word, backticked, did_you_mean_help, did_you_mean_of_swarm, nearest_object,
-    spelling_fix_title, unreadable,
+    self as word, backticked, backticked_short_list, did_you_mean_help, did_you_mean_of_swarm,
+    nearest_object, spelling_fix_title, unreadable,
 };
 use crate::behavior::misspelled_file::meant_name;
 use crate::deploy_tools::command::SuggestedCommand;
@@ -19,6 +18,7 @@ use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::intended_network::IntendedNetwork;
+use crate::rules::refusals::missing_file::{path_in_parent, similar_names};
 use crate::rules::refusals::{FindingWording, words};
 use crate::rules::shared::fixes::{declare, is_shared_network};
 use crate::rules::swarm::network_of_another_stack;
@@ -57,8 +57,9 @@ fn spelling_correction(
     path: &str,
     context: &RuleContext,
 ) -> Option<(Sentence, Option<Fix>)> {
-    let stack = context.stack().filter(|it| !it.context.files_in_parents.contains_key(&span))?;
-    let meant = meant_name(path, span, stack)?;
+    let stack = context.stack().filter(|_| path_in_parent(context).is_none())?;
+    let neighbors = similar_names(span, context)?;
+    let meant = meant_name(path, &neighbors, stack)?;
 
     // A variable in the name can have another value in the next deploy, so that name gets no fix.
     let written = context.text(span).trim_matches(['"', '\'']);
@@ -91,12 +92,12 @@ fn help_for_missing_file(
     }
 
     let written = context.text(span).trim_start_matches(['"', '\'']);
-    let in_parent = context.stack().and_then(|it| it.context.files_in_parents.get(&span));
+    let in_parent = path_in_parent(context);
     // The path that was found has the values of variables, which the file should keep using.
     if let Some(path) = in_parent.filter(|_| !written.starts_with('/') && !written.contains('$')) {
         return format!(
             "write {}, because the path is relative to {}",
-            word::backticked_path(path),
+            word::backticked_path(&path),
             path_origin(context)
         )
         .into();
@@ -115,7 +116,7 @@ fn help_for_missing_file(
 
 /// Names the directory in which relative paths start. For a stack on standard input, that is the one of the command.
 fn path_origin(context: &RuleContext) -> String {
-    match context.stack().and_then(|it| it.context.path_origin.as_deref()) {
+    match context.surroundings.method.working_dir.as_deref() {
         None => "the directory of the first stack file".to_owned(),
         Some("") => "the root of the repository, where the deploy runs".to_owned(),
         Some(directory) => format!("{}, where the deploy runs", word::backticked_path(directory)),

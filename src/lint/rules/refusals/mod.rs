@@ -24,6 +24,7 @@ mod keys;
 mod manager;
 mod meant_key;
 mod merge_keys;
+mod missing_file;
 mod ports;
 mod repeated_keys;
 mod schema;

@@ -45,6 +45,7 @@ pub(crate) const ENV_FILE_LONG_FORM: Rule =
     refusal("env-file-long-form", Compose, "`env_file` is a mapping");
 pub(crate) const ENV_FILE_MISSING: Rule = Rule {
     check: Check::Several(&[Check::Problem(check), Check::Stack(descriptor::check_env_files)]),
+    tags: &[RuleTag::ReadsFiles],
     ..refusal("env-file-missing", References, "`env_file` cannot be read").with_one_cause()
 };
 pub(crate) const EXTERNAL_NETWORK_SCOPE: Rule = Rule {
@@ -108,6 +109,7 @@ pub(crate) const MISSING_EXTERNAL_SECRET: Rule =
         .suggesting_spelling();
 pub(crate) const MISSING_FILE: Rule = Rule {
     check: Check::Several(&[Check::Problem(check), Check::Stack(descriptor::check_objects)]),
+    tags: &[RuleTag::ReadsFiles],
     ..refusal("missing-file", References, "file of a secret or config cannot be read")
         .with_one_cause()
 };

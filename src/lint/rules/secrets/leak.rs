@@ -5,8 +5,7 @@ use swarm_plan_core::stack::exposure::{Exposure, Section};
 use swarm_plan_core::stack::file_support::file_support;
 use swarm_plan_core::stack::{Stack, VariableUse};
 
-use crate::behavior::message_format::backticked;
-use crate::behavior::message_format::backticked_snippet;
+use crate::behavior::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{
@@ -124,7 +123,7 @@ fn with_notes_on_secret(
 
 /// Whether no commit can get the file that has a secret.
 pub(super) fn is_outside_git(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> bool {
-    stack.context.outside_git.contains(&context.sources().get(exposure.span.source).name)
+    stack.context.is_outside_git(&context.sources().get(exposure.span.source).name)
 }
 
 fn strength(exposure: &Exposure) -> PasswordStrength {

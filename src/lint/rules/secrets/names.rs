@@ -46,8 +46,8 @@ impl PasswordNames {
         let known = StackNames::of(stack, context).exposed.get(&exposure.span);
         known.cloned().unwrap_or_else(|| {
             let mut names = Self::without_secret(exposure, None, &[]);
-            names.secret =
-                SecretNames::of(stack).take(names.service.as_deref(), &names.subject(exposure));
+            names.secret = SecretNames::of(stack, context)
+                .take(names.service.as_deref(), &names.subject(exposure));
             names
         })
     }
@@ -124,7 +124,9 @@ pub(super) fn passed_secret(
 ) -> String {
     let key = (service.name.value.clone(), variable.to_owned());
     let known = StackNames::of(stack, context).passed.get(&key).cloned();
-    known.unwrap_or_else(|| SecretNames::of(stack).take(Some(&service.name.value), variable))
+    known.unwrap_or_else(|| {
+        SecretNames::of(stack, context).take(Some(&service.name.value), variable)
+    })
 }
 
 /// Whether a password is written with `$$` for `$`. Docker takes an env file, a config and a default as they are.
@@ -148,7 +150,7 @@ pub(super) fn has_escaped_dollar(
 impl StackNames {
     fn of<'a>(stack: &'a Stack, context: &RuleContext) -> &'a Self {
         stack.context.secret_variables.get_or_init(|| {
-            let mut secrets = SecretNames::of(stack);
+            let mut secrets = SecretNames::of(stack, context);
             let exposed = name_exposed(&mut secrets, stack, context);
             Self { exposed, passed: name_passed(&mut secrets, stack, context) }
         })

@@ -50,9 +50,11 @@
 //!
 //! Reported in crazy-max/diun#1038, getwud/wud#333 and linuxserver/docker-bookstack#122.
 
+use std::path::Path;
+
 use swarm_plan_core::image::quirks::keeps_newline;
-use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::model::text;
+use swarm_plan_core::source::{Files, Named, read_within};
+use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::stack::{Object, Service, Stack};
 
 use crate::behavior::files::secret_path;
@@ -60,7 +62,7 @@ use crate::behavior::message_format::backticked;
 use crate::behavior::services::{backticked_name, resolved_image_text};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 
 pub(crate) const RULE: Rule = Rule {
     id: "secret-ends-with-newline",
@@ -69,6 +71,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Service(check),
+    tags: &[RuleTag::ReadsFiles],
     ..Rule::DEFAULT
 };
 
@@ -76,9 +79,6 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(image) = resolved_image_text(service) else { return };
     for reference in &service.secrets {
         let key = text(reference.source.as_ref());
-        if !stack.context.secrets_with_newline.contains(key) {
-            continue;
-        }
 
         let path = secret_path(reference);
         let is_read_whole = service.environment.iter().any(|variable| {
@@ -86,7 +86,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
                 && keeps_newline(&image.value, &variable.name.value)
         });
 
-        if is_read_whole {
+        if is_read_whole && ends_with_newline(key, stack, context.files()) {
             let name = backticked_name(service);
             let key = backticked(key);
             context
@@ -94,4 +94,16 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
                 .help(SuggestedAction::EditContent(Object::Secret).help_with_caveats("write the file without a newline, such as with `printf '%s' \"$VALUE\" > FILE`"));
         }
     }
+}
+
+/// The size in bytes above which a secret is not a password or a token.
+const LONGEST_TOKEN: u64 = 4096;
+
+/// Whether the file of the secret with this key is one line of text with a final newline.
+fn ends_with_newline(key: &str, stack: &Stack, files: &dyn Files) -> bool {
+    let secret = stack.secrets.iter().find(|it| it.name.value == key && !is_true(&it.external));
+    let bytes = secret
+        .and_then(|it| read_within(LONGEST_TOKEN, Path::new(&it.file.as_ref()?.value), files));
+    let token = bytes.and_then(|it| String::from_utf8(it).ok());
+    token.is_some_and(|it| it.ends_with('\n') && it.trim_end().lines().count() == 1)
 }

@@ -50,7 +50,11 @@
 //!
 //! Git's manual, "index format".
 
+use std::path::Path;
+
+use swarm_plan_core::source::{Files, LARGEST_CONFIG, read_within};
 use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::exposure::secret_file::is_harmless;
 use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::value::shell::argument;
 
@@ -59,7 +63,9 @@ use crate::behavior::message_format::{backticked, backticked_snippet};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{
+    Check, Group, Grouping, Rule, RuleContext, RuleImpact, RuleTag,
+};
 use crate::rules::secrets::rotation::ANY_SECRET;
 
 pub(crate) const RULE: Rule = Rule {
@@ -70,13 +76,14 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Exposes,
     check: Check::Stack(check),
     grouping: Grouping::OneRemedy,
+    tags: &[RuleTag::ReadsFiles],
     ..Rule::DEFAULT
 };
 
 fn check(stack: &Stack, context: &mut RuleContext) {
     for secret in stack.secrets.iter().filter(|it| !is_true(&it.external)) {
-        let Some(file) = &secret.file else { continue };
-        if stack.context.tracked.contains(&file.value) {
+        let Some(file) = secret.file.as_ref().filter(|it| !it.value.is_empty()) else { continue };
+        if gives_secret_away(&secret.name, Path::new(&file.value), stack, context.files()) {
             let path = as_typed(&file.value, stack, context.sources());
             let message = format!(
                 "anyone who has the Git repository can read the secret {}",
@@ -98,4 +105,11 @@ fn check(stack: &Stack, context: &mut RuleContext) {
                 .help(help.with_caveat(ANY_SECRET));
         }
     }
+}
+
+/// Whether Git tracks the file of the secret with this key. That gives nothing away if it is encrypted, empty, or only a
+/// setting such as a user name. A file that can't be read gets no such exemption.
+fn gives_secret_away(key: &str, path: &Path, stack: &Stack, files: &dyn Files) -> bool {
+    files.is_tracked(path)
+        && !read_within(LARGEST_CONFIG, path, files).is_some_and(|it| is_harmless(key, &it, stack))
 }

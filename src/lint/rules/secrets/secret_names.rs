@@ -1,10 +1,13 @@
 //! Hands out names for new Docker secrets.
 
 use rustc_hash::FxHashSet;
+use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::neighborhood::NeighborKey;
 use swarm_plan_core::stack::neighbors::NeighborStack;
+
+use crate::rules::framework::rule::RuleContext;
 
 /// The longest name of a secret that Swarm accepts.
 const LONGEST: usize = 64;
@@ -14,13 +17,15 @@ const SEPARATORS: [char; 3] = ['_', '-', '.'];
 /// The names that the secrets of a stack have, or have been offered.
 pub(super) struct SecretNames<'a> {
     stack: &'a Stack,
+    /// What runs, if a real swarm was read.
+    swarm: Option<&'a DeployedState>,
     /// In lower case, because Swarm ignores the case of a name.
     taken: FxHashSet<String>,
 }
 
 impl<'a> SecretNames<'a> {
     /// Starts with the keys of the declared secrets, their names in the swarm, and their files in containers.
-    pub(super) fn of(stack: &'a Stack) -> Self {
+    pub(super) fn of(stack: &'a Stack, context: &RuleContext<'a>) -> Self {
         let stack_name = stack.context.stack_name.as_str();
         let declared = stack.secrets.iter().flat_map(|secret| {
             let key = &secret.name.value;
@@ -32,7 +37,16 @@ impl<'a> SecretNames<'a> {
         });
         let targets = stack.services.iter().flat_map(|it| &it.secrets).flat_map(|it| &it.target);
         let files = targets.map(|it| it.trim_start_matches("/run/secrets/").to_owned());
-        Self { stack, taken: declared.chain(files).map(|it| it.to_ascii_lowercase()).collect() }
+        let swarm = context
+            .surroundings
+            .cluster
+            .and_then(|it| it.running.as_deref())
+            .filter(|it| it.is_real_swarm());
+        Self {
+            stack,
+            swarm,
+            taken: declared.chain(files).map(|it| it.to_ascii_lowercase()).collect(),
+        }
     }
 
     /// Returns a new name for the secret that replaces a `variable`. The name of an external secret is global in the
@@ -69,7 +83,7 @@ impl<'a> SecretNames<'a> {
 
     /// A secret that no service uses does not count, because the user may just have created it as a help says.
     fn is_used_in_swarm(&self, name: &str) -> bool {
-        self.stack.context.used_secrets.contains(name)
+        self.swarm.is_some_and(|it| it.used_secrets.contains(name))
     }
 }
 

@@ -63,7 +63,7 @@ use crate::behavior::services::recognized_image;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 use crate::rules::secrets::variable_help::{rename_to_file_variable, with_secret_steps};
 use crate::rules::shared::built::{is_built, unmodified_image_assumption};
 use crate::rules::shared::fixes::rename_variable;
@@ -76,6 +76,7 @@ pub(crate) const RULE: Rule = Rule {
     impact: RuleImpact::Breaks,
     check: Check::Service(check),
     can_be_info: true,
+    tags: &[RuleTag::ReadsFiles],
     ..Rule::DEFAULT
 };
 
@@ -94,7 +95,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             report_known_image(service, name, value, reader, context);
         } else if takes_value(name)
             && !is_read_by_command(name, service)
-            && let Some(doubt) = doubt(service, stack)
+            && let Some(doubt) = doubt(service, stack, context)
         {
             report_other_image(name, value, reader.as_ref(), doubt, context);
         }
@@ -155,11 +156,21 @@ fn kind_of_value(name: &str) -> &'static str {
 }
 
 /// Returns how likely the program takes a path as the value, or `None` if its source code reads such paths.
-fn doubt(service: &Named<Service>, stack: &Stack) -> Option<Assumption> {
-    match (is_built(service, stack), stack.context.reads_secret_paths) {
-        (true, Some(true)) => None,
-        (true, None) => Some(Assumption::Possible),
-        (true, Some(false)) | (false, _) => Some(Assumption::Likely),
+fn doubt(service: &Named<Service>, stack: &Stack, context: &RuleContext) -> Option<Assumption> {
+    if !is_built(service, stack) {
+        return Some(Assumption::Likely);
+    }
+    // The search keeps its result, so it must not run while there are no files.
+    let code = context
+        .surroundings
+        .method
+        .source_code
+        .as_ref()
+        .filter(|_| context.surroundings.files.is_some());
+    match code.and_then(|it| it.reads_secret_paths(context.files())) {
+        Some(true) => None,
+        None => Some(Assumption::Possible),
+        Some(false) => Some(Assumption::Likely),
     }
 }
 
@@ -173,12 +184,6 @@ fn secret_paths(service: &Service) -> impl Iterator<Item = (&str, &Text)> {
     let written = service.environment.iter().filter(|it| !it.from_shell);
     written
         .filter_map(move |it| Some((it.name.value.as_str(), it.value.as_ref().filter(is_secret)?)))
-}
-
-/// Whether a finding depends on what the program of a service does with the path of a secret.
-pub fn depends_on_source_code(stack: &Stack) -> bool {
-    let mut built = stack.services.iter().filter(|it| is_built(it, stack));
-    built.any(|it| secret_paths(it).any(|(name, _)| takes_value(name)))
 }
 
 /// Whether the command of a service reads the file that a variable names, as in `cat "$NAME"`.

@@ -1,14 +1,14 @@
 //! Fixes that rules share.
 
 use swarm_plan_core::source::{Named, SourceId, Span};
-use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::neighborhood::NeighborKey;
 use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
+use swarm_plan_core::stack::{Object, Service, Stack, StackProblemDetails};
 use swarm_plan_core::yaml::{Correction, Value};
 
 use crate::rules::framework::diagnostic::{Change, Edit, Fix};
 use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment};
-use crate::rules::framework::rule::RuleContext;
+use crate::rules::framework::rule::{RuleContext, Surroundings};
 
 /// Converts the repair of a typing slip to a fix, which is unsafe because the repair is a guess. `value` is what it
 /// changes in the tree, or `None` if the file does not parse.
@@ -62,9 +62,20 @@ pub(crate) fn is_shared_network(name: &str, context: &RuleContext) -> bool {
     let key = || JoinedNetwork(name.to_owned());
 
     // The missing declaration can be the only sign that two stacks share a swarm, so unrelated stacks count too.
-    stack.context.existing_undeclared_networks.iter().any(|it| it == name)
+    is_created_elsewhere(name, stack, context)
         || stack.neighborhood().services(key()).next().is_some()
         || stack.neighborhood().strangers(&key()).next().is_some()
+}
+
+/// Whether services use a network without declaring it, and the swarm has it or a script creates it.
+fn is_created_elsewhere(name: &str, stack: &Stack, context: &RuleContext) -> bool {
+    let Surroundings { existing, method, .. } = context.surroundings;
+    let exists = existing.networks.as_ref().is_some_and(|it| it.contains_key(name))
+        || method.created_objects.contains(&(Object::Network, name.to_owned()))
+        || method.builds.created.contains(&(Object::Network.word(), name.to_owned()));
+    exists && stack.problems.iter().any(|problem| {
+        matches!(&problem.fact, StackProblemDetails::Undefined { object: Object::Network, name: used, .. } if used == name)
+    })
 }
 
 /// The name in the swarm of a network that a service is attached to.

@@ -57,7 +57,11 @@ fn wanted_name(mount: &Mount) -> Option<String> {
 /// Whether a mount is read-only, and its source is a file that a config can hold.
 pub(crate) fn can_be_config(mount: &Mount, stack: &Stack) -> bool {
     is_true(&mount.read_only)
-        && stack.context.possible_configs.contains_key(text(mount.source.as_ref()))
+        && stack
+            .context
+            .secret_search
+            .as_ref()
+            .is_some_and(|it| it.possible_configs.contains_key(text(mount.source.as_ref())))
 }
 
 /// Removes a mount, gives the service a config at the same path, and declares that with the relative path `file`.
@@ -139,7 +143,10 @@ fn reference(name: &str, mount: &Mount, stack: &Stack) -> YamlFragment {
         ("source".to_owned(), YamlFragment::text(name)),
         ("target".to_owned(), YamlFragment::text(text(mount.target.as_ref()))),
     ];
-    if let Some(Some(mode)) = stack.context.possible_configs.get(text(mount.source.as_ref())) {
+    let search = stack.context.secret_search.as_ref();
+    if let Some(mode) =
+        search.and_then(|it| *it.possible_configs.get(text(mount.source.as_ref()))?)
+    {
         entries.push(("mode".to_owned(), YamlFragment::Inline(format!("0{mode:o}"))));
     }
     YamlFragment::Map(entries)

@@ -45,11 +45,12 @@
 //!
 //! Tasks on Docker Engine 28.5.2.
 
-use std::path::Path;
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::{Named, normalize_path};
-use swarm_plan_core::stack::beside::mounts_in_read_only;
-use swarm_plan_core::stack::model::{Text, text};
+use swarm_plan_core::stack::field::{has_unknown, known_items};
+use swarm_plan_core::stack::model::{Mount, Text, is_true, text};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::keyword::MountType;
 
@@ -59,7 +60,7 @@ use crate::behavior::services::may_be_on_windows;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 
 pub(crate) const RULE: Rule = Rule {
     id: "file-on-mount-target",
@@ -68,6 +69,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
     check: Check::Several(&[Check::Service(check), Check::Service(check_read_only)]),
+    tags: &[RuleTag::ReadsFiles],
     ..Rule::DEFAULT
 };
 
@@ -123,13 +125,21 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
 /// Reports a mount whose mount point a read-only directory of the repository lacks.
 fn check_read_only(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let missing = &stack.context.missing_mount_points;
-    if missing.is_empty() {
-        return;
-    }
+    let files = context.files();
+    let exists = |path: &Path| {
+        !files.size(path).is_err_and(|it| it.kind() == ErrorKind::NotFound)
+            || !files.committed(path).is_empty()
+    };
+    let lacks = |outer: &Mount, point: &Path| {
+        let directory = Path::new(text(outer.source.as_ref()));
+        directory.starts_with(&stack.working_dir)
+            && exists(directory)
+            && !exists(point)
+            && !files.is_ignored(point)
+    };
 
     for (inner, outer, _) in
-        mounts_in_read_only(service).filter(|(.., point)| missing.contains(point))
+        mounts_in_read_only(service).filter(|(_, outer, point)| lacks(outer, point))
     {
         let target = backticked_path(text(inner.target.as_ref()));
         // The node may have a directory that the repository lacks.
@@ -144,3 +154,39 @@ fn check_read_only(service: &Named<Service>, stack: &Stack, context: &mut RuleCo
             );
     }
 }
+
+/// Returns each mount whose target is inside a read-only bind mount, with that mount and the path of the target
+/// on the node.
+fn mounts_in_read_only(service: &Service) -> impl Iterator<Item = (&Mount, &Mount, PathBuf)> {
+    let is_read_only = |it: &Mount| it.has_type(MountType::Bind) && is_true(&it.read_only);
+    let is_relevant = service.volumes.len() <= MAX_MOUNTS
+        && service.volumes.iter().any(is_read_only)
+        && !has_unknown(service.volumes.iter().flat_map(|it| &it.target));
+    let candidates = if is_relevant { service.volumes.as_slice() } else { &[] };
+
+    candidates.iter().filter_map(move |inner| {
+        let outer = enclosing_mount(inner, &service.volumes)?;
+        if !is_read_only(outer) {
+            return None;
+        }
+
+        let source = known_items(&outer.source).next()?;
+        let rest = mount_target(inner).strip_prefix(mount_target(outer)).ok()?;
+        Some((inner, outer, Path::new(&source.value).join(rest)))
+    })
+}
+
+/// Returns the deepest of `mounts` whose target is a directory above that of `inner`.
+fn enclosing_mount<'a>(inner: &Mount, mounts: &'a [Mount]) -> Option<&'a Mount> {
+    let target = mount_target(inner);
+    let is_above = |path: &Path| path != target && target.starts_with(path);
+    let enclosing = mounts.iter().filter(|it| is_above(mount_target(it)));
+    enclosing.max_by_key(|it| mount_target(it).as_os_str().len())
+}
+
+fn mount_target(mount: &Mount) -> &Path {
+    Path::new(text(mount.target.as_ref()))
+}
+
+/// The most mounts of one service that are compared with each other.
+const MAX_MOUNTS: usize = 200;

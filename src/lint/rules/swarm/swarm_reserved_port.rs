@@ -58,13 +58,15 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
+    let configured =
+        context.surroundings.cluster.and_then(|it| it.settings.data_path_port.as_ref());
+    let data_path = configured.map_or(DATA_PATH, |it| it.value.into());
     for port in &service.ports {
         let Some(published) = &port.published else { continue };
         let protocol = port.transport();
         let number = published.value;
 
-        let data_path = stack.context.data_path_port.map_or(DATA_PATH, u32::from);
         let usual = match number {
             _ if number == data_path => DATA_PATH,
             DATA_PATH => continue,

@@ -52,6 +52,7 @@ use crate::behavior::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
+use crate::rules::variables::dotenv;
 use crate::rules::variables::variable_not_passed::decisive_use;
 
 pub(crate) const RULE: Rule = Rule {
@@ -61,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Stack(check),
-    tags: &[RuleTag::LosesVariable],
+    tags: &[RuleTag::LosesVariable, RuleTag::ReadsFiles],
     ..Rule::DEFAULT
 };
 
@@ -71,9 +72,10 @@ const IN_POWERSHELL: &str =
     r#"switch -Regex -File .env { '^(\w+)=(.*)' { Set-Item "env:$($Matches[1])" $Matches[2] } }"#;
 
 fn check(stack: &Stack, context: &mut RuleContext) {
+    let in_dotenv = dotenv::ignored_names(stack, context);
     let is_lost = |variable: &&VariableUse| {
         stack.assumed.contains(&variable.name)
-            || (!variable.is_set && stack.context.dotenv.contains(&variable.name))
+            || (!variable.is_set && in_dotenv.contains(&variable.name))
     };
     let lost: Vec<_> = stack.variables.iter().filter(is_lost).collect();
     let Some(first) = lost.first() else { return check_written_file(stack, context) };
@@ -85,7 +87,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
 
 /// Says how to load the `.env` beside the stack file, which need not be in the current directory.
 fn loading_help(stack: &Stack, context: &RuleContext) -> String {
-    let load = if stack.context.is_deployed_by_powershell { IN_POWERSHELL } else { IN_SHELL };
+    let load = if context.surroundings.method.is_in_powershell { IN_POWERSHELL } else { IN_SHELL };
     let dotenv = Path::new(&stack.working_dir).join(".env");
     let path = as_typed(&dotenv.to_string_lossy(), stack, context.sources());
     let place = path.strip_suffix("/.env").map(|it| format!(" in {}", backticked_snippet(it)));

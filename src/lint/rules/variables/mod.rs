@@ -3,6 +3,7 @@
 //! Each module is one rule. Start with `unset_variable`, which reads the uses that the loader has recorded. Rules
 //! such as `expression_garbled` read the text before interpolation instead, through `rules/shared/texts.rs`.
 
+mod dotenv;
 pub(super) mod dotenv_not_loaded;
 pub(super) mod env_file_literal;
 pub(super) mod env_line_misread;

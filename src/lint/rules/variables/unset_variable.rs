@@ -58,7 +58,7 @@ use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity};
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::{
-    Check, Group, Grouping, Rule, RuleContext, RuleImpact, RuleTag,
+    Check, Group, Grouping, Rule, RuleContext, RuleImpact, RuleTag, Surroundings,
 };
 use crate::rules::shared::dollars::is_meant_for_container;
 
@@ -133,7 +133,7 @@ fn report(name: &str, uses: &[&VariableUse], stack: &Stack, context: &mut RuleCo
     let shown_use = refused_use.unwrap_or(uses[0]);
     let place = ValueLocation { span: shown_use.span, ..shown_use.place };
 
-    let meant = similar_set_variable(name, stack);
+    let meant = similar_set_variable(name, stack, context.surroundings);
     let patch = meant.and_then(|it| context.corrected(shown_use.place.span, name, it));
     let is_secret = uses.iter().any(|it| may_be_secret(it, context));
     let help = meant.map_or_else(|| how_to_set(name, is_secret).into(), did_you_mean_help);
@@ -198,9 +198,10 @@ fn report_misspelled(
     stack: &Stack,
     context: &mut RuleContext,
 ) {
-    let mut misspelled = uses
-        .iter()
-        .filter_map(|(name, uses)| Some((*uses.first()?, similar_set_variable(name, stack)?)));
+    let surroundings = context.surroundings;
+    let mut misspelled = uses.iter().filter_map(|(name, uses)| {
+        Some((*uses.first()?, similar_set_variable(name, stack, surroundings)?))
+    });
     let Some((variable, meant)) = misspelled.next() else { return };
 
     let name = &variable.name;
@@ -224,10 +225,14 @@ fn report_misspelled(
 }
 
 /// Returns a variable that has a value and whose name differs in one letter.
-fn similar_set_variable<'a>(name: &str, stack: &'a Stack) -> Option<&'a str> {
+fn similar_set_variable<'a>(
+    name: &str,
+    stack: &'a Stack,
+    surroundings: Surroundings<'a>,
+) -> Option<&'a str> {
     let is_near = |it: &&str| name.len() > 4 && is_misspelling(it, name);
     let used = stack.variables.iter().filter(|it| it.is_set).map(|it| it.name.as_str());
-    used.chain(stack.context.set_variables.iter().map(String::as_str)).find(is_near)
+    used.chain(surroundings.set_variables()).find(is_near)
 }
 
 /// Returns Docker's error if it refuses the value that uses the variable.

@@ -67,6 +67,7 @@ use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 use crate::rules::framework::shared_cause::SharedCause;
 use crate::rules::shared::dollars::is_meant_for_container;
+use crate::rules::variables::dotenv;
 use crate::rules::variables::unset_variable::may_be_secret;
 
 pub(crate) const RULE: Rule = Rule {
@@ -76,7 +77,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Stack(check),
-    tags: &[RuleTag::LosesVariable],
+    tags: &[RuleTag::LosesVariable, RuleTag::ReadsFiles],
     can_be_info: true,
     ..Rule::DEFAULT
 };
@@ -317,7 +318,9 @@ fn never_set(lost: &LostVariable, similar: Option<&str>, stack: &Stack, context:
     };
     let Some(used) = decisive_use(stack.variables.iter().filter(matters)) else { return };
     // Other rules report an unset variable if all variables are known, or if `.env` has it.
-    if !used.is_set && (!stack.unknown.variables || stack.context.dotenv.contains(&lost.name)) {
+    if !used.is_set
+        && (!stack.unknown.variables || dotenv::ignored_names(stack, context).contains(&lost.name))
+    {
         return;
     }
 

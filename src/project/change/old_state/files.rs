@@ -12,11 +12,10 @@ use swarm_plan_core::stack::refused::Refused as Refusal;
 use swarm_plan_core::stack::{Problem, Stack, StackProblemDetails};
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::validate;
-use swarm_plan_lint::analysis::PreparationDepth;
 use swarm_plan_lint::analysis::contents::running;
 use swarm_plan_lint::analysis::swarm::StackInSwarm;
 use swarm_plan_lint::analysis::swarm::earlier::EarlierSwarm;
-use swarm_plan_lint::analysis::{self, ContentLoading, DeployContext};
+use swarm_plan_lint::analysis::{self, ContentLoading, DeployContext, PreparationDepth};
 use swarm_plan_lint::behavior::calls;
 use swarm_plan_lint::behavior::traefik::route_change::OtherStacks;
 
@@ -271,7 +270,8 @@ fn with_config_contents(
     depth: PreparationDepth,
 ) -> Arc<Stack> {
     if depth < PreparationDepth::Surroundings {
-        (stack.context.config_contents, ..) = calls::config::contents(&stack, inputs.tree());
+        let targets = stack.context.config_texts.targets.clone();
+        stack.context.config_texts = calls::config::texts(&stack, targets, inputs.tree());
     }
     Arc::new(stack)
 }

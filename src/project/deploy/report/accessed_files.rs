@@ -10,7 +10,7 @@ use crate::deploy::footprint::LoadedStack;
 use crate::deploy::{DeployInputs, StackDeploy, Workspace};
 use crate::repository::disk::{AccessRecord, RecordingFiles};
 
-/// What preparing a stack asks of its tree. Rules read no files, so its findings depend on no others, except
+/// What preparing a stack and its rules ask of its tree. Its findings depend on no other files, except
 /// through its settings, its inventory and its neighbors.
 pub struct StackReads {
     pub record: AccessRecord,
@@ -31,7 +31,9 @@ impl StackReads {
             let stack = Mutex::new(Some(stack));
             let depth = PreparationDepth::Surroundings;
             let context = DeployContext { loaded: Some(&stack), depth, ..inputs.context() };
-            let stack = prepare(&mut sources, context).stack;
+            let prepared = prepare(&mut sources, context);
+            prepared.read_files_of_rules(&sources);
+            let stack = prepared.stack;
             (inputs, stack)
         });
         Self { record: files.take_record(), stack }

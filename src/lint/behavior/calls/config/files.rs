@@ -1,16 +1,13 @@
 //! Finds the configuration files that a service gets, as its program would.
 
-use std::collections::BTreeMap;
 use std::path::Path;
 
 use swarm_plan_core::source::{self, Files, ValueLocation};
+use swarm_plan_core::stack::context::ConfigTexts;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::behavior::calls::config::mounts::ContainerMounts;
 use crate::behavior::calls::config::{ConfiguredProgram, grafana};
-
-/// The size of the largest file that is read, in bytes.
-const LARGEST: u64 = 1_024_000;
 
 /// The usual paths of the files, which are looked up in mounted directories.
 const USUAL_PATHS: &[&str] = &[
@@ -26,9 +23,6 @@ const USUAL_PATHS: &[&str] = &[
 /// The directories of which nginx loads all files, with the ending that they need.
 const OF_NGINX: [(&str, &str); 2] =
     [("/etc/nginx/conf.d", ".conf"), ("/etc/nginx/templates", ".template")];
-
-/// The contents of files by their absolute paths.
-type Contents = BTreeMap<String, String>;
 
 /// A configuration file of a service.
 pub struct MountedConfig {
@@ -51,6 +45,7 @@ pub struct MountedConfig {
 fn find_config_files(
     service: &Service,
     stack: &Stack,
+    named_targets: &[String],
     list_directory: &dyn Fn(&str) -> Vec<String>,
 ) -> Vec<MountedConfig> {
     let mounts = ContainerMounts::of(service, stack);
@@ -74,9 +69,9 @@ fn find_config_files(
     };
 
     // If a whole directory such as `/etc/nginx` is mounted, no target names the file. So the usual paths are tried too,
-    // and those that options name (`config_targets`).
+    // and the `named_targets` of options.
     let mounted = mounts.all.iter().map(|it| it.target.as_str());
-    let named = stack.context.config_targets.iter().map(String::as_str);
+    let named = named_targets.iter().map(String::as_str);
     mounted.chain(USUAL_PATHS.iter().copied()).chain(named).for_each(&mut add_if_config);
 
     // nginx and Grafana also load all files with a certain ending from some directories.
@@ -94,7 +89,7 @@ fn find_config_files(
 
 /// Returns the configuration files of a service that were read, each with its content.
 pub fn mounted<'s>(service: &Service, stack: &'s Stack) -> Vec<(MountedConfig, &'s str)> {
-    let contents = &stack.context.config_contents;
+    let contents = &stack.context.config_texts.contents;
     if contents.is_empty() {
         return Vec::new();
     }
@@ -102,46 +97,40 @@ pub fn mounted<'s>(service: &Service, stack: &'s Stack) -> Vec<(MountedConfig, &
         let names = contents.keys().filter_map(|it| it.strip_prefix(directory)?.strip_prefix('/'));
         names.filter(|it| !it.contains('/')).map(str::to_owned).collect()
     };
-    let files = find_config_files(service, stack, &list).into_iter();
+    let files =
+        find_config_files(service, stack, &stack.context.config_texts.targets, &list).into_iter();
     files.filter_map(|it| contents.get(&it.path).map(|content| (it, content.as_str()))).collect()
 }
 
-/// Returns the contents of the configuration files of a stack, the paths of those that exist but cannot be read, and
-/// the paths of those that start with a byte order mark.
+/// Reads the configuration files of a stack. `targets` are the paths in containers that options name.
 ///
-/// Rules can't read files, so this loads them in advance. The marks are listed for `marked_for_nginx`. A file that the
-/// repository lacks is in none of the results, and one that several services use is read once.
-pub fn contents(stack: &Stack, disk: &dyn Files) -> (Contents, Vec<String>, Vec<String>) {
-    let mut found = Contents::new();
-    let mut unread = Vec::new();
-    let mut with_byte_order_mark = Vec::new();
+/// A file that the repository lacks is left out, and one that several services use is read once.
+pub fn texts(stack: &Stack, targets: Vec<String>, disk: &dyn Files) -> ConfigTexts {
+    let mut texts = ConfigTexts { targets, ..ConfigTexts::default() };
     for service in &stack.services {
         for MountedConfig { path, .. } in
-            find_config_files(service, stack, &|it| disk.file_names(Path::new(it)))
+            find_config_files(service, stack, &texts.targets, &|it| disk.file_names(Path::new(it)))
         {
-            let is_seen = found.contains_key(&path) || unread.contains(&path);
+            let is_seen = texts.contents.contains_key(&path) || texts.unread.contains(&path);
             let exists = || disk.size(Path::new(&path)).is_ok();
             if is_seen || !exists() {
                 continue;
             }
 
             let Some(bytes) = read_bytes(&path, disk) else {
-                unread.push(path);
+                texts.unread.push(path);
                 continue;
             };
             if !source::utf8_mark(&bytes).is_empty() {
-                with_byte_order_mark.push(path.clone());
+                texts.marked.push(path.clone());
             }
-            found.insert(path, source::decode_lossy(&bytes));
+            texts.contents.insert(path, source::decode_lossy(&bytes));
         }
     }
-    (found, unread, with_byte_order_mark)
+    texts
 }
 
 /// Returns the content of a configuration file. `None` if it is too large or cannot be read.
 pub fn read_bytes(path: &str, disk: &dyn Files) -> Option<Vec<u8>> {
-    if disk.size(Path::new(path)).ok()? > LARGEST {
-        return None;
-    }
-    disk.read(Path::new(path)).ok()
+    source::read_within(source::LARGEST_CONFIG, Path::new(path), disk)
 }

@@ -14,7 +14,7 @@ mod tokens;
 pub(crate) mod traefik;
 mod words;
 
-pub use files::{contents, mounted, read_bytes};
+pub use files::{mounted, read_bytes, texts};
 pub use prometheus::record_types;
 pub use words::{ProxyConfigFile, config_files};
 
@@ -137,12 +137,12 @@ pub fn given_up(stack: &Stack) -> Vec<(String, usize)> {
     let first = readings.filter_map(|(file, content, reading)| {
         Some((file.path, reading.given_up.into_iter().map(lines(content)).min()?))
     });
-    first.chain(stack.context.unread_configs.iter().map(|it| (it.clone(), 1))).collect()
+    first.chain(stack.context.config_texts.unread.iter().map(|it| (it.clone(), 1))).collect()
 }
 
 /// Returns the configs and mounts that give nginx a file with a byte order mark.
 pub(crate) fn marked_for_nginx(service: &Service, stack: &Stack) -> Vec<ValueLocation> {
-    let marked = &stack.context.marked_configs;
+    let marked = &stack.context.config_texts.marked;
     if marked.is_empty() {
         return Vec::new();
     }

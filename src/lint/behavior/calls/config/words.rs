@@ -33,7 +33,8 @@ pub fn config_files<'a>(service: &Service, stack: &'a Stack) -> Vec<ProxyConfigF
         !matches!(file.program, ConfiguredProgram::Grafana | ConfiguredProgram::Prometheus)
     });
     let name = |path: &str| {
-        let path = stack.context.config_contents.get_key_value(path).map_or("", |(key, _)| key);
+        let path =
+            stack.context.config_texts.contents.get_key_value(path).map_or("", |(key, _)| key);
         path.rsplit(['/', '\\']).next().unwrap_or(path)
     };
     let files = files.map(|(file, content)| ProxyConfigFile {

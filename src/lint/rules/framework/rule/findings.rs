@@ -5,7 +5,7 @@ use std::ops::Range;
 use std::sync::{Arc, OnceLock};
 
 use swarm_plan_core::sentence::Sentence;
-use swarm_plan_core::source::{Named, SourceId, Sources, Span, ValueLocation};
+use swarm_plan_core::source::{Files, Named, NoFiles, SourceId, Sources, Span, ValueLocation};
 use swarm_plan_core::stack::problem::Problem;
 use swarm_plan_core::stack::unknown::UnknownValues;
 use swarm_plan_core::stack::{File, Search, Service, Stack};
@@ -22,9 +22,10 @@ use crate::rules::framework::finding::{Finding, FindingCause, FindingOrigin};
 use crate::rules::framework::found::MOST;
 use crate::rules::framework::rule::draft::FindingOverrides;
 use crate::rules::framework::rule::refusal::add_docker_notes;
+use crate::rules::framework::rule::{
+    CheckedStack, Options, Rule, RuleTag, SimulationView, Surroundings,
+};
 use swarm_plan_core::stack::fact::StackProblemDetails;
-
-use crate::rules::framework::rule::{Options, Rule, SimulationView};
 
 /// The context of one running rule, which each check receives as `context`.
 ///
@@ -36,11 +37,14 @@ use crate::rules::framework::rule::{Options, Rule, SimulationView};
 #[derive(Debug)]
 pub struct RuleContext<'a> {
     rule: &'static str,
+    tags: &'static [RuleTag],
+    /// The inputs of the deploy besides the stack files.
+    pub(crate) surroundings: Surroundings<'a>,
     /// The usual severity of the rule.
     severity: Severity,
     sources: &'a Sources,
     /// The stack files. Empty if the rule checks the inventory or suppression comments.
-    files: &'a [File],
+    stack_files: &'a [File],
     options: &'a Options,
     /// The service that is being checked.
     pub service: Option<&'a str>,
@@ -88,9 +92,11 @@ impl<'a> RuleContext<'a> {
         let before = out.listed.len();
         Self {
             rule: rule.id,
+            tags: rule.tags,
+            surroundings: Surroundings::default(),
             severity: rule.severity,
             sources,
-            files: &[],
+            stack_files: &[],
             options,
             service: None,
             problem: None,
@@ -110,17 +116,25 @@ impl<'a> RuleContext<'a> {
         self.rule
     }
 
-    /// Attaches the parsed stack files, which are needed to build fixes.
-    pub fn with_files(
-        mut self,
-        rule: &Rule,
-        stack: &'a Stack,
-        calls: &'a OnceLock<ServiceCalls>,
-    ) -> Self {
+    /// Attaches the stack, whose parsed files are needed to build fixes.
+    pub(super) fn with_stack(mut self, rule: &Rule, input: CheckedStack<'a>) -> Self {
+        let CheckedStack { stack, calls, surroundings, .. } = input;
+        self.surroundings = surroundings;
         self.calls = Some((stack, calls));
-        self.files = &stack.files;
+        self.stack_files = &stack.files;
         self.unknown = (!rule.reads_written_text()).then_some(&stack.unknown_values);
         self
+    }
+
+    /// Returns the files around the stack, for a rule with the tag [`RuleTag::ReadsFiles`]. There are none if the question
+    /// needs no files. A check of one service should read only the files of that service.
+    pub(crate) fn files(&self) -> &'a dyn Files {
+        debug_assert!(
+            self.tags.contains(&RuleTag::ReadsFiles),
+            "`{}` needs the tag `ReadsFiles`, or the hook misses an edit of the file",
+            self.rule
+        );
+        self.surroundings.files.unwrap_or(&NoFiles)
     }
 
     /// Whether the stack evidently runs as it is written.
@@ -160,7 +174,7 @@ impl<'a> RuleContext<'a> {
         if self.is_full {
             return None;
         }
-        let file = self.files.iter().find(|it| it.source == source)?;
+        let file = self.stack_files.iter().find(|it| it.source == source)?;
         let is_valid = file.document.errors.is_empty() && file.document.duplicates.is_empty();
         is_valid
             .then(|| YamlCursor::top(source, &self.sources.get(source).text, &file.document.root))
@@ -169,7 +183,7 @@ impl<'a> RuleContext<'a> {
     /// Like [`Self::editable_entry_at`], but also works in files with YAML errors. Do not use the result for a
     /// fix.
     pub(crate) fn readonly_entry_at(&self, span: Span) -> Option<YamlCursor<'a>> {
-        let file = self.files.iter().find(|it| it.source == span.source)?;
+        let file = self.stack_files.iter().find(|it| it.source == span.source)?;
         let text = &self.sources.get(span.source).text;
         YamlCursor::top(span.source, text, &file.document.root).find(span)
     }
@@ -283,7 +297,7 @@ impl<'a> RuleContext<'a> {
 
     /// Returns the root node of each file for which [`Self::top`] has one.
     pub(crate) fn tops(&self) -> impl Iterator<Item = YamlCursor<'a>> {
-        self.files.iter().filter_map(|it| self.top(it.source))
+        self.stack_files.iter().filter_map(|it| self.top(it.source))
     }
 
     pub fn sources(&self) -> &'a Sources {

@@ -2,7 +2,8 @@
 //!
 //! Start with `definition`, whose properties come from `group` and `impact`. `run` calls each check with its input,
 //! such as a service or a [`StackOnCluster`]. The check reports through `findings`, or through `draft` if a finding
-//! differs from the usual one of its rule. `refusal` adds Docker's own error.
+//! differs from the usual one of its rule. `refusal` adds Docker's own error, and `surroundings` answers
+//! questions about the deploy.
 
 mod correction;
 mod definition;
@@ -15,6 +16,7 @@ mod refusal;
 mod roles;
 mod run;
 mod subject;
+mod surroundings;
 mod tag;
 
 pub use definition::Rule;
@@ -26,5 +28,7 @@ pub use group::{Group, Preset};
 pub use impact::{FailureScope, Impact, RuleImpact};
 pub use roles::Absence;
 pub use roles::{CapacityRole, ChangeRole, Grouping};
+pub use run::CheckedStack;
 pub use subject::Subjects;
+pub use surroundings::Surroundings;
 pub use tag::RuleTag;

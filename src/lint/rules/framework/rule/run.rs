@@ -13,26 +13,29 @@ use crate::rules::framework::finding::FindingOrigin;
 use crate::rules::framework::suppression::Directive;
 
 use crate::rules::framework::rule::{
-    Check, Options, Rule, RuleContext, SimulationView, StackOnCluster,
+    Check, Options, Rule, RuleContext, SimulationView, StackOnCluster, Surroundings,
 };
+
+/// A stack, with all that the checks of a rule can read about it.
+#[derive(Clone, Copy)]
+pub struct CheckedStack<'a> {
+    pub stack: &'a Stack,
+    pub sources: &'a Sources,
+    /// Caches the connections between the services, so that only the first rule that needs them computes them.
+    pub calls: &'a OnceLock<ServiceCalls>,
+    pub surroundings: Surroundings<'a>,
+}
 
 impl Rule {
     /// Runs those checks of this rule that need only the stack files, and adds their findings to `out`.
     ///
     /// The kind of a check decides whether it is called once for each problem that the loader has found, each secret in
-    /// plain text (`Exposure`), each service, or the whole stack. `calls` caches the connections between the services,
-    /// so that only the first rule that needs them computes them.
-    pub fn check_stack(
-        &self,
-        stack: &Stack,
-        calls: &OnceLock<ServiceCalls>,
-        sources: &Sources,
-        options: &Options,
-        out: &mut CollectedFindings,
-    ) {
+    /// plain text (`Exposure`), each service, or the whole stack.
+    pub fn check_stack(&self, input: CheckedStack, options: &Options, out: &mut CollectedFindings) {
+        let CheckedStack { stack, sources, .. } = input;
         // The context owns the findings while the rule runs, and gives them back at the end.
         let context = RuleContext::new(self, sources, options, take(out));
-        let mut rule_context = context.with_files(self, stack, calls);
+        let mut rule_context = context.with_stack(self, input);
 
         for check in self.checks() {
             match check {
@@ -90,20 +93,18 @@ impl Rule {
     /// Runs those checks of this rule that need the swarm as well as the stack, and adds their findings to `out`.
     ///
     /// If `deployment` has a diff, only the checks for changes run. Otherwise, only those for the cluster and for
-    /// placement do, so that calling this in both ways reports nothing twice. `calls` caches the connections between
-    /// the services for all rules.
+    /// placement do, so that calling this in both ways reports nothing twice.
     pub(crate) fn check_deployment(
         &self,
         deployment: &StackOnCluster,
         simulation: Option<&dyn SimulationView>,
-        calls: &OnceLock<ServiceCalls>,
-        sources: &Sources,
+        input: CheckedStack,
         options: &Options,
         out: &mut CollectedFindings,
     ) {
         // The context owns the findings while the rule runs, and gives them back at the end.
-        let context = RuleContext::new(self, sources, options, take(out));
-        let mut rule_context = context.with_files(self, deployment.stack, calls);
+        let context = RuleContext::new(self, input.sources, options, take(out));
+        let mut rule_context = context.with_stack(self, input);
         rule_context.simulation = simulation;
 
         for check in self.checks() {

@@ -3,6 +3,8 @@
 /// Something that holds for a rule, and that other code asks about. A new property is a variant, and no field of `Rule`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RuleTag {
+    /// It calls `RuleContext::files`. The hook and `diff` run such a rule to learn which files a stack depends on.
+    ReadsFiles,
     /// Its warnings are about a milder problem, and not a doubtful one, so that the settings can raise them.
     HasCertainWarnings,
     /// `plan` explains the same problem. This is implied for the rules that place tasks.

@@ -56,8 +56,10 @@ impl<'a> StackComparison<'a> {
         let updates = ServiceUpdate::all(diff, stack).into_iter();
         let updates: BTreeMap<_, _> = updates.map(|it| (it.service.name.as_str(), it)).collect();
 
-        let earlier_files = facts.earlier_stack.as_ref().map(|it| &it.context.config_contents);
-        let has_edited_file = earlier_files.is_some_and(|it| *it != stack.context.config_contents);
+        let earlier_files =
+            facts.earlier_stack.as_ref().map(|it| &it.context.config_texts.contents);
+        let has_edited_file =
+            earlier_files.is_some_and(|it| *it != stack.context.config_texts.contents);
         let edited = updates.iter().filter(|(_, it)| it.is_edited() || has_edited_file);
         let edited = edited.map(|(key, it)| (*key, it.earlier_service())).collect();
         Self { stack, facts, updates, edited }

@@ -249,7 +249,7 @@ fn unread_with_affix(
     let values = service.environment.iter().flat_map(|it| &it.value);
     let test = service.healthcheck.iter().flat_map(|it| &it.test);
     let settings = values.chain(command_line(service)).chain(test).map(|it| it.as_str());
-    let texts = settings.chain(stack.context.config_contents.values().map(String::as_str));
+    let texts = settings.chain(stack.context.config_texts.contents.values().map(String::as_str));
     let texts: Vec<_> = texts.collect();
     // Some images take the name of a secret instead of its path.
     let is_read = |own: &str| {

@@ -1,7 +1,7 @@
 //! A config has placeholders, and no `template_driver` that fills them.
 
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::beside::Placeholders;
+use swarm_plan_core::stack::config_facts::Placeholders;
 use swarm_plan_core::stack::model::{is_true, text};
 
 use crate::behavior::files::config_path;
@@ -14,7 +14,11 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
         stack.configs.iter().filter(|it| !is_true(&it.external) && it.template_driver.is_none())
     {
         let Some(file) = &config.file else { continue };
-        let Some(&placeholders) = stack.context.templates.get(file.as_str()) else { continue };
+        let Some(placeholders) =
+            stack.context.configs.get(file.as_str()).and_then(|it| it.placeholders)
+        else {
+            continue;
+        };
         if placeholders == Placeholders::Variables && is_filled_by_traefik(&config.name, stack) {
             continue;
         }
