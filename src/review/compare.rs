@@ -28,8 +28,7 @@ use swarm_plan_project::deploy::{DeployInputs, make_names_relative};
 use crate::review::comparison::{
     Comparison, RejectedComparison, ReviewedComparison, WrittenVersions,
 };
-use crate::review::diff_review::DiffReview;
-use crate::review::diff_review::JudgedChange;
+use crate::review::diff_review::{DiffReview, JudgedChange};
 use crate::review::mask::mask_of;
 use crate::review::order::{OrderSections, SafeDeployOrder, safe_order};
 use crate::review::reported_finding::ReportedFinding;
@@ -70,7 +69,7 @@ impl ComparisonOptions<'_> {
     }
 
     fn scale<'o>(self, inputs: &DeployInputs, old: &'o OldState) -> Scale<'o> {
-        Scale::new(&inputs.deploy, old, self.least(), self.excuses_outage)
+        Scale::new(inputs, old, self.least(), self.excuses_outage)
     }
 }
 
@@ -274,7 +273,7 @@ pub(crate) fn rejection<Effects: Default>(
         } else {
             Effects::default()
         },
-        fixed_error: old.impact().and_then(|it| it.facts.fixed_error()),
+        fixed_error: old.impact().and_then(|it| it.facts.deploy.fixed_error()),
         written,
         sources,
         old_name: old.name().to_owned(),

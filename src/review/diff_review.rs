@@ -31,8 +31,7 @@ use crate::review::compare::ComparisonOptions;
 use crate::review::comparison::WrittenVersions;
 use crate::review::connections::Connections;
 use crate::review::needs::required_variables;
-use crate::review::objects::ExternalObjects;
-use crate::review::objects::ReplacedContent;
+use crate::review::objects::{ExternalObjects, ReplacedContent};
 use crate::review::order::SafeDeployOrder;
 use crate::review::replaced_contents::ContentComparer;
 use crate::review::reported_finding::ReportedFinding;
@@ -90,7 +89,7 @@ impl<'a> JudgedChange<'a> {
     /// Whether the specs differ, only the deploy can evaluate an edit, or an edit has repaired files that Docker rejected.
     pub(super) fn has_edits(self) -> bool {
         !self.new.diff().is_empty()
-            || self.facts().is_some_and(|it| !it.unshown_edits.is_empty())
+            || self.facts().is_some_and(|it| !it.unshown_edits().is_empty())
             || self.old.fixed_rejection().is_some()
     }
 }
@@ -280,12 +279,14 @@ impl<'a> DiffReview<'a> {
 
     /// The edits that make no difference to the specs, but might make one to the deploy.
     pub(crate) fn unshown_edits(&self) -> &'a [UnshownEdit] {
-        self.facts().map_or_default(|it| &it.unshown_edits[..])
+        self.facts().map_or_default(ChangeFacts::unshown_edits)
     }
 
     /// Whether a service that a release variable restarts mounts a file that has changed.
     pub(crate) fn has_mounted_edit(&self) -> bool {
-        self.facts().is_some_and(|it| it.restarts_with_mounted_edit)
+        self.facts()
+            .and_then(|it| it.files.as_ref())
+            .is_some_and(|it| it.restarts_with_mounted_edit)
     }
 
     /// Returns the sentence about the changed init scripts that will not run, by the name of the service in the swarm.
@@ -303,7 +304,7 @@ impl<'a> DiffReview<'a> {
 
     /// Returns the sentence that names the compared commit, if that is not the base of the change.
     pub(crate) fn base_note(&self) -> Option<String> {
-        self.facts()?.base_note.clone()
+        self.change?.old.fixed_rejection()?.note()
     }
 
     /// The changes of routes assume that the whole deploy is applied, so one that stops has none.
@@ -366,7 +367,7 @@ impl<'a> DiffReview<'a> {
         let Some(JudgedChange { new, old, .. }) = self.change else { return false };
         let was_rejected = self.old_specs() == OldSpecs::Unavailable
             || old.fixed_rejection().is_some()
-            || self.facts().is_some_and(fixes_rejection);
+            || self.facts().and_then(|it| it.deploy.as_ref()).is_some_and(fixes_rejection);
         let has_new_rejection =
             || new.outcome.report.findings.iter().any(|it| it.is_new() && it.is_rejection());
         was_rejected && new.diff().succeeds() && !has_new_rejection()
@@ -374,6 +375,6 @@ impl<'a> DiffReview<'a> {
 
     /// Returns why Docker rejected the old version, if the change removes that reason. Its secrets are masked.
     pub(crate) fn fixed_error(&self) -> Option<String> {
-        self.facts()?.fixed_error()
+        self.facts()?.deploy.as_ref()?.fixed_error()
     }
 }

@@ -21,7 +21,8 @@ pub(super) fn notes(diff: &Diff, facts: &ChangeFacts) -> BTreeMap<String, String
         let new = change.key.as_ref().and_then(|it| diff.specs.services.get(it));
         let Some((old, new)) = old.zip(new) else { continue };
 
-        let edited = change.key.as_ref().and_then(|it| facts.edited_init_scripts.get(it));
+        let edited =
+            change.key.as_ref().and_then(|it| facts.files.as_ref()?.edited_init_scripts.get(it));
         let mut scripts: BTreeSet<&str> =
             edited.into_iter().flatten().map(String::as_str).collect();
         scripts.extend(new_scripts(old, new, diff));

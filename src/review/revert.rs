@@ -12,13 +12,16 @@ use swarm_plan_lint::rules::framework::change::ChangeFacts;
 /// Returns the sentences that say how a deploy relates to the last one. A change by hand and a stale job have findings
 /// of their own.
 pub(super) fn sentences(diff: &Diff, facts: &ChangeFacts) -> Vec<String> {
-    let deployed =
-        facts.reverts.all().filter(|(key, _)| !has_overwritten(key, diff, &facts.histories));
+    let deployed = facts
+        .running
+        .reverts
+        .all()
+        .filter(|(key, _)| !has_overwritten(key, diff, &facts.running.services));
     let reverts: Vec<_> = deployed.collect();
-    let is_stale = facts.reverts.barred().any(|(_, reason)| reason.is_stale());
+    let is_stale = facts.running.reverts.barred().any(|(_, reason)| reason.is_stale());
 
     let undoes = of_revert(&reverts).filter(|_| diff.succeeds() && !is_stale);
-    undoes.into_iter().chain(of_other_branches(&facts.reverts)).collect()
+    undoes.into_iter().chain(of_other_branches(&facts.running.reverts)).collect()
 }
 
 /// Names the services in which a deploy undoes the last one, and says when that was.

@@ -156,7 +156,7 @@ pub(super) fn mark(
             stack.not_checked.subtract(gaps);
         }
         if let Some(facts) = difference.facts.get(&stack.index) {
-            add_lost_inputs(&mut stack.not_checked, &facts.lost, &stack.label);
+            add_lost_inputs(&mut stack.not_checked, &facts.deploy.lost, &stack.label);
         }
     }
     reduce_bystanders(report, change);

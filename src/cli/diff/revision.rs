@@ -7,7 +7,6 @@ use swarm_plan_core::plural::format_count;
 use swarm_plan_core::value::shell;
 use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
 use swarm_plan_lint::behavior::stand_ins::shown_mark;
-use swarm_plan_lint::rules::framework::change::ChangeFacts;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_project::change::{
     ChangeProximity, ChangeRequest, RepositoryChange, StackImpact, skipped_stack,
@@ -190,7 +189,7 @@ fn judge_and_pair(
             // Either its own inputs have changed, or the comparison has found another effect on it, or it has a new
             // finding.
             is_touched: change.relations[index] >= ChangeProximity::Touched
-                || difference.facts.get(&index).is_some_and(ChangeFacts::has_impact)
+                || difference.facts.get(&index).is_some_and(|it| it.deploy.has_impact())
                 || stack.findings.iter().any(|it| it.is_new() && it.severity >= least),
             findings: stack.findings,
             old_gaps: difference.old_gaps.remove(&index).unwrap_or_default(),

@@ -26,7 +26,7 @@ use crate::behavior::subject::FindingSubject;
 use crate::behavior::traefik::route_change;
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::change::ChangeFacts;
+use crate::rules::framework::change::{ChangeFacts, RunningHistory};
 use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::finding::{Finding, FindingCause, FindingOrigin};
 use crate::rules::framework::rule::{
@@ -81,15 +81,13 @@ pub(super) fn run(
         // The Git history shows which running values are newer than the files, and which were changed by hand.
         let (histories, reverts) = super::history::search(prepared, diff, scope);
         let added_later = super::history::added_beyond_head(&histories, diff);
-        let facts = ChangeFacts {
+        let running = RunningHistory {
             lost_image_variables: super::lost_defaults::find(prepared, diff, &reverts, sources),
-            reverts,
-            histories,
-            mounted_files: super::mounted_files::read(diff, stack, context.request.disk),
             emptied_secrets: super::emptied_secrets::find(prepared),
-            earlier_stack: diff.running.facts.stack.clone(),
-            ..change_facts(diff, stack, observer)
+            services: histories,
+            reverts,
         };
+        let facts = ChangeFacts { running, ..change_facts(diff, stack, observer) };
         found.change = Some(facts.into());
         let deployment = StackOnCluster { diff: Some(diff), ..deployment };
         runner.run(rules::checking(Subjects::CHANGES), deployment, view.as_ref(), found);

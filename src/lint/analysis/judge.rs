@@ -101,7 +101,7 @@ impl PreparedDeploy<'_> {
     ) -> DeployAnalysis<'_> {
         let mut diff = self.diff();
         if let Some((diff, change)) = diff.as_mut().zip(report.change.as_ref()) {
-            manual_changes::note_scaling(diff, &change.histories);
+            manual_changes::note_scaling(diff, &change.running.services);
         }
         DeployAnalysis { diff, plan: self.plan(sources, scope), report }
     }
@@ -245,7 +245,7 @@ impl<'a> Trial<'a, '_> {
         let plan = self.prepared.plan(self.sources, self.scope);
         let report = self.report(diff.as_ref(), observer);
         if let Some((diff, change)) = diff.as_mut().zip(report.change.as_ref()) {
-            manual_changes::note_scaling(diff, &change.histories);
+            manual_changes::note_scaling(diff, &change.running.services);
         }
         DeployAnalysis { diff, plan, report }
     }

@@ -40,7 +40,6 @@ mod lost_defaults;
 mod manual_changes;
 pub mod match_findings;
 pub mod merge_by_cause;
-mod mounted_files;
 pub mod not_checked;
 pub mod outcome;
 pub mod partial;

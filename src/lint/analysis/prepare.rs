@@ -483,6 +483,7 @@ impl PreparedDeploy<'_> {
         surroundings.files = (depth >= PreparationDepth::Surroundings).then_some(request.disk);
         surroundings.method = method;
         surroundings.cluster = request.cluster;
+        surroundings.is_inventory_half_read = self.context.is_inventory_half_read;
         surroundings.existing = request.existing;
         CheckedStack { stack: &self.stack, sources, calls: &self.calls, surroundings }
     }

@@ -19,7 +19,7 @@ use crate::change::existing_failures::{
     ExistingOutage, accepts_new_failure, has_only_old_failures, is_new_reason_to_fail,
 };
 use crate::change::old_state::{OldStack, OldState};
-use crate::deploy::StackDeploy;
+use crate::deploy::{DeployInputs, StackDeploy};
 use crate::repository::discovery::DeployEvidence;
 
 /// The problems of one deploy.
@@ -36,6 +36,8 @@ pub struct Scale<'o> {
     old_side: OldSide,
     /// Whether nothing is known to deploy the stack.
     is_guess: bool,
+    /// Whether a part of the inventory was not understood, so that no failure of the plan is certain.
+    is_inventory_half_read: bool,
     /// `None` for a swarm, and for a stack that the change does not touch.
     old_files: Option<&'o OldStack>,
     /// The lowest severity at which a new finding is listed.
@@ -58,7 +60,7 @@ enum OldSide {
 impl<'o> Scale<'o> {
     /// Returns the scale for a deploy after `old`. New findings are listed from the severity `least` on.
     pub fn new(
-        deploy: &StackDeploy,
+        inputs: &DeployInputs,
         old: &'o OldState,
         least: Severity,
         excuses_outage: bool,
@@ -69,7 +71,13 @@ impl<'o> Scale<'o> {
             (Some(_), Some(impact)) if impact.is_touched => OldSide::DifferentRevision,
             (Some(_), Some(_)) => OldSide::SameRevision,
         };
-        Self { old_side, old_files: old.stack(), least, ..Self::of_unchanged(deploy) }
+        Self {
+            old_side,
+            old_files: old.stack(),
+            least,
+            is_inventory_half_read: inputs.context().is_inventory_half_read,
+            ..Self::of_unchanged(&inputs.deploy)
+        }
     }
 
     /// Returns the scale for a stack that the change does not touch.
@@ -78,6 +86,7 @@ impl<'o> Scale<'o> {
             old_side: OldSide::SameRevision,
             is_guess: deploy.source.evidence == DeployEvidence::Resembles
                 && deploy.source.origin.is_some(),
+            is_inventory_half_read: false,
             old_files: None,
             least: Severity::Warning,
         }
@@ -117,7 +126,8 @@ impl<'o> Scale<'o> {
         }
 
         // This is set if the diff or the simulation shows a worse failure than any of the findings does.
-        let mut failure = unexplained_failure(outcome, diff, &findings);
+        let mut failure =
+            unexplained_failure(outcome, diff, &findings, self.is_inventory_half_read);
         // A service that the deploy leaves alone still makes it fail if its tasks find no node. Its finding only
         // counted as a risk above, so promote it to the first problem instead of leaving the failure unexplained.
         if failure == Some(Effect::Breaks)
@@ -297,12 +307,12 @@ fn unexplained_failure(
     outcome: &DeployAnalysis,
     diff: &Diff,
     findings: &[(&Finding, ProblemAssessment)],
+    is_inventory_half_read: bool,
 ) -> Option<Effect> {
     let worst = findings.iter().map(|(_, weight)| weight.effect()).max().unwrap_or(Effect::None);
 
     // The plan is no more certain than the inventory and the findings that it rests on.
-    let is_inventory_half_read =
-        outcome.report.change.as_ref().is_some_and(|it| it.is_inventory_half_read);
+
     let doubted_services =
         findings.iter().filter_map(|(finding, _)| outcome::doubted_service(finding));
     let reliable_plan = if is_inventory_half_read {

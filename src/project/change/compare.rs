@@ -5,19 +5,18 @@ use std::collections::BTreeSet;
 use swarm_plan_core::plan::diff::{self, Diff};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
-use swarm_plan_lint::analysis::PreparationDepth;
-use swarm_plan_lint::analysis::RulesToRun;
 use swarm_plan_lint::analysis::contents::running;
 use swarm_plan_lint::analysis::merge_by_cause::join_routes;
 use swarm_plan_lint::analysis::swarm::StackInSwarm;
 use swarm_plan_lint::analysis::{
-    self, ContentLoading, DeployAnalysis, DeployContext, JudgmentScope, PlanRequest, PreparedDeploy,
+    self, ContentLoading, DeployAnalysis, DeployContext, JudgmentScope, PlanRequest,
+    PreparationDepth, PreparedDeploy, RulesToRun,
 };
 use swarm_plan_lint::behavior::calls::stale;
 use swarm_plan_lint::behavior::traefik;
 use swarm_plan_lint::behavior::traefik::route_change::{self, RouteChange};
 use swarm_plan_lint::rules;
-use swarm_plan_lint::rules::framework::change::ChangeFacts;
+use swarm_plan_lint::rules::framework::change::{ChangeFacts, FileEdits};
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::framework::rule::FailureScope;
@@ -302,44 +301,50 @@ fn collect_change_facts(
 ) -> ChangeFacts {
     let stack = &prepared.stack;
     // A comparison of the whole repository, if there was one, has already found facts such as the changed routes.
-    let known_facts = old.impact().map(|it| &it.facts);
-    let mut facts = for_change_review(known_facts.cloned().unwrap_or_default());
-    facts.is_inventory_half_read = prepared.context.is_inventory_half_read;
-    facts.base_note = old.fixed_rejection().and_then(FixedRejection::note);
-
+    let compared = old.impact().map(|it| &it.facts);
     // If Docker rejects the base and an older commit replaces it, the routes have to be compared again.
     let has_other_base = matches!(old.fixed_rejection(), Some(FixedRejection::ComparedWith(_)));
-    if known_facts.is_none() || has_other_base {
-        facts.routes = changed_routes(inputs, old, stack, diff);
-    }
-    facts.stale_calls = stale::of_deploy(diff, stack, old.specs().facts.stack.as_deref());
+    let routes = match compared.filter(|_| !has_other_base) {
+        Some(compared) => compared.routes.clone(),
+        None => changed_routes(inputs, old, stack, diff),
+    };
 
     // A running swarm and a new stack have no old files.
-    if let Some(old_inputs) = old.stack().and_then(|it| it.inputs.as_ref()) {
-        let new = ChangedDeploy { inputs, context: old.change_context() };
-        // Comparing other files, such as a mounted `nginx.conf`, is too slow for each keystroke.
-        if !new.in_editor {
-            new.add_unfollowed(stack, old_inputs.tree(), if_accepted, &mut facts);
-        }
-        add_edits_outside_specs(&mut facts, new, old_inputs, stack, diff);
-    }
-    facts
+    let old_inputs = old.stack().and_then(|it| it.inputs.as_ref());
+    let new = ChangedDeploy { inputs, context: old.change_context() };
+    for_change_review(ChangeFacts {
+        routes,
+        stale_calls: stale::of_deploy(diff, stack, old.specs().facts.stack.as_deref()),
+        deploy: compared.map(|it| it.deploy.clone()),
+        files: old_inputs.map(|it| file_edits(new, it, stack, diff, if_accepted)),
+        ..ChangeFacts::default()
+    })
 }
 
-/// Records the file edits that `diff` does not show, such as a new default in `${TAG:-2}` while the shell sets `TAG`.
-fn add_edits_outside_specs(
-    facts: &mut ChangeFacts,
+/// Returns the file edits that `diff` does not show, such as a new default in `${TAG:-2}` while the shell sets `TAG`.
+fn file_edits(
     new: ChangedDeploy,
     old_inputs: &DeployInputs,
     stack: &Stack,
     diff: &Diff,
-) {
-    facts.overridden = new.overridden_edits(stack, old_inputs);
-
+    if_accepted: &Diff,
+) -> FileEdits {
+    // Comparing other files, such as a mounted `nginx.conf`, is too slow for each keystroke.
+    let of_other_files = if new.in_editor {
+        FileEdits::default()
+    } else {
+        new.edits_of_other_files(stack, old_inputs.tree(), if_accepted)
+    };
     // Only an update can hide an edit. The diff of a first deploy shows everything as created.
     let is_update = !diff.running.services.is_empty();
-    if is_update {
-        facts.unshown_edits = new.unshown_edits(stack, old_inputs, diff);
+    FileEdits {
+        overridden: new.overridden_edits(stack, old_inputs),
+        unshown_edits: if is_update {
+            new.unshown_edits(stack, old_inputs, diff)
+        } else {
+            Vec::new()
+        },
+        ..of_other_files
     }
 }
 

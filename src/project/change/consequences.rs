@@ -11,11 +11,11 @@ use swarm_plan_lint::analysis::outcome::{DeployStatus, starts_tasks, status_of_d
 use swarm_plan_lint::analysis::{
     DeployAnalysis, JudgmentScope, PlanRequest, PreparationDepth, RulesToRun,
 };
-use swarm_plan_lint::rules::framework::change::ChangeFacts;
 use swarm_plan_lint::rules::framework::finding::{Finding, FindingOrigin};
 
 use crate::change::base::ChangeBase;
 use crate::change::compare::{judge_after, judge_refused};
+use crate::change::difference::StackDifference;
 use crate::change::old_state::{OldFiles, OldState};
 use crate::change::read::OrLog;
 use crate::change::{ChangeProximity, RepositoryChange, StackImpact, age};
@@ -148,11 +148,11 @@ impl RepositoryChange {
         &self,
         today: &StacksToCheck,
         report: &mut RepositoryReport,
-        facts: &BTreeMap<usize, ChangeFacts>,
+        facts: &BTreeMap<usize, StackDifference>,
     ) -> BTreeMap<usize, Consequences> {
         let is_affected = |index: usize| {
             self.relations[index] >= ChangeProximity::Touched
-                || facts.get(&index).is_some_and(ChangeFacts::has_impact)
+                || facts.get(&index).is_some_and(|it| it.deploy.has_impact())
         };
         let affected: Vec<_> =
             report.stacks.iter_mut().filter(|it| is_affected(it.index)).collect();
@@ -176,7 +176,7 @@ impl RepositoryChange {
         &self,
         index: usize,
         today: &StacksToCheck,
-        facts: Option<&ChangeFacts>,
+        facts: Option<&StackDifference>,
     ) -> Option<Consequences> {
         let consequences_after = |base: &ChangeBase, history| {
             let facts = facts.cloned().unwrap_or_default();

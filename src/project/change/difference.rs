@@ -8,10 +8,10 @@ use swarm_plan_core::source::Files;
 use swarm_plan_lint::analysis::match_findings::{FindingTally, TallyEntry};
 use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
 use swarm_plan_lint::analysis::vocabulary::VOCABULARY;
+use swarm_plan_lint::behavior::calls::route::RouteChange;
 use swarm_plan_lint::masking::mask::Mask;
 use swarm_plan_lint::rules;
-use swarm_plan_lint::rules::framework::change::FixedError;
-use swarm_plan_lint::rules::framework::change::{ChangeFacts, LostInput};
+use swarm_plan_lint::rules::framework::change::{DeployEdits, FixedError, LostInput};
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::Finding;
 
@@ -33,9 +33,17 @@ pub struct Difference {
     /// The "Not checked" entries that the base already had.
     pub old_gaps: BTreeMap<usize, NotChecked>,
     /// The differences that a stack's specs do not show, such as changed routes and lost inputs.
-    pub facts: BTreeMap<usize, ChangeFacts>,
+    pub facts: BTreeMap<usize, StackDifference>,
     /// The labels of the stacks whose earlier version cannot be read, each with the reason.
     pub unreadable: Vec<(String, InputError)>,
+}
+
+/// What the comparison of two revisions shows about one stack, and its specs do not.
+#[derive(Clone, Debug, Default)]
+pub struct StackDifference {
+    /// What the stack does to the addresses of its swarm, the losses first.
+    pub routes: Vec<RouteChange>,
+    pub deploy: DeployEdits,
 }
 
 /// The result of comparing one stack with its version in the base.
@@ -46,7 +54,7 @@ pub struct StackImpact {
     /// Its findings, of which the new ones are marked.
     pub findings: Vec<Finding>,
     /// Its changed routes, its lost inputs and its new destination.
-    pub facts: ChangeFacts,
+    pub facts: StackDifference,
     pub context: ChangeContext,
     /// The "Not checked" entries that the base already had.
     pub old_gaps: NotChecked,
@@ -110,7 +118,7 @@ impl RepositoryChange {
         self.departed = base.services_leaving_neighbors(&old_report, report, today);
         for index in 0..today.chosen.len() {
             if let Some(former) = base.former_stack(index, &today.chosen) {
-                difference.facts.entry(index).or_default().former_stack = Some(former);
+                difference.facts.entry(index).or_default().deploy.former_stack = Some(former);
             }
         }
 
@@ -137,7 +145,7 @@ impl RepositoryChange {
         for stack in &report.stacks {
             if self.relations[stack.index] >= ChangeProximity::Touched {
                 let untracked = lost_inputs::untracked_files(stack, checkout, &self.paths.root);
-                difference.facts.entry(stack.index).or_default().lost.extend(untracked);
+                difference.facts.entry(stack.index).or_default().deploy.lost.extend(untracked);
             }
         }
     }
@@ -151,7 +159,7 @@ impl RepositoryChange {
             _ => false,
         };
         for facts in difference.facts.values_mut() {
-            facts.lost.retain(|it| !is_broken(it));
+            facts.deploy.lost.retain(|it| !is_broken(it));
         }
     }
 
@@ -333,8 +341,10 @@ impl ChangeBase {
             let Some(old_deploy) = self.version(index) else { continue };
             let old = ReportedVersion { deploy: old_deploy, report: old_report };
             let new = ReportedVersion { deploy: &today.chosen[index], report: new_report };
-            let facts = difference.facts.entry(index).or_default();
-            record_deploy_facts(old, new, current_files, old_files, facts);
+            let edits = &mut difference.facts.entry(index).or_default().deploy;
+            let former_stack = edits.former_stack.take();
+            *edits =
+                DeployEdits { former_stack, ..deploy_edits(old, new, current_files, old_files) };
         }
 
         let with_label = |(index, error): (usize, _)| (self.stacks.chosen[index].label(), error);
@@ -342,27 +352,30 @@ impl ChangeBase {
     }
 }
 
-/// Records in `facts` how two deploys of a stack differ: in their inputs, destination and name, in whether Docker
-/// accepts them, and in whether they remove the stack first.
-fn record_deploy_facts(
+/// Returns how two deploys of a stack differ: in their inputs, destination and name, in whether Docker accepts them, and
+/// in whether they remove the stack first.
+fn deploy_edits(
     old: ReportedVersion,
     new: ReportedVersion,
     current_files: &ReadAhead,
     old_files: &dyn Files,
-    facts: &mut ChangeFacts,
-) {
-    facts.lost = lost_inputs::find_lost_inputs(old, new, current_files, old_files);
-    // A missing `prod.env` could be in both lists, so unread env files are listed only if no input at all is lost.
-    if facts.lost.is_empty() {
-        facts.unread_env_files = lost_inputs::unread_env_files(old, new);
+) -> DeployEdits {
+    let lost = lost_inputs::find_lost_inputs(old, new, current_files, old_files);
+    DeployEdits {
+        // A missing `prod.env` could be in both lists, so unread env files are listed only if no input at all is lost.
+        unread_env_files: if lost.is_empty() {
+            lost_inputs::unread_env_files(old, new)
+        } else {
+            Vec::new()
+        },
+        lost,
+        destination: destination::between(old.deploy, new.deploy),
+        earlier_name: old.deploy.other_inferred_name(new.deploy).cloned(),
+        former_stack: None,
+        would_removal_be_new: old.deploy.source.method.removal.is_none(),
+        fixed_rejections: fixed_rejections(old.report, new.report),
+        is_rejected: new.report.findings.iter().any(Finding::is_rejection),
     }
-    facts.destination = destination::between(old.deploy, new.deploy);
-    facts.earlier_name = old.deploy.other_inferred_name(new.deploy).cloned();
-    facts.fixed_rejections = fixed_rejections(old.report, new.report);
-    facts.is_rejected = new.report.findings.iter().any(Finding::is_rejection);
-
-    let already_ran_stack_rm = old.deploy.source.method.removal.is_some();
-    facts.would_removal_be_new = !already_ran_stack_rm;
 }
 
 /// Returns the errors for which Docker rejects the `old` version of a stack, and which the `new` one lacks. Their
@@ -376,10 +389,10 @@ fn fixed_rejections(old: &StackReport, new: &StackReport) -> Vec<FixedError> {
 }
 
 /// Whether Docker certainly rejected the previous version, and accepts this one.
-pub fn fixes_rejection(facts: &ChangeFacts) -> bool {
+pub fn fixes_rejection(edits: &DeployEdits) -> bool {
     // A file that a commit lacks might still have existed when it was deployed.
-    !facts.is_rejected
-        && facts
+    !edits.is_rejected
+        && edits
             .fixed_rejections
             .iter()
             .any(|it| ![rules::id::MISSING_FILE, rules::id::ENV_FILE_MISSING].contains(&it.rule))

@@ -17,9 +17,11 @@ use crate::change::old_state::OldState;
 pub fn new_services<'a>(diff: &'a Diff, old: &OldState, facts: &ChangeFacts) -> BTreeSet<&'a str> {
     // If Docker rejects the old files, all services count as new, although an older version may run.
     let is_past_unknown = old.stack().is_some_and(|it| it.is_refused || it.is_guessed());
-    let is_stack_renamed = facts.former_stack.is_some()
-        || facts.abandoned_stack.is_some()
-        || facts.earlier_name.is_some();
+    let is_stack_renamed = facts.abandoned_stack.is_some()
+        || facts
+            .deploy
+            .as_ref()
+            .is_some_and(|it| it.former_stack.is_some() || it.earlier_name.is_some());
     let services = diff.changes().filter(|it| it.object == Object::Service);
     let created: Vec<&Change> = services.filter(|it| it.outcome == Outcome::Create).collect();
     if is_past_unknown || is_stack_renamed || created.is_empty() {

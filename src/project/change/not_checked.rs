@@ -61,13 +61,14 @@ pub fn not_checked(
         }
     }
 
-    let files_with_unknown_effect = change.unfollowed.iter().map(|it| &it.path);
-    let configs_not_reloaded = change.stale_configs.values().flatten();
+    let files_with_unknown_effect = change.unfollowed_files().iter().map(|it| &it.path);
+    let configs_not_reloaded =
+        change.files.iter().flat_map(|it| it.stale_configs.values().flatten());
     gaps.add(GapKind::ChangedFiles, files_with_unknown_effect);
     gaps.add(GapKind::ChangedFiles, configs_not_reloaded);
-    add_lost_inputs(&mut gaps, &change.lost, &inputs.deploy.label());
+    add_lost_inputs(&mut gaps, change.lost_inputs(), &inputs.deploy.label());
 
-    let mut reasons = change.histories.values().filter_map(|it| match &it.commit {
+    let mut reasons = change.running.services.values().filter_map(|it| match &it.commit {
         RunningCommit::Unknown(reason) => reason.with_cure(),
         _ => None,
     });

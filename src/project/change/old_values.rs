@@ -46,7 +46,7 @@ struct ExplainedValue {
 
 /// Returns the old values of the variables that a change edits. It must have been `judged` on the swarm as it was read.
 pub(super) fn of(judged: ReportableChange, show_secrets: bool) -> OldValues {
-    let histories = judged.outcome.report.change.iter().flat_map(|it| it.histories.values());
+    let histories = judged.outcome.report.change.iter().flat_map(|it| it.running.services.values());
     let committed: BTreeSet<&CommittedValue> =
         histories.flat_map(|it| &it.committed_values).collect();
     let Some(diff) = judged.outcome.diff.as_ref().filter(|it| it.running.is_real_swarm()) else {

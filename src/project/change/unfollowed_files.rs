@@ -17,7 +17,7 @@ use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_lint::behavior::message_format::backticked_short_list;
 use swarm_plan_lint::behavior::recreated_objects::refused_removals;
 use swarm_plan_lint::deploy_tools::jinja;
-use swarm_plan_lint::rules::framework::change::{ChangeFacts, UncheckedFile};
+use swarm_plan_lint::rules::framework::change::{FileEdits, UncheckedFile};
 use swarm_plan_lint::rules::framework::unchecked_reason::UncheckedReason;
 use swarm_plan_lint::rules::shared::init_scripts::{
     INIT_DIRECTORY, script_name, skips_init_scripts,
@@ -25,9 +25,8 @@ use swarm_plan_lint::rules::shared::init_scripts::{
 use swarm_plan_lint::rules::{ConfigUptake, MountedFile};
 
 use crate::change::context::ChangedDeploy;
-use crate::change::debug_log;
 use crate::change::indirect_inputs::{DeployUnknowns, ReloadKind, ScriptedReloads};
-use crate::change::read;
+use crate::change::{debug_log, read};
 use crate::repository::discovery::base::path;
 use crate::repository::discovery::{DeployEvidence, Origin};
 use crate::repository::disk;
@@ -47,20 +46,19 @@ impl ChangedDeploy<'_> {
         sources
     }
 
-    /// Records the files that have changed since the tree `old`, and whose effect `diff` does not show:
+    /// Returns the files that have changed since the tree `old`, and whose effect `diff` does not show:
     ///
-    /// - `facts.stale_configs` gets the bind-mounted configs whose old settings a service keeps until it restarts.
-    /// - `facts.edited_init_scripts` gets the scripts that a database will not run on its existing data.
-    /// - `facts.unfollowed` gets the other mounted files and inputs of the deploy whose effect is unknown.
+    /// - `stale_configs` has the bind-mounted configs whose old settings a service keeps until it restarts.
+    /// - `edited_init_scripts` has the scripts that a database will not run on its existing data.
+    /// - `unfollowed` has the other mounted files and inputs of the deploy whose effect is unknown.
     ///
     /// For example, editing a bind-mounted `nginx.conf` changes no spec, so the deploy does not restart nginx.
-    pub(crate) fn add_unfollowed(
+    pub(crate) fn edits_of_other_files(
         &self,
         stack: &Stack,
         old: &dyn Files,
         diff: &Diff,
-        facts: &mut ChangeFacts,
-    ) {
+    ) -> FileEdits {
         // New tasks read their mounted files again, so only the services that keep their tasks can miss an edit.
         let restarted: BTreeSet<_> = diff
             .changes()
@@ -68,7 +66,8 @@ impl ChangedDeploy<'_> {
             .filter_map(|change| change.key.as_ref())
             .collect();
 
-        facts.edited_init_scripts = self.edited_init_scripts(stack, old, diff);
+        let edited_init_scripts = self.edited_init_scripts(stack, old, diff);
+        let mut edits = FileEdits { edited_init_scripts, ..FileEdits::default() };
 
         let new = self.tree();
         let mut services_by_edited_file: IndexMap<String, IndexSet<&str>> = IndexMap::new();
@@ -87,7 +86,7 @@ impl ChangedDeploy<'_> {
                 .or_insert_with(|| self.edits_below(&source, old, MAX_FILES));
             for path in &*edited_files {
                 let target = target_of(path, &source, mount);
-                let init_scripts = facts.edited_init_scripts.get(&service.name.value);
+                let init_scripts = edits.edited_init_scripts.get(&service.name.value);
                 if init_scripts.is_some() && script_name(&target).is_some() {
                     continue;
                 }
@@ -108,7 +107,7 @@ impl ChangedDeploy<'_> {
                 let name = &service.name.value;
                 // The new tasks read the file. If no spec changes, that is all that the change does.
                 if always_restarted.contains(name) {
-                    facts.restarts_with_mounted_edit = true;
+                    edits.restarts_with_mounted_edit = true;
                     if diff.is_empty() {
                         services_by_edited_file.entry(shown_path).or_default().insert(name);
                     }
@@ -117,7 +116,7 @@ impl ChangedDeploy<'_> {
                 match uptake_after_reloads(&file, stack, &reloads) {
                     ConfigUptake::Applied => {}
                     ConfigUptake::Stale => {
-                        facts.stale_configs.entry(name.clone()).or_default().push(shown_path);
+                        edits.stale_configs.entry(name.clone()).or_default().push(shown_path);
                     }
                     ConfigUptake::Unknown => {
                         services_by_edited_file.entry(shown_path).or_default().insert(name);
@@ -126,7 +125,9 @@ impl ChangedDeploy<'_> {
             }
         }
 
-        self.record_unfollowed_files(services_by_edited_file, stack, old, diff, facts);
+        edits.unfollowed =
+            self.unfollowed_files(services_by_edited_file, stack, old, diff, &edits.stale_configs);
+        edits
     }
 
     /// Returns the names of the bind-mounted init scripts that differ from the tree `old`, by the key of each database that
@@ -173,18 +174,18 @@ impl ChangedDeploy<'_> {
         variables.into_iter().filter(|it| it.fresh.is_some()).map(|it| it.service).collect()
     }
 
-    /// Fills `facts.unfollowed` with the changed files whose effect on the deploy is unknown, each with the reason.
+    /// Returns the changed files whose effect on the deploy is unknown, each with the reason.
     ///
     /// These are the edited files that services mount, as listed in `services_by_edited_file`, and the files that the
-    /// deploy depends on indirectly, such as `VERSION` in `TAG=$(cat VERSION)`. `facts.stale_configs` must be complete.
-    fn record_unfollowed_files(
+    /// deploy depends on indirectly, such as `VERSION` in `TAG=$(cat VERSION)`. The `stale_configs` are left out.
+    fn unfollowed_files(
         &self,
         services_by_edited_file: IndexMap<String, IndexSet<&str>>,
         stack: &Stack,
         old: &dyn Files,
         diff: &Diff,
-        facts: &mut ChangeFacts,
-    ) {
+        stale_configs: &BTreeMap<String, Vec<String>>,
+    ) -> Vec<UncheckedFile> {
         // The diff already shows the files of new configs and secrets.
         let already_shown = self.files_of_new_objects(stack, diff);
         let mounted = services_by_edited_file.into_iter().map(|(path, services)| {
@@ -196,9 +197,9 @@ impl ChangedDeploy<'_> {
         let unfollowed = mounted.chain(indirect.filter(|it| !already_shown.contains(&it.path)));
 
         // A file that is reported as stale for one service is not reported again as unfollowed.
-        let mut reported: BTreeSet<_> = facts.stale_configs.values().flatten().cloned().collect();
-        facts.unfollowed = unfollowed.filter(|it| reported.insert(it.path.clone())).collect();
-        for UncheckedFile { path: file, .. } in &facts.unfollowed {
+        let mut reported: BTreeSet<_> = stale_configs.values().flatten().cloned().collect();
+        let unfollowed: Vec<_> = unfollowed.filter(|it| reported.insert(it.path.clone())).collect();
+        for UncheckedFile { path: file, .. } in &unfollowed {
             debug_log::stack(
                 &self.deploy,
                 format_args!(
@@ -206,6 +207,7 @@ impl ChangedDeploy<'_> {
                 ),
             );
         }
+        unfollowed
     }
 
     /// Returns the changed files, other than mounted ones, that might affect the deploy in a way that the specs do not

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use swarm_plan_core::source::Span;
-use swarm_plan_core::stack::{Stack, VariableUse};
+use swarm_plan_core::stack::VariableUse;
 use swarm_plan_core::swarm::spec::Specs;
 
 use crate::behavior::calls::route::RouteChange;
@@ -20,13 +20,40 @@ pub struct ChangeFacts {
     pub is_asked: bool,
     /// What the stack does to the addresses of its swarm, the losses first.
     pub routes: Vec<RouteChange>,
-    /// The calls of old tasks that fail until the update ends.
+    /// The calls of old tasks that fail until the update ends. Finding them takes the running values, which no report has.
     pub stale_calls: Vec<StaleCall>,
+    /// The name of a stack in a real swarm that this new one seems to replace, although no compared commit shows that.
+    pub abandoned_stack: Option<String>,
+    /// `None` unless two revisions of the repository were compared.
+    pub deploy: Option<DeployEdits>,
+    /// `None` unless the old side has files.
+    pub files: Option<FileEdits>,
+    pub running: RunningHistory,
+}
+
+/// How the deploy of a stack differs between two revisions: in its inputs, its destination and its name.
+#[derive(Clone, Debug, Default)]
+pub struct DeployEdits {
+    /// What the deploy needs, and no longer has.
     pub lost: Vec<LostInput>,
-    /// The secret variables that the shell sets to an empty string, although they have a value in the swarm.
-    pub emptied_secrets: BTreeSet<String>,
-    /// The variables that gave the running services their images, and that this deploy lacks.
-    pub lost_image_variables: Vec<LostImageVariable>,
+    /// The env files outside the repository that the deploy starts or stops loading.
+    pub unread_env_files: Vec<UnreadEnvFile>,
+    pub destination: Option<NewDestination>,
+    /// The name that the stack seemed to have before, if that or its new name is only inferred.
+    pub earlier_name: Option<String>,
+    /// The same stack under its old name, if it was certainly renamed, and keeps running.
+    pub former_stack: Option<Arc<FormerStack>>,
+    /// Whether the earlier deploy did not run `docker stack rm` first, so that doing so today is a change.
+    pub would_removal_be_new: bool,
+    /// The rules for which Docker rejected the previous version, as far as the change fixes their errors.
+    pub fixed_rejections: Vec<FixedError>,
+    /// Whether Docker rejects this version.
+    pub is_rejected: bool,
+}
+
+/// The edits of a stack's files that its specs do not show.
+#[derive(Clone, Debug, Default)]
+pub struct FileEdits {
     /// The changed files that may reach the stack in a way that is not known.
     pub unfollowed: Vec<UncheckedFile>,
     /// The paths of the changed configs that a service mounts and does not read again, by the key of that service.
@@ -35,37 +62,23 @@ pub struct ChangeFacts {
     pub edited_init_scripts: BTreeMap<String, Vec<String>>,
     /// Whether a service mounts a changed file, and restarts only because it uses the commit or the time.
     pub restarts_with_mounted_edit: bool,
-    /// The texts of the settings files that each service mounts, by its key. Empty unless a port may have changed.
-    pub mounted_files: BTreeMap<String, Vec<String>>,
-    /// The earlier stack with its configuration files. `None` if the old side is a swarm.
-    pub earlier_stack: Option<Arc<Stack>>,
     /// A use of each variable whose edit has no effect here, because the caller sets it.
     pub overridden: Vec<VariableUse>,
-    pub destination: Option<NewDestination>,
-    /// The env files outside the repository that the deploy starts or stops loading.
-    pub unread_env_files: Vec<UnreadEnvFile>,
     /// The edits of the stack files that the comparison of the specs does not show.
     pub unshown_edits: Vec<UnshownEdit>,
-    /// The rules for which Docker rejected the previous version, as far as the change fixes their errors.
-    pub fixed_rejections: Vec<FixedError>,
-    /// Whether Docker rejects this version.
-    pub is_rejected: bool,
-    /// The name that the stack seemed to have before, if that or its new name is only inferred.
-    pub earlier_name: Option<String>,
-    /// The same stack under its old name, if it was certainly renamed, and keeps running.
-    pub former_stack: Option<Arc<FormerStack>>,
-    /// The name of a stack in a real swarm that this new one seems to replace, although no compared commit shows that.
-    pub abandoned_stack: Option<String>,
-    /// Whether the earlier deploy did not run `docker stack rm` first, so that doing so today is a change.
-    pub would_removal_be_new: bool,
-    /// Whether the inventory has a part that was not understood.
-    pub is_inventory_half_read: bool,
+}
+
+/// How the running services came to be, and what the deploy takes from them.
+#[derive(Clone, Debug, Default)]
+pub struct RunningHistory {
     /// What Git says about the running services that the deploy changes or lacks.
-    pub histories: ServiceHistories,
+    pub services: ServiceHistories,
     /// What the deploy does to the last update of the running services.
     pub reverts: Reverts,
-    /// A sentence that names the compared commit, if that is not the base of the change.
-    pub base_note: Option<String>,
+    /// The variables that gave the running services their images, and that this deploy lacks.
+    pub lost_image_variables: Vec<LostImageVariable>,
+    /// The secret variables that the shell sets to an empty string, although they have a value in the swarm.
+    pub emptied_secrets: BTreeSet<String>,
 }
 
 /// A variable without a value, whose default replaces the image of a running service.
@@ -177,6 +190,28 @@ pub struct NewDestination {
 }
 
 impl ChangeFacts {
+    /// Returns what the deploy is known to have lost.
+    pub fn lost_inputs(&self) -> &[LostInput] {
+        self.deploy.as_ref().map_or(&[], |it| &it.lost)
+    }
+
+    /// Returns the changed files that may reach the stack in a way that is not known.
+    pub fn unfollowed_files(&self) -> &[UncheckedFile] {
+        self.files.as_ref().map_or(&[], |it| &it.unfollowed)
+    }
+
+    /// Returns the edits of the stack files that the comparison of the specs does not show.
+    pub fn unshown_edits(&self) -> &[UnshownEdit] {
+        self.files.as_ref().map_or(&[], |it| &it.unshown_edits)
+    }
+
+    /// Returns the swarms before and after the change, if it is known to name another one.
+    pub(crate) fn destination(&self) -> Option<&NewDestination> {
+        self.deploy.as_ref()?.destination.as_ref()
+    }
+}
+
+impl DeployEdits {
     /// Describes the first error that the change fixes, among those for which Docker rejected the stack.
     pub fn fixed_error(&self) -> Option<String> {
         self.fixed_rejections.first().map(|it| it.message.clone())

@@ -87,7 +87,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let stack = deployment.stack;
     // Each group has the lost addresses with one cause, and gets one finding.
     for mut routes in unexplained(&change.routes, |it| it == RouteEvent::Goes) {
-        routes.retain(|it| !came_with_last_deploy(it, diff, &change.reverts));
+        routes.retain(|it| !came_with_last_deploy(it, diff, &change.running.reverts));
         let Some(&first) = routes.first() else { continue };
         let Some(span) = first.span(diff, stack) else { continue };
 

@@ -97,7 +97,7 @@ fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let stack = deployment.stack;
     let mut lost_variables = Vec::new();
 
-    for input in &change.lost {
+    for input in change.lost_inputs() {
         let (file, message, help) = match input {
             LostInput::Variable(name) => {
                 lost_variables.push(name.as_str());
@@ -154,7 +154,7 @@ fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 
 /// Reports each secret that a running service would lose, because the shell sets its variable to an empty string.
 fn check_emptied_secrets(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
-    for name in &context.change_facts().emptied_secrets {
+    for name in &context.change_facts().running.emptied_secrets {
         let Some(used) = deployment.stack.variables.iter().find(|it| it.name == *name) else {
             continue;
         };
@@ -177,7 +177,7 @@ fn check_emptied_secrets(_: &Diff, deployment: &StackOnCluster, context: &mut Ru
 fn check_lost_releases(_: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
     let facts = context.change_facts();
     let mut by_name: IndexMap<&str, Vec<&LostImageVariable>> = IndexMap::new();
-    for lost in facts.lost_image_variables.iter().filter(|it| it.is_certain) {
+    for lost in facts.running.lost_image_variables.iter().filter(|it| it.is_certain) {
         by_name.entry(&lost.used.name).or_default().push(lost);
     }
 

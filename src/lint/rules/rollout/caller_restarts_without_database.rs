@@ -165,7 +165,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
                     || (is_down_now && callees_in_other_stacks(name, diff).any(|it| it == database))
             })
             .filter(|caller| !is_down_now || replaces_working_version(caller, diff))
-            .filter(|caller| !is_repaired(caller, database, diff, &facts.reverts))
+            .filter(|caller| !is_repaired(caller, database, diff, &facts.running.reverts))
             .filter_map(|it| Some((it.service, lasting_impact(it, outage, stack)?)));
         let Some((caller, impact)) = harmed.next() else { continue };
 

@@ -106,7 +106,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     check_env_files(top, context);
     check_uninterpreted_edits(top, context);
     // A lost input or a changed file is the cause of the values that are now unknown.
-    if change.lost.is_empty() && change.unfollowed.is_empty() {
+    if change.lost_inputs().is_empty() && change.unfollowed_files().is_empty() {
         check_unknown_values(diff, stack, top, context);
     }
     check_unset_variables(diff, stack, context);
@@ -118,7 +118,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 fn check_image_defaults(context: &mut RuleContext) {
     let change = context.change_facts();
     let mut seen = BTreeSet::new();
-    let doubtful = change.lost_image_variables.iter().filter(|it| !it.is_certain);
+    let doubtful = change.running.lost_image_variables.iter().filter(|it| !it.is_certain);
     for lost in doubtful.filter(|it| seen.insert(&it.used.name)) {
         let state = if lost.used.is_set { "empty" } else { "not set" };
         let variable = backticked(&lost.used.name);
@@ -144,7 +144,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
 
     // Another rule reports a file that the deploy has lost.
     let is_lost = |path: &String| {
-        let mut lost = change.lost.iter();
+        let mut lost = change.lost_inputs().iter();
         lost.any(|it| matches!(it, LostInput::RequiredFile(file) if file == path))
     };
     // The same goes for the file of a config that the script cannot replace.
@@ -153,7 +153,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
         removals.iter().any(|it| UncheckedReason::Effect(it.use_of_file()) == file.reason)
     };
     let unfollowed: Vec<_> = change
-        .unfollowed
+        .unfollowed_files()
         .iter()
         .filter(|it| !is_lost(&it.path) && !is_blocked(it))
         .cloned()
@@ -170,7 +170,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
     }
 
     // The deploy command goes to another host or context, which may or may not be the same swarm.
-    if let Some(moved) = change.destination.as_ref().filter(|it| !it.is_known) {
+    if let Some(moved) = change.destination().filter(|it| !it.is_known) {
         let [old, new] = [&moved.old, &moved.new]
             .map(|it| it.as_deref().map_or_else(|| "the default".to_owned(), backticked));
         context
@@ -180,7 +180,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
             .help("check where the deploy goes");
     }
 
-    if let Some(old) = &change.earlier_name {
+    if let Some(old) = change.deploy.as_ref().and_then(|it| it.earlier_name.as_ref()) {
         let message = format!(
             "the stack's inferred name has changed from {} to {}",
             backticked(old),
@@ -192,7 +192,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
     }
 
     // The change edits the value of a variable, but the user's own environment also sets it.
-    for used in &change.overridden {
+    for used in change.files.iter().flat_map(|it| &it.overridden) {
         let message = format!(
             "the edit of {} is not checked, because your own value overrides it",
             backticked(&used.name)
@@ -204,7 +204,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
     }
 
     // This applies to any change of the stack, so `of_every_restart_if` keeps it from counting as new.
-    if change.is_inventory_half_read && !diff.is_empty() {
+    if context.surroundings.is_inventory_half_read && !diff.is_empty() {
         context
             .draft()
             .of_every_restart_if(true)
@@ -216,7 +216,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
 /// Reports the env files outside the repository that the deploy starts or stops loading.
 fn check_env_files(top: Span, context: &mut RuleContext) {
     let change = context.change_facts();
-    for file in &change.unread_env_files {
+    for file in change.deploy.iter().flat_map(|it| &it.unread_env_files) {
         let verb = if file.is_loaded_now { "now loads" } else { "no longer loads" };
         let message = format!(
             "the deploy {verb} {}, whose values are not in the repository",
@@ -233,7 +233,7 @@ fn check_env_files(top: Span, context: &mut RuleContext) {
 /// Reports the first edit of the stack files that could not be interpreted.
 fn check_uninterpreted_edits(top: Span, context: &mut RuleContext) {
     let change = context.change_facts();
-    let Some(first) = change.unshown_edits.iter().find(|it| it.variables.is_empty()) else {
+    let Some(first) = change.unshown_edits().iter().find(|it| it.variables.is_empty()) else {
         return;
     };
 

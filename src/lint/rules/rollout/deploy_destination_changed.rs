@@ -64,7 +64,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let change = context.change_facts();
-    let Some(moved) = &change.destination else { return };
+    let Some(moved) = change.destination() else { return };
     let Some(span) = services_key_span(deployment.stack) else { return };
     if !moved.is_known {
         return;

@@ -97,8 +97,9 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let Some(span) = field.span.or(change.span) else { continue };
 
         let running_image = without_digest(&service.spec.task_template.container_spec.image);
-        let undoes_manual_change =
-            overwritten(change, diff, &facts.histories).iter().any(|it| it.path == IMAGE_PATH);
+        let undoes_manual_change = overwritten(change, diff, &facts.running.services)
+            .iter()
+            .any(|it| it.path == IMAGE_PATH);
 
         let name = backticked(&change.name);
         let (message, help): (_, Help) = if undoes_manual_change {

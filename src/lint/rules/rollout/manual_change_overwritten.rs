@@ -110,7 +110,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 
     let facts = context.change_facts();
     for change in diff.changes() {
-        let mut fields = overwritten(change, diff, &facts.histories);
+        let mut fields = overwritten(change, diff, &facts.running.services);
         fields.retain(|it| it.path != IMAGE_PATH && it.path != REPLICAS_PATH);
         let Some(span) = fields.first().and_then(|it| it.span.or(change.span)) else { continue };
 

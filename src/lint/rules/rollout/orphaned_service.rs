@@ -73,7 +73,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let top = services_key_span(deployment.stack);
     let facts = context.change_facts();
     for orphan in diff.left.iter().filter(|it| it.object == Object::Service) {
-        if facts.histories.get(&orphan.name).is_some_and(ServiceHistory::is_beyond_head) {
+        if facts.running.services.get(&orphan.name).is_some_and(ServiceHistory::is_beyond_head) {
             check_added_elsewhere(&orphan.name, diff, context);
             continue;
         }

@@ -81,7 +81,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
     let facts = context.change_facts();
     for change in diff.changes() {
-        let fields = overwritten(change, diff, &facts.histories);
+        let fields = overwritten(change, diff, &facts.running.services);
         for field in fields.into_iter().filter(|it| it.path == REPLICAS_PATH) {
             let why = if field.note == Some(FieldNote::ReplicasUnsaid) {
                 "The file does not set `replicas`, and the default is 1."

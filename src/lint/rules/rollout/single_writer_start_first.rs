@@ -168,7 +168,8 @@ fn services_under_old_stack_name<'a>(
     let creates_a_service =
         || diff.specs.services.values().any(|it| !diff.running.services.contains_key(&it.name));
 
-    if let Some(former) = &context.change_facts().former_stack {
+    let change = context.change_facts();
+    if let Some(former) = change.deploy.as_ref().and_then(|it| it.former_stack.as_ref()) {
         running_specs.filter(|it| belongs_to_stack(&it.labels, &former.name)).collect()
     } else if running.is_real_swarm() && creates_a_service() {
         // A swarm does not record the earlier name of a stack, so it has to be guessed.

@@ -68,7 +68,7 @@ fn check_downtime(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleCo
     let stopped: Vec<_> =
         diff.changes().filter(|it| it.remarks.contains(&Remark::RemovedFirst)).collect();
     let Some(span) = stopped.iter().find_map(|it| it.span) else { return };
-    let is_old = !context.change_facts().would_removal_be_new;
+    let is_old = context.change_facts().deploy.as_ref().is_none_or(|it| !it.would_removal_be_new);
     // An old downtime is no news, and would take the place of the finding that the deploy might fail.
     if is_old && report_missing_wait(deployment.stack, true, context) {
         return;

@@ -124,9 +124,10 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let facts = context.change_facts();
     // A change by hand has a finding of its own, which doesn't say that a retired secret returns.
     let needs_finding = |key: &str| {
-        !has_overwritten(key, diff, &facts.histories) || !returning_secrets(key, diff).is_empty()
+        !has_overwritten(key, diff, &facts.running.services)
+            || !returning_secrets(key, diff).is_empty()
     };
-    let stale: Vec<_> = (facts.reverts.barred())
+    let stale: Vec<_> = (facts.running.reverts.barred())
         .filter(|(key, reason)| reason.is_stale() && needs_finding(key))
         .collect();
     let Some(span) = services_key_span(deployment.stack).filter(|_| !stale.is_empty()) else {

@@ -143,7 +143,12 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
                 .iter()
                 .any(|it| path.contains(it))
             };
-            if facts.reverts.of(&service.name.value).is_some_and(|it| it.restores(is_source)) {
+            if facts
+                .running
+                .reverts
+                .of(&service.name.value)
+                .is_some_and(|it| it.restores(is_source))
+            {
                 continue;
             }
 

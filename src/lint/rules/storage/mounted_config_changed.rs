@@ -109,7 +109,7 @@ const DATA: [&str; 8] = ["config", "env", "json", "template", "toml", "xml", "ya
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let swarm = context.swarm_selection();
     let change = context.change_facts();
-    for (key, files) in &change.stale_configs {
+    for (key, files) in change.files.iter().flat_map(|it| &it.stale_configs) {
         let Some(service) = deployment.stack.service(key) else { continue };
         let (subject, noun) = match &files[..] {
             [only] => (format!("{} has", backticked_path(only)), "file"),

@@ -85,7 +85,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             let is_changed = changed_fields.iter().any(|it| of_mount(it));
             // The nodes still have the options from before the last deploy.
             let is_reverted = || {
-                let revert = change.key.as_ref().and_then(|it| facts.reverts.of(it));
+                let revert = change.key.as_ref().and_then(|it| facts.running.reverts.of(it));
                 revert.is_some_and(|it| it.restores(of_mount))
             };
             if !is_changed || is_reverted() {

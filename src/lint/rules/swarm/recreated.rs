@@ -37,7 +37,7 @@ pub(super) fn report_edits(kind: Object, diff: &Diff, stack: &Stack, context: &m
         .filter(|it| it.recreated.kind == kind.word())
     {
         let edited = change
-            .unfollowed
+            .unfollowed_files()
             .iter()
             .find(|it| it.reason == UncheckedReason::Effect(removal.use_of_file()));
         let Some(file) = edited.map(|it| &it.path) else { continue };

@@ -44,7 +44,7 @@ pub(in crate::change) fn set_ages(
 
     if let OldState::Swarm(swarm) = old {
         let edits_in = |diff| SwarmEdits::new(diff, sources, inputs, &swarm.real.configs);
-        let reverts = report.change.as_ref().map(|it| &it.reverts);
+        let reverts = report.change.as_ref().map(|it| &it.running.reverts);
         let earlier_swarm =
             reverts.and_then(|it| it.swarm_before_last_deploy(diff, &prepared.stack));
         let earlier_diff = earlier_swarm.as_ref().map(|it| prepared.compare_with(it));

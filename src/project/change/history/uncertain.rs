@@ -235,7 +235,7 @@ fn specs_before_rejected_base(
     history: &StackHistory,
     findings: &[Finding],
 ) -> Option<Specs> {
-    let is_repair = old.impact().is_some_and(|it| fixes_rejection(&it.facts));
+    let is_repair = old.impact().is_some_and(|it| fixes_rejection(&it.facts.deploy));
     if !is_repair
         || !findings.iter().any(Finding::is_consequence)
         || findings.iter().any(would_fail)

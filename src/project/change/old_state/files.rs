@@ -188,7 +188,7 @@ impl OldFiles {
 
     /// The specs of the same stack under its old name, if that keeps running.
     fn former_specs(&self) -> Option<&Specs> {
-        Some(&self.impact.as_ref()?.facts.former_stack.as_ref()?.specs)
+        Some(&self.impact.as_ref()?.facts.deploy.former_stack.as_ref()?.specs)
     }
 
     /// The specs whose tasks are on the nodes before the deploy. A renamed stack has none of its own yet.
@@ -240,7 +240,8 @@ impl OldFiles {
         let Some(old_inputs) = &self.stack.inputs else { return };
         old_inputs.rename_earlier_versions(state, inputs);
 
-        let earlier_stack_name = self.impact.as_ref().and_then(|it| it.facts.earlier_name.as_ref());
+        let earlier_stack_name =
+            self.impact.as_ref().and_then(|it| it.facts.deploy.earlier_name.as_ref());
         if let Some(name) = earlier_stack_name {
             inputs.return_edited_objects(state, name);
         }

@@ -19,6 +19,8 @@ pub struct Surroundings<'a> {
     pub(crate) method: &'a DeployMethod,
     /// The nodes, and what runs on them, as far as they are known.
     pub(crate) cluster: Option<&'a Cluster>,
+    /// Whether the inventory has a part that was not understood.
+    pub(crate) is_inventory_half_read: bool,
     /// The networks, secrets and configs that the swarm has.
     pub(crate) existing: &'a Existing,
     /// Rules get only the names of its variables, so that no finding can quote a value that the stack does not use.
@@ -30,7 +32,14 @@ impl<'a> Surroundings<'a> {
     pub(crate) fn with_variables(environment: &'a Environment) -> Self {
         static DOCKER: LazyLock<DeployMethod> = LazyLock::new(DeployMethod::default);
         static UNKNOWN: LazyLock<Existing> = LazyLock::new(Existing::default);
-        Self { files: None, method: &DOCKER, cluster: None, existing: &UNKNOWN, environment }
+        Self {
+            files: None,
+            method: &DOCKER,
+            cluster: None,
+            is_inventory_half_read: false,
+            existing: &UNKNOWN,
+            environment,
+        }
     }
 
     /// Returns the names of the variables that the deploy sets.

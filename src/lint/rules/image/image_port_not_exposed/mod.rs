@@ -52,6 +52,7 @@
 //! Traefik's manual, "Docker Swarm" provider, "Port Detection"; the sources in the table of programs.
 
 mod exposed;
+mod mounted_files;
 mod moved;
 mod served;
 mod wording;
@@ -73,6 +74,6 @@ pub(crate) const RULE: Rule = Rule {
         Check::Change(moved::check),
     ]),
     can_rise_to: Some(Severity::Warning),
-    tags: &[RuleTag::CutsServiceOff, RuleTag::NeedsRegistry],
+    tags: &[RuleTag::CutsServiceOff, RuleTag::NeedsRegistry, RuleTag::ReadsFiles],
     ..Rule::DEFAULT
 };

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use swarm_plan_core::plan::diff::Diff;
-use swarm_plan_core::source::Named;
+use swarm_plan_core::source::{Files, Named};
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::behavior::calls::config::config_files;
@@ -17,17 +17,15 @@ use crate::behavior::listening::{
 use crate::behavior::program_settings::ProgramSetting;
 use crate::behavior::service_update::ServiceUpdate;
 use crate::behavior::services::{has_unknown_variable, known_replica_count};
-use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
-use crate::rules::image::image_port_not_exposed::served;
 use crate::rules::image::image_port_not_exposed::wording::{LostConnection, report};
+use crate::rules::image::image_port_not_exposed::{mounted_files, served};
 use crate::rules::shared::built::is_built;
 
 /// Reports each service that the change cuts off from a published port, a proxy, its health check or a caller.
 pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let stack = deployment.stack;
-    let facts = context.change_facts();
-    let comparison = StackComparison::new(diff, stack, &facts);
+    let comparison = StackComparison::new(diff, stack, context.files());
     if comparison.edited.is_empty() {
         return;
     }
@@ -44,7 +42,10 @@ pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut Rule
 /// Both versions of a stack.
 struct StackComparison<'a> {
     stack: &'a Stack,
-    facts: &'a ChangeFacts,
+    /// The earlier stack with its configuration files. `None` if the old side is a swarm.
+    earlier_stack: Option<&'a Stack>,
+    /// The texts of the settings files that each service mounts, by its key. Empty unless a port may have changed.
+    mounted_files: BTreeMap<String, Vec<String>>,
     /// The services that both have, by their keys.
     updates: BTreeMap<&'a str, ServiceUpdate<'a>>,
     /// The earlier versions of those whose settings or configuration files may differ.
@@ -52,17 +53,18 @@ struct StackComparison<'a> {
 }
 
 impl<'a> StackComparison<'a> {
-    fn new(diff: &'a Diff, stack: &'a Stack, facts: &'a ChangeFacts) -> Self {
+    fn new(diff: &'a Diff, stack: &'a Stack, files: &dyn Files) -> Self {
         let updates = ServiceUpdate::all(diff, stack).into_iter();
         let updates: BTreeMap<_, _> = updates.map(|it| (it.service.name.as_str(), it)).collect();
 
-        let earlier_files =
-            facts.earlier_stack.as_ref().map(|it| &it.context.config_texts.contents);
+        let earlier_stack = diff.running.facts.stack.as_deref();
+        let earlier_files = earlier_stack.map(|it| &it.context.config_texts.contents);
         let has_edited_file =
             earlier_files.is_some_and(|it| *it != stack.context.config_texts.contents);
         let edited = updates.iter().filter(|(_, it)| it.is_edited() || has_edited_file);
         let edited = edited.map(|(key, it)| (*key, it.earlier_service())).collect();
-        Self { stack, facts, updates, edited }
+        let mounted_files = mounted_files::read(diff, stack, files);
+        Self { stack, earlier_stack, mounted_files, updates, edited }
     }
 
     fn is_own(&self, id: &ServiceId) -> bool {
@@ -148,7 +150,7 @@ impl<'a> StackComparison<'a> {
     /// Returns a version of a service that mounts the files which it had before the change, and the stack with their
     /// contents. A swarm has no files, but a config that keeps its name keeps its content.
     fn earlier_mounts(&self, key: &str) -> Option<(&'a Named<Service>, &'a Stack)> {
-        if let Some(stack) = self.facts.earlier_stack.as_deref() {
+        if let Some(stack) = self.earlier_stack {
             return Some((stack.service(key)?, stack));
         }
         let update = self.updates.get(key).filter(|it| !changes_files(**it))?;
@@ -193,7 +195,7 @@ impl<'a> StackComparison<'a> {
             && matches!(listener.source, ListenerSource::Setting(_));
         let is_from_config = matches!(listener.source, ListenerSource::Config { .. });
         let has_mounted_files =
-            || self.facts.mounted_files.get(&server.name.value).is_some_and(|it| !it.is_empty());
+            || self.mounted_files.get(&server.name.value).is_some_and(|it| !it.is_empty());
         let are_files_read = update.is_some() && (is_from_config || has_mounted_files());
         if !has_left_port
             && stock.is_some_and(|it| !it.opens_only_by_name(port_use.port, are_files_read))
@@ -207,7 +209,7 @@ impl<'a> StackComparison<'a> {
             return is_in_settings || (has_mounts && !is_stated);
         };
 
-        let mut files = self.facts.mounted_files.get(&server.name.value).into_iter().flatten();
+        let mut files = self.mounted_files.get(&server.name.value).into_iter().flatten();
         let is_mentioned = is_in_settings || files.any(|it| has_number(it, port_use.port));
         let exposes = |port: u32| {
             self.stack

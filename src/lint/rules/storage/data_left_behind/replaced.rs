@@ -89,7 +89,7 @@ pub(super) fn check(
         // job of an older commit goes back too, but nobody has decided to.
         let undoes_last_deploy = reverted == Some(RevertedMove::Latest)
             && loss.destination.is_some()
-            && context.change_facts().reverts.may_revert(&service.name.value);
+            && context.change_facts().running.reverts.may_revert(&service.name.value);
         let finding = context
             .draft()
             .with_acceptance_keys([loss.storage])

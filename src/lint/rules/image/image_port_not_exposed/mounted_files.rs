@@ -1,4 +1,4 @@
-//! Reads the settings files that services mount, for the rules that ask whether one of them names a new port.
+//! Reads the settings files that services mount, to tell whether one of them names a new port.
 
 use std::collections::BTreeMap;
 use std::path::Path;
