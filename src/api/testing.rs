@@ -7,6 +7,7 @@ use swarm_plan_core::plan::Plan;
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::{Problem, Stack};
 use swarm_plan_lint::deploy_tools::command::SwarmSelection;
+use swarm_plan_lint::rules::framework::assumption;
 use swarm_plan_lint::rules::framework::collected::CollectedFindings;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::Finding;
@@ -45,7 +46,11 @@ pub fn findings_of_problem(problem: &Problem, sources: &Sources) -> Vec<Finding>
             rule.check_stack(input, &Options::default(), &mut findings);
         }
     }
-    findings.listed
+    let decided = findings.listed.into_iter().map(|finding| {
+        let rule = lookup(finding.rule);
+        assumption::decide(finding, rule, |_, level| Some(level)).0
+    });
+    decided.collect()
 }
 
 /// Builds a finding for a test, without running a rule.
@@ -56,7 +61,7 @@ pub fn finding(
     [message, help]: [&str; 2],
     note: Option<&str>,
 ) -> Finding {
-    let mut finding = Finding::new(rule, severity, span, message);
+    let mut finding = Finding::without_decision(rule, severity, span, message);
     finding.help(help);
     if let Some(note) = note {
         finding.note(note);

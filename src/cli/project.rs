@@ -519,7 +519,7 @@ fn report_mistakes(
 }
 
 fn finding(it: &Mistake, sources: &Sources) -> Finding {
-    let mut found = Finding::new("settings", Severity::Error, it.span, &it.message);
+    let mut found = Finding::without_decision("settings", Severity::Error, it.span, &it.message);
     if let Some(help) = &it.help {
         found.help(help);
     }

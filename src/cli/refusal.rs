@@ -35,12 +35,12 @@ pub(super) fn report(inputs: &DeployInputs, refused: RejectedFiles, args: &args:
 /// Describes a stack that Docker rejects with the findings of `check`, or else with Docker's first error.
 pub(super) fn rejection(rejected: RejectedStack, args: &args::StackArgs) -> Rejection {
     let mut findings = status_findings::of_rejected(&rejected, args.show_secrets);
-    findings.sort_by_key(|it| it.stops != FailureScope::Deploy);
+    findings.sort_by_key(|it| it.stage.stops != FailureScope::Deploy);
     let mut errors: Vec<_> = findings.iter().map(ReportedFinding::block).collect();
 
     let RejectedStack { inputs, refused, .. } = rejected;
     let check_command = check_command(&inputs, args);
-    if findings.iter().all(|it| it.stops != FailureScope::Deploy) {
+    if findings.iter().all(|it| it.stage.stops != FailureScope::Deploy) {
         let message = describe(&inputs, refused, args.show_secrets);
         let mut block = FindingBlock::new(Severity::Error, message);
         block.help.push(format!("run `{check_command}` for details").into());

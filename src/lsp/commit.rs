@@ -10,8 +10,7 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_lint::analysis::PreparationDepth;
 use swarm_plan_lint::behavior::traefik::route_change::OtherStacks;
-use swarm_plan_lint::rules::framework::finding::Finding;
-use swarm_plan_lint::rules::framework::finding::FindingOrigin;
+use swarm_plan_lint::rules::framework::finding::{Finding, FindingOrigin};
 use swarm_plan_project::change::consequences;
 use swarm_plan_project::change::earlier::EarlierProject;
 use swarm_plan_project::change::excuses::unexcused_rejections;
@@ -260,7 +259,8 @@ fn different(snapshot: &CheckSnapshot, old: Arc<OldState>) -> SinceLastCommit {
     found.retain(|new| {
         // The error that takes a route down is already on its line.
         let is_cause = |known: &Finding| {
-            known.is_certain && known.route_faults.iter().any(|it| new.route_faults.contains(it))
+            known.stage.is_certain
+                && known.route_faults().any(|fault| new.route_faults().any(|it| it == fault))
         };
         let is_explained = || {
             new.rule == swarm_plan_lint::rules::id::ROUTE_REMOVED && checked.iter().any(is_cause)

@@ -149,6 +149,6 @@ fn is_same_conflict(one: &Finding, other: &Finding) -> bool {
 /// Whether another rule reports that tasks of the service on one `side` of a conflict cannot run.
 fn stops_tasks<'a>(side: &Finding, mut all: impl Iterator<Item = &'a Finding>) -> bool {
     all.any(|it| {
-        it.stops == FailureScope::Tasks && it.service == side.service && it.rule != side.rule
+        it.stage.stops == FailureScope::Tasks && it.service == side.service && it.rule != side.rule
     })
 }

@@ -204,6 +204,7 @@ fn compare_with(
 fn is_failure_told(snapshot: &CheckSnapshot, service: &str) -> bool {
     let mut findings = snapshot.all_findings();
     verdict(&snapshot.analysis.stack.problems).is_some()
-        || findings
-            .any(|it| it.stops != FailureScope::Nothing && it.service.as_deref() == Some(service))
+        || findings.any(|it| {
+            it.stage.stops != FailureScope::Nothing && it.service.as_deref() == Some(service)
+        })
 }

@@ -239,7 +239,7 @@ fn subjects(stack: &StackDiagnostics, finding: &Finding) -> Option<Vec<SavedSubj
     }
 
     let is_masked = stack.is_hidden(finding.span);
-    let distinct: BTreeSet<_> = finding.identities.iter().collect();
+    let distinct: BTreeSet<_> = finding.stage.identities.iter().collect();
     distinct.into_iter().map(|it| it.saved(is_masked)).collect()
 }
 
@@ -283,12 +283,12 @@ fn json_finding<'a>(
         fix: fix(sources, finding),
         fingerprint,
         key,
-        stops: is_of_deploy.then_some(match finding.stops {
+        stops: is_of_deploy.then_some(match finding.stage.stops {
             FailureScope::Deploy => "deploy",
             FailureScope::Tasks => "tasks",
             FailureScope::Nothing => "nothing",
         }),
-        stacks: is_of_deploy.then_some(&finding.listing.labels),
+        stacks: is_of_deploy.then_some(&finding.stage.listing.labels),
         conflict: is_of_deploy.then(|| conflict_fingerprint(finding)).flatten(),
         subjects: is_of_deploy.then(|| subjects(stack, finding)).flatten(),
     }

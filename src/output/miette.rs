@@ -202,7 +202,8 @@ mod tests {
         let stack = sources.add("stack.yml", "image: nginx\nkey: \u{1b}é hunter2-hunter2\r\n");
         let other = sources.add("prod.yml", "a: b\nimage: httpd");
         let span = Span::new(stack, 13, 16);
-        let mut found = Finding::new("unknown-key", Severity::Warning, span, "`key` is wrong");
+        let mut found =
+            Finding::without_decision("unknown-key", Severity::Warning, span, "`key` is wrong");
         found.related(Span::new(stack, 0, 5), "used here");
         found.related(Span::new(other, 16, 16), "and in this file");
         found.help("remove hunter2-hunter2").note("Docker says: \u{1b}[2J");

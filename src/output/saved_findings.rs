@@ -16,7 +16,7 @@ pub(crate) fn in_saved_form(stacks: &[StackReport], folder: &Path) -> Vec<SavedF
     // Copies get no fingerprint, but count among the equal findings of their stack.
     let parts: Vec<(Vec<_>, Vec<_>)> = stacks
         .iter()
-        .map(|stack| stack.findings.iter().cloned().partition(|it| it.listing.is_copy))
+        .map(|stack| stack.findings.iter().cloned().partition(|it| it.stage.listing.is_copy))
         .collect();
     let views = stacks.iter().zip(&parts).map(|(stack, (copies, listed))| StackDiagnostics {
         hidden: stack.hidden(),

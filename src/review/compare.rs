@@ -195,10 +195,10 @@ fn with_fitting_help(
     new_services: &BTreeSet<&str>,
 ) -> Vec<(Finding, ProblemAssessment)> {
     let copies = findings.iter().map(|&(finding, weight)| {
-        let is_new = |service: &String| new_services.contains(service.as_str());
+        let is_new = |service: &str| new_services.contains(service);
         let mut copy = finding.clone();
-        if finding.service.as_ref().is_some_and(is_new)
-            && finding.joined_services.iter().all(|(_, it)| is_new(it))
+        if finding.service.as_deref().is_some_and(is_new)
+            && finding.joined_services().all(|(_, it)| is_new(it))
         {
             copy.assume_first_deploy();
         }
@@ -249,8 +249,11 @@ pub(crate) fn rejection<Effects: Default>(
     let is_untouched = old.impact().is_some_and(|it| !it.is_touched);
     // One misindented line can turn `ports` into a service, and take all later keys from the real one. The edits would
     // then mislead, so show none. A stack that the change doesn't touch has none to show.
-    let is_misindented =
-        outcome.report.findings.iter().any(|it| matches!(it.cause, FindingCause::Indentation));
+    let is_misindented = outcome
+        .report
+        .findings
+        .iter()
+        .any(|it| matches!(it.cause(), Some(FindingCause::Indentation)));
     let written = if is_untouched || is_misindented {
         WrittenVersions::default()
     } else {

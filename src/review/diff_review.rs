@@ -122,7 +122,7 @@ impl<'a> DiffReview<'a> {
     /// Returns the keys of the services whose new tasks get a node, but do not work.
     pub(crate) fn failing_services(&self) -> impl Iterator<Item = &str> {
         let stopping = self.status_findings.iter().filter(|it| {
-            it.fails_deploy && it.stops == FailureScope::Tasks && !it.is_of_placement()
+            it.fails_deploy && it.stage.stops == FailureScope::Tasks && !it.is_of_placement()
         });
         stopping.filter_map(|it| it.service.as_deref())
     }

@@ -31,9 +31,9 @@ impl OwnNames {
         let text = stack.sources.get(span.source).text.get(span.range());
         let text = text.filter(|it| it.len() <= MAX_QUOTED).map(|it| it.trim_matches(['"', '\'']));
         // The facts are not masked.
-        let removed_service = || facts.cause.removed_service().map(|it| masked(stack, it));
+        let removed_service = || facts.removed_service().map(|it| masked(stack, it));
         // At its own location, a finding is about its own service, even if another was joined with it there.
-        let mut joined = facts.joined_services.iter().filter(|(at, _)| *at != facts.span);
+        let mut joined = facts.joined_services().filter(|(at, _)| *at != facts.span);
         let joined_service =
             joined.find(|(at, _)| *at == span).map(|(_, service)| masked(stack, service));
         Self {

@@ -92,7 +92,7 @@ impl ReportedFinding {
         }
 
         let rule = rules::lookup(self.rule)?;
-        match self.stops {
+        match self.stage.stops {
             FailureScope::Nothing => None,
             FailureScope::Tasks if rule.group != Group::Rollout => Some(DisprovedPart::Tasks),
             FailureScope::Tasks | FailureScope::Deploy => Some(DisprovedPart::Update),
@@ -101,7 +101,7 @@ impl ReportedFinding {
 
     /// Whether a plan reports the same problem, at least as severely.
     pub(crate) fn is_in_plan(&self, plan: &Plan) -> bool {
-        let is_enough = |it: &Problem| match self.stops {
+        let is_enough = |it: &Problem| match self.stage.stops {
             // Pending tasks don't explain why the deploy command fails.
             FailureScope::Deploy => matches!(it.cause, Cause::NoQuorum | Cause::Refused),
             FailureScope::Tasks | FailureScope::Nothing => {
@@ -114,7 +114,10 @@ impl ReportedFinding {
     /// Whether `check` has reported the same finding, given that the rules are equal.
     pub(crate) fn is_same_as(&self, other: &Finding) -> bool {
         let key = |it: &FindingIdentity| (it.subject, it.value);
-        self.identities.iter().any(|own| other.identities.iter().any(|it| key(it) == key(own)))
+        self.stage
+            .identities
+            .iter()
+            .any(|own| other.stage.identities.iter().any(|it| key(it) == key(own)))
     }
 
     /// Returns a fingerprint that is the same for each stack in a conflict or a shortage, so that it counts as one problem.

@@ -32,7 +32,7 @@ impl<'a> StackDiagnostics<'a> {
     /// Creates a stack without suppressed findings. A report masks the secrets of the analysis that the `diagnostics` come
     /// from, whose `sources` these must be.
     pub fn new(sources: &'a Sources, diagnostics: &'a [Finding]) -> Self {
-        let secrets = diagnostics.iter().find_map(|it| it.secrets.as_ref());
+        let secrets = diagnostics.iter().find_map(|it| it.stage.secrets.as_ref());
         let hidden = secrets.map_or(&NOTHING, |it| it.locate(sources));
         Self { sources, diagnostics, silenced: &[], unshown: &[], accepted: 0, hidden }
     }

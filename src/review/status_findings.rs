@@ -146,7 +146,7 @@ fn to_reported_finding(
     let FindingLocation { path, line, column } = FindingLocation::of(sources, finding.span);
     let mut names = OwnNames::of(finding.service.as_deref(), original, finding.span, stack);
     names.keys = keys;
-    let joined = original.joined_services.iter().map(|(_, it)| mask::masked(stack, it));
+    let joined = original.joined_services().map(|(_, it)| mask::masked(stack, it));
     let services: IndexSet<_> = finding.service.iter().cloned().chain(joined).collect();
     ReportedFinding {
         accepted_by: finding.intentional_name(),

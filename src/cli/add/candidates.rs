@@ -242,7 +242,7 @@ impl Trial {
     fn rejection(&self) -> Option<Rejection> {
         let findings = self.report.findings.iter();
         let errors = findings
-            .filter(|it| it.severity == Severity::Error && it.stops == FailureScope::Deploy);
+            .filter(|it| it.severity == Severity::Error && it.stage.stops == FailureScope::Deploy);
         let kinds = errors.map(|it| match SuppliedInput::that_resolves(it, &self.report.sources) {
             Some(SuppliedInput::StackFile) => Rejection::Incomplete,
             _ => Rejection::Invalid,
@@ -264,7 +264,7 @@ impl Trial {
         let env_files = stack.services.iter().flat_map(|it| &it.env_file);
         let files = objects.map(|it| (it, 1)).chain(env_files.map(|it| (it, 0)));
 
-        let typos = self.report.findings.iter().filter(|it| it.cause.is_typo());
+        let typos = self.report.findings.iter().filter(|it| it.is_typo());
         let typos: BTreeSet<_> = typos.map(|it| it.span).collect();
         let mut misspelled = BTreeSet::new();
         let mut absent = BTreeSet::new();

@@ -51,7 +51,7 @@ impl CheckedStack {
             std::mem::take(&mut report.findings).into_iter().partition(Finding::is_listed);
         let mut diagnostics: Vec<_> =
             listed.into_iter().map(Finding::with_note_on_stacks).collect();
-        let accepted = unshown.iter().filter(|it| !it.listing.is_copy).count();
+        let accepted = unshown.iter().filter(|it| !it.stage.listing.is_copy).count();
 
         let deploy = &chosen[report.index];
         // `check stack.yml` gives a file that no command deploys (`is_named`) only the variables of this shell, so it

@@ -227,13 +227,13 @@ fn old_failure(stack: &StackReport, consequences: Option<&Consequences>) -> Opti
     let gets_no_new_tasks =
         |service: &String| !deploy_fails && consequences.is_none_or(|it| it.idle.contains(service));
     let is_dormant = |finding: &Finding| {
-        finding.stops == FailureScope::Tasks
+        finding.stage.stops == FailureScope::Tasks
             && finding.service.as_ref().is_some_and(gets_no_new_tasks)
     };
     let old_errors =
         stack.findings.iter().filter(|it| !it.is_new() && it.fails_deploy() && !is_dormant(it));
     // A rejection of the whole deploy goes before failing tasks.
-    let worst = old_errors.min_by_key(|it| it.stops != FailureScope::Deploy);
+    let worst = old_errors.min_by_key(|it| it.stage.stops != FailureScope::Deploy);
 
     let has_new_problem =
         stack.findings.iter().any(|it| it.is_new() && it.severity >= Severity::Warning);
@@ -244,7 +244,7 @@ fn old_failure(stack: &StackReport, consequences: Option<&Consequences>) -> Opti
 
     Some(OldFailure {
         stack: stack.label.clone(),
-        is_refusal: worst.is_some_and(|it| it.stops == FailureScope::Deploy),
+        is_refusal: worst.is_some_and(|it| it.stage.stops == FailureScope::Deploy),
         finding: worst.map(|it| place_and_rule(it, stack)),
     })
 }
@@ -258,10 +258,10 @@ fn place_and_rule(finding: &Finding, stack: &StackReport) -> String {
 pub(super) fn hide_kept(checked: &mut [CheckedStack], novelty: &mut ChangeOmissions) {
     for stack in checked {
         for finding in &stack.diagnostics {
-            if !finding.listing.is_new && finding.severity >= Severity::Warning {
+            if !finding.stage.listing.is_new && finding.severity >= Severity::Warning {
                 novelty.kept.push(finding.severity);
             }
         }
-        stack.hide(|it| !it.listing.is_new);
+        stack.hide(|it| !it.stage.listing.is_new);
     }
 }

@@ -104,5 +104,5 @@ fn folder(stack: &CheckedStack) -> Option<&Path> {
 
 /// Whether Docker rejects a stack for a finding, or might.
 fn is_rejection(finding: &Finding) -> bool {
-    finding.stops == FailureScope::Deploy || rules::is_refusal(finding.rule, Severity::Error)
+    finding.stage.stops == FailureScope::Deploy || rules::is_refusal(finding.rule, Severity::Error)
 }

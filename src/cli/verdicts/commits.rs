@@ -101,7 +101,7 @@ fn worst_own_problem(change: &ComparedChange) -> Option<&Problem> {
     let all = change.problems().map(|(_, it)| it);
     all.filter(|it| it.is_own() && it.weight.effect() >= Effect::Risk).min_by_key(|problem| {
         let loses_data = RuleTopic::of(problem.block.rule) == RuleTopic::LostData;
-        let impact = problem.finding.as_ref().map(|finding| finding.impact);
+        let impact = problem.finding.as_ref().map(|finding| finding.stage.impact);
         Reverse((problem.weight.effect(), loses_data, impact, problem.weight.severity()))
     })
 }

@@ -69,11 +69,11 @@ pub(crate) fn join(job: &mut GateReport, mut checked: Vec<Listed>) {
 
     for (sources, findings) in &checked {
         for finding in findings.iter() {
-            let is_new = finding.listing.is_new && finding.severity >= Severity::Warning;
+            let is_new = finding.stage.listing.is_new && finding.severity >= Severity::Warning;
             if (is_new || finding.severity >= job.fail_on)
                 && !job.shown.contains(&key_of(finding, sources))
             {
-                let stack = finding.listing.labels.first().cloned().unwrap_or_default();
+                let stack = finding.stage.listing.labels.first().cloned().unwrap_or_default();
                 let weight = ProblemAssessment::of_other_in_job(finding);
                 job.others.push(Entry { stack, rule: Some(finding.rule), weight });
             }
@@ -141,15 +141,15 @@ fn add(reported: &ReportedFinding, checked: &mut [Listed]) -> Option<Position> {
         let start: usize = lines.map(str::len).sum();
         let end = start + source.text[start..].lines().next().map_or(0, str::len);
 
-        let mut finding = Finding::new(
+        let mut finding = Finding::without_decision(
             reported.rule,
             reported.severity,
             Span::new(id, start, end),
             &reported.message,
         );
         finding.help(reported.typed_help().clone());
-        finding.impact = reported.impact;
-        finding.listing.is_new = true;
+        finding.stage.impact = reported.stage.impact;
+        finding.stage.listing.is_new = true;
         findings.push(finding);
         Some(Position { stack, at: findings.len() - 1 })
     })

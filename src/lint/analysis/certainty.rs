@@ -17,7 +17,7 @@ use crate::deploy_tools::shell_file::env_assignment;
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Safety, Severity};
-use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::finding::{Finding, FindingOrigin, Stated};
 use crate::rules::framework::rule::{Absence, FailureScope, Group, Rule, RuleTag};
 use crate::rules::framework::suppression::Directive;
 
@@ -90,7 +90,7 @@ impl<'a> Uncertainty<'a> {
     ///
     /// For example, an error about `${PORT:-99999}` assumes that the deploy leaves `PORT` unset. No severity changes
     /// here: `assumption::decide` later lowers or hides the finding.
-    pub(super) fn add_assumptions(&self, findings: &mut Vec<Finding>) {
+    pub(super) fn add_assumptions(&self, findings: &mut Vec<Finding<Stated>>) {
         // These two can apply even if all variables and files are known: that the stack runs where the finding matters,
         // and that no step of the deploy, such as `sed`, repairs the file.
         for finding in findings.iter_mut() {
@@ -127,7 +127,7 @@ impl<'a> Uncertainty<'a> {
     }
 
     /// Returns what a finding assumes about where its stacks run.
-    fn about_role(&self, finding: &Finding) -> Option<Assumption> {
+    fn about_role(&self, finding: &Finding<Stated>) -> Option<Assumption> {
         if let Some(FindingSubject::Shared { stacks, .. }) = finding.conflict() {
             return self
                 .stack
@@ -142,7 +142,7 @@ impl<'a> Uncertainty<'a> {
     }
 
     /// Returns what an error assumes about a deploy that might give Docker other input.
-    fn about_steps(&self, finding: &Finding) -> Option<Assumption> {
+    fn about_steps(&self, finding: &Finding<Stated>) -> Option<Assumption> {
         let unknown = &self.stack.unknown;
         let assumption = match unknown.steps.first() {
             Some(step) => Assumption::NotRepairedBy(step.clone()),
@@ -352,7 +352,7 @@ impl<'a> Uncertainty<'a> {
         files.any(|it| it.document.errors.is_empty() && !it.document.guessed.is_empty())
     }
 
-    fn is_fix_right(&self, rule: &Rule, finding: &Finding) -> bool {
+    fn is_fix_right(&self, rule: &Rule, finding: &Finding<Stated>) -> bool {
         let Some(fix) = &finding.fix else { return true };
         let unknown = &self.stack.unknown;
 

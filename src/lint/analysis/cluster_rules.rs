@@ -28,7 +28,7 @@ use crate::rules;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::{ChangeFacts, RunningHistory};
 use crate::rules::framework::collected::CollectedFindings;
-use crate::rules::framework::finding::{Finding, FindingCause, FindingOrigin};
+use crate::rules::framework::finding::{Finding, FindingCause, FindingOrigin, Stated};
 use crate::rules::framework::rule::{
     CapacityRole, FailureScope, Group, Rule, SimulationView, StackOnCluster, Subjects,
 };
@@ -210,15 +210,15 @@ impl Runner<'_> {
         self.run(rules::checking(Subjects::CLUSTER), deployment, view, found);
 
         // In a comparison with Git, the service that holds a port can come from the earlier files.
-        let is_from_git = |finding: &Finding| {
+        let is_from_git = |finding: &Finding<Stated>| {
             finding.rule == rules::id::PORT_HELD_BY_ANOTHER_SERVICE
                 && deployment.cluster.running.is_some()
         };
         // Two stack files that publish one port conflict on any nodes. Only pending tasks depend on their number.
-        let is_between_files = |finding: &Finding| {
+        let is_between_files = |finding: &Finding<Stated>| {
             finding.conflict().is_some()
                 && rules::definition(finding.rule).group != Group::Placement
-                && finding.stated_stops != Some(FailureScope::Tasks)
+                && finding.stage.stops != Some(FailureScope::Tasks)
         };
         // The findings of the group `Inventory` already point into that file.
         let lacks = found.listed.iter_mut().skip(before).filter(|finding| {
@@ -313,7 +313,7 @@ impl Runner<'_> {
 /// Names the stacks that compete for room with the service of a finding, if their order is not known.
 ///
 /// Each of them has the shortage if it is deployed last. Their findings get one cause, so that a report shows only one.
-fn name_rivals(finding: &mut Finding, in_swarm: &StackInSwarm, simulation: &Simulation) {
+fn name_rivals(finding: &mut Finding<Stated>, in_swarm: &StackInSwarm, simulation: &Simulation) {
     let Some(key) = &finding.service else { return };
     let mut stacks = in_swarm.rivals_of(key, simulation);
     if stacks.is_empty() {
@@ -326,11 +326,13 @@ fn name_rivals(finding: &mut Finding, in_swarm: &StackInSwarm, simulation: &Simu
         "The stacks {names} do not fit together. Whichever is deployed last will lack room."
     ));
     let stacks = stacks.into_iter().map(str::to_owned).collect();
-    finding.cause =
-        FindingCause::Shortage(FindingSubject::Shared { claim: "room".to_owned(), stacks });
+    finding.set_cause(FindingCause::Shortage(FindingSubject::Shared {
+        claim: "room".to_owned(),
+        stacks,
+    }));
 }
 
-fn is_of_pending(finding: &Finding) -> bool {
+fn is_of_pending(finding: &Finding<Stated>) -> bool {
     rules::definition(finding.rule).capacity == CapacityRole::PendingTasks
 }
 
@@ -348,7 +350,7 @@ fn drop_passing_waits(
     let placed = plan.services.iter().filter(|it| it.missing() == 0);
     let placed: FxHashSet<&str> = placed.map(|it| it.name).collect();
 
-    let is_placed = |finding: &Finding| {
+    let is_placed = |finding: &Finding<Stated>| {
         let spec =
             finding.service.as_ref().and_then(|key| in_swarm.member().specs.services.get(key));
         spec.is_some_and(|it| placed.contains(it.name.as_str()))

@@ -37,7 +37,7 @@ pub(super) fn lowered_severity(
 
     let mut reasons: Vec<_> =
         finding.assumptions.iter().map(|it| format!("it assumes that {}", assumed(it))).collect();
-    if finding.level_if_added.is_some() {
+    if finding.stage.level_if_added.is_some() {
         reasons.push("it has its full severity only in the change that adds it".to_owned());
     }
     if reasons.is_empty() {

@@ -16,7 +16,7 @@ use crate::analysis::{
 };
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Stated};
 
 /// Returns the spans of the `refusals` that involve a default, but that no other value would avoid.
 pub(super) fn unavoidable_refusals(
@@ -45,7 +45,7 @@ pub(super) fn unavoidable_refusals(
 /// whether the default is really the cause, the stack is judged again with those variables unknown. An error that is
 /// still certain then keeps its severity.
 pub(super) fn confirm_errors(
-    findings: &mut [Finding],
+    findings: &mut [Finding<Stated>],
     uncertainty: &Uncertainty,
     sources: &Sources,
     context: &DeployContext,
@@ -72,7 +72,7 @@ pub(super) fn confirm_errors(
     for finding in doubted_errors {
         let is_same = |it: &&Finding| it.rule == finding.rule && overlap(it.span, finding.span);
         let Some(confirmed) =
-            findings_without_defaults.iter().filter(is_same).find(|it| it.is_certain)
+            findings_without_defaults.iter().filter(is_same).find(|it| it.stage.is_certain)
         else {
             continue;
         };

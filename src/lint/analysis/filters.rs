@@ -6,9 +6,8 @@ use swarm_plan_core::stack::Stack;
 
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::Group;
-use crate::rules::framework::rule::Grouping;
+use crate::rules::framework::finding::{Finding, Stated};
+use crate::rules::framework::rule::{Group, Grouping};
 use crate::rules::framework::{curly_quotes, invisible};
 
 /// The maximum number of YAML errors that are listed per file and rule. Later errors are usually
@@ -16,7 +15,7 @@ use crate::rules::framework::{curly_quotes, invisible};
 const MAX_SYNTAX_ERRORS: usize = 10;
 
 /// Lists only the first YAML errors of each file, and counts the rest.
-pub(super) fn limit_syntax_errors(findings: &mut Vec<Finding>, stack: &Stack) {
+pub(super) fn limit_syntax_errors(findings: &mut Vec<Finding<Stated>>, stack: &Stack) {
     findings.sort_by_key(|it| it.span);
     let mut counts: FxHashMap<(SourceId, &str), usize> = FxHashMap::default();
     for finding in findings.iter_mut() {
@@ -37,10 +36,14 @@ pub(super) fn limit_syntax_errors(findings: &mut Vec<Finding>, stack: &Stack) {
 }
 
 /// Replaces the YAML errors of a file that has Git's conflict markers by one that names the unfinished merge.
-pub(super) fn explain_merges(findings: &mut Vec<Finding>, stack: &Stack, sources: &Sources) {
+pub(super) fn explain_merges(
+    findings: &mut Vec<Finding<Stated>>,
+    stack: &Stack,
+    sources: &Sources,
+) {
     for source in stack.files.iter().map(|it| it.source) {
         let is_of_syntax =
-            |it: &Finding| it.span.source == source && it.rule == rules::id::YAML_SYNTAX;
+            |it: &Finding<Stated>| it.span.source == source && it.rule == rules::id::YAML_SYNTAX;
         let Some(span) = super::conflicts::first_marker(source, sources) else { continue };
 
         if findings.iter().any(is_of_syntax) {
@@ -80,7 +83,7 @@ pub(super) fn explain_invisible(findings: &mut [Finding], sources: &Sources) {
 
 fn is_about_spelling(finding: &Finding) -> bool {
     rules::lookup(finding.rule).is_some_and(|rule| match rule.group {
-        Group::Yaml | Group::Compose | Group::References | Group::Swarm => finding.is_certain,
+        Group::Yaml | Group::Compose | Group::References | Group::Swarm => finding.stage.is_certain,
         group => group == Group::Inventory,
     })
 }
@@ -98,7 +101,7 @@ pub(super) fn fold_covered(findings: &mut Vec<Finding>) {
         let chain = std::iter::successors(coverers[index], |it| coverers[*it]);
         let top = chain.take(all.len()).last().unwrap_or(index);
         if let (Some(covered), Some(coverer)) = (all[index].take(), &mut all[top]) {
-            coverer.covered.push(covered);
+            coverer.stage.covered.push(covered);
         }
     }
     findings.extend(all.into_iter().flatten());

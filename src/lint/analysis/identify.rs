@@ -31,7 +31,7 @@ pub(super) fn identify(
 
     // A *covered* finding is one that another makes redundant. It reappears once the other is fixed, and must not look
     // new then, so it needs identities too.
-    let covered = findings.iter().flat_map(|it| &it.covered);
+    let covered = findings.iter().flat_map(|it| &it.stage.covered);
     let mut paths =
         SpanPaths::new(stack, sources, findings.iter().chain(covered).map(|it| it.span));
     let hashes_of_values = value_hashes(stack, environment);
@@ -59,10 +59,10 @@ pub(super) fn identify(
         // that key. There are two exceptions. If Docker rejects the key itself, another wrong key is another mistake. A
         // finding that points at a secret value gets no such hash either, so that a different value there is not taken
         // for the old one.
-        let survives_rotation = finding.stops != FailureScope::Deploy && !marked.is_secret;
+        let survives_rotation = finding.stage.stops != FailureScope::Deploy && !marked.is_secret;
         let mounted_file = if survives_rotation { hash_around(span, &mounted_files) } else { None };
         let mount = if survives_rotation { hash_around(span, &mounts) } else { None };
-        let is_token = finding.cause.password().map(|it| it.strength == PasswordStrength::Token);
+        let is_token = finding.password().map(|it| it.strength == PasswordStrength::Token);
         let identities =
             finding.subjects.iter().map(|it| identity(it, marked, mounted_file, mount, &images));
         identities.map(|it| FindingIdentity { is_token, ..it }).collect()
@@ -70,10 +70,10 @@ pub(super) fn identify(
 
     let tracked = findings.into_iter().map(|mut finding| {
         let identities = identities_of(&mut finding);
-        for covered in &mut finding.covered {
-            covered.identities = identities_of(covered);
+        for covered in &mut finding.stage.covered {
+            covered.stage.identities = identities_of(covered);
         }
-        finding.values = values_behind(&finding, &hashes_of_values);
+        finding.stage.values = values_behind(&finding, &hashes_of_values);
         finding.identified(identities)
     });
     tracked.collect()
@@ -81,12 +81,12 @@ pub(super) fn identify(
 
 /// Returns a hash of the values that a finding is about, given the [`value_hashes`] of its stack.
 fn values_behind(finding: &Finding, hashes: &BTreeMap<Span, u64>) -> u64 {
-    let of_object = match &finding.cause {
-        FindingCause::MissingObject(name) => step(0, name),
+    let of_object = match finding.cause() {
+        Some(FindingCause::MissingObject(name)) => step(0, name),
         _ => 0,
     };
     // Each wrong value needs a correction of its own. Other findings are about the written text.
-    let is_about_value = finding.is_certain && finding.stops != FailureScope::Nothing;
+    let is_about_value = finding.stage.is_certain && finding.stage.stops != FailureScope::Nothing;
     of_object ^ hash_around(finding.span, hashes).filter(|_| is_about_value).unwrap_or(0)
 }
 

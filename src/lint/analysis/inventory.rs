@@ -2,9 +2,8 @@
 
 use std::cmp::Reverse;
 
-use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::DeployedState;
-use swarm_plan_core::cluster::{Kind, Problem};
+use swarm_plan_core::cluster::{Cluster, Kind, Problem};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::assumed_nodes::{AssumedNodes, shows_second_node};
@@ -17,7 +16,7 @@ use crate::analysis::DeployContext;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Stated};
 use crate::rules::framework::invisible::InvisibleCharacter;
 
 /// Where the nodes of a deploy come from.
@@ -145,7 +144,7 @@ pub fn is_misspelled(kind: &Kind) -> bool {
 /// would keep failing for no visible reason.
 #[expect(clippy::disallowed_methods, reason = "paths are relative to where the user is")]
 pub(super) fn name_file<'a>(
-    findings: impl Iterator<Item = &'a mut Finding>,
+    findings: impl Iterator<Item = &'a mut Finding<Stated>>,
     context: &DeployContext,
 ) {
     let Some(path) = context.inventory_path else { return };

@@ -29,7 +29,7 @@ use crate::rules;
 use crate::rules::framework::assumption::{self, Assumption, FindingVisibility};
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::{self, CollectedFindings};
-use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::finding::{Finding, FindingOrigin, Stated};
 use crate::rules::framework::rule::{FailureScope, Rule, Subjects};
 use crate::rules::framework::suppression::Directive;
 
@@ -325,7 +325,7 @@ impl<'a> Trial<'a, '_> {
     /// later step lowers or hides each finding according to its assumptions.
     fn add_assumptions(
         &self,
-        findings: &mut Vec<Finding>,
+        findings: &mut Vec<Finding<Stated>>,
         unparsed: &UnparsedLines,
         uncertainty: &Uncertainty,
     ) {
@@ -376,7 +376,7 @@ impl<'a> Trial<'a, '_> {
         if !directives.is_empty() {
             // A *covered* finding is one that another makes redundant. Its comment is needed again once the other is
             // fixed, so this pass over a copy marks that comment as used.
-            let mut covered = findings.iter().flat_map(|it| it.covered.clone()).collect();
+            let mut covered = findings.iter().flat_map(|it| it.stage.covered.clone()).collect();
             suppressions::apply(&mut directives, request.stack_name, line_of, &mut covered);
         }
 
@@ -413,7 +413,7 @@ impl<'a> Trial<'a, '_> {
 
 /// Names the real causes of syntax errors, and decides the level of each finding.
 fn explain_and_decide(
-    mut findings: Vec<Finding>,
+    mut findings: Vec<Finding<Stated>>,
     stack: &Stack,
     sources: &Sources,
     levels: &Levels,
@@ -441,7 +441,7 @@ fn join_by_cause(findings: &mut Vec<Finding>, stack_name: &str, change: Option<&
         // Report each lost route with the finding that causes it. If old findings are filtered out later, only a
         // finding about the change can be that cause here.
         let is_cause = |it: &Finding| {
-            it.origin == FindingOrigin::Change || (it.is_certain && !change.is_asked)
+            it.origin == FindingOrigin::Change || (it.stage.is_certain && !change.is_asked)
         };
         merge_by_cause::join_routes(findings, stack_name, &change.routes, is_cause);
         merge_by_cause::join_removals(findings);
@@ -451,7 +451,7 @@ fn join_by_cause(findings: &mut Vec<Finding>, stack_name: &str, change: Option<&
 
 /// Decides the level of each finding, and leaves out those that are hidden.
 pub(super) fn decide_all(
-    findings: Vec<Finding>,
+    findings: Vec<Finding<Stated>>,
     sources: &Sources,
     levels: &Levels,
 ) -> Vec<Finding> {

@@ -72,7 +72,7 @@ pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<A
     {
         let secrets = Arc::new(StackSecrets::of(stack, environment));
         for finding in diagnostics {
-            finding.secrets = Some(Arc::clone(&secrets));
+            finding.stage.secrets = Some(Arc::clone(&secrets));
         }
         stack.neighbors = Arc::clone(neighbors);
         stack.context.neighborhood.take();

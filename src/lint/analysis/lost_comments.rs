@@ -6,10 +6,14 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::yaml::Comment;
 
 use crate::rules::framework::diagnostic::{Edit, Fix, Safety};
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Stated};
 
 /// Marks the safe fixes as unsafe that would drop a comment of a stack file.
-pub(super) fn mark_fixes_unsafe(findings: &mut [Finding], stack: &Stack, sources: &Sources) {
+pub(super) fn mark_fixes_unsafe(
+    findings: &mut [Finding<Stated>],
+    stack: &Stack,
+    sources: &Sources,
+) {
     for finding in findings {
         let Some(fix) = &mut finding.fix else { continue };
         if fix.safety == Safety::Safe && drops_comment(fix, stack, sources) {

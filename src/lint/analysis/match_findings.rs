@@ -47,7 +47,7 @@ impl Matches<'_> {
     /// Returns whether the later `finding` with this index is new. If it has old locations too, moves it to a new one.
     pub fn locate_new(&self, index: usize, finding: &mut Finding) -> bool {
         finding.lead_with(|part| {
-            part.identities.iter().any(|it| self.unmatched.contains(&(index, *it)))
+            part.stage.identities.iter().any(|it| self.unmatched.contains(&(index, *it)))
         });
         self.are_new[index]
     }
@@ -205,10 +205,10 @@ impl<'a> FindingTally<'a> {
 
     /// Adds a finding. [`TallyEntry`] describes the other arguments.
     pub fn add(&mut self, home: u64, finding: &Finding, can_leave: bool) {
-        self.0.extend(entries(home, finding, &finding.identities, can_leave));
+        self.0.extend(entries(home, finding, &finding.stage.identities, can_leave));
         // No report has listed these, so none can say that they are gone.
-        for covered in &finding.covered {
-            let identities = &covered.identities;
+        for covered in &finding.stage.covered {
+            let identities = &covered.stage.identities;
             self.0.extend(entries(home, covered, identities, false));
         }
     }
@@ -227,9 +227,9 @@ impl<'a> FindingTally<'a> {
         let can_leave = true;
         for (index, (home, finding)) in findings.enumerate() {
             // A finding without an identity can match nothing.
-            are_new.push(finding.identities.is_empty());
+            are_new.push(finding.stage.identities.is_empty());
             later.extend(
-                entries(home, finding, &finding.identities, can_leave)
+                entries(home, finding, &finding.stage.identities, can_leave)
                     .into_iter()
                     .map(|entry| (index, entry)),
             );

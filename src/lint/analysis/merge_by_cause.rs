@@ -11,6 +11,7 @@ use crate::behavior::traefik::route_change::{RouteChange, RouteEvent};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, FindingOrigin, Help};
+use crate::rules::framework::rule::FailureScope;
 use crate::rules::{COVERED, id};
 
 /// The most other effects that a finding lists.
@@ -72,7 +73,9 @@ pub(super) fn join_unfilled_placeholders(findings: &mut Vec<Finding>) {
     }
 
     // Services that share an env file repeat its findings.
-    others.sort_by_key(|it| (Reverse((it.severity, it.impact)), it.unlisted.is_some(), it.span));
+    others.sort_by_key(|it| {
+        (Reverse((it.severity, it.stage.impact)), it.unlisted.is_some(), it.span)
+    });
     let places: BTreeSet<_> = others.iter().map(|it| it.span).collect();
     let mut first = others.remove(0);
     if places.len() > 1 {
@@ -85,21 +88,20 @@ pub(super) fn join_unfilled_placeholders(findings: &mut Vec<Finding>) {
         )
         .or("write the real values in the env file"),
     );
-    first.covered.extend(others);
+    first.stage.covered.extend(others);
     findings.push(first);
 }
 
 /// Joins the findings about the removal of a service into the worst of them.
 pub(super) fn join_removals(findings: &mut Vec<Finding>) {
     let mut groups: IndexMap<_, Vec<Finding>> = IndexMap::new();
-    for it in
-        findings.extract_if(.., |it| it.cause.removed_service().is_some() && it.unlisted.is_none())
+    for it in findings.extract_if(.., |it| it.removed_service().is_some() && it.unlisted.is_none())
     {
-        groups.entry(it.cause.removed_service().cloned()).or_default().push(it);
+        groups.entry(it.removed_service().cloned()).or_default().push(it);
     }
 
     for mut group in groups.into_values() {
-        group.sort_by_key(|it| Reverse((it.severity, it.impact)));
+        group.sort_by_key(|it| Reverse((it.severity, it.stage.impact)));
         let mut worst = group.remove(0);
         for other in group.iter().take(MAX_EFFECTS) {
             worst.add_effect(other.message.clone());
@@ -126,7 +128,7 @@ pub fn join_routes(
     }
 
     let causes = findings.iter_mut().filter(|it| is_cause(it));
-    for finding in causes.filter(|it| it.outages.is_empty()) {
+    for finding in causes.filter(|it| it.stage.outages.is_empty()) {
         finding.explain(stack, &mut losses);
     }
     findings.retain(|finding| !reports_explained_loss(finding, stack, &losses));
@@ -169,7 +171,7 @@ impl Finding {
     fn repeats_lost_variable(&self, loss: &Finding) -> bool {
         let is_never_set = self.rule == id::VARIABLE_NOT_PASSED && !self.subjects.is_empty();
         is_never_set
-            && self.stated_stops.is_none()
+            && self.stage.stops != FailureScope::Deploy
             && loss.rule == id::DEPLOY_INPUT_MISSING
             && loss.span.contains(self.span)
     }

@@ -105,7 +105,7 @@ impl DeployAnalysis<'_> {
 
         drop_repeated_conflicts(&mut status_findings);
         status_findings
-            .sort_by_key(|it| Reverse((it.status, it.finding.impact, it.finding.severity)));
+            .sort_by_key(|it| Reverse((it.status, it.finding.stage.impact, it.finding.severity)));
         status_findings
     }
 
@@ -224,7 +224,7 @@ pub fn doubted_service(finding: &Finding) -> Option<&str> {
     let is_of_placement =
         rules::lookup(finding.rule).is_some_and(|it| it.group == Group::Placement);
     let is_doubted = is_of_placement
-        && finding.stops == FailureScope::Tasks
+        && finding.stage.stops == FailureScope::Tasks
         && finding.assumptions.iter().any(Assumption::doubts_text);
     if is_doubted { finding.service.as_deref() } else { None }
 }
@@ -374,12 +374,12 @@ fn status_of_finding(finding: &Finding, fate: Fate) -> DeployStatus {
     let rule = rules::lookup(finding.rule);
     // Too little room on the nodes counts in every command, even if the deploy does not cause it.
     let lacks_capacity = rule.is_some_and(Rule::depends_on_capacity);
-    let is_certain_error = finding.is_certain && finding.severity == Severity::Error;
+    let is_certain_error = finding.stage.is_certain && finding.severity == Severity::Error;
     let is_old_and_untouched = fate == Fate::Stays && !finding.is_new();
     // `outages` are the addresses that worked before the change, and that it takes down.
-    let adds_outage = finding.is_new() && !finding.outages.is_empty();
+    let adds_outage = finding.is_new() && !finding.stage.outages.is_empty();
 
-    match finding.stops {
+    match finding.stage.stops {
         // The deploy starts none of the tasks that have this problem, so it does not fail. A serious problem is still
         // worth a mention as a risk.
         FailureScope::Tasks if is_old_and_untouched => {
@@ -449,7 +449,7 @@ impl Finding {
         };
         let is_certain_as_written =
             !self.assumptions.is_empty() && self.assumptions.iter().all(may_be_rewritten);
-        self.stops == FailureScope::Deploy && (self.is_certain || is_certain_as_written)
+        self.stage.stops == FailureScope::Deploy && (self.stage.is_certain || is_certain_as_written)
     }
 
     /// Whether the finding can make new tasks fail, stall or lose data, even if the old tasks have it too.
@@ -459,7 +459,7 @@ impl Finding {
     #[doc(hidden)]
     pub fn affects_new_tasks(&self) -> bool {
         let rule = rules::definition(self.rule);
-        self.impact >= Impact::Failure
+        self.stage.impact >= Impact::Failure
             || rule.in_change == ChangeRole::EachRestart
             || rule.depends_on_capacity()
     }
@@ -469,7 +469,7 @@ impl Finding {
     pub fn keeps_tasks_pending(&self) -> bool {
         let is_of_placement =
             rules::lookup(self.rule).is_some_and(|it| it.group == Group::Placement);
-        self.stops == FailureScope::Tasks
+        self.stage.stops == FailureScope::Tasks
             && (is_of_placement || rules::definition(self.rule).has(RuleTag::InPlan))
     }
 

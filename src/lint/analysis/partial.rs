@@ -9,7 +9,7 @@ use crate::analysis::suppressions::directives;
 use crate::behavior::subject::FindingSubject;
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::finding::{Finding, FindingOrigin, Stated};
 use crate::rules::framework::identity::{FindingIdentity, MarkedText};
 use crate::rules::framework::rule::FailureScope;
 use crate::rules::framework::suppression;
@@ -17,7 +17,7 @@ use crate::rules::framework::suppression;
 /// Gives the finding of a change to a script or a template its level. Returns `None` if the settings or a comment in
 /// `sources` turn it off.
 pub fn finding_in_file(
-    mut finding: Finding,
+    mut finding: Finding<Stated>,
     sources: &Sources,
     levels: &Levels,
 ) -> Option<Finding> {
@@ -32,7 +32,7 @@ pub fn finding_in_file(
     finding.origin = FindingOrigin::Change;
     // The deploy does not get past a certain fault of its script.
     if finding.severity == Severity::Error {
-        finding.stated_stops = Some(FailureScope::Deploy);
+        finding.stage.stops = Some(FailureScope::Deploy);
     }
 
     let mut findings = decide_all(vec![finding], sources, levels);

@@ -12,6 +12,7 @@ use swarm_plan_core::yaml::Comment;
 use crate::analysis::{PreparedDeploy, Request};
 use crate::rules;
 use crate::rules::framework::acceptance;
+use crate::rules::framework::acceptance::Acceptance;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, FindingOrigin};
 use crate::rules::framework::rule::{Rule, RuleTag, Subjects};
@@ -55,11 +56,12 @@ fn env_file_comments(id: SourceId, source: &Source) -> Vec<Comment> {
 pub(super) fn offer_comments(findings: &mut [Finding], request: &Request) {
     for finding in findings {
         let losses: IndexSet<_> = finding
-            .acceptance_keys
+            .acceptance
+            .keys()
             .iter()
             .map(|it| acceptance::word(&portable(it, request), request.stack_name))
             .collect();
-        finding.acceptance_keys = losses.into_iter().collect();
+        finding.acceptance = Acceptance::Keys(losses.into_iter().collect());
 
         finding.offer_ignore_comment();
     }
@@ -102,7 +104,7 @@ pub(super) fn apply(
 
     // A standing property, such as a caller that retries, has nothing to name.
     let is_standing =
-        |finding: &Finding| finding.can_be_planned() && finding.acceptance_keys.is_empty();
+        |finding: &Finding| finding.can_be_planned() && finding.acceptance.keys().is_empty();
     let is_impact = |finding: &&Finding| {
         finding.origin == FindingOrigin::Change && finding.severity >= Severity::Warning
     };

@@ -6,12 +6,12 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::loader::{ComposeUse, Likelihood};
 
 use crate::rules::framework::diagnostic::{Effect, Fix, Safety, Severity};
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Stated};
 use crate::rules::id;
 
 /// Drops the findings and fixes that assume that Docker reads the files as they are written, and that
 /// nothing else reads them.
-pub(super) fn adjust_findings(findings: &mut Vec<Finding>, stack: &Stack) {
+pub(super) fn adjust_findings(findings: &mut Vec<Finding<Stated>>, stack: &Stack) {
     let tool = &stack.tool;
     if tool.is_merged {
         drop_findings_before_merge(findings, stack);
@@ -30,7 +30,10 @@ pub(super) fn adjust_findings(findings: &mut Vec<Finding>, stack: &Stack) {
 }
 
 /// Says where the deploy command is, in the findings that are fixed there and not in the stack file.
-pub(super) fn name_deploy_command(findings: &mut [Finding], location: Option<(&str, usize)>) {
+pub(super) fn name_deploy_command(
+    findings: &mut [Finding<Stated>],
+    location: Option<(&str, usize)>,
+) {
     let Some((script, line)) = location else { return };
     for finding in findings.iter_mut().filter(|it| it.rule == id::COMPOSE_OUTPUT_REFUSED) {
         finding.essential_note(format!("The deploy command is at {script}:{line}."));
@@ -38,7 +41,7 @@ pub(super) fn name_deploy_command(findings: &mut [Finding], location: Option<(&s
 }
 
 /// Drops the findings that do not hold, or are reported twice, if Compose merges the files first.
-fn drop_findings_before_merge(findings: &mut Vec<Finding>, stack: &Stack) {
+fn drop_findings_before_merge(findings: &mut Vec<Finding<Stated>>, stack: &Stack) {
     let certain =
         stack.tool.compose_output.iter().filter(|it| it.likelihood == Likelihood::Certain);
     let refused: FxHashSet<_> = certain.map(|it| it.span).collect();
@@ -51,7 +54,7 @@ fn drop_findings_before_merge(findings: &mut Vec<Finding>, stack: &Stack) {
 }
 
 /// Makes the fixes unsafe that change what Compose does, and drops them if Compose certainly runs the files.
-fn protect_compose(findings: &mut [Finding], stack: &Stack) {
+fn protect_compose(findings: &mut [Finding<Stated>], stack: &Stack) {
     let dependencies = dependencies(stack);
     for finding in findings {
         let Some(fix) = &mut finding.fix else { continue };
@@ -68,7 +71,7 @@ fn protect_compose(findings: &mut [Finding], stack: &Stack) {
 }
 
 /// Adds to each help that takes a key of Compose or the labels of a container out of the file that Compose would lose them.
-fn mention_compose(findings: &mut [Finding]) {
+fn mention_compose(findings: &mut [Finding<Stated>]) {
     for finding in findings {
         let advice = if id::KEYS_OF_COMPOSE.contains(&finding.rule) {
             "if it needs the key, move that to a file that only Compose reads"

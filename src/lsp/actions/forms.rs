@@ -12,9 +12,8 @@ use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::id;
 use swarm_plan_project::deploy::fixing::{RepositoryFixer, SecretSwarm};
 
-use crate::lsp::actions::ExtraEffect;
 use crate::lsp::actions::fixes::try_fix;
-use crate::lsp::actions::{ActionContext, EditorAction};
+use crate::lsp::actions::{ActionContext, EditorAction, ExtraEffect};
 use crate::lsp::complete::matches;
 use crate::lsp::target::{holds, written};
 
@@ -286,7 +285,8 @@ fn to_secret(
     let mut passwords = context.snapshot.analysis.stack.exposures.iter().map(|it| it.span);
     let span = passwords.find(|it| entry.node.span().contains(*it)).unwrap_or(entry.key.span);
     let title = format!("Use the secret `{name}`");
-    let mut finding = Finding::new(id::SECRET_IN_ENVIRONMENT, Severity::Hint, span, &title);
+    let mut finding =
+        Finding::without_decision(id::SECRET_IN_ENVIRONMENT, Severity::Hint, span, &title);
     finding.service = Some(service.key.text.clone());
     let edits = patch.edits.clone();
     finding.fix(Patch::risky(Some(patch), &title));

@@ -90,20 +90,22 @@ impl ListedFinding<'_> {
             Some(FailureReason::Threshold(level)) => *level,
             _ => Severity::Error,
         };
-        self.severity >= fail_on || self.unmasked().is_error_in_diff || report.options.shows_all
+        self.severity >= fail_on
+            || self.unmasked().stage.is_error_in_diff
+            || report.options.shows_all
     }
 
     /// Whether the finding points at the top-level `services:` only because its service was removed.
     pub(super) fn is_line_deleted(self) -> bool {
         let sources = self.stack.unmasked().sources;
-        self.unmasked().cause.removed_service().is_some()
+        self.unmasked().removed_service().is_some()
             && FindingLocation::of(sources, self.unmasked().span).column == 1
     }
 }
 
 /// Warns that a commit which passes the hook will not pass the later checks.
 fn note_about_diff(finding: &Finding) -> Option<&'static str> {
-    finding.is_error_in_diff.then_some(match finding.stops {
+    finding.stage.is_error_in_diff.then_some(match finding.stage.stops {
         FailureScope::Nothing => {
             "`swarm-plan diff` will report this as an error, and CI will fail."
         }

@@ -196,7 +196,7 @@ fn most_blocks(groups: &[FindingGroup]) -> usize {
 }
 
 fn topic(finding: ListedFinding<'_>) -> Topic {
-    let password = finding.unmasked().cause.password();
+    let password = finding.unmasked().password();
     password.map_or(Topic::Rule(finding.rule), |it| Topic::Passwords(it.kind))
 }
 
@@ -213,8 +213,8 @@ fn group_key(
         Topic::Passwords(kind) if merges_passwords(report) => GroupKey::Passwords {
             kind,
             severity: finding.severity,
-            is_new: finding.unmasked().listing.is_new,
-            is_error_in_diff: finding.unmasked().is_error_in_diff,
+            is_new: finding.unmasked().stage.listing.is_new,
+            is_error_in_diff: finding.unmasked().stage.is_error_in_diff,
         },
         _ => GroupKey::Remedy(remedy_key(finding, report.options.shows_each_remedy)),
     }
@@ -226,7 +226,7 @@ fn remedy_key(finding: ListedFinding<'_>, needs_same_help: bool) -> impl std::ha
     let facts = finding.unmasked();
     let help = facts.typed_help();
     let remedy = Remedy::new(Some(finding.rule), finding.severity, std::slice::from_ref(help));
-    let context = (facts.listing.is_new, facts.is_error_in_diff, facts.only_in());
+    let context = (facts.stage.listing.is_new, facts.stage.is_error_in_diff, facts.only_in());
     // The services that a stack leaves running share one command, and their block has an ignore comment for each.
     let (removal, comment) = if RuleTopic::of(finding.rule) == RuleTopic::OrphanedService {
         let notes: String = facts.essential_notes().collect();
@@ -241,7 +241,7 @@ fn remedy_key(finding: ListedFinding<'_>, needs_same_help: bool) -> impl std::ha
 /// Returns the variables that have the passwords in some `groups`, or that have them as their defaults.
 fn variables_with_passwords<'a>(groups: &[FindingGroup<'a>]) -> FxHashSet<&'a str> {
     let findings = groups.iter().flat_map(|(first, rest)| once(first).chain(rest));
-    let passwords = findings.filter_map(|it| it.unmasked().cause.password());
+    let passwords = findings.filter_map(|it| it.unmasked().password());
     passwords.flat_map(|it| it.name.iter().chain(&it.default_of)).map(String::as_str).collect()
 }
 

@@ -29,7 +29,7 @@ pub(super) struct ListedPassword<'a> {
 impl<'a> ListedPassword<'a> {
     /// Returns `None` for a finding about something else.
     pub(super) fn of(finding: ListedFinding<'a>) -> Option<Self> {
-        Some(Self { finding, facts: finding.unmasked().cause.password()? })
+        Some(Self { finding, facts: finding.unmasked().password()? })
     }
 
     fn location(self) -> FindingLocation {

@@ -12,7 +12,7 @@ use swarm_plan_lint::analysis::not_checked::NotChecked;
 use swarm_plan_lint::analysis::verdict::Verdict;
 use swarm_plan_lint::deploy_tools::Tool;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
-use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::framework::finding::{Decided, Finding};
 use swarm_plan_project::repository::discovery::DeployEvidence;
 
 use crate::output::{ChangeOmissions, Corrections, WIDTH, from_folder};
@@ -177,7 +177,7 @@ impl<'a> CheckReport<'a> {
     pub(in crate::output) fn ranked(&self) -> Vec<ListedFinding<'_>> {
         let mut all: Vec<_> = self.findings().collect();
         all.sort_by_key(|it| {
-            let Finding { severity, listing, impact, .. } = it.unmasked();
+            let Finding { severity, stage: Decided { listing, impact, .. }, .. } = it.unmasked();
             let tier = (*severity).min(Severity::Warning);
             Reverse((tier, listing.is_new, *severity, *impact))
         });

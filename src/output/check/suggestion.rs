@@ -24,7 +24,7 @@ pub(super) fn most_useful(report: &CheckReport) -> Option<FindingBlock> {
 
     let best = report.findings().filter(is_worth_showing).min_by_key(|it| {
         let facts = it.unmasked();
-        (facts.stops != FailureScope::Tasks, Reverse(facts.impact))
+        (facts.stage.stops != FailureScope::Tasks, Reverse(facts.stage.impact))
     })?;
 
     let mut block = best.block(report);
@@ -45,8 +45,9 @@ fn is_worth_showing(finding: &ListedFinding) -> bool {
     });
     let is_for_trial = finding.stack.deploy.is_some_and(|it| it.is_for_trial);
     let is_hypothetical =
-        is_remote || is_for_trial || matches!(facts.cause, FindingCause::UncalledName);
-    let is_serious_info = finding.severity == Severity::Info && facts.impact >= Impact::Failure;
+        is_remote || is_for_trial || matches!(facts.cause(), Some(FindingCause::UncalledName));
+    let is_serious_info =
+        finding.severity == Severity::Info && facts.stage.impact >= Impact::Failure;
     if is_hypothetical || !is_serious_info {
         return false;
     }

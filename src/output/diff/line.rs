@@ -80,7 +80,7 @@ impl ReviewedComparison<'_> {
     fn problem_for(&self, change: &Change) -> Option<Problem> {
         let status_findings = self.review.status_findings().iter();
         let mut impacts =
-            status_findings.filter(|it| it.accepted_by.is_some() || !it.outages.is_empty());
+            status_findings.filter(|it| it.accepted_by.is_some() || !it.stage.outages.is_empty());
         let impact = impacts
             .find(|it| it.service == change.key && !it.is_doubt() && self.diff.succeeds())?;
         Some(Problem::of(impact.clone()))

@@ -17,7 +17,7 @@ impl ReportedFinding {
         // `accepted_by` goes between the brackets of an ignore comment that marks the change as intentional.
         let ignore_comment =
             self.accepted_by.clone().map(|name| IgnoreHint { location: location.clone(), name });
-        let effects = self.effects.iter().map(|it| format!("Also, {it}."));
+        let effects = self.stage.effects.iter().map(|it| format!("Also, {it}."));
         let errors = self.notes().filter(|it| it.role == NoteRole::DockerError);
         let error = errors.last().map(|it| it.text.into_owned());
 

@@ -40,7 +40,7 @@ pub(super) fn sentence(
 /// Names the first secret that is passed through a variable, and counts the others. Leaves out those that have the name
 /// or the value of one of the `reported_variables`.
 fn secrets(findings: &[ListedFinding], reported_variables: &FxHashSet<&str>) -> Option<String> {
-    let passed = findings.iter().filter_map(|it| match &it.unmasked().cause {
+    let passed = findings.iter().filter_map(|it| match it.unmasked().cause()? {
         FindingCause::PassedSecret(secret) => Some((it, secret)),
         _ => None,
     });

@@ -141,8 +141,11 @@ fn rejections(report: &CheckReport) -> Option<String> {
 
 /// Names the stacks that have a finding for which `is_wanted` holds.
 fn stacks_with(report: &CheckReport, is_wanted: impl Fn(&ListedFinding) -> bool) -> Option<String> {
-    let labels: IndexSet<_> =
-        report.findings().filter(is_wanted).flat_map(|it| &it.unmasked().listing.labels).collect();
+    let labels: IndexSet<_> = report
+        .findings()
+        .filter(is_wanted)
+        .flat_map(|it| &it.unmasked().stage.listing.labels)
+        .collect();
     match (labels.len(), report.stacks.len()) {
         (0, _) => None,
         (_, 1) => Some("the stack".to_owned()),
@@ -206,7 +209,7 @@ fn doubts(report: &CheckReport) -> UnknownEffects {
     let mut doubts = UnknownEffects::default();
     for finding in report.findings().filter(|it| is_doubt(it.rule, it.severity)) {
         let stack = finding.stack.masked();
-        let cause = finding.unmasked().cause.doubt().map_paths(|it| masked(&stack, it));
+        let cause = finding.unmasked().doubt().map_paths(|it| masked(&stack, it));
         let help = finding.masked().typed_help().first_in_one_line();
         doubts.add(&cause, Some(finding.rule), &finding.masked().message, help.as_deref());
     }
@@ -235,7 +238,8 @@ fn describe_checked_stacks(report: &CheckReport) -> String {
     let [stack] = &report.stacks[..] else {
         // An error in a shared file is listed once, but it breaks all stacks with its labels.
         let errors = report.findings().filter(|it| it.severity == Severity::Error);
-        let broken: IndexSet<_> = errors.flat_map(|it| &it.unmasked().listing.labels).collect();
+        let broken: IndexSet<_> =
+            errors.flat_map(|it| &it.unmasked().stage.listing.labels).collect();
         let has_findings = |stack: &&ReportedStack| {
             stack.findings().any(|it| it.severity >= report.options.least)
                 || broken.contains(&stack.label())

@@ -266,7 +266,8 @@ pub fn weigh_alone(finding: &Finding) -> ProblemAssessment {
 
 /// Whether a finding says why Docker might reject a change.
 fn might_stop(finding: &Finding, diff: &Diff) -> bool {
-    finding.stops == FailureScope::Deploy && diff.may_stop().any(|change| is_about(finding, change))
+    finding.stage.stops == FailureScope::Deploy
+        && diff.may_stop().any(|change| is_about(finding, change))
 }
 
 /// Whether a risk existed before, and does not make the deploy of a changed service fail, stall or lose data.

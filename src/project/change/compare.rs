@@ -424,7 +424,8 @@ pub fn judge_unchanged<T>(
 
 /// Whether the effect of a finding, such as a lack of memory, can depend on where the old tasks run.
 fn depends_on_old_tasks(finding: &Finding) -> bool {
-    finding.stops == FailureScope::Tasks || rules::definition(finding.rule).depends_on_capacity()
+    finding.stage.stops == FailureScope::Tasks
+        || rules::definition(finding.rule).depends_on_capacity()
 }
 
 /// Returns the rules of some findings, and those whose findings these can have replaced.

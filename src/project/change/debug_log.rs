@@ -106,7 +106,7 @@ pub(super) fn ages(report: &RepositoryReport) {
 }
 
 fn age_of(finding: &Finding) -> String {
-    match finding.age {
+    match finding.stage.age {
         Age::New(reason) => format!("new, because {}", reason.explanation()),
         Age::Existing(reason) => format!("not new, because {}", reason.explanation()),
     }

@@ -9,11 +9,10 @@ use std::path::{Path, PathBuf};
 use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::unknown::{Doubt, PartialStack};
-use swarm_plan_lint::analysis;
 use swarm_plan_lint::analysis::match_findings::FindingTally;
-use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::framework::rule::FailureScope;
+use swarm_plan_lint::{analysis, rules};
 
 use crate::change::ChangeProximity;
 use crate::change::base::{ChangeBase, Predecessor};
@@ -166,8 +165,9 @@ fn rejections_without(excuses: &[Excuse], inputs: &DeployInputs) -> Vec<Finding>
     let analyzed =
         analysis::findings_of(vec![(&mut inputs.sources.clone(), inputs.context())]).pop();
     let mut findings = analyzed.unwrap_or_default().report.findings;
-    findings
-        .retain(|it| it.is_certain && it.stops == FailureScope::Deploy && it.conflict().is_none());
+    findings.retain(|it| {
+        it.stage.is_certain && it.stage.stops == FailureScope::Deploy && it.conflict().is_none()
+    });
     findings
 }
 

@@ -30,7 +30,7 @@ pub(crate) fn has_only_old_failures(outcome: &DeployAnalysis) -> bool {
 /// latter covers a rejection that was lowered because a variable or a step of the deploy might avoid it.
 pub(super) fn is_new_reason_to_fail(finding: &Finding) -> bool {
     let may_be_rejected =
-        finding.stops == FailureScope::Deploy && finding.severity >= Severity::Warning;
+        finding.stage.stops == FailureScope::Deploy && finding.severity >= Severity::Warning;
     finding.is_new() && (finding.fails_deploy() || may_be_rejected)
 }
 
@@ -110,7 +110,7 @@ impl<'a> ExistingOutage<'a> {
         }
 
         let group = rules::lookup(finding.rule).map(|it| it.group);
-        let is_about_tasks = match finding.stops {
+        let is_about_tasks = match finding.stage.stops {
             FailureScope::Deploy => false,
             FailureScope::Tasks => true,
             FailureScope::Nothing => matches!(group, Some(Group::Rollout | Group::Placement)),

@@ -12,7 +12,7 @@ use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::advice::SuggestedAction;
 use swarm_plan_lint::rules::framework::change::{ScriptError, UncheckedFile};
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
-use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::framework::finding::{Finding, Stated};
 use swarm_plan_lint::rules::framework::unchecked_reason::UncheckedReason;
 
 use crate::change::indirect_inputs::deploy_start;
@@ -34,7 +34,7 @@ pub struct LooseFinding {
 
 /// A finding before its level is known.
 struct Draft {
-    finding: Finding,
+    finding: Finding<Stated>,
     /// The label of the stack that it was about, if there was one.
     stack: Option<String>,
     file: PathBuf,

@@ -99,7 +99,9 @@ impl ChangeBase {
         let has_same_routes = report.routing.is_some() && report.routing == old_routing;
         // A file that Docker rejects is not deployed, and the mistake can hide the labels.
         let is_new_rejection = |finding: &Finding| {
-            finding.is_new() && finding.stops == FailureScope::Deploy && finding.is_certain
+            finding.is_new()
+                && finding.stage.stops == FailureScope::Deploy
+                && finding.stage.is_certain
         };
         if has_same_routes || report.findings.iter().any(is_new_rejection) {
             return None;

@@ -47,7 +47,7 @@ pub fn exposed_ports(judged: &JudgedStack) -> Vec<ExposedPort> {
 
     let report = analysis::judge(judged.prepared, judged.sources, JudgmentScope::default()).report;
     let reports_exposure = |finding: &&Finding| {
-        finding.severity >= Severity::Warning && finding.impact == Impact::Exposure
+        finding.severity >= Severity::Warning && finding.stage.impact == Impact::Exposure
     };
 
     let mut exposed = Vec::new();

@@ -8,11 +8,10 @@ use std::sync::{Arc, Mutex};
 use swarm_plan_core::cluster::{Cluster, Node};
 use swarm_plan_core::source::{Named, SourceId, Sources, Span, Spanned, ValueLocation};
 use swarm_plan_core::stack::{Object, Problem, Stack, StackProblemDetails};
-use swarm_plan_lint::analysis::RulesToRun;
 use swarm_plan_lint::analysis::outcome::{self, DeployStatus, StatusFinding};
 use swarm_plan_lint::analysis::swarm::{StackInSwarm, SwarmMember, SwarmModel};
 use swarm_plan_lint::analysis::{
-    self, DeployAnalysis, DeployContext, JudgmentScope, PreparedDeploy,
+    self, DeployAnalysis, DeployContext, JudgmentScope, PreparedDeploy, RulesToRun,
 };
 use swarm_plan_lint::behavior::services::known_replica_count;
 use swarm_plan_lint::rules;
@@ -282,7 +281,7 @@ pub fn missing_object(problem: &Problem) -> Option<(Object, &str)> {
 /// which they do not if the rule is turned off.
 fn lacks_only_external_objects(prepared: &PreparedDeploy, errors: &[Finding]) -> bool {
     let mut rejections = prepared.stack.problems.iter().filter(|it| it.refusal.is_some());
-    let mut blockers = errors.iter().filter(|it| it.stops == FailureScope::Deploy).peekable();
+    let mut blockers = errors.iter().filter(|it| it.stage.stops == FailureScope::Deploy).peekable();
     rejections.all(|it| missing_object(it).is_some())
         && blockers.peek().is_some()
         && blockers.all(|it| rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule))

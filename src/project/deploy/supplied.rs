@@ -43,7 +43,7 @@ impl SuppliedInput {
             return None;
         }
         if [id::UNSET_VARIABLE, id::REQUIRED_VARIABLE_MISSING].contains(&rule) {
-            return (!finding.cause.is_typo()).then_some(Self::Variable);
+            return (!finding.is_typo()).then_some(Self::Variable);
         }
         if !placeholder_patterns(finding, sources).is_empty() {
             return Some(Self::Placeholder);
@@ -56,9 +56,7 @@ impl SuppliedInput {
             _ if id::UNDECLARED_IN_SECTION.iter().any(|(it, _)| *it == rule) => {
                 Some(Self::StackFile)
             }
-            _ => {
-                (id::ABSENT_FILES.contains(&rule) && !finding.cause.is_typo()).then_some(Self::File)
-            }
+            _ => (id::ABSENT_FILES.contains(&rule) && !finding.is_typo()).then_some(Self::File),
         }
     }
 
@@ -171,13 +169,13 @@ pub fn placeholder_patterns(finding: &Finding, sources: &Sources) -> Vec<String>
 pub fn uppercase_markers(finding: &Finding, sources: &Sources) -> Vec<String> {
     // With `rewritten-by`, the errors with which Docker rejects a stack have become warnings.
     let is_error = finding.severity == Severity::Error
-        || finding.stops == FailureScope::Deploy
+        || finding.stage.stops == FailureScope::Deploy
         || rules::is_refusal(finding.rule, Severity::Error);
     // A password can be in upper case too, and must not be copied to the settings.
     let is_about_secret = rules::definition(finding.rule).group == Group::Secrets;
     let text = &sources.get(finding.span.source).text;
     let touched = text.get(finding.span.range()).unwrap_or_default();
-    if !is_error || is_about_secret || finding.cause.is_typo() || touched.contains('\n') {
+    if !is_error || is_about_secret || finding.is_typo() || touched.contains('\n') {
         return Vec::new();
     }
 

@@ -190,7 +190,7 @@ impl<'a> Mistake<'a> {
             .filter_map(|(at, it)| Some((symptom_rank(it)?, it.span, at)))
             .collect();
         let Some(&(_, _, at)) = symptoms.iter().min() else { return };
-        findings[at].cause = FindingCause::Indentation;
+        findings[at].set_cause(FindingCause::Indentation);
         if symptoms.len() == 1 && self.is_explained_by(&findings[at]) {
             return;
         }

@@ -26,7 +26,7 @@ use swarm_plan_core::yaml::{self, Node, Value};
 use crate::masking::confidential::ConfidentialValues;
 use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Stated};
 
 use declaration::PolicyDeclaration;
 pub use declaration::{PolicyError, declarations};
@@ -150,12 +150,12 @@ impl CompiledPolicy {
         view: &PolicyView,
         stack: &Stack,
         budget: &mut PolicyBudget,
-    ) -> Result<Vec<Finding>, TooMuchWork> {
+    ) -> Result<Vec<Finding<Stated>>, TooMuchWork> {
         // This finds the results that depend on unknown values. It fails if the schema needs more work than `budget`
         // has left.
         let doubts = survey::survey(&self.schema, view, budget)?;
 
-        let mut findings: IndexMap<Span, (Finding, usize)> = IndexMap::new();
+        let mut findings: IndexMap<Span, (Finding<Stated>, usize)> = IndexMap::new();
         for error in self.validator.iter_errors(&view.config).filter(|it| !doubts.cover(it)) {
             let is_missing = matches!(error.kind(), ValidationErrorKind::Required { .. });
             // A file that is not here can have the key.
@@ -179,7 +179,12 @@ impl CompiledPolicy {
     }
 
     /// The finding for the first violation at a place, without its notes.
-    fn violation(&self, service: &str, place: ValueLocation, error: &ValidationError) -> Finding {
+    fn violation(
+        &self,
+        service: &str,
+        place: ValueLocation,
+        error: &ValidationError,
+    ) -> Finding<Stated> {
         let PolicyDeclaration { id, schema, message, level, .. } = &self.declaration;
         let message = message.clone().unwrap_or_else(|| default_message(service, error));
 
@@ -193,7 +198,7 @@ impl CompiledPolicy {
     }
 
     /// The finding for the service at which the policy ran out of steps.
-    fn too_much_work(&self, service: &Named<Service>) -> Finding {
+    fn too_much_work(&self, service: &Named<Service>) -> Finding<Stated> {
         let PolicyDeclaration { id, schema, level, .. } = &self.declaration;
         let name = &service.name.value;
         let message = format!("the policy takes too many steps to check `{name}`");
@@ -216,7 +221,7 @@ pub fn check(
     stack: &Stack,
     sources: &Sources,
     environment: &Environment,
-) -> Vec<Finding> {
+) -> Vec<Finding<Stated>> {
     if policies.is_empty() || stack.is_broken() {
         return Vec::new();
     }

@@ -13,9 +13,8 @@ use swarm_plan_core::yaml::{Document, Map};
 use crate::analysis::unparsed::slipped_values::SlippedValue;
 use crate::rules;
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::finding::{Finding, FindingOrigin};
-use crate::rules::framework::rule::Check;
-use crate::rules::framework::rule::{Absence, Group, Rule};
+use crate::rules::framework::finding::{Finding, FindingOrigin, Stated};
+use crate::rules::framework::rule::{Absence, Check, Group, Rule};
 use crate::rules::framework::suppression::Directive;
 
 /// The lines of a stack that could not be parsed, and the keys and services that contain them.
@@ -101,7 +100,7 @@ impl<'a> UnparsedLines<'a> {
     }
 
     /// Marks the findings that might disappear once the unparsed lines are fixed.
-    pub(super) fn add_assumptions(&self, findings: &mut [Finding], sources: &Sources) {
+    pub(super) fn add_assumptions(&self, findings: &mut [Finding<Stated>], sources: &Sources) {
         if self.lines.is_empty() && self.slipped_values.is_empty() {
             return;
         }
@@ -121,7 +120,7 @@ impl<'a> UnparsedLines<'a> {
     /// Whether a finding might disappear if the parser could read these lines.
     ///
     /// For example, a service seems to lack an image if a syntax error is on the line of its `image`.
-    fn might_explain(&self, rule: &Rule, finding: &Finding, sources: &Sources) -> bool {
+    fn might_explain(&self, rule: &Rule, finding: &Finding<Stated>, sources: &Sources) -> bool {
         // The syntax errors themselves must stay, and the inventory is another file.
         let is_of_inventory = matches!(rule.check, Check::Inventory(_));
         if rule.group == Group::Yaml || is_of_inventory {

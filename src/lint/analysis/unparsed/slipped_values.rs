@@ -8,7 +8,7 @@ use swarm_plan_core::stack::{Stack, StackProblemDetails};
 use swarm_plan_core::value::name::is_in;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Stated};
 use crate::rules::framework::rule::{Group, Rule};
 
 /// The most slips of one stack that are compared with each finding.
@@ -34,7 +34,7 @@ impl<'a> SlippedValue<'a> {
     }
 
     /// Whether a finding might disappear once the slip is corrected. `name` is the name that it points at.
-    pub(super) fn might_explain(&self, rule: &Rule, finding: &Finding, name: &str) -> bool {
+    pub(super) fn might_explain(&self, rule: &Rule, finding: &Finding<Stated>, name: &str) -> bool {
         let is_in_service = self.service.is_some() && self.service == finding.service.as_deref();
         let lacks_setting = rule.reports_absence() && finding.severity == Severity::Error;
         // With `data {}` under the top-level `volumes`, that volume seems to be undeclared.

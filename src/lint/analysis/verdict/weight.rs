@@ -82,7 +82,7 @@ impl ProblemAssessment {
     /// Weighs a finding that gives its deploy this `status`.
     pub fn in_deploy(finding: &Finding, status: DeployStatus, blame: Blame) -> Self {
         let effect = match Effect::of_status(status) {
-            Effect::Breaks if finding.stops == FailureScope::Deploy => Effect::Rejects,
+            Effect::Breaks if finding.stage.stops == FailureScope::Deploy => Effect::Rejects,
             effect => effect,
         };
         Self { severity: finding.severity, effect, blame }
@@ -91,7 +91,7 @@ impl ProblemAssessment {
     /// Weighs a finding that `check` lists.
     pub fn of_listed(finding: &Finding) -> Self {
         let severity = finding.severity;
-        let effect = match finding.stops {
+        let effect = match finding.stage.stops {
             _ if rules::is_doubt(finding.rule, severity) => Effect::Unknown,
             _ if severity < Severity::Warning => Effect::None,
             _ if !finding.fails_deploy() => Effect::Risk,

@@ -20,6 +20,32 @@ impl Name {
     }
 }
 
+/// How an ignore comment can accept a finding about a change.
+#[derive(Clone, Debug)]
+pub enum Acceptance {
+    /// With the words that tell it from a later finding on the same line, if it has any. A change from `postgres:16` to
+    /// `postgres:17` has `17`, so `# swarm-plan: ignore[image-major-jump: 17]` accepts this upgrade, but not one to 18.
+    Keys(Vec<String>),
+    /// Those words are private, so a report offers no comment.
+    Withheld,
+}
+
+impl Default for Acceptance {
+    fn default() -> Self {
+        Self::Keys(Vec::new())
+    }
+}
+
+impl Acceptance {
+    /// Returns the words that a comment has to name, as far as a report may show them.
+    pub fn keys(&self) -> &[String] {
+        match self {
+            Self::Keys(keys) => keys,
+            Self::Withheld => &[],
+        }
+    }
+}
+
 impl Finding {
     /// Adds the note with the comment that accepts it, if a change can have this effect on purpose.
     #[doc(hidden)]
@@ -32,24 +58,26 @@ impl Finding {
     /// Offers no comment, because a report must not show its keys. With a mask, the comment would accept nothing, and without
     /// keys, it would accept every later change too.
     pub(in crate::rules::framework) fn withhold_ignore_comment(&mut self) {
-        self.acceptance_keys.clear();
-        self.has_hidden_keys = true;
+        self.acceptance = Acceptance::Withheld;
         self.remove_notes(NoteRole::IgnoreComment);
     }
 
     /// Returns its [`Self::name_in_comment`], if a change can have this effect on purpose.
     #[doc(hidden)]
     pub fn intentional_name(&self) -> Option<String> {
-        (self.can_be_planned() && !self.has_hidden_keys).then(|| self.name_in_comment())
+        let is_withheld = matches!(self.acceptance, Acceptance::Withheld);
+        (self.can_be_planned() && !is_withheld).then(|| self.name_in_comment())
     }
+}
 
+impl<S> Finding<S> {
     /// Returns what goes between the brackets of the comment that accepts it.
     #[doc(hidden)]
     pub fn name_in_comment(&self) -> String {
-        if self.acceptance_keys.is_empty() {
+        if self.acceptance.keys().is_empty() {
             self.rule.to_owned()
         } else {
-            format!("{}: {}", self.rule, self.acceptance_keys.join(" "))
+            format!("{}: {}", self.rule, self.acceptance.keys().join(" "))
         }
     }
 }
@@ -94,7 +122,7 @@ pub fn accept(
     let mut accepted = Vec::new();
     let mut used = Vec::new();
     findings.retain(|finding| {
-        let names = finding.acceptance_keys.iter().map(|key| accepting_name(finding, key));
+        let names = finding.acceptance.keys().iter().map(|key| accepting_name(finding, key));
         // Keep the finding if any of its keys is not named, or if it has none.
         let Some(accepting) = names.collect::<Option<Vec<_>>>() else { return true };
         let Some(first) = accepting.first() else { return true };

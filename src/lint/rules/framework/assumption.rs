@@ -4,7 +4,7 @@ use swarm_plan_core::stack::env_placeholders::UnresolvedStep;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::finding::{Decided, Finding, FindingOrigin, Stated};
 use crate::rules::framework::rule::{ChangeRole, FailureScope, Group, Rule, RuleTag};
 
 /// Something that a finding rests on, and that the files do not prove.
@@ -121,7 +121,7 @@ impl Assumption {
             finding.fix = None;
         }
 
-        if let Some(note) = self.note(finding.stops) {
+        if let Some(note) = self.note(finding.stage.stops) {
             finding.essential_note(note);
         }
         finding.assumptions.push(self);
@@ -215,7 +215,7 @@ impl Assumption {
 /// `rule` is `None` for a policy. `configured_level` takes the usual level of the rule and that of the finding. It
 /// returns the level that the settings give it, or `None` if they turn the rule off.
 pub fn decide(
-    mut finding: Finding,
+    finding: Finding<Stated>,
     rule: Option<&Rule>,
     configured_level: impl Fn(Severity, Severity) -> Option<Severity>,
 ) -> (Finding, FindingVisibility) {
@@ -226,12 +226,11 @@ pub fn decide(
     // level. That marks a milder case, which stops nothing.
     let usual_stops =
         if finding.severity < usual_level { FailureScope::Nothing } else { impact.stops() };
-    let stops = finding.stated_stops.unwrap_or(usual_stops);
+    let Stated { stops, is_mild_unless_added } = finding.stage;
     if rule.is_some_and(|it| it.has(RuleTag::HasCertainWarnings)) {
         usual_level = finding.severity;
     }
-    finding.stops = stops;
-    finding.impact = impact.of_finding(stops);
+    let mut finding = finding.with_stage(Decided::stopping(stops.unwrap_or(usual_stops), impact));
 
     // Each assumption either limits the level or hides the finding.
     let mut is_hidden = false;
@@ -246,7 +245,7 @@ pub fn decide(
         // hook can say that CI will fail. The usual level is capped too, so that a team that knows what runs can raise
         // it to an error in its settings.
         if assumption == Assumption::BaseRuns {
-            finding.is_error_in_diff = finding.severity == Severity::Error
+            finding.stage.is_error_in_diff = finding.severity == Severity::Error
                 && configured_level(usual_level, Severity::Error) == Some(Severity::Error);
             usual_level = usual_level.min(limit);
         }
@@ -255,18 +254,18 @@ pub fn decide(
 
     // Some findings are only info in a stack that already has them, but have their full level in the change that adds
     // them. Whether this one is new is decided later, so keep both levels.
-    if finding.is_mild_unless_added {
-        finding.level_if_added = configured_level(usual_level, finding.severity);
+    if is_mild_unless_added {
+        finding.stage.level_if_added = configured_level(usual_level, finding.severity);
         finding.at_most(Severity::Info);
     }
     // This comes before the settings: making a warning an error there doesn't make it certain.
-    finding.is_certain = finding.severity == Severity::Error;
+    finding.stage.is_certain = finding.severity == Severity::Error;
 
     match configured_level(usual_level, finding.severity) {
         Some(level) if !is_hidden => {
             finding.severity = level;
             // The flag describes a warning that `diff` would raise to an error, so drop it at any other level.
-            finding.is_error_in_diff &= level == Severity::Warning;
+            finding.stage.is_error_in_diff &= level == Severity::Warning;
             (finding, FindingVisibility::Shown)
         }
         _ => (finding, FindingVisibility::Hidden),

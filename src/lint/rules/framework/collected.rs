@@ -10,7 +10,7 @@ use rustc_hash::FxHashMap;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::ALSO_HERE;
-use crate::rules::framework::finding::{Finding, FindingOrigin};
+use crate::rules::framework::finding::{Finding, FindingOrigin, Stage, Stated};
 use crate::rules::framework::found::{self, MOST, Unlisted};
 use crate::rules::framework::shared_cause;
 
@@ -20,9 +20,9 @@ const MAX_RELATED: usize = 5;
 /// The findings that rules have reported about one stack.
 #[derive(Debug, Default)]
 pub struct CollectedFindings {
-    pub listed: Vec<Finding>,
+    pub listed: Vec<Finding<Stated>>,
     /// The findings beyond the limit of their rule.
-    unlisted: Vec<Finding>,
+    unlisted: Vec<Finding<Stated>>,
     /// The swarm that the commands in the findings reach. `None` is the default swarm.
     pub swarm: Option<Arc<SwarmSelection>>,
     /// What the deploy changes beyond its specs, if the state before it is known.
@@ -46,13 +46,13 @@ impl CollectedFindings {
     }
 
     /// Returns all findings, the unlisted ones last.
-    pub(crate) fn into_vec(mut self) -> Vec<Finding> {
+    pub(crate) fn into_vec(mut self) -> Vec<Finding<Stated>> {
         self.listed.append(&mut self.unlisted);
         self.listed
     }
 }
 
-impl Finding {
+impl<S: Stage> Finding<S> {
     /// Drops the details of a finding that is only counted.
     #[doc(hidden)]
     pub fn counted(mut self) -> Self {
@@ -79,7 +79,7 @@ impl Finding {
     /// Makes it stand for the subjects of `other` too.
     pub(super) fn take_subjects(&mut self, other: &mut Self) {
         self.subjects.append(&mut other.subjects);
-        self.identities.append(&mut other.identities);
+        self.stage.take_identities(&mut other.stage);
     }
 }
 
@@ -110,14 +110,14 @@ fn summary(count: Finding, unlisted: &[Finding]) -> Option<Finding> {
     let help = count.typed_help().clone();
     let mut summary = first.restated(count.severity, count.message);
     summary.help(help);
-    summary.identities = counted().flat_map(|it| &it.identities).copied().collect();
+    summary.stage.identities = counted().flat_map(|it| &it.stage.identities).copied().collect();
     summary.service = None;
     summary.unlisted = None;
     Some(summary)
 }
 
 /// Sorts findings by location and merges exact duplicates, which occur if several services use one anchor.
-pub(crate) fn without_duplicates(mut findings: Vec<Finding>) -> Vec<Finding> {
+pub(crate) fn without_duplicates<S: Stage>(mut findings: Vec<Finding<S>>) -> Vec<Finding<S>> {
     findings.sort_by(|a, b| a.place().cmp(&b.place()));
     findings.dedup_by(|other, first| {
         if first.place() != other.place() {
@@ -142,7 +142,7 @@ pub(crate) fn without_duplicates(mut findings: Vec<Finding>) -> Vec<Finding> {
 }
 
 /// Keeps the fix of a merged finding only if both duplicates propose the same edits.
-fn share_fix(first: &mut Finding, other: &Finding) {
+fn share_fix<S>(first: &mut Finding<S>, other: &Finding<S>) {
     match (&mut first.fix, &other.fix) {
         (Some(fix), Some(other)) if fix.edits == other.edits => {
             fix.services.extend(other.services.iter().cloned());

@@ -45,7 +45,7 @@ fn summary(unlisted: &[Unlisted]) -> Option<Finding> {
         1 => "one more finding of this rule is not listed".to_owned(),
         count => format!("{count} more findings of this rule are not listed, the first is here"),
     };
-    let mut summary = Finding::new(first.rule, severity, first.span, message);
+    let mut summary = Finding::without_decision(first.rule, severity, first.span, message);
     summary.help("fix the listed findings, then check again");
     Some(summary)
 }

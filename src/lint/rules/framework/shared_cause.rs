@@ -4,6 +4,7 @@
 //! location, and a change that adds another one has a new finding.
 
 use indexmap::{IndexMap, IndexSet};
+use swarm_plan_core::source::Span;
 
 use crate::behavior::message_format::backticked_short_list;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Fix, Label};
@@ -25,14 +26,14 @@ pub(crate) struct SharedCause {
 
 /// Replaces the findings that have the same cause, file and severity with the first of them. The order is kept.
 pub(super) fn join(findings: Vec<Finding>) -> Vec<Finding> {
-    if findings.iter().all(|it| it.shared_cause.is_none()) {
+    if findings.iter().all(|it| it.shared_cause().is_none()) {
         return findings;
     }
 
     let mut joined = Vec::new();
     let mut groups: IndexMap<_, (usize, Vec<Finding>)> = IndexMap::new();
     for finding in findings {
-        if let Some(cause) = &finding.shared_cause {
+        if let Some(cause) = finding.shared_cause() {
             let key = (finding.rule, finding.span.source, finding.severity, cause.key.clone());
             if let Some((_, others)) = groups.get_mut(&key) {
                 others.push(finding);
@@ -50,11 +51,20 @@ pub(super) fn join(findings: Vec<Finding>) -> Vec<Finding> {
 }
 
 impl Finding {
+    /// If it joins several findings, returns the location and the service of each that is about another service.
+    #[doc(hidden)]
+    pub fn joined_services(&self) -> impl Iterator<Item = (Span, &str)> {
+        let own = self.stage.parts.first().and_then(|it| it.service.as_deref());
+        let services =
+            self.stage.parts.iter().filter_map(|it| Some((it.span, it.service.as_deref()?)));
+        services.filter(move |(_, service)| Some(*service) != own)
+    }
+
     /// If it joins several findings, moves it to the first of them that `is_wanted`, such as the one that a change adds.
     #[doc(hidden)]
     pub fn lead_with(&mut self, is_wanted: impl Fn(&Self) -> bool) {
-        let Some(index @ 1..) = self.parts.iter().position(is_wanted) else { return };
-        let mut others = std::mem::take(&mut self.parts);
+        let Some(index @ 1..) = self.stage.parts.iter().position(is_wanted) else { return };
+        let mut others = std::mem::take(&mut self.stage.parts);
         let mut first = others.remove(index);
         absorb(&mut first, others);
         self.replace_with(first);
@@ -64,11 +74,11 @@ impl Finding {
 /// Merges `others`, which have the same cause as `first`, into it, so that one mistake gives one finding.
 ///
 /// For example, several NFS volumes with `soft` get one message that names them all. `first` takes over the others'
-/// services, notes, subjects and fixes, and shows their locations until it has `MAX_LABELS` related ones.
+/// notes, subjects and fixes, and shows their locations until it has `MAX_LABELS` related ones.
 fn absorb(first: &mut Finding, others: Vec<Finding>) {
-    first.parts = [&*first].into_iter().chain(&others).cloned().collect();
-    let Some(cause) = first.shared_cause.take() else { return };
-    let causes = [&cause].into_iter().chain(others.iter().flat_map(|it| &it.shared_cause));
+    first.stage.parts = [&*first].into_iter().chain(&others).cloned().collect();
+    let Some(cause) = first.take_shared_cause() else { return };
+    let causes = [&cause].into_iter().chain(others.iter().filter_map(Finding::shared_cause));
     let affected: IndexSet<_> = causes.map(|it| it.affected.as_str()).collect();
     first.message = (cause.message)(&backticked_short_list(affected));
 
@@ -79,9 +89,6 @@ fn absorb(first: &mut Finding, others: Vec<Finding>) {
         if !is_shown && first.related.len() < MAX_LABELS {
             first.related.push(Label::new(other.span, ALSO_HERE));
         }
-        // Record the services besides that of `first`, since the merged finding is about them too.
-        let other_service = other.service.clone().filter(|it| first.service.as_ref() != Some(it));
-        first.joined_services.extend(other_service.map(|it| (other.span, it)));
         for Note { text, role } in other.notes() {
             if !first.notes().any(|it| it.text == text) {
                 // Even compact reports show an essential note. They only explain the first location, so a note about

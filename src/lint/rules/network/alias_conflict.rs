@@ -59,8 +59,7 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::source::{Named, Span};
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::neighborhood::NeighborKey;
-use swarm_plan_core::stack::neighbors::names;
-use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, names};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
@@ -71,8 +70,7 @@ use crate::behavior::services::attached_network_keys;
 use crate::behavior::subject::FindingSubject;
 use crate::rules::advice::with_file_edit_caveat;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Severity, Spot};
-use crate::rules::framework::finding::Help;
-use crate::rules::framework::finding::{Finding, FindingCause};
+use crate::rules::framework::finding::{Finding, FindingCause, Help, Stated};
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -200,7 +198,7 @@ fn report_calls(
     }
 }
 
-fn point_at_other_calls(finding: &mut Finding, calls: &[&ServiceCall]) {
+fn point_at_other_calls(finding: &mut Finding<Stated>, calls: &[&ServiceCall]) {
     let mut spans = BTreeSet::from([finding.span]);
     let others = calls.iter().map(|it| Spot::from(*it).span).filter(|it| spans.insert(*it));
     for span in others.take(MAX_OTHER_CALLS) {
@@ -354,7 +352,7 @@ fn report_shared_name(
             .note("No known service calls this name. A call would reach any of them.")
     };
     if call.is_none() {
-        finding.cause = FindingCause::UncalledName;
+        finding.set_cause(FindingCause::UncalledName);
     }
     finding.service = Some(service.name.value.clone());
 

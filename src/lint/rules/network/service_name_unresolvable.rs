@@ -48,7 +48,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::behavior::calls::first_host;
 use crate::behavior::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Stated};
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -91,7 +91,7 @@ fn report<'a>(
     what: &str,
     written: &Text,
     context: &'a mut RuleContext,
-) -> &'a mut Finding {
+) -> &'a mut Finding<Stated> {
     context
         .report(
             written,

@@ -57,11 +57,10 @@ use crate::behavior::services::{
     host_port, may_be_global, may_have_one_per_node, may_start_first, recognized_image,
 };
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, Help};
+use crate::rules::framework::finding::{Finding, Help, Stated};
 use crate::rules::framework::rule::{
-    CapacityRole, Check, Group, Rule, RuleContext, StackOnCluster,
+    CapacityRole, Check, Group, Rule, RuleContext, RuleImpact, SimulationView, StackOnCluster,
 };
-use crate::rules::framework::rule::{RuleImpact, SimulationView};
 use crate::rules::placement::unknown::has_unknown_count;
 use crate::rules::shared::amounts::format_count;
 
@@ -120,7 +119,7 @@ fn report(plan: &Plan, deployment: &StackOnCluster, context: &mut RuleContext) {
 }
 
 /// Returns the warning for an entry of `min-available` whose `key` matches no service.
-pub fn unmatched_requirement(key: &str, span: Span) -> Finding {
+pub fn unmatched_requirement(key: &str, span: Span) -> Finding<Stated> {
     let message =
         format!("`min-available` names {}, but no stack has that service", backticked(key));
     let mut finding = Finding::new(RULE.id, Severity::Warning, span, message);

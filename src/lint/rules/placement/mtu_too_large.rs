@@ -56,7 +56,7 @@ use swarm_plan_core::value::namespace::Namespace;
 use crate::behavior::message_format::backticked;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Stated};
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::shared::inventory_facts::real_name;
 
@@ -158,7 +158,7 @@ fn container_mtu(least: &Spanned<u32>) -> String {
     format!("Containers then use an MTU of {overlay}, or {encrypted} if the network is encrypted.")
 }
 
-fn add_advice(finding: &mut Finding, least: &Spanned<u32>) {
+fn add_advice(finding: &mut Finding<Stated>, least: &Spanned<u32>) {
     finding.note(container_mtu(least)).help(SuggestedAction::EditNetwork.help_with_caveats(
         format!("set `driver_opts: {{{MTU_OPTION}: \"{}\"}}` for the network", least.value),
     ));

@@ -72,9 +72,10 @@ use crate::behavior::services::{known_replica_count, may_skip_virtual_ip};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::SimulationView;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::finding::{Finding, Stated};
+use crate::rules::framework::rule::{
+    Check, Group, Rule, RuleContext, RuleImpact, SimulationView, StackOnCluster,
+};
 use crate::rules::shared::amounts::format_count;
 use crate::rules::shared::inventory_facts::real_name;
 
@@ -222,7 +223,7 @@ fn addresses(size: u64) -> String {
 }
 
 /// Adds what the addresses are needed for, and the help.
-fn explain(finding: &mut Finding, needs: &Addresses) {
+fn explain(finding: &mut Finding<Stated>, needs: &Addresses) {
     finding.note(format!(
         "It needs 1 IP address for each of {}, {} and {}.",
         format_count(needs.tasks, "task"),

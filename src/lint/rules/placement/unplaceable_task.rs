@@ -45,8 +45,7 @@
 //! SwarmKit, `manager/scheduler/filter.go`.
 
 use swarm_plan_core::amount::{format_cpus_with_unit, memory_next_to};
-use swarm_plan_core::plan::Shortage;
-use swarm_plan_core::plan::{Cause, Reason, grouped};
+use swarm_plan_core::plan::{Cause, Reason, Shortage, grouped};
 use swarm_plan_core::scheduler::{
     Refusal, Schedule, Scheduled, TaskDisposition, UnmetNodeRequirement,
 };
@@ -57,10 +56,9 @@ use swarm_plan_core::stack::model::{Port, Resource};
 
 use crate::behavior::message_format::{backticked, backticked_sorted_list, tried_orders};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::rule::SimulationView;
+use crate::rules::framework::finding::{Finding, Stated};
 use crate::rules::framework::rule::{
-    CapacityRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
+    CapacityRole, Check, Group, Rule, RuleContext, RuleImpact, SimulationView, StackOnCluster,
 };
 use crate::rules::placement::placing::first_obstacle;
 use crate::rules::placement::port_holders::{
@@ -207,7 +205,7 @@ fn pending_tasks(service: &Named<Service>, scheduled: &Scheduled) -> String {
 
 /// Adds a note for each group of nodes that reject the tasks for the same reasons.
 fn note_reasons(
-    finding: &mut Finding,
+    finding: &mut Finding<Stated>,
     verdicts: &[Reason],
     holders: &[PortHolder],
     deployment: &StackOnCluster,

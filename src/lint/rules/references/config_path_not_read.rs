@@ -51,7 +51,7 @@ use crate::behavior::mounts::{data_mount, file_extension, has_unknown_target, pa
 use crate::behavior::services::{command_line, recognized_image, resolved_image_text};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment, to_yaml_scalar};
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Stated};
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -238,7 +238,7 @@ fn report<'f>(
     target: &str,
     reason: Unread,
     context: &'f mut RuleContext,
-) -> &'f mut Finding {
+) -> &'f mut Finding<Stated> {
     let help = match reason {
         Unread::Path(usual) => format!("use the path `{usual}`"),
         Unread::Command => format!("add the path to the command: {}", backticked_path(target)),

@@ -69,7 +69,7 @@ use crate::behavior::services::services_key_span;
 use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::change::{LostImageVariable, LostInput};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, FindingCause, Help};
+use crate::rules::framework::finding::{Finding, FindingCause, Help, Stated};
 use crate::rules::framework::rule::{
     ChangeRole, Check, FailureScope, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
@@ -201,7 +201,8 @@ fn check_lost_releases(_: &Diff, _: &StackOnCluster, context: &mut RuleContext) 
             .draft()
             .with_subject(FindingSubject::named(name))
             .report_known_part(first.used.span, message);
-        finding.cause = FindingCause::LostImage(services.into_iter().map(str::to_owned).collect());
+        finding
+            .set_cause(FindingCause::LostImage(services.into_iter().map(str::to_owned).collect()));
         finding
             .note(format!(
                 "No commit has the image {}, so the last deploy had a value.",
@@ -212,7 +213,7 @@ fn check_lost_releases(_: &Diff, _: &StackOnCluster, context: &mut RuleContext) 
 }
 
 /// Returns the finding for a command in `script` that deploys a missing `file`. It may have a `new_name`.
-pub fn of_command(script: &str, file: &str, new_name: Option<&str>) -> Finding {
+pub fn of_command(script: &str, file: &str, new_name: Option<&str>) -> Finding<Stated> {
     let fate =
         new_name.map_or_else(|| "missing".to_owned(), |it| format!("now {}", backticked_path(it)));
     let message =

@@ -231,6 +231,6 @@ impl Finding {
     pub fn is_refusal(&self) -> bool {
         let can_be_raised =
             || rules::lookup(self.rule).is_some_and(|it| it.has(RuleTag::HasCertainWarnings));
-        rules::is_refusal(self.rule, self.severity) && (self.is_certain || !can_be_raised())
+        rules::is_refusal(self.rule, self.severity) && (self.stage.is_certain || !can_be_raised())
     }
 }

@@ -57,7 +57,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::behavior::message_format::backticked;
 use crate::behavior::services::{may_be_job, service_report_location};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Stated};
 use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
@@ -84,7 +84,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
 pub(super) fn report<'f>(
     service: &Named<Service>,
     context: &'f mut RuleContext,
-) -> &'f mut Finding {
+) -> &'f mut Finding<Stated> {
     let message = format!(
         "{} has no memory limit and might use all memory of its node",
         backticked(&service.name.value)

@@ -95,7 +95,7 @@ use crate::behavior::services::{
     start_first_setting, update_config_of,
 };
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Help, PartialRelease};
+use crate::rules::framework::finding::{FindingFact, Help, PartialRelease};
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
@@ -184,7 +184,12 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             Outage::Starting => format!("wait until {database} has started").into(),
             Outage::Lasting => format!("get {database} running first").into(),
         });
-        finding.partial_release = partial_release.flatten().filter(|it| it.is_possible());
+        finding.add_facts(
+            partial_release
+                .flatten()
+                .filter(|it| it.is_possible())
+                .map(FindingFact::PartialRelease),
+        );
 
         let other_callers: Vec<&str> = harmed.map(|(it, _)| it.name.value.as_str()).collect();
         if !other_callers.is_empty() {

@@ -72,7 +72,7 @@ use crate::behavior::services::services_key_span;
 use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::change::{ChangeDoubt, LostInput, ScriptError, UncheckedFile};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, FindingCause};
+use crate::rules::framework::finding::{Finding, FindingCause, Stated};
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
@@ -383,7 +383,7 @@ pub fn is_unchecked_input(rule: &str, level: Severity) -> bool {
 ///
 /// `error` is set if the file is a script that a shell can't run. Its cause records why the effect of the change is
 /// unknown, for the report.
-pub fn of_file(unchecked: UncheckedFile, error: Option<ScriptError>) -> Finding {
+pub fn of_file(unchecked: UncheckedFile, error: Option<ScriptError>) -> Finding<Stated> {
     let file = unchecked.path.clone();
     let doubt = match error {
         Some(_) => ChangeDoubt::BrokenScript(file.clone()),
@@ -412,6 +412,6 @@ pub fn of_file(unchecked: UncheckedFile, error: Option<ScriptError>) -> Finding 
 
     let mut finding = Finding::new(RULE.id, RULE.severity, Span::default(), message);
     finding.help(help);
-    finding.cause = FindingCause::Doubt(doubt);
+    finding.set_cause(FindingCause::Doubt(doubt));
     finding
 }

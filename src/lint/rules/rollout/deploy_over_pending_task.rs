@@ -79,7 +79,7 @@ use crate::behavior::services::{backticked_name, known_replica_count, may_be_job
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::rules::advice::{SuggestedAction, Workload};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::PartialRelease;
+use crate::rules::framework::finding::{FindingFact, PartialRelease};
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::rollout::partial_release::keeps_version;
 
@@ -150,7 +150,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         if up > 0 {
             finding.note("That command also restarts the running tasks.");
         }
-        finding.partial_release = partial_release;
+        finding.add_facts(partial_release.map(FindingFact::PartialRelease));
     }
 }
 

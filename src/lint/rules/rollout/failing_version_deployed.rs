@@ -100,7 +100,7 @@ use crate::behavior::message_format::{backticked, backticked_snippet};
 use crate::behavior::services::known_replica_count;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::PartialRelease;
+use crate::rules::framework::finding::{FindingFact, PartialRelease};
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::rollout::partial_release::keeps_version;
 use crate::rules::rollout::prospect::{IF_FIXED, RecoveryProspect, help_for_down_callee};
@@ -175,7 +175,7 @@ fn report_stopped_task(
     }
 
     finding.help(if is_certain { help } else { format!("{help}; {IF_FIXED}") });
-    finding.partial_release = partial_release;
+    finding.add_facts(partial_release.map(FindingFact::PartialRelease));
 }
 
 /// Reports a deploy that keeps a failing version, and so overwrites the spec of the working one.
@@ -227,7 +227,7 @@ fn check_previous_spec(
         finding.note(prospect.note);
     }
     finding.help(format!("{}; {IF_FIXED}", help(target.other_image())));
-    finding.partial_release = partial_release;
+    finding.add_facts(partial_release.map(FindingFact::PartialRelease));
 }
 
 /// Returns the help, given the image of the last working version if that is known.

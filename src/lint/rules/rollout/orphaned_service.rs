@@ -51,7 +51,7 @@ use crate::behavior::services::{services_key_span, unconfirmed_stack_name};
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::rules::advice::{SuggestedAction, remove_service};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, Help};
+use crate::rules::framework::finding::{Finding, Help, Stated};
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
@@ -162,7 +162,11 @@ fn help(
 
 /// Returns the finding for a stack that no file deploys any more. `swarm` is where it runs, or `None` if another
 /// deploy may have its name, so that it must not be removed.
-pub fn of_stack(name: &str, swarm: Option<&SwarmSelection>, action: &SuggestedAction) -> Finding {
+pub fn of_stack(
+    name: &str,
+    swarm: Option<&SwarmSelection>,
+    action: &SuggestedAction,
+) -> Finding<Stated> {
     let doubt = if swarm.is_some() { "" } else { " if it was deployed" };
     let message =
         format!("no file deploys {} any more, but it will keep running{doubt}", backticked(name));

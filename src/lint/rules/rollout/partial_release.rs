@@ -93,15 +93,15 @@ impl PartialRelease {
 
 /// Puts the partial releases of a stack's `findings` into words. None includes a service that has an error.
 pub fn offer_all(findings: &mut [Finding], stack: &Stack) {
-    if findings.iter().all(|it| it.partial_release.is_none()) {
+    if !findings.iter().any(Finding::has_partial_release) {
         return;
     }
 
     // Lowering a rule in the settings doesn't make the deploy work.
     let is_error = |it: &&Finding| {
         it.highest_level() == Severity::Error
-            || it.is_error_in_diff
-            || (it.is_certain && it.stops != FailureScope::Nothing)
+            || it.stage.is_error_in_diff
+            || (it.stage.is_certain && it.stage.stops != FailureScope::Nothing)
     };
     let errors: Vec<_> = findings.iter().filter(is_error).collect();
     let faulty = stack
@@ -111,7 +111,7 @@ pub fn offer_all(findings: &mut [Finding], stack: &Stack) {
     let faulty = faulty.map(|it| it.name.value.as_str()).collect();
 
     for finding in findings {
-        if let Some(release) = finding.partial_release.take() {
+        if let Some(release) = finding.take_partial_release() {
             release.offer(finding, &faulty, stack);
         }
     }

@@ -50,7 +50,7 @@ use crate::behavior::message_format::backticked;
 use crate::behavior::services::may_be_job;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
-use crate::rules::framework::finding::{Finding, Help};
+use crate::rules::framework::finding::{Finding, Help, Stated};
 use crate::rules::framework::rule::{Check, Group, Grouping, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::lifetime;
 
@@ -101,7 +101,7 @@ fn report<'f>(
     attempts: &Spanned<u64>,
     is_mild: bool,
     context: &'f mut RuleContext,
-) -> &'f mut Finding {
+) -> &'f mut Finding<Stated> {
     let restarts = if attempts.value == 1 { "restart" } else { "restarts" };
     let name = backticked(&service.name.value);
     let message = format!(

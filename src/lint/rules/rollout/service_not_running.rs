@@ -75,7 +75,7 @@ use crate::deploy_tools::command::SuggestedCommand;
 use crate::rules::advice::force_restart_advice;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::PartialRelease;
+use crate::rules::framework::finding::{FindingFact, PartialRelease};
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::rollout::prospect::{IF_FIXED, RecoveryProspect, help_for_down_callee};
 
@@ -145,7 +145,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             finding.note(prospect.note);
         }
         finding.help(help).service.clone_from(&change.key);
-        finding.partial_release = partial_release.flatten();
+        finding.add_facts(partial_release.flatten().map(FindingFact::PartialRelease));
     }
 }
 

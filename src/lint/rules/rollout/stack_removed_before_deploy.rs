@@ -85,7 +85,7 @@ fn check_downtime(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleCo
             "deploy without removing the stack first; an edited config or secret then needs a \
              new name",
         )
-        .cause = FindingCause::RemovedStack;
+        .set_cause(FindingCause::RemovedStack);
 }
 
 fn check(stack: &Stack, context: &mut RuleContext) {

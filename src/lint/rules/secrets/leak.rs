@@ -9,7 +9,7 @@ use crate::behavior::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{
-    ExposedPassword, Finding, FindingCause, Help, PasswordKind, PasswordStrength,
+    ExposedPassword, Finding, FindingCause, Help, PasswordKind, PasswordStrength, Stated,
 };
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::secrets::holder::Holder;
@@ -43,7 +43,7 @@ pub(super) fn report<'f>(
     stack: &Stack,
     help: impl Into<Help>,
     context: &'f mut RuleContext,
-) -> Option<&'f mut Finding> {
+) -> Option<&'f mut Finding<Stated>> {
     let leak = &exposure.leak;
     if leak.name.as_ref().is_some_and(|it| context.allows(it)) {
         return None;
@@ -99,7 +99,7 @@ pub(super) fn report<'f>(
     // that adds it.
     let is_usual = exposure.section == Section::Label && matches!(leak.kind, LeakKind::Hash { .. });
     let finding = draft.mild_unless_added_if(is_usual).report(exposure.span, message);
-    finding.cause = FindingCause::Password(Box::new(password));
+    finding.set_cause(FindingCause::Password(Box::new(password)));
     finding.note(readers).help(help);
     Some(finding)
 }

@@ -95,8 +95,10 @@ fn report(service: &Named<Service>, variable: &Variable, stack: &Stack, context:
 
     // The finding holds for any value, so it is at the name.
     let finding = context.report_known_part(variable.name.span(), message);
-    finding.cause =
-        FindingCause::PassedSecret(Box::new(PassedSecret { name: name.to_owned(), sources }));
+    finding.set_cause(FindingCause::PassedSecret(Box::new(PassedSecret {
+        name: name.to_owned(),
+        sources,
+    })));
     finding
         .note(format!("`{create}` reads a secret from standard input. List it under `secrets`."))
         .help(other_readers(service, name).into_iter().fold(help, Help::then));

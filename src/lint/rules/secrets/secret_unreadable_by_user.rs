@@ -50,7 +50,7 @@ use crate::behavior::message_format::backticked;
 use crate::behavior::services::backticked_name;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
-use crate::rules::framework::finding::{Finding, Help};
+use crate::rules::framework::finding::{Finding, Help, Stated};
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 use crate::rules::secrets::variable_help::access_keys;
 
@@ -179,7 +179,7 @@ fn report<'f>(
     file: &FileReference,
     mode: &Spanned<u32>,
     context: &'f mut RuleContext,
-) -> &'f mut Finding {
+) -> &'f mut Finding<Stated> {
     let name = user.name;
     let shown = if user.is_number { name.to_owned() } else { backticked(name) };
     let source = backticked(text(file.source.as_ref()));

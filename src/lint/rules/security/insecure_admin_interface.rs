@@ -66,7 +66,7 @@ use crate::behavior::traefik::{
 };
 use crate::rules::advice::{SuggestedAction, keep_port_for_daemon};
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{CostRole, Finding, Help};
+use crate::rules::framework::finding::{CostRole, Finding, Help, Stated};
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 use crate::rules::secrets::access_keys;
 use crate::rules::security::routed_without_login::{has_no_login, may_be_protected};
@@ -508,7 +508,7 @@ fn report<'a>(
     help: impl Into<Help>,
     is_internal: bool,
     context: &'a mut RuleContext,
-) -> &'a mut Finding {
+) -> &'a mut Finding<Stated> {
     context.draft().downgrade_if(is_internal, Severity::Info).report(place, message).help(help)
 }
 

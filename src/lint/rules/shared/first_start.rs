@@ -11,7 +11,7 @@ use swarm_plan_core::stack::{Service, Stack};
 
 use crate::behavior::message_format::backticked;
 use crate::behavior::mounts::{data_mount, innermost_mount};
-use crate::rules::framework::finding::{Finding, FirstStartVariable};
+use crate::rules::framework::finding::{Finding, FindingFact, FirstStartVariable, Stated};
 use crate::rules::shared::built::known_or_base;
 use crate::rules::{compose, secrets, variables, yaml};
 
@@ -43,7 +43,7 @@ struct KeptVariable<'a> {
 }
 
 /// Adds the warning to the help and the fix of each finding that would change such a variable.
-pub fn warn_about_kept_values(findings: &mut [Finding], stack: &Stack) {
+pub fn warn_about_kept_values(findings: &mut [Finding<Stated>], stack: &Stack) {
     let mut kept = None;
     for finding in findings.iter_mut().filter(|it| it.has_help() && may_change_value(it)) {
         let kept = kept.get_or_insert_with(|| kept_variables(stack));
@@ -52,10 +52,10 @@ pub fn warn_about_kept_values(findings: &mut [Finding], stack: &Stack) {
         };
 
         finding.add_step_if_deployed(&warning(VOLUME_KEEPS_VALUE));
-        finding.first_start_variable = Some(Box::new(FirstStartVariable {
+        finding.add_facts([FindingFact::FirstStartVariable(FirstStartVariable {
             service: changed.service.name.value.clone(),
             name: changed.name.to_owned(),
-        }));
+        })]);
         if let Some(fix) = &mut finding.fix {
             fix.title = format!("{} ({VOLUME_KEEPS_VALUE})", fix.title);
         }
@@ -74,7 +74,7 @@ fn warning(keeps_value: &str) -> String {
     format!("{keeps_value} from the first start, so change it in the application too")
 }
 
-fn may_change_value(finding: &Finding) -> bool {
+fn may_change_value(finding: &Finding<Stated>) -> bool {
     ABOUT_VALUE.contains(&finding.rule)
         || finding.rule == variables::env_line_misread::RULE.id
         || supplies_value(finding)
@@ -82,7 +82,7 @@ fn may_change_value(finding: &Finding) -> bool {
 
 /// Whether a help gives a value to a variable of the deploy that certainly had none. An unset variable without a
 /// misspelling is usually set wherever the stack is really deployed.
-fn supplies_value(finding: &Finding) -> bool {
+fn supplies_value(finding: &Finding<Stated>) -> bool {
     [variables::dotenv_not_loaded::RULE.id, variables::variable_not_passed::RULE.id]
         .contains(&finding.rule)
         || (finding.rule == variables::unset_variable::RULE.id && finding.fix.is_some())
@@ -163,7 +163,7 @@ fn is_needed_password(known: &RecognizedImage, name: &str) -> bool {
 }
 
 impl KeptVariable<'_> {
-    fn is_changed_by(&self, finding: &Finding, stack: &Stack) -> bool {
+    fn is_changed_by(&self, finding: &Finding<Stated>, stack: &Stack) -> bool {
         if ABOUT_VALUE.contains(&finding.rule) {
             // With a name that it ignores, such as `POSTGRES_PASSWORD__FILE`, the program has no password.
             let is_ignored = finding.rule == secrets::file_variable_unsupported::RULE.id;

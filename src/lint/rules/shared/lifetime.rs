@@ -18,7 +18,7 @@ use crate::behavior::services::update_config_of;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::{Patch, YamlFragment};
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Stated};
 use crate::rules::framework::rule::RuleContext;
 
 /// Returns how long a service is meant to run. The table of calls tells whether it has callers.
@@ -109,7 +109,7 @@ impl JobRecipe {
         Self { help, fix: Patch::risky(patch, "make it a job") }
     }
 
-    pub(crate) fn add_to(self, finding: &mut Finding) {
+    pub(crate) fn add_to(self, finding: &mut Finding<Stated>) {
         finding.help(SuggestedAction::ChangeMode.help_with_caveats(self.help)).fix(self.fix);
     }
 }

@@ -112,8 +112,10 @@ fn report_in_descriptors(source: &Text, written: &str, context: &mut RuleContext
         backticked_path(written)
     );
     let finding = context.report(source, message);
-    finding.cause =
-        FindingCause::RelativePath { resolved: source.value.clone(), is_off_nodes: true };
+    finding.set_cause(FindingCause::RelativePath {
+        resolved: source.value.clone(),
+        is_off_nodes: true,
+    });
     finding
         .note("Relative paths start in the directory of the first stack file, which the deploy passes as `<(…)`.")
         .help(
@@ -166,8 +168,10 @@ fn report(
         .mild_unless_added_if(may_stay && !is_remote)
         .downgrade_if(may_lack_path == HoldsOnNodes::No, Severity::Info)
         .report(source, message);
-    finding.cause =
-        FindingCause::RelativePath { resolved: source.value.clone(), is_off_nodes: is_remote };
+    finding.set_cause(FindingCause::RelativePath {
+        resolved: source.value.clone(),
+        is_off_nodes: is_remote,
+    });
     finding.note(if tool.is_some() {
         "The tool resolves the path in its own copy of the files, and Docker does not copy them to the node."
     } else if is_remote {

@@ -8,7 +8,7 @@ use crate::behavior::message_format::{backticked, backticked_path, backticked_sh
 use crate::behavior::recreated_objects::{RefusedRemoval, refused_removals};
 use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Stated};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::framework::unchecked_reason::UncheckedReason;
 
@@ -73,7 +73,7 @@ fn is_in_use(recreated: &RecreatedObject, diff: &Diff) -> bool {
     })
 }
 
-fn explain(finding: &mut Finding, removal: &RefusedRemoval) {
+fn explain(finding: &mut Finding<Stated>, removal: &RefusedRemoval) {
     let kind = removal.recreated.kind;
     finding.essential_note(format!(
         "Swarm refuses to remove the {kind} at {} while it is used by {}. The script then stops, or \

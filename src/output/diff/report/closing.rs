@@ -48,7 +48,7 @@ pub(super) fn doubts<'a>(
 
     let mut doubts = UnknownEffects::default();
     for Problem { finding, block, .. } in problems {
-        let cause = finding.as_ref().map_or(&ChangeDoubt::Other, |it| it.cause.doubt());
+        let cause = finding.as_ref().map_or(&ChangeDoubt::Other, |it| it.doubt());
         if !(has_doubtful_row && matches!(cause, ChangeDoubt::ShownInRows)) {
             let help = block.help.first().and_then(Help::first_in_one_line);
             doubts.add(cause, block.rule, &block.message, help.as_deref());

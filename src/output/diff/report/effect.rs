@@ -421,7 +421,7 @@ impl ReviewedComparison<'_> {
     fn doubtful_update(&self, change: &Change) -> Option<Effect> {
         let findings = self.review.status_findings().iter().filter(|it| it.weight.is_notable());
         let mut findings =
-            findings.filter(|it| it.stops == FailureScope::Tasks && it.service == change.key);
+            findings.filter(|it| it.stage.stops == FailureScope::Tasks && it.service == change.key);
         let finding = findings.next()?;
 
         if !finding.is_of_placement() {

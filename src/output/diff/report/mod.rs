@@ -294,7 +294,7 @@ fn shown_problems<'a>(
     }
 
     problems.sort_by_key(|(_, problem)| {
-        let impact = problem.finding.as_ref().map(|finding| finding.impact);
+        let impact = problem.finding.as_ref().map(|finding| finding.stage.impact);
         let is_failure = problem.weight.effect().is_failure() && problem.weight.is_of_change();
         Reverse((
             problem.is_own(),
@@ -336,7 +336,7 @@ fn counted_findings<'a>(shown: &[(&str, &'a Problem)], policy: Policy) -> Vec<&'
 fn with_urgent_passwords_first<'a>(
     mut problems: Vec<(&'a str, &'a Problem, usize)>,
 ) -> Vec<(&'a str, &'a Problem, usize)> {
-    let strength = |problem: &Problem| Some(problem.finding.as_ref()?.cause.password()?.strength);
+    let strength = |problem: &Problem| Some(problem.finding.as_ref()?.password()?.strength);
     let mut passwords: Vec<_> =
         problems.iter().copied().filter(|(_, it, _)| strength(it).is_some()).collect();
     passwords

@@ -29,9 +29,9 @@ impl Problem {
     pub(crate) fn of(finding: ReportedFinding) -> Self {
         let mut block = finding.block();
         block.is_existing = !finding.is_new();
-        if !finding.outages.is_empty() {
+        if !finding.stage.outages.is_empty() {
             let verb = if finding.fails_deploy { "will" } else { "might" };
-            let routes = join_abbreviated(&finding.outages);
+            let routes = join_abbreviated(&finding.stage.outages);
             block.message = format!("{routes} {verb} go down: {}", block.message);
         }
         Self { weight: finding.weight, finding: Some(finding), block }
@@ -81,8 +81,7 @@ impl Problem {
     /// Whether it only says that a removed service keeps running.
     pub(super) fn is_orphaned_service(&self) -> bool {
         self.finding.as_ref().is_some_and(|it| {
-            RuleTopic::of(it.rule) == RuleTopic::OrphanedService
-                && it.cause.removed_service().is_some()
+            RuleTopic::of(it.rule) == RuleTopic::OrphanedService && it.removed_service().is_some()
         })
     }
 
@@ -207,7 +206,8 @@ fn problem_reporting_rejection<'p>(
     };
     let position = |matches: &dyn Fn(&ReportedFinding) -> bool| {
         problems.iter().position(|problem| {
-            let finding = problem.finding.as_ref().filter(|it| it.stops == FailureScope::Deploy);
+            let finding =
+                problem.finding.as_ref().filter(|it| it.stage.stops == FailureScope::Deploy);
             problem.weight.effect().is_failure() && finding.is_some_and(matches)
         })
     };

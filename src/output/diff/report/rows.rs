@@ -444,7 +444,7 @@ impl RowBuilder<'_> {
             .review
             .status_findings()
             .iter()
-            .filter_map(|it| it.cause.removed_service())
+            .filter_map(|it| it.removed_service())
             .collect();
         let left = self.reviewed.diff.left.iter().filter(|it| it.object == Object::Service);
         left.filter(move |it| !reported.contains(&&it.name)).map(|service| {

@@ -285,7 +285,7 @@ impl ComparedStack {
         is_unwanted: impl Fn(ProblemAssessment) -> bool,
     ) {
         self.problems.retain(|problem| {
-            let doubt = problem.finding.as_ref().map(|it| it.cause.doubt());
+            let doubt = problem.finding.as_ref().map(|it| it.doubt());
             !(matches!(doubt, Some(ChangeDoubt::ShownInRows)) && is_unwanted(problem.weight))
         });
     }
@@ -316,7 +316,7 @@ impl ComparedStack {
             .iter()
             .filter(|it| it.effect.repeated_by == Some(RuleTopic::of(finding.rule)));
         rows.any(|row| {
-            matches!(finding.cause, FindingCause::RemovedStack)
+            matches!(finding.cause(), Some(FindingCause::RemovedStack))
                 || finding.service.as_ref().is_some_and(|it| row.is_of_service(it))
         })
     }
@@ -330,7 +330,7 @@ impl ComparedStack {
     /// Whether a finding says that the deploy lacks a variable that gave the service with this key its image.
     pub(crate) fn lacks_input_of(&self, service: &str) -> bool {
         let mut findings = self.problems.iter().filter_map(|it| it.finding.as_ref());
-        findings.any(|it| matches!(&it.cause, FindingCause::LostImage(keys) if keys.iter().any(|key| key == service)))
+        findings.any(|it| matches!(it.cause(), Some(FindingCause::LostImage(keys)) if keys.iter().any(|key| key == service)))
     }
 
     /// Adds a sentence to the row of the service with this key.

@@ -59,7 +59,7 @@ impl ComparedStack {
         // row.
         let findings = problems.iter().filter_map(|it| it.finding.as_ref());
         let keys: BTreeSet<_> = findings
-            .filter_map(|it| it.cause.removed_service())
+            .filter_map(|it| it.removed_service())
             .map(|it| Namespace(&about.name).strip(it))
             .collect();
         rows.extend(keys.into_iter().map(|it| {

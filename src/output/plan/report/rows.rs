@@ -124,7 +124,8 @@ impl<'a> RowBuilder<'_, 'a> {
         let adds_information = |it: &&&ReportedFinding| {
             let is_placement_or_rejection =
                 is_of_placement(it) || self.service.is_rejected(self.planned.plan.facts);
-            let is_simulated = (is_placement_or_rejection && it.stops != FailureScope::Nothing)
+            let is_simulated = (is_placement_or_rejection
+                && it.stage.stops != FailureScope::Nothing)
                 || RuleTopic::of(it.rule) == RuleTopic::ServiceDown;
             !(has_simulated_problem && is_simulated)
         };
@@ -136,7 +137,7 @@ impl<'a> RowBuilder<'_, 'a> {
             let status = if worst.fails_deploy { StatusSymbol::Fails } else { StatusSymbol::Risk };
             // A forecast such as "no downtime" assumes that the new tasks work, so a finding that stops them replaces
             // it. Any other finding is added below it, as is one in a cell that already shows a problem.
-            update = if worst.stops == FailureScope::Tasks && update.status.is_none() {
+            update = if worst.stage.stops == FailureScope::Tasks && update.status.is_none() {
                 forecast = Some(self.configured());
                 TableCell::of_problem(status, cause)
             } else {

@@ -140,17 +140,18 @@ fn count_findings(findings: &[&ReportedFinding]) -> String {
 /// Names the worst of the findings that fail the deploy, and counts those of other rules. Returns `None` if none does.
 fn failure_clause<'a>(planned: &SwarmPlan<'a>, findings: &[&'a ReportedFinding]) -> Option<String> {
     let failing = || findings.iter().copied().filter(|it| it.fails_deploy);
-    let worst = failing().min_by_key(|it| it.stops != FailureScope::Deploy)?;
+    let worst = failing().min_by_key(|it| it.stage.stops != FailureScope::Deploy)?;
     let (alike, others): (Vec<_>, Vec<_>) = failing().partition(|it| it.rule == worst.rule);
 
     let errors = format_count(alike.len(), "error");
-    let text = named_problem(planned, worst, &alike, |services| match (worst.stops, services) {
-        (FailureScope::Deploy, Some(services)) => format!("the deploy will fail at {services}"),
-        (FailureScope::Deploy, None) => "the deploy will fail".to_owned(),
-        (_, Some(services)) => format!("{errors} will break {services}"),
-        (_, None) if worst.service.is_some() => errors.clone(),
-        (_, None) => format!("{errors} will break the stack"),
-    });
+    let text =
+        named_problem(planned, worst, &alike, |services| match (worst.stage.stops, services) {
+            (FailureScope::Deploy, Some(services)) => format!("the deploy will fail at {services}"),
+            (FailureScope::Deploy, None) => "the deploy will fail".to_owned(),
+            (_, Some(services)) => format!("{errors} will break {services}"),
+            (_, None) if worst.service.is_some() => errors.clone(),
+            (_, None) => format!("{errors} will break the stack"),
+        });
     Some(match others.len() {
         0 => text,
         more => format!("{text}; {}", format_count(more, "more error")),
@@ -205,7 +206,7 @@ fn result_despite_findings<'a>(
 /// Says which tasks might not start because of some `risks`. There must be at least one.
 fn uncertain_start<'a>(planned: &SwarmPlan<'a>, risks: &[&'a ReportedFinding]) -> String {
     let lacks_required_variable = |finding: &&&ReportedFinding| {
-        finding.stops == FailureScope::Deploy
+        finding.stage.stops == FailureScope::Deploy
             && rules::definition(finding.rule).has(RuleTag::LosesVariable)
     };
     if let Some(finding) = risks.iter().find(lacks_required_variable) {

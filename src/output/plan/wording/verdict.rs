@@ -206,7 +206,7 @@ fn deploy_stops(planned: &SwarmPlan) -> String {
 
 /// Whether tasks might not run although the simulation has placed them, as with the mount `d:/d`.
 pub(in crate::output::plan) fn might_stop_tasks(finding: &ReportedFinding) -> bool {
-    finding.stops != FailureScope::Nothing
+    finding.stage.stops != FailureScope::Nothing
         || rules::definition(finding.rule).has(RuleTag::LosesVariable)
 }
 

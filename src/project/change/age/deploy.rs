@@ -15,8 +15,7 @@ use swarm_plan_lint::rules::framework::rule::Group;
 use swarm_plan_lint::rules::framework::suppression::Silenced;
 
 use crate::change::age::running::SwarmEdits;
-use crate::change::age::{age_in_base, compare_with};
-use crate::change::age::{mark_existing, settle_age};
+use crate::change::age::{age_in_base, compare_with, mark_existing, settle_age};
 use crate::change::history::FixedRejection;
 use crate::change::old_state::{OldStack, OldState};
 use crate::deploy::DeployInputs;
@@ -89,7 +88,7 @@ fn set_ages_from_edits(
     for finding in findings.iter_mut().filter(|it| it.highest_level() >= least) {
         finding.lead_with(|part| matches!(age_of(part), Age::New(_)));
         // A finding of a rule about changes is new from the start, and stays so.
-        let age = if finding.is_new() { finding.age } else { age_of(finding) };
+        let age = if finding.is_new() { finding.stage.age } else { age_of(finding) };
         settle_age(finding, age);
     }
 }
@@ -210,9 +209,9 @@ fn adopt_new_findings(findings: &mut Vec<Finding>, decided: &[&Finding], silence
             // Keep the finding of the deploy unless it is milder, but take over what the comparison of the files has
             // found.
             Some(same) if same.highest_level() >= new_finding.severity => {
-                settle_age(same, new_finding.age);
-                same.outages.clone_from(&new_finding.outages);
-                same.effects.clone_from(&new_finding.effects);
+                settle_age(same, new_finding.stage.age);
+                same.stage.outages.clone_from(&new_finding.stage.outages);
+                same.stage.effects.clone_from(&new_finding.stage.effects);
             }
             Some(milder) => milder.clone_from(new_finding),
             None => findings.push(new_finding.clone()),

@@ -28,7 +28,7 @@ use crate::deploy::report::{RepositoryReport, StackReport};
 
 /// Records the final age. Some rules are only info for an existing stack, and get their full severity if new.
 fn settle_age(finding: &mut Finding, age: Age) {
-    finding.age = age;
+    finding.stage.age = age;
     if finding.is_new() {
         finding.severity = finding.highest_level();
     }
@@ -37,7 +37,7 @@ fn settle_age(finding: &mut Finding, age: Age) {
 /// Turns a candidate into an existing finding. If it already is one, it keeps the first reason.
 fn mark_existing(finding: &mut Finding, reason: WhyExisting) {
     if finding.is_new() {
-        finding.age = Age::Existing(reason);
+        finding.stage.age = Age::Existing(reason);
     }
 }
 
@@ -47,7 +47,7 @@ impl RepositoryChange {
     pub(super) fn mark_candidates(&self, report: &mut RepositoryReport, least: Severity) {
         for stack in &mut report.stacks {
             for finding in &mut stack.findings {
-                finding.age = self.initial_age(finding, self.relations[stack.index], least);
+                finding.stage.age = self.initial_age(finding, self.relations[stack.index], least);
             }
         }
     }
@@ -71,7 +71,7 @@ impl RepositoryChange {
             {
                 Age::Existing(WhyExisting::FilesAreUnchanged)
             }
-            ChangeProximity::Bystander if finding.listing.is_accepted => {
+            ChangeProximity::Bystander if finding.stage.listing.is_accepted => {
                 Age::Existing(WhyExisting::AcceptedByBaseline)
             }
             ChangeProximity::Bystander if finding.severity < least => {
@@ -96,9 +96,9 @@ impl RepositoryChange {
             .filter(|stack| self.relations[stack.index] != ChangeProximity::CountsInFull);
         let findings = compared_stacks.flat_map(|stack| &mut stack.findings);
         for finding in findings.filter(|it| it.is_new()) {
-            let age = if !finding.listing.is_accepted {
-                finding.age
-            } else if finding.listing.is_other_secret {
+            let age = if !finding.stage.listing.is_accepted {
+                finding.stage.age
+            } else if finding.stage.listing.is_other_secret {
                 Age::New(WhyNew::ReplacesAcceptedSecret)
             } else {
                 Age::Existing(WhyExisting::AcceptedByBaseline)
@@ -155,10 +155,10 @@ pub fn add_consequences(stack: &mut StackReport, consequences: Vec<Finding>) {
         if let Some(known) = stack.findings.iter_mut().find(covers_consequence) {
             // The known finding now also reports what the update causes, so it is new even if the base has it.
             if consequence.origin == FindingOrigin::Change {
-                known.age = age;
+                known.stage.age = age;
             }
         } else {
-            consequence.age = age;
+            consequence.stage.age = age;
             added.push(consequence.listed_under(&stack.label));
         }
     }
@@ -181,7 +181,7 @@ pub(super) fn mark_never_deployed(
     for (finding, is_added) in findings.iter_mut().zip(are_added) {
         if is_added
             && !finding.is_new()
-            && !finding.listing.is_accepted
+            && !finding.stage.listing.is_accepted
             && finding.severity >= fail_on
         {
             settle_age(finding, Age::New(WhyNew::NeverDeployed));

@@ -22,20 +22,23 @@ impl ChangeBase {
             FileVersions { old: &*self.stacks.workspace.files, new: &*today.workspace.files };
         for stack in &report.stacks {
             let Predecessor::SameStack(index) = self.predecessors[stack.index] else { continue };
-            let about_paths = stack.findings.iter().filter(|it| it.cause.resolved_path().is_some());
+            let about_paths = stack.findings.iter().filter(|it| it.resolved_path().is_some());
             for new in about_paths {
                 let old_stack = earlier.stacks.iter_mut().find(|it| it.index == index);
                 let mut old_findings = old_stack.into_iter().flat_map(|it| &mut it.findings);
-                if matches!(new.cause, FindingCause::RelativePath { is_off_nodes: true, .. }) {
+                if matches!(
+                    new.cause(),
+                    Some(FindingCause::RelativePath { is_off_nodes: true, .. })
+                ) {
                     // If the stack file has moved too, the path is written as before, but the warning is new.
                     let is_outdated = |old: &&mut Finding| {
-                        let path = old.cause.resolved_path();
+                        let path = old.resolved_path();
                         has_same_subject(old, new)
-                            && stack.findings.iter().all(|it| it.cause.resolved_path() != path)
+                            && stack.findings.iter().all(|it| it.resolved_path() != path)
                     };
-                    old_findings.filter(is_outdated).for_each(|old| old.identities.clear());
+                    old_findings.filter(is_outdated).for_each(|old| old.stage.identities.clear());
                 } else if let Some(old) = old_findings.find(|old| versions.follows_move(old, new)) {
-                    old.identities.clone_from(&new.identities);
+                    old.stage.identities.clone_from(&new.stage.identities);
                 }
             }
         }
@@ -43,7 +46,7 @@ impl ChangeBase {
 }
 
 fn has_same_subject(old: &Finding, new: &Finding) -> bool {
-    let subject = |finding: &Finding| finding.identities.first().map(|it| it.subject);
+    let subject = |finding: &Finding| finding.stage.identities.first().map(|it| it.subject);
     (old.rule, subject(old)) == (new.rule, subject(new))
 }
 
@@ -56,7 +59,7 @@ struct FileVersions<'a> {
 impl FileVersions<'_> {
     /// Whether two findings are about one mount of a service, whose file or directory has moved.
     fn follows_move(&self, old: &Finding, new: &Finding) -> bool {
-        let paths = old.cause.resolved_path().zip(new.cause.resolved_path());
+        let paths = old.resolved_path().zip(new.resolved_path());
         has_same_subject(old, new)
             && paths
                 .is_some_and(|(from, to)| from != to && self.has_moved(from.as_ref(), to.as_ref()))

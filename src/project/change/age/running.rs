@@ -114,7 +114,7 @@ impl<'a> SwarmEdits<'a> {
             changes.find(|it| it.object == diff::Object::Service && it.key.as_ref() == Some(key))
         });
         let gets_tasks = service.is_some_and(|it| starts_tasks(it) && !is_down(it, self.diff));
-        finding.fails_deploy() && (finding.stops == FailureScope::Deploy || gets_tasks)
+        finding.fails_deploy() && (finding.stage.stops == FailureScope::Deploy || gets_tasks)
     }
 
     /// Whether a finding about the nodes concerns a service whose host port gets other nodes. The exports are checked

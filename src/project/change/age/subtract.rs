@@ -28,19 +28,20 @@ impl EarlierFindings {
 
     /// Whether a finding is about a secret, and the baseline accepted a secret under the same key of this stack.
     fn has_accepted_secret_at(&self, stack: usize, finding: &Finding) -> bool {
-        let mut keys = finding.identities.iter().map(|it| (stack as u64, it.subject));
+        let mut keys = finding.stage.identities.iter().map(|it| (stack as u64, it.subject));
         is_of_leaks(finding.rule) && keys.any(|key| self.accepted_secrets.contains(&key))
     }
 
     fn add(&mut self, home: u64, finding: &Finding, can_leave: bool) {
-        if !finding.listing.is_accepted {
+        if !finding.stage.listing.is_accepted {
             self.listed.add(home, finding, can_leave);
             return;
         }
 
         self.accepted.add(home, finding, can_leave);
         if is_of_leaks(finding.rule) {
-            self.accepted_secrets.extend(finding.identities.iter().map(|it| (home, it.subject)));
+            self.accepted_secrets
+                .extend(finding.stage.identities.iter().map(|it| (home, it.subject)));
         }
     }
 }
@@ -249,7 +250,7 @@ impl ChangeBase {
                 }
                 // A baseline stores the location of a password but not its value, so it would also accept a new
                 // password there. Only the base can show that the value has changed.
-                finding.listing.is_other_secret = finding.is_new()
+                finding.stage.listing.is_other_secret = finding.is_new()
                     && !was_accepted
                     && old.has_accepted_secret_at(stack.index, finding);
             }

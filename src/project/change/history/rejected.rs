@@ -13,12 +13,11 @@ use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::framework::rule::FailureScope;
 
-use crate::change::StackImpact;
-use crate::change::debug_log;
 use crate::change::history::StackHistory;
 use crate::change::history::timeline::{BASE, FailureFilter, NEW, Position, VersionTimeline};
 use crate::change::old_state::{OldFiles, OldState};
 use crate::change::read::{self, OrLog};
+use crate::change::{StackImpact, debug_log};
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::{DeployInputs, Workspace};
 use crate::repository::disk::{Disk, is_in_index, normalize_path};
@@ -63,7 +62,7 @@ impl Acceptance {
         let prepared = analysis::prepare(&mut sources, context);
         let scope = JudgmentScope { rules: RulesToRun::Verdict, simulation: None };
         let mut certain_errors = analysis::judge(&prepared, &sources, scope).report.findings;
-        certain_errors.retain(|it| it.is_certain && it.stops == FailureScope::Deploy);
+        certain_errors.retain(|it| it.stage.is_certain && it.stage.stops == FailureScope::Deploy);
 
         let mut acceptance = Self::Accepted;
         for problem in &prepared.stack.problems {

@@ -108,7 +108,7 @@ impl FailureKey {
         let object = changed_object(finding, diff).map(|it| vec![it.name.clone()]);
         Self {
             rule: finding.rule,
-            subject: object.unwrap_or_else(|| finding.acceptance_keys.clone()),
+            subject: object.unwrap_or_else(|| finding.acceptance.keys().to_vec()),
         }
     }
 }

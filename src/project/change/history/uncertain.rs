@@ -257,18 +257,18 @@ fn specs_before_rejected_base(
 /// Whether a finding about a change fails `diff`. The hook reports the same finding as a warning.
 fn would_fail(finding: &Finding) -> bool {
     finding.origin == FindingOrigin::Change
-        && (finding.severity == Severity::Error || finding.stops != FailureScope::Nothing)
+        && (finding.severity == Severity::Error || finding.stage.stops != FailureScope::Nothing)
 }
 
 /// Returns a warning that a finding applies under a `condition`, which starts the message.
 pub(super) fn conditional_warning(finding: &Finding, condition: &str) -> Finding {
     let message = format!("{condition}, {}", finding.message());
     let mut warning = finding.restated(Severity::Warning, message);
-    warning.is_certain = false;
-    warning.is_error_in_diff = false;
-    warning.stops = FailureScope::Nothing;
+    warning.stage.is_certain = false;
+    warning.stage.is_error_in_diff = false;
+    warning.stage.stops = FailureScope::Nothing;
 
-    warning.impact = rules::definition(finding.rule).impact.of_finding(FailureScope::Nothing);
+    warning.stage.impact = rules::definition(finding.rule).impact.of_finding(FailureScope::Nothing);
     warning.offer_ignore_comment();
     warning
 }

@@ -292,7 +292,7 @@ impl StepsOfFixes {
         let Some(fix) = &finding.fix else { return };
         let of_config =
             (finding.rule == rules::id::RELATIVE_BIND_MOUNT).then(|| RENAME_CONFIGS.to_owned());
-        let of_volume = finding.first_start_variable.as_deref().map(warning_after_fix);
+        let of_volume = finding.first_start_variable().map(warning_after_fix);
         let steps =
             finding.typed_help().common_steps().into_iter().chain(of_volume).chain(of_config);
         self.0.entry((finding.rule, fix.title.clone())).or_default().extend(steps);

@@ -169,7 +169,7 @@ impl Baseline {
         // number for its file, except that conflicts share one, because a conflict can be listed in the file of either
         // side.
         let findings = stacks.iter().flat_map(|stack| {
-            let listed = stack.findings.iter().filter(|it| !it.listing.is_copy);
+            let listed = stack.findings.iter().filter(|it| !it.stage.listing.is_copy);
             listed.map(|it| {
                 (
                     home(&absolute(stack.file_of(it.span)), it.conflict().is_some()),
@@ -190,8 +190,10 @@ impl Baseline {
             }
         }
 
-        let listed =
-            stacks.iter_mut().flat_map(|it| &mut it.findings).filter(|it| !it.listing.is_copy);
+        let listed = stacks
+            .iter_mut()
+            .flat_map(|it| &mut it.findings)
+            .filter(|it| !it.stage.listing.is_copy);
         // `are_new` has one flag for each listed finding, in the same order.
         let mut refusal_count = 0;
         for (index, finding) in listed.enumerate() {
@@ -199,8 +201,8 @@ impl Baseline {
                 matches.locate_new(index, finding);
                 continue;
             }
-            finding.listing.is_accepted = !finding.is_refusal();
-            refusal_count += usize::from(!finding.listing.is_accepted);
+            finding.stage.listing.is_accepted = !finding.is_refusal();
+            refusal_count += usize::from(!finding.stage.listing.is_accepted);
         }
         refusal_count
     }
@@ -243,7 +245,7 @@ impl SavedFinding {
 /// Returns a finding with the lowest severity that a baseline can have for it, so that it doesn't seem to have got worse.
 fn at_lowest_saved_severity(finding: &Finding) -> Cow<'_, Finding> {
     let mut finding = Cow::Borrowed(finding);
-    if finding.cause.password().is_some_and(|it| it.was_placeholder) {
+    if finding.password().is_some_and(|it| it.was_placeholder) {
         finding.to_mut().severity = Severity::Info;
     }
     finding

@@ -2,8 +2,7 @@
 
 use rustc_hash::FxHashMap;
 use swarm_plan_lint::rules::framework::duplicates::{CopyKeys, first_holders};
-use swarm_plan_lint::rules::framework::finding::FindingOrigin;
-use swarm_plan_lint::rules::framework::finding::Listing;
+use swarm_plan_lint::rules::framework::finding::{FindingOrigin, Listing};
 
 use crate::deploy::report::{StackReport, shared_ignores};
 
@@ -49,7 +48,7 @@ pub(super) fn list_once(stacks: &mut [StackReport]) -> Vec<(Position, Position)>
         labels.dedup();
         let is_new = group.iter().any(|it| stacks[it.stack].findings[it.finding].is_new());
 
-        let listing = &mut stacks[position.stack].findings[position.finding].listing;
+        let listing = &mut stacks[position.stack].findings[position.finding].stage.listing;
         *listing = Listing { labels, is_partial, is_new, is_copy: group.is_empty(), ..*listing };
     }
 

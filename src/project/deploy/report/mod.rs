@@ -94,14 +94,14 @@ impl RepositoryReport {
         let copies = duplicate_findings::list_once(&mut self.stacks);
 
         for finding in self.stacks.iter_mut().flat_map(|it| &mut it.findings) {
-            finding.listing.is_accepted = false;
+            finding.stage.listing.is_accepted = false;
         }
         self.refused_in_baseline = baselines.iter().map(|it| it.accept(&mut self.stacks)).sum();
 
         for (copy, listed) in copies {
             let is_accepted =
-                self.stacks[listed.stack].findings[listed.finding].listing.is_accepted;
-            self.stacks[copy.stack].findings[copy.finding].listing.is_accepted = is_accepted;
+                self.stacks[listed.stack].findings[listed.finding].stage.listing.is_accepted;
+            self.stacks[copy.stack].findings[copy.finding].stage.listing.is_accepted = is_accepted;
         }
     }
 

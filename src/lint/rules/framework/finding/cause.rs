@@ -2,14 +2,11 @@
 
 use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::change::ChangeDoubt;
-use crate::rules::framework::finding::{ExposedPassword, PassedSecret};
+use crate::rules::framework::finding::{ExposedPassword, Finding, PassedSecret};
 
-/// What a rule knows about the cause of one finding. What holds for all its findings is a field of its `Rule`.
-#[derive(Clone, Debug, Default)]
+/// What a rule knows about the cause of one finding. What holds for all its findings is a property of its `Rule`.
+#[derive(Clone, Debug)]
 pub enum FindingCause {
-    /// No later step needs to know it.
-    #[default]
-    Other,
     /// A misspelled word.
     Typo,
     /// Wrong indentation, so that the structure of the file is not what its author meant.
@@ -41,29 +38,42 @@ pub enum FindingCause {
     PassedSecret(Box<PassedSecret>),
 }
 
-impl FindingCause {
-    /// Whether it is a misspelled word, which no step of a deploy would correct.
+impl<S> Finding<S> {
+    /// Whether its cause is a misspelled word, which no step of a deploy would correct.
+    #[doc(hidden)]
     pub fn is_typo(&self) -> bool {
-        matches!(self, Self::Typo)
+        matches!(self.cause(), Some(FindingCause::Typo))
     }
 
-    /// Returns the full name of the service whose removal it is.
+    /// Returns the full name of the service whose removal causes it.
+    #[doc(hidden)]
     pub fn removed_service(&self) -> Option<&String> {
-        if let Self::RemovedService(name) = self { Some(name) } else { None }
+        if let FindingCause::RemovedService(name) = self.cause()? { Some(name) } else { None }
     }
 
-    /// Returns the absolute form of a relative path.
+    /// Returns the absolute form of the relative path that it is about.
+    #[doc(hidden)]
     pub fn resolved_path(&self) -> Option<&String> {
-        if let Self::RelativePath { resolved, .. } = self { Some(resolved) } else { None }
+        if let FindingCause::RelativePath { resolved, .. } = self.cause()? {
+            Some(resolved)
+        } else {
+            None
+        }
     }
 
     /// Returns why the effect of a change is unknown.
+    #[doc(hidden)]
     pub fn doubt(&self) -> &ChangeDoubt {
-        if let Self::Doubt(doubt) = self { doubt } else { &ChangeDoubt::Other }
+        if let Some(FindingCause::Doubt(doubt)) = self.cause() {
+            doubt
+        } else {
+            &ChangeDoubt::Other
+        }
     }
 
-    /// Returns the facts about a password in plain text.
+    /// Returns the facts about the password in plain text that it reports.
+    #[doc(hidden)]
     pub fn password(&self) -> Option<&ExposedPassword> {
-        if let Self::Password(password) = self { Some(password) } else { None }
+        if let FindingCause::Password(password) = self.cause()? { Some(password) } else { None }
     }
 }

@@ -31,7 +31,7 @@ impl Finding {
     /// Returns the list of the stacks that have it, if other stacks use its file without having it.
     #[doc(hidden)]
     pub fn only_in(&self) -> Option<String> {
-        self.listing.is_partial.then(|| join_abbreviated(&self.listing.labels))
+        self.stage.listing.is_partial.then(|| join_abbreviated(&self.stage.listing.labels))
     }
 
     /// Adds a note with that list.
@@ -47,14 +47,14 @@ impl Finding {
     #[doc(hidden)]
     pub fn listed_under(mut self, label: &str) -> Self {
         let labels = vec![label.to_owned()];
-        self.listing = Listing { labels, is_new: self.is_new(), ..Listing::default() };
+        self.stage.listing = Listing { labels, is_new: self.is_new(), ..Listing::default() };
         self
     }
 
     /// Whether a report lists it: it is not a copy, and no baseline accepts it.
     #[doc(hidden)]
     pub fn is_listed(&self) -> bool {
-        let Listing { is_copy, is_accepted, is_other_secret, .. } = self.listing;
+        let Listing { is_copy, is_accepted, is_other_secret, .. } = self.stage.listing;
         !is_copy && (!is_accepted || is_other_secret)
     }
 
@@ -63,8 +63,8 @@ impl Finding {
     pub fn copies(&self, sources: &Sources) -> CopyKeys {
         let rule = self.rule;
         let severity = self.severity;
-        let shortage = match &self.cause {
-            FindingCause::Shortage(stacks) => Some(stacks),
+        let shortage = match self.cause() {
+            Some(FindingCause::Shortage(stacks)) => Some(stacks),
             _ => None,
         };
         let conflict = self.conflict().or(shortage).map(|it| (rule, severity, it.clone()));
@@ -77,7 +77,7 @@ impl Finding {
                 subject,
                 file,
                 range: self.span.range(),
-                values: self.values,
+                values: self.stage.values,
             },
             conflict,
         }

@@ -39,7 +39,20 @@ impl NoteRole {
     }
 }
 
-impl Finding {
+/// The help and the notes of a finding.
+#[derive(Clone, Debug, Default)]
+pub(super) struct FindingTexts {
+    /// How to resolve it. Its text and the notes with its caveats are made from this when they are needed.
+    help: Help,
+    /// The help that replaces it if the service is not deployed yet.
+    first_deploy_help: Option<Box<Help>>,
+    /// The notes that don't come from the help.
+    own_notes: Vec<(NoteRole, String)>,
+    /// How many of `own_notes` come before the caveats of the help.
+    notes_before_caveats: usize,
+}
+
+impl<S> Finding<S> {
     /// Returns a one-line description of the problem, without a final period.
     pub fn message(&self) -> &Sentence {
         Sentence::of(&self.message)
@@ -48,35 +61,36 @@ impl Finding {
     /// Sets the advice on how to resolve the finding. It replaces an earlier help and the caveats of that.
     #[doc(hidden)]
     pub fn help(&mut self, help: impl Into<Help>) -> &mut Self {
-        self.first_deploy_help = None;
+        self.texts.first_deploy_help = None;
         self.set_help(help.into());
         self
     }
 
     /// Sets the advice that replaces the help if the service is not deployed yet, and so has no tasks and no data.
     pub(crate) fn help_before_first_deploy(&mut self, help: impl Into<Help>) -> &mut Self {
-        self.first_deploy_help = Some(Box::new(help.into()));
+        self.texts.first_deploy_help = Some(Box::new(help.into()));
         self
     }
 
     /// Adds to its help, and to the one for a service that is not deployed yet.
     pub(crate) fn extend_help(&mut self, extend: impl Fn(Help) -> Help) {
-        self.first_deploy_help = self.first_deploy_help.take().map(|it| Box::new(extend(*it)));
-        let help = extend(std::mem::take(&mut self.help));
+        self.texts.first_deploy_help =
+            self.texts.first_deploy_help.take().map(|it| Box::new(extend(*it)));
+        let help = extend(std::mem::take(&mut self.texts.help));
         self.set_help(help);
     }
 
     /// Adds a step to the help that only a service which is already deployed needs.
     pub(crate) fn add_step_if_deployed(&mut self, step: &str) {
-        let help = std::mem::take(&mut self.help);
+        let help = std::mem::take(&mut self.texts.help);
         self.set_help(help.then_if_deployed(step));
     }
 
     /// Leaves out the advice that protects the tasks, the data and the clients of a deployed service.
     #[doc(hidden)]
     pub fn assume_first_deploy(&mut self) {
-        let stated = self.first_deploy_help.take().map(|it| *it);
-        if let Some(help) = stated.or_else(|| self.help.before_first_deploy()) {
+        let stated = self.texts.first_deploy_help.take().map(|it| *it);
+        if let Some(help) = stated.or_else(|| self.texts.help.before_first_deploy()) {
             self.set_help(help);
         }
     }
@@ -84,24 +98,24 @@ impl Finding {
     /// Returns its help, which is empty if it has none.
     #[doc(hidden)]
     pub fn typed_help(&self) -> &Help {
-        &self.help
+        &self.texts.help
     }
 
     /// Whether it says how to resolve the problem.
     #[doc(hidden)]
     pub fn has_help(&self) -> bool {
-        !self.help.is_empty()
+        !self.texts.help.is_empty()
     }
 
     /// Returns advice on how to resolve it, with one alternative or one numbered step on each line.
     pub fn help_text(&self) -> Option<String> {
-        self.has_help().then(|| self.help.to_string())
+        self.has_help().then(|| self.texts.help.to_string())
     }
 
     /// Returns the help for a format that also prints the notes, which have the steps that all alternatives need.
     #[doc(hidden)]
     pub fn help_beside_notes(&self) -> Option<String> {
-        self.has_help().then(|| self.help.lines_of_options().join("\n"))
+        self.has_help().then(|| self.texts.help.lines_of_options().join("\n"))
     }
 
     /// Returns additional information, such as Docker's own error message.
@@ -111,69 +125,21 @@ impl Finding {
 
     /// Removes its help and its notes.
     pub(crate) fn clear_help_and_notes(&mut self) {
-        self.own_notes = Vec::new();
+        self.texts.own_notes = Vec::new();
         self.help(Help::default());
-    }
-
-    /// Returns each of its texts that a report can print, so that its secrets can be masked.
-    #[doc(hidden)]
-    pub fn printed_texts_mut(&mut self) -> impl Iterator<Item = &mut String> {
-        let helps = self.first_deploy_help.as_deref_mut().into_iter().chain([&mut self.help]);
-        let notes = self.own_notes.iter_mut().map(|(_, text)| text);
-        let labels = self.related.iter_mut().map(|it| &mut it.text);
-        [&mut self.message]
-            .into_iter()
-            .chain(notes)
-            .chain(labels)
-            .chain(helps.flat_map(Help::texts_mut))
-            .chain(&mut self.effects)
-            .chain(&mut self.outages)
-    }
-
-    /// Masks its texts, and drops a fix that has a secret, because a masked edit would destroy the value.
-    #[doc(hidden)]
-    pub fn mask(&mut self, mask: &Mask) {
-        self.service = self.service.as_ref().map(|it| mask.message(it));
-        let parts = self.parts.iter().map(|it| it.span);
-        let related = self.related.iter().map(|it| it.span);
-        let places: Vec<_> = related.chain(parts).chain([self.span]).collect();
-        self.mask_texts(|it| mask.message_at(it, &places));
-
-        self.fix.take_if(|fix| {
-            let edits = fix.edits.iter().map(|it| it.replacement.clone());
-            edits.chain([fix.title().to_string()]).any(|it| mask.message_at(&it, &places) != it)
-        });
-    }
-
-    /// Passes each of those texts through `mask`, also in the findings that it stands for. A comment or a command with a
-    /// mask in it would not work, and is left out.
-    #[doc(hidden)]
-    pub fn mask_texts(&mut self, mask: impl Fn(&str) -> String + Copy) {
-        let all_keys = self.acceptance_keys.join(" ");
-        if self.acceptance_keys.iter().chain([&all_keys]).any(|it| mask(it) != *it) {
-            self.withhold_ignore_comment();
-        }
-        self.drop_commands(|it| mask(it) != it);
-        for text in self.printed_texts_mut() {
-            *text = mask(text);
-        }
-        if let FindingCause::Doubt(doubt) = &mut self.cause {
-            *doubt = doubt.map_paths(mask);
-        }
-        for finding in self.covered.iter_mut().chain(&mut self.parts) {
-            finding.mask_texts(mask);
-        }
     }
 
     /// Removes the options of its help with a command or a line to copy that `is_unwanted`.
     pub(crate) fn drop_commands(&mut self, is_unwanted: impl Fn(&str) -> bool + Copy) {
-        for help in self.first_deploy_help.as_deref_mut().into_iter().chain([&mut self.help]) {
+        for help in
+            self.texts.first_deploy_help.as_deref_mut().into_iter().chain([&mut self.texts.help])
+        {
             help.drop_commands(is_unwanted);
         }
     }
 
     fn set_help(&mut self, help: Help) {
-        self.help = help;
+        self.texts.help = help;
         self.put_caveats_last();
     }
 
@@ -212,19 +178,20 @@ impl Finding {
 
     /// Adds a note with any role.
     pub(crate) fn add_note(&mut self, role: NoteRole, text: String) {
-        self.own_notes.push((role, text));
+        self.texts.own_notes.push((role, text));
     }
 
     /// Returns the notes with their roles, including the caveats and the general steps of the help.
     #[doc(hidden)]
     pub fn notes(&self) -> impl Iterator<Item = Note<'_>> {
-        let caveats = self.help.caveats().into_iter().map(Cow::Borrowed);
-        let general_steps = self.help.general_steps().map(|it| Cow::Owned(step_as_note(it)));
+        let caveats = self.texts.help.caveats().into_iter().map(Cow::Borrowed);
+        let general_steps = self.texts.help.general_steps().map(|it| Cow::Owned(step_as_note(it)));
         let of_help =
             caveats.chain(general_steps).map(|text| Note { text, role: NoteRole::Caveat });
 
-        let own = self.own_notes.iter().map(|(role, text)| Note { text: text.into(), role: *role });
-        let before = self.notes_before_caveats;
+        let own =
+            self.texts.own_notes.iter().map(|(role, text)| Note { text: text.into(), role: *role });
+        let before = self.texts.notes_before_caveats;
         own.clone().take(before).chain(of_help).chain(own.skip(before))
     }
 
@@ -236,14 +203,67 @@ impl Finding {
 
     /// Removes the notes with this `role` that don't come from the help.
     pub(in crate::rules::framework) fn remove_notes(&mut self, role: NoteRole) {
-        let earlier = self.own_notes.iter().take(self.notes_before_caveats);
-        self.notes_before_caveats -= earlier.filter(|it| it.0 == role).count();
-        self.own_notes.retain(|it| it.0 != role);
+        let earlier = self.texts.own_notes.iter().take(self.texts.notes_before_caveats);
+        self.texts.notes_before_caveats -= earlier.filter(|it| it.0 == role).count();
+        self.texts.own_notes.retain(|it| it.0 != role);
     }
 
     /// Moves the caveats after the other notes, so that reports print them next to the help.
     pub(in crate::rules::framework) fn put_caveats_last(&mut self) {
-        self.notes_before_caveats = self.own_notes.len();
+        self.texts.notes_before_caveats = self.texts.own_notes.len();
+    }
+}
+
+impl Finding {
+    /// Returns each of its texts that a report can print, so that its secrets can be masked.
+    #[doc(hidden)]
+    pub fn printed_texts_mut(&mut self) -> impl Iterator<Item = &mut String> {
+        let helps =
+            self.texts.first_deploy_help.as_deref_mut().into_iter().chain([&mut self.texts.help]);
+        let notes = self.texts.own_notes.iter_mut().map(|(_, text)| text);
+        let labels = self.related.iter_mut().map(|it| &mut it.text);
+        [&mut self.message]
+            .into_iter()
+            .chain(notes)
+            .chain(labels)
+            .chain(helps.flat_map(Help::texts_mut))
+            .chain(&mut self.stage.effects)
+            .chain(&mut self.stage.outages)
+    }
+
+    /// Masks its texts, and drops a fix that has a secret, because a masked edit would destroy the value.
+    #[doc(hidden)]
+    pub fn mask(&mut self, mask: &Mask) {
+        self.service = self.service.as_ref().map(|it| mask.message(it));
+        let parts = self.stage.parts.iter().map(|it| it.span);
+        let related = self.related.iter().map(|it| it.span);
+        let places: Vec<_> = related.chain(parts).chain([self.span]).collect();
+        self.mask_texts(|it| mask.message_at(it, &places));
+
+        self.fix.take_if(|fix| {
+            let edits = fix.edits.iter().map(|it| it.replacement.clone());
+            edits.chain([fix.title().to_string()]).any(|it| mask.message_at(&it, &places) != it)
+        });
+    }
+
+    /// Passes each of those texts through `mask`, also in the findings that it stands for. A comment or a command with a
+    /// mask in it would not work, and is left out.
+    #[doc(hidden)]
+    pub fn mask_texts(&mut self, mask: impl Fn(&str) -> String + Copy) {
+        let all_keys = self.acceptance.keys().join(" ");
+        if self.acceptance.keys().iter().chain([&all_keys]).any(|it| mask(it) != *it) {
+            self.withhold_ignore_comment();
+        }
+        self.drop_commands(|it| mask(it) != it);
+        for text in self.printed_texts_mut() {
+            *text = mask(text);
+        }
+        if let Some(FindingCause::Doubt(doubt)) = self.cause() {
+            self.set_cause(FindingCause::Doubt(doubt.map_paths(mask)));
+        }
+        for finding in self.stage.covered.iter_mut().chain(&mut self.stage.parts) {
+            finding.mask_texts(mask);
+        }
     }
 }
 

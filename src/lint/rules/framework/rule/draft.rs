@@ -10,7 +10,7 @@ use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::change::ChangeDoubt;
 use crate::rules::framework::diagnostic::{Severity, Spot};
-use crate::rules::framework::finding::{Finding, FindingCause, FindingOrigin};
+use crate::rules::framework::finding::{Finding, FindingCause, FindingFact, FindingOrigin, Stated};
 use crate::rules::framework::rule::{FailureScope, RuleContext};
 use crate::rules::framework::shared_cause::SharedCause;
 
@@ -25,9 +25,8 @@ pub(super) struct FindingOverrides {
     pub(super) origin: Option<FindingOrigin>,
     pub(super) losses: Vec<String>,
     pub(super) caveat: Option<String>,
-    pub(super) cause: FindingCause,
-    pub(super) shared_cause: Option<SharedCause>,
-    pub(super) route_faults: Vec<RouteFault>,
+    pub(super) cause: Option<FindingCause>,
+    pub(super) facts: Vec<FindingFact>,
 }
 
 /// A builder that says how one finding differs from the usual finding of its rule. [`Self::report`] ends it.
@@ -40,13 +39,13 @@ pub(super) struct FindingOverrides {
 #[must_use]
 pub struct Draft<'f, 'a> {
     context: &'f mut RuleContext<'a>,
-    facts: FindingOverrides,
+    overrides: FindingOverrides,
 }
 
 impl<'a> RuleContext<'a> {
     /// Starts a finding that has an assumption, a subject other than its key, or another effect than its rule.
     pub fn draft(&mut self) -> Draft<'_, 'a> {
-        Draft { context: self, facts: FindingOverrides::default() }
+        Draft { context: self, overrides: FindingOverrides::default() }
     }
 
     /// Starts a finding whose condition may hold only with more nodes than are assumed.
@@ -58,7 +57,7 @@ impl<'a> RuleContext<'a> {
 impl<'f> Draft<'f, '_> {
     /// Says that the finding is a milder case than the usual one of its rule: it is certain, but stops nothing.
     pub(crate) fn downgrade_to(mut self, level: Severity) -> Self {
-        self.facts.level = Some(self.facts.level.map_or(level, |it| it.min(level)));
+        self.overrides.level = Some(self.overrides.level.map_or(level, |it| it.min(level)));
         self
     }
 
@@ -69,7 +68,7 @@ impl<'f> Draft<'f, '_> {
 
     /// Says that people live with the finding. It is info, except in the change that adds it.
     pub(crate) fn mild_unless_added(mut self) -> Self {
-        self.facts.is_mild_unless_added = true;
+        self.overrides.is_mild_unless_added = true;
         self
     }
 
@@ -85,24 +84,24 @@ impl<'f> Draft<'f, '_> {
 
     /// Says that the finding is less certain than the usual one of its rule. If it holds, it stops the same.
     pub fn assuming(mut self, assumption: impl Into<Option<Assumption>>) -> Self {
-        self.facts.assumptions.extend(assumption.into());
+        self.overrides.assumptions.extend(assumption.into());
         self
     }
 
     pub(crate) fn with_subject(mut self, subject: impl Into<Option<FindingSubject>>) -> Self {
-        self.facts.subject = subject.into();
+        self.overrides.subject = subject.into();
         self
     }
 
     /// Says which faults of the routing table the finding is about.
     pub(crate) fn of_route_faults(mut self, faults: impl IntoIterator<Item = RouteFault>) -> Self {
-        self.facts.route_faults.extend(faults);
+        self.overrides.facts.extend(faults.into_iter().map(FindingFact::RouteFault));
         self
     }
 
     /// States what the finding stops, at whatever level the rule reports it.
     pub(crate) fn with_failure_scope(mut self, stops: FailureScope) -> Self {
-        self.facts.stops = Some(stops);
+        self.overrides.stops = Some(stops);
         self
     }
 
@@ -113,21 +112,21 @@ impl<'f> Draft<'f, '_> {
 
     /// If `condition` holds, says that every restart brings the finding, so that this change does not add it.
     pub(crate) fn of_every_restart_if(mut self, condition: bool) -> Self {
-        self.facts.origin = condition.then_some(FindingOrigin::Restart);
+        self.overrides.origin = condition.then_some(FindingOrigin::Restart);
         self
     }
 
     /// Says that the finding is one effect of taking the service with this full name out of the stack.
     pub(crate) fn of_removed(mut self, service: Option<&str>) -> Self {
         if let Some(service) = service {
-            self.facts.cause = FindingCause::RemovedService(service.to_owned());
+            self.overrides.cause = Some(FindingCause::RemovedService(service.to_owned()));
         }
         self
     }
 
     /// Names the cause of the finding, so that all findings with this cause are reported as one.
     pub(crate) fn caused_by(mut self, cause: SharedCause) -> Self {
-        self.facts.shared_cause = Some(cause);
+        self.overrides.facts.push(FindingFact::SharedCause(cause));
         self
     }
 
@@ -136,39 +135,43 @@ impl<'f> Draft<'f, '_> {
         mut self,
         losses: impl IntoIterator<Item = impl ToString>,
     ) -> Self {
-        self.facts.losses.extend(losses.into_iter().map(|it| it.to_string()));
+        self.overrides.losses.extend(losses.into_iter().map(|it| it.to_string()));
         self
     }
 
     /// Adds a note that limits what the finding claims. Compact reports keep it.
     pub(crate) fn with_caveat(mut self, caveat: Option<String>) -> Self {
-        self.facts.caveat = caveat;
+        self.overrides.caveat = caveat;
         self
     }
 
     /// If `condition` holds, says that the fix corrects a misspelled word, which no step of a deploy would do.
     pub(crate) fn of_typo_if(mut self, condition: bool) -> Self {
         if condition {
-            self.facts.cause = FindingCause::Typo;
+            self.overrides.cause = Some(FindingCause::Typo);
         }
         self
     }
 
     /// Says why the effect of a change is unknown.
     pub(crate) fn with_doubt(mut self, doubt: ChangeDoubt) -> Self {
-        self.facts.cause = FindingCause::Doubt(doubt);
+        self.overrides.cause = Some(FindingCause::Doubt(doubt));
         self
     }
 
     /// Says that another stack reports the same conflict at a better place.
     pub(crate) fn on_other_side(mut self) -> Self {
-        self.facts.origin = Some(FindingOrigin::OtherSide);
+        self.overrides.origin = Some(FindingOrigin::OtherSide);
         self
     }
 
     /// Like [`RuleContext::report`].
-    pub fn report(self, at: impl Into<Spot>, message: impl Into<String>) -> &'f mut Finding {
-        self.context.add_if_known(at.into(), Sentence::new(message), self.facts)
+    pub fn report(
+        self,
+        at: impl Into<Spot>,
+        message: impl Into<String>,
+    ) -> &'f mut Finding<Stated> {
+        self.context.add_if_known(at.into(), Sentence::new(message), self.overrides)
     }
 
     /// Like [`RuleContext::report_known_part`].
@@ -176,8 +179,8 @@ impl<'f> Draft<'f, '_> {
         self,
         at: impl Into<Spot>,
         message: impl Into<String>,
-    ) -> &'f mut Finding {
-        self.context.add(at.into(), Sentence::new(message), self.facts)
+    ) -> &'f mut Finding<Stated> {
+        self.context.add(at.into(), Sentence::new(message), self.overrides)
     }
 
     /// Like [`RuleContext::report_call`].
@@ -185,7 +188,7 @@ impl<'f> Draft<'f, '_> {
         self,
         call: &ServiceCall,
         message: impl Into<String>,
-    ) -> &'f mut Finding {
+    ) -> &'f mut Finding<Stated> {
         let finding = self.report(call, message);
         finding.service = Some(call.caller.service.clone());
         if let Some(file) = &call.file {

@@ -14,11 +14,12 @@ use swarm_plan_core::value::namespace::Namespace;
 use crate::behavior::calls::{ServiceCall, ServiceCalls};
 use crate::behavior::proxy_networks::known_name;
 use crate::deploy_tools::command::SwarmSelection;
+use crate::rules::framework::acceptance::Acceptance;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::diagnostic::{Severity, Spot};
 use crate::rules::framework::edit::YamlCursor;
-use crate::rules::framework::finding::{Finding, FindingCause, FindingOrigin};
+use crate::rules::framework::finding::{Finding, FindingCause, FindingFact, FindingOrigin, Stated};
 use crate::rules::framework::found::MOST;
 use crate::rules::framework::rule::draft::FindingOverrides;
 use crate::rules::framework::rule::refusal::add_docker_notes;
@@ -60,7 +61,7 @@ pub struct RuleContext<'a> {
     /// The unknown values that the rule cannot report.
     unknown: Option<&'a UnknownValues>,
     /// The latest finding, if it was about such a value. Nobody reads it.
-    discarded: Option<Finding>,
+    discarded: Option<Finding<Stated>>,
     /// The stack and its table of calls, which the first rule that needs it fills.
     calls: Option<(&'a Stack, &'a OnceLock<ServiceCalls>)>,
     /// The simulation of the swarm, if the rule checks the stack on known nodes.
@@ -191,7 +192,11 @@ impl<'a> RuleContext<'a> {
     /// Reports a finding, and returns it so that help, related locations and a fix can be added.
     ///
     /// A finding that points at an unknown value is discarded, because the rule saw only a stand-in.
-    pub fn report(&mut self, at: impl Into<Spot>, message: impl Into<String>) -> &mut Finding {
+    pub fn report(
+        &mut self,
+        at: impl Into<Spot>,
+        message: impl Into<String>,
+    ) -> &mut Finding<Stated> {
         self.draft().report(at, message)
     }
 
@@ -200,7 +205,7 @@ impl<'a> RuleContext<'a> {
         &mut self,
         call: &ServiceCall,
         message: impl Into<String>,
-    ) -> &mut Finding {
+    ) -> &mut Finding<Stated> {
         self.draft().report_call(call, message)
     }
 
@@ -210,7 +215,7 @@ impl<'a> RuleContext<'a> {
         &mut self,
         at: impl Into<Spot>,
         message: impl Into<String>,
-    ) -> &mut Finding {
+    ) -> &mut Finding<Stated> {
         self.draft().report_known_part(at, message)
     }
 
@@ -229,7 +234,7 @@ impl<'a> RuleContext<'a> {
         at: Spot,
         message: Sentence,
         facts: FindingOverrides,
-    ) -> &mut Finding {
+    ) -> &mut Finding<Stated> {
         // The loader keeps only the problems that no value resolves.
         if self.problem.is_none() && self.unknown.is_some_and(|it| it.touches(at.span)) {
             let discarded = Finding::new(self.rule, self.severity, at.span, message.shortened());
@@ -247,7 +252,7 @@ impl<'a> RuleContext<'a> {
         at: Spot,
         message: Sentence,
         overrides: FindingOverrides,
-    ) -> &mut Finding {
+    ) -> &mut Finding<Stated> {
         // A rule lists at most `MOST` findings, and the rest are only counted. Applying that limit sorts them, so
         // it waits until there are twice as many.
         if self.out.listed.len() - self.before >= 2 * MOST {
@@ -262,19 +267,18 @@ impl<'a> RuleContext<'a> {
 
         finding.subjects.extend(overrides.subject);
         finding.assumptions = overrides.assumptions;
-        finding.cause = overrides.cause;
-        finding.shared_cause = overrides.shared_cause;
-        finding.route_faults = overrides.route_faults;
-        finding.is_mild_unless_added = overrides.is_mild_unless_added;
-        finding.stated_stops = overrides.stops;
-        finding.acceptance_keys = overrides.losses;
+        finding.add_facts(overrides.cause.map(FindingFact::Cause));
+        finding.add_facts(overrides.facts);
+        finding.stage =
+            Stated { stops: overrides.stops, is_mild_unless_added: overrides.is_mild_unless_added };
+        finding.acceptance = Acceptance::Keys(overrides.losses);
         finding.origin = overrides.origin.unwrap_or(self.origin);
         finding.service = self.service.map(str::to_owned);
 
         if let Some(StackProblemDetails::ExternalMissing { name, .. }) =
             self.problem.map(|it| &it.fact)
         {
-            finding.cause = FindingCause::MissingObject(name.clone());
+            finding.set_cause(FindingCause::MissingObject(name.clone()));
         }
         if let Some(caveat) = overrides.caveat {
             finding.essential_note(caveat);
@@ -362,7 +366,7 @@ impl<'a> RuleContext<'a> {
 }
 
 /// Whether the message of a finding has the name of its service, either as `db` or as `shop_db`.
-fn names_service(finding: &Finding, stack: &Stack) -> bool {
+fn names_service(finding: &Finding<Stated>, stack: &Stack) -> bool {
     let Some(key) = &finding.service else { return false };
     let has = |name: &str| finding.message.contains(&format!("`{name}`"));
     (has(key) && stack.service(key).is_some())

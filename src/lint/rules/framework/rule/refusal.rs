@@ -6,13 +6,13 @@ use swarm_plan_core::stack::problem::{Problem, Step};
 use swarm_plan_core::stack::refused::Refused;
 use swarm_plan_core::value::release::Release;
 
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Stated};
 
 /// Adds notes to the finding for a `problem` that the loader has found: how far the deploy gets before it fails, and
 /// the error that Docker prints. Does nothing if Docker accepts the problem.
 ///
 /// `docker stack deploy` isn't atomic, so the step at which it fails decides what it leaves behind.
-pub(super) fn add_docker_notes(problem: &Problem, finding: &mut Finding) {
+pub(super) fn add_docker_notes(problem: &Problem, finding: &mut Finding<Stated>) {
     // Older versions of Docker accept a duplicate key. Say so, or a user who deploys this file every day would take the
     // error for a false alarm.
     if matches!(problem.fact, StackProblemDetails::DuplicateKey { .. }) {

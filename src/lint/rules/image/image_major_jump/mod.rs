@@ -88,7 +88,7 @@ use crate::behavior::mounts::data_mount;
 use crate::behavior::services;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Stated};
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
@@ -230,7 +230,7 @@ fn report<'f>(
     jump: &VersionJump,
     may_be_return: bool,
     context: &'f mut RuleContext,
-) -> &'f mut Finding {
+) -> &'f mut Finding<Stated> {
     let VersionJump { from: was, to: is, skipped } = jump;
     let product = known.title();
     let message = format!("{product} {is} will not start with data from {product} {was}");

@@ -109,7 +109,7 @@ use swarm_plan_core::value::constraint::{Key, Operator};
 
 use crate::behavior::constraints::ParsedConstraint;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Stated};
 use crate::rules::framework::rule::{
     Check, FailureScope, Group, Rule, RuleContext, RuleImpact, RuleTag,
 };
@@ -157,7 +157,7 @@ fn report_value<'f>(
     parsed: &ParsedConstraint,
     message: String,
     context: &'f mut RuleContext,
-) -> &'f mut Finding {
+) -> &'f mut Finding<Stated> {
     let place = parsed.part(&parsed.constraint.value);
     if !excludes_only_value(parsed) {
         return context.report(place, message);

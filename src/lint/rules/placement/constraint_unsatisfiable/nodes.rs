@@ -10,19 +10,16 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::constraint::{Key, Operator, Role};
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
-use crate::behavior::constraints::with_spaces;
-use crate::behavior::constraints::{ParsedConstraint, parsed_constraints};
-use crate::behavior::message_format::backticked_short_list;
+use crate::behavior::constraints::{ParsedConstraint, parsed_constraints, with_spaces};
 use crate::behavior::message_format::{
-    backticked, backticked_sorted_list, closest_spelling, did_you_mean_help, spelling_fix_title,
+    backticked, backticked_short_list, backticked_sorted_list, closest_spelling, did_you_mean_help,
+    spelling_fix_title,
 };
 use crate::behavior::services::may_be_global;
-use crate::rules::advice::RemedyWriter;
-use crate::rules::advice::{Workload, label_command, misspelled_label};
+use crate::rules::advice::{RemedyWriter, Workload, label_command, misspelled_label};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::finding::Finding;
-use crate::rules::framework::finding::Help;
+use crate::rules::framework::finding::{Finding, Help, Stated};
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::framework::shared_cause::SharedCause;
 use crate::rules::placement::placing::{Obstacle, is_blocked_by, ready_nodes};
@@ -179,7 +176,7 @@ fn message(culprit: &Culprit) -> String {
 
 /// Adds the notes to a finding about a constraint that no ready node matches. They say what happens to the tasks, which
 /// matching nodes are down, drained or paused, and which values the nodes have instead.
-fn add_notes(finding: &mut Finding, service: &Service, culprit: &Culprit) {
+fn add_notes(finding: &mut Finding<Stated>, service: &Service, culprit: &Culprit) {
     if may_be_global(service) {
         finding.note("A global service then has no tasks.");
     } else {

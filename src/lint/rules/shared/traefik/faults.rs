@@ -15,7 +15,7 @@ use crate::rules::advice::{ActionCost, SuggestedAction};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::finding::{Finding, Help};
+use crate::rules::framework::finding::{Finding, Help, Stated};
 use crate::rules::framework::rule::{FailureScope, RuleContext};
 use crate::rules::shared::texts;
 
@@ -103,7 +103,7 @@ impl TraefikFault {
     ///
     /// If no Traefik is in sight, as when another repository deploys it, the note is worded as a condition.
     /// `known_up_to` is set if the proxy may be newer than our table of Traefik's keys.
-    fn add_notes(&self, finding: &mut Finding, stack: &Stack) {
+    fn add_notes(&self, finding: &mut Finding<Stated>, stack: &Stack) {
         let has_proxy = traefik_routing_table(stack).proxies().next().is_some();
         match self.effect {
             // The routers keep working, and the fault has no sentence about its effect.
@@ -172,7 +172,10 @@ impl TraefikLocation {
     }
 
     /// Adds the line to a finding about one of Traefik's files.
-    pub(in crate::rules) fn explain<'d>(&self, finding: &'d mut Finding) -> &'d mut Finding {
+    pub(in crate::rules) fn explain<'d>(
+        &self,
+        finding: &'d mut Finding<Stated>,
+    ) -> &'d mut Finding<Stated> {
         let Some(file) = self.file() else { return finding };
         finding.note(format!("This is in line {} of `{}`.", file.line, file.name()))
     }

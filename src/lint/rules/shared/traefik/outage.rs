@@ -50,7 +50,8 @@ impl Finding {
         // An explained route gets no finding from `route-removed`, so this finding must be about a fault, and at least
         // a warning. That rule's own findings carry the faults of their routes too, but are their effect, not their
         // cause.
-        let can_explain = !self.route_faults.is_empty() && self.severity >= Severity::Warning;
+        let can_explain =
+            self.route_faults().next().is_some() && self.severity >= Severity::Warning;
         if !can_explain || self.rule == route_removed::RULE.id {
             return;
         }
@@ -59,7 +60,7 @@ impl Finding {
         let mut loses_protection = false;
         for route in routes {
             // `route.faults` has the faults that the route has after the change, but not before it.
-            let Some(fault) = self.route_faults.iter().find(|it| route.faults.contains(it)) else {
+            let Some(fault) = self.route_faults().find(|it| route.faults.contains(it)) else {
                 continue;
             };
             let is_removed = route.change == RouteEvent::Goes;
@@ -108,13 +109,13 @@ impl Finding {
     /// Adds a clause about a further effect of its cause.
     pub(crate) fn add_effect(&mut self, effect: String) {
         self.note(format!("Also, {effect}."));
-        self.effects.push(effect);
+        self.stage.effects.push(effect);
     }
 
     /// Records the addresses that it cuts off, if it is a new finding of this deploy of `stack`.
     #[doc(hidden)]
     pub fn cut_off(&mut self, diff: &Diff, stack: &Stack) {
-        if !CUT_OFF.contains(&self.rule) || !self.outages.is_empty() {
+        if !CUT_OFF.contains(&self.rule) || !self.stage.outages.is_empty() {
             return;
         }
 
@@ -135,7 +136,7 @@ impl Finding {
                 "This will take {} down.",
                 backticked_short_list(addresses.iter().map(String::as_str))
             ));
-            self.outages = addresses;
+            self.stage.outages = addresses;
         }
     }
 }

@@ -16,7 +16,7 @@ use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 use crate::behavior::message_format::{backticked, backticked_sorted_list};
 use crate::behavior::services::backticked_name;
 use crate::rules::framework::acceptance;
-use crate::rules::framework::finding::{Finding, Help};
+use crate::rules::framework::finding::{Finding, Help, Stated};
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::storage::data_left_behind::moved::{AddedConstraints, NodeStorage, node_storage};
 
@@ -129,7 +129,7 @@ impl<'a> DataHomes<'a> {
         message: String,
         needs_no_deploy: bool,
         context: &'f mut RuleContext,
-    ) -> &'f mut Finding {
+    ) -> &'f mut Finding<Stated> {
         let added = AddedConstraints::between(earlier, self.new, self.service);
         let (span, accepted) = added.map_or_else(
             || (self.service.name.span(), self.abandoned_nodes()),

@@ -13,7 +13,7 @@ use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::behavior::message_format::backticked;
 use crate::behavior::services::backticked_name;
-use crate::rules::framework::finding::Finding;
+use crate::rules::framework::finding::{Finding, Stated};
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 
 /// Checks a service whose change is known. `old` is the spec that runs.
@@ -134,7 +134,7 @@ fn can_move(
 /// One node gets a constraint on its host name, and several get a label. If the nodes aren't known, the help has a
 /// placeholder.
 fn advise_pin(
-    finding: &mut Finding,
+    finding: &mut Finding<Stated>,
     old: &ServiceSpec,
     new: &ServiceSpec,
     homes: &BTreeSet<usize>,

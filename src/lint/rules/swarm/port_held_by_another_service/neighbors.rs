@@ -4,8 +4,7 @@ use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::model::{Port, text};
 use swarm_plan_core::stack::neighborhood::{IndexedService, NeighborKey};
-use swarm_plan_core::stack::neighbors::NeighborService;
-use swarm_plan_core::stack::neighbors::{NeighborStack, SameSwarmEvidence};
+use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, SameSwarmEvidence};
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
 
@@ -207,7 +206,7 @@ fn report_pending(
         .with_subject(subject)
         .report(port.at, format!("{name} of {file} needs port {number} of the same nodes"));
     finding.service = Some(service.name.value.clone());
-    finding.stated_stops = Some(FailureScope::Tasks);
+    finding.stage.stops = Some(FailureScope::Tasks);
     finding.note("Some tasks will stay pending.").help(
         Help::from("publish a different port in one of the stacks")
             .or("run them on different nodes"),
