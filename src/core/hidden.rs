@@ -305,21 +305,6 @@ impl MaskingClues {
         }
     }
 
-    /// Returns the sources that can be an inventory. It is read right after the stack files. If a running swarm takes
-    /// that place, an inventory that describes firewalls comes next.
-    fn possible_inventories(&self, sources: &Sources) -> Vec<SourceId> {
-        let mut others =
-            sources.all().filter(|(id, _)| self.files.iter().all(|it| it.source != *id));
-        let first = others.next();
-        let second = others.next().filter(|(_, source)| {
-            let text = source.text.to_ascii_lowercase();
-            text.contains("firewall") || text.contains("open_ports")
-        });
-
-        let ids = first.into_iter().chain(second).map(|(id, _)| id);
-        ids.filter(|id| !self.files.is_empty() && !self.env_files.contains(id)).collect()
-    }
-
     /// Returns the spans and values that reports about the stack must mask. This is more than the secrets
     /// with a finding, because an excerpt must not show text that merely might be one.
     pub fn hidden(&self, sources: &Sources) -> Redactions {
@@ -352,7 +337,7 @@ impl MaskingClues {
         }
 
         // Reports quote `nodes.yml` too, which can have secrets if it was copied from another tool.
-        for inventory in self.possible_inventories(sources) {
+        for inventory in sources.inventories() {
             spans.extend(in_inventory(inventory, sources).spans);
         }
         // Names stay readable: those of objects, and a value such as that of `DB_PASSWORD: DB_PASSWORD`.

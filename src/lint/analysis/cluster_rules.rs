@@ -91,7 +91,10 @@ pub(super) fn run(
         found.change = Some(facts.into());
         let deployment = StackOnCluster { diff: Some(diff), ..deployment };
         runner.run(rules::checking(Subjects::CHANGES), deployment, view.as_ref(), found);
-        drop_removals(&added_later, found);
+        // A service that a later commit has added is no leftover, so no help may remove it.
+        for help in found.listed.iter_mut().flat_map(Finding::helps_mut) {
+            help.drop_removals(&added_later);
+        }
     }
 
     // Whether tasks stay pending also depends on the other stacks, and on the order of the deploys.
@@ -104,17 +107,6 @@ pub(super) fn run(
         }
         // Add the shortages that this stack would have if it were deployed after the other stacks.
         runner.check_as_last(in_swarm, deployment, found);
-    }
-}
-
-/// Removes the commands that remove one of these `services` from all helps.
-fn drop_removals(services: &[String], found: &mut CollectedFindings) {
-    let is_removal = |command: &str| {
-        command.contains("service rm ")
-            && command.split(' ').any(|word| services.iter().any(|it| it == word))
-    };
-    if !services.is_empty() {
-        found.listed.iter_mut().for_each(|it| it.drop_commands(is_removal));
     }
 }
 

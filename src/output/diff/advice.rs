@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
-use swarm_plan_core::stack;
 use swarm_plan_core::swarm::spec::PortConfig;
 use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use swarm_plan_lint::masking::mask::Mask;
 use swarm_plan_lint::rules::advice::ObjectNames;
 use swarm_plan_lint::rules::advice::{SuggestedAction, new_name, stack_placeholder_hint};
 use swarm_plan_lint::rules::framework::finding::Help;
@@ -43,8 +43,7 @@ impl fmt::Display for RejectionAdvice {
     }
 }
 
-/// Returns how to keep Swarm from rejecting the change of one object, or `None` if no fix is known. `message` is
-/// Docker's error, with secrets masked.
+/// Returns how to keep Swarm from rejecting the change of one object, or `None` if no fix is known.
 ///
 /// The known causes are a port that another service still publishes, a missing external object, new content in a secret
 /// or config, a new service mode, and a renamed service.
@@ -52,7 +51,7 @@ pub(super) fn advice(
     reviewed: &ReviewedComparison,
     object_names: &ObjectNames,
     change: &Change,
-    message: Option<&str>,
+    mask: &Mask,
 ) -> Option<RejectionAdvice> {
     let diff = reviewed.diff;
     let swarm = reviewed.review.swarm();
@@ -70,8 +69,9 @@ pub(super) fn advice(
         });
     }
 
-    if let Some((object, name)) = message.and_then(missing_object) {
-        let create = SuggestedCommand::create(swarm, object).argument(name).text("FILE");
+    if let Some((object, name)) = &change.missing_object {
+        let create =
+            SuggestedCommand::create(swarm, *object).argument(&mask.redact(name)).text("FILE");
         return Some(RejectionAdvice::before_deploy("create it", &create));
     }
 
@@ -107,14 +107,6 @@ pub(super) fn advice(
         }
         _ => None,
     }
-}
-
-/// Returns the kind and the name of the external secret or config that Docker's error misses.
-fn missing_object(message: &str) -> Option<(stack::Object, &str)> {
-    [stack::Object::Secret, stack::Object::Config].into_iter().find_map(|object| {
-        let (_, name) = message.split_once(&format!(": {} not found: ", object.word()))?;
-        Some((object, name))
-    })
 }
 
 /// Returns the commands that free the ports which a service needs and another one still publishes.

@@ -410,8 +410,7 @@ impl<'a> StepBuilder<'_, 'a> {
 
     fn change(&self, change: &'a diff::Change) -> JsonChange<'a> {
         let message = change.message().as_ref().map(|it| self.mask.redact(it));
-        let advice =
-            advice::advice(self.comparison, &self.object_names, change, message.as_deref());
+        let advice = advice::advice(self.comparison, &self.object_names, change, self.mask);
 
         let mut notes = self.notes(change, change.remarks.iter());
         notes.extend(advice.iter().map(ToString::to_string));

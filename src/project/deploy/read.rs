@@ -18,11 +18,10 @@ use swarm_plan_lint::masking::mask::stream;
 
 use crate::deploy::footprint::CreatedObjects;
 use crate::deploy::parse_cache::ParseCache;
-use crate::deploy::parser_limits;
 use crate::deploy::swarm::{ParsedNodes, ReplacedInventory};
 use crate::deploy::swarm_context::NodeSource;
 use crate::deploy::working_directory::WorkingDirectory;
-use crate::deploy::{DeployInputs, InputError, StackDeploy, variables};
+use crate::deploy::{DeployInputs, InputError, StackDeploy, parser_limits, variables};
 use crate::remote::engine::may_hide_objects;
 use crate::repository::disk::{self, Disk};
 
@@ -282,6 +281,7 @@ impl StackDeploy {
         let Some(path) = &self.swarm.nodes else { return Ok(None) };
         let Some(text) = workspace.text(path, &*workspace.inventories)? else { return Ok(None) };
         let source = sources.add(path.display().to_string(), text);
+        sources.mark_inventory(source);
         let nodes =
             workspace.parse_nodes(&path.to_string_lossy(), source, &sources.get(source).text);
         // Each command that needs the nodes quotes their problems.

@@ -252,6 +252,9 @@ pub struct Change {
     pub message: Option<String>,
     /// Whether Docker rejects the change because another service publishes the same port.
     pub is_port_taken: bool,
+    /// The kind and the name of the external secret or config for whose lack Docker rejects a service.
+    #[doc(hidden)]
+    pub missing_object: Option<(crate::stack::Object, String)>,
     pub remarks: Vec<Remark>,
     /// The variables with unknown values that decide whether a service changes.
     #[doc(hidden)]

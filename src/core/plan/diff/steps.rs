@@ -30,8 +30,8 @@ pub(super) struct DiffContext<'a> {
     pub(super) renamed: FxHashMap<&'a str, &'a str>,
     /// The service definitions in the stack file, by key.
     pub(super) written: FxHashMap<&'a str, &'a Named<stack::Service>>,
-    /// The errors that the Docker CLI reports when it converts a service to a spec, by key.
-    pub(super) unconverted: FxHashMap<&'a str, Sentence>,
+    /// The errors that the Docker CLI reports when it converts a service to a spec, each with its problem, by key.
+    pub(super) unconverted: FxHashMap<&'a str, (Sentence, &'a Problem)>,
     /// Why the manager refuses a port whose number is unknown, by the key of its service.
     pub(super) refused_variable_ports: FxHashMap<&'a str, Refused>,
     /// The running services, by published port and protocol.
@@ -138,13 +138,13 @@ impl<'a> DiffContext<'a> {
 }
 
 /// Returns the first error that the Docker CLI reports when it converts each service, by key.
-fn conversion_errors(stack: &stack::Stack) -> FxHashMap<&str, Sentence> {
+fn conversion_errors(stack: &stack::Stack) -> FxHashMap<&str, (Sentence, &Problem)> {
     let mut errors = FxHashMap::default();
     for problem in problems(stack, Stage::Services) {
         if let Some(service) = &problem.service
             && let Some(answer) = problem.answer()
         {
-            errors.entry(service.as_str()).or_insert(answer);
+            errors.entry(service.as_str()).or_insert((answer, problem));
         }
     }
     errors
@@ -238,6 +238,7 @@ impl Change {
             fields: Vec::new(),
             message: None,
             is_port_taken: false,
+            missing_object: None,
             remarks: Vec::new(),
             depends_on: BTreeSet::new(),
             span: None,

@@ -8,6 +8,7 @@ use crate::plan::diff::{
 };
 use crate::plan::host_ports::HostPortMove;
 use crate::sentence::Sentence;
+use crate::stack::StackProblemDetails;
 use crate::swarm::facts::ServiceFacts;
 use crate::swarm::newer;
 use crate::swarm::spec::{Mode, ServiceSpec, TaskSpec};
@@ -144,7 +145,10 @@ fn first_error(
 
     // An error about a default, as in `${PORT:-99999}`, is not certain: the deploy may set the variable.
     if !context.request.specs.facts.of(new).has_refused_default {
-        if let Some(error) = context.unconverted.get(key) {
+        if let Some((error, problem)) = context.unconverted.get(key) {
+            if let StackProblemDetails::ExternalMissing { object, name, .. } = &problem.fact {
+                change.missing_object = Some((*object, name.clone()));
+            }
             return Some(error.to_owned());
         }
         if let Some(refusal) = request.first_certain(validate::service(new), name, &new.labels) {

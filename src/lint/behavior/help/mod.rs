@@ -83,6 +83,21 @@ impl Help {
         self
     }
 
+    /// Records that the options so far remove the service with this full name.
+    pub(crate) fn removing(mut self, service: &str) -> Self {
+        for option in &mut self.options {
+            option.removed_service = Some(service.to_owned());
+        }
+        self
+    }
+
+    /// Drops the options that remove one of the `services`.
+    pub(crate) fn drop_removals(&mut self, services: &[String]) {
+        self.options.retain(|option| {
+            option.removed_service.as_ref().is_none_or(|it| !services.contains(it))
+        });
+    }
+
     /// Whether the kind of its first option starts with these words.
     pub(crate) fn starts_with_kind(&self, words: &str) -> bool {
         let kind = self.options.first().and_then(|it| it.kind.as_ref());
@@ -93,6 +108,7 @@ impl Help {
     pub fn generalized(&self) -> Self {
         let mut help = self.clone();
         for option in &mut help.options {
+            option.removed_service = None;
             if let Some(kind) = option.kind.take() {
                 option.action = HelpAction::Words(kind.action);
                 option.steps = kind.steps;

@@ -15,6 +15,8 @@ pub(super) struct HelpOption {
     pub costs: Vec<(CostRole, String)>,
     /// The lines to copy, such as a long command or a comment.
     pub snippets: Vec<String>,
+    /// The full name of the service that its command removes.
+    pub removed_service: Option<String>,
 }
 
 /// The parts of an option that must be equal for findings to share a block in a report. They are never printed.
@@ -78,7 +80,7 @@ impl HelpOption {
 
     pub(super) fn new(action: HelpAction) -> Self {
         let (steps, costs, snippets) = Default::default();
-        Self { condition: None, action, steps, kind: None, costs, snippets }
+        Self { condition: None, action, steps, kind: None, costs, snippets, removed_service: None }
     }
 
     pub(super) fn costs(&self, role: CostRole) -> impl Iterator<Item = &str> {

@@ -325,6 +325,7 @@ pub fn remove_service(
         SuggestedCommand::local("").service(service, guessed_stack).into(),
         format!("{when}{}", stack_placeholder_hint(guessed_stack)),
     )
+    .removing(service)
 }
 
 /// Returns the advice for a service whose tasks have failed for good, so that no deploy of the same spec starts them.

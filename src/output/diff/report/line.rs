@@ -42,14 +42,15 @@ pub(crate) enum Mark {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct EditLine {
     pub mark: Mark,
+    pub(super) kind: LineKind,
     /// The key in the stack file, such as `deploy.replicas`.
     pub key: String,
     /// `None` if the value might be secret.
     pub value: Option<String>,
     /// The value with the parts that stay the same, if `value` leaves some out.
-    whole_value: Option<String>,
+    pub(super) whole_value: Option<String>,
     /// The part that stays, such as `postgres:`, then the old and the new side, if `value` shows both.
-    sides: Option<[String; 3]>,
+    pub(super) sides: Option<[String; 3]>,
     /// Follows in parentheses, such as `from shop.env`.
     pub remarks: Vec<String>,
     /// Whether a part of its values is masked, so that lines which look the same can differ.
@@ -58,6 +59,15 @@ pub(crate) struct EditLine {
     pub(super) removed: ValueKind,
     /// What it puts there.
     pub(super) added: ValueKind,
+}
+
+/// What a line says about its setting.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) enum LineKind {
+    /// How it was edited.
+    Edit,
+    /// That the config or secret at this `target` has new content, because a variable in its name has a new value.
+    Renewal { target: String },
 }
 
 /// What one side of an edit contains, from the least to the most sensitive.
@@ -117,6 +127,7 @@ impl EditLine {
     pub(super) fn without_value(mark: Mark, key: &str) -> Self {
         Self {
             mark,
+            kind: LineKind::Edit,
             key: key.to_owned(),
             value: None,
             whole_value: None,

@@ -7,7 +7,7 @@ use swarm_plan_project::change::settings::has_named_entries;
 use swarm_plan_project::deploy::relativize_path;
 
 use crate::output::diff::document::FieldChangeJson;
-use crate::output::diff::report::line::{EditLine, Mark, Slot};
+use crate::output::diff::report::line::{EditLine, LineKind, Mark, Slot};
 use crate::output::diff::report::subject::ExistsIn;
 use crate::output::diff::value::written;
 
@@ -55,7 +55,8 @@ fn formatted(field: &FieldChangeJson) -> Vec<EditLine> {
         let variable = rest.split('}').next().unwrap_or_default();
         let subject = item.map_or_default(|it| format!("{it} has "));
         let text = format!("{subject}new content, under a new value of {variable}");
-        return vec![without_prefix.line(Mark::Changed, &text)];
+        let kind = item.map_or(LineKind::Edit, |it| LineKind::Renewal { target: it.to_owned() });
+        return vec![EditLine { kind, ..without_prefix.line(Mark::Changed, &text) }];
     }
 
     // Swarm adds a digest to each image. If the name or the tag has changed, leave the digests out as noise. If not,

@@ -21,7 +21,7 @@ use swarm_plan_project::deploy::outside_values::ReleaseVariable;
 use crate::output::diff::document::{DiffJson, JsonChange};
 use crate::output::diff::report::edits::{self, EditWriter};
 use crate::output::diff::report::effect::{Effect, EffectKind, replaces_tasks};
-use crate::output::diff::report::line::{EditLine, Mark};
+use crate::output::diff::report::line::{EditLine, LineKind, Mark};
 use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
 use crate::output::diff::report::{ReportOptions, config_lines, unedited, written};
 use crate::output::diff::words;
@@ -340,8 +340,10 @@ impl RowBuilder<'_> {
                 words.any(|word| replaced.names.iter().any(|it| it == word))
             };
             // The line of a name such as `app_${HASH}` has only the target, and already says that the content is new.
-            let renewal = format!("{}: {} has new content", replaced.section, replaced.target);
-            let is_renewal = |line: &EditLine| line.text().starts_with(&renewal);
+            let is_renewal = |line: &EditLine| {
+                line.key == replaced.section
+                    && matches!(&line.kind, LineKind::Renewal { target } if *target == replaced.target)
+            };
             let mut added = edits.iter_mut().filter(|it| it.mark != Mark::Removed);
             if let Some(line) =
                 added.find(|it| is_renewal(it) || (it.key == replaced.section && names_it(it)))

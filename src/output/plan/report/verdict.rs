@@ -11,7 +11,7 @@ use swarm_plan_lint::rules::framework::rule::{FailureScope, Group, RuleTag};
 use crate::output::plan::report::SwarmSummary;
 use crate::output::plan::report::named_problem::named_problem;
 use crate::output::plan::wording::{
-    answer, down_nodes_clause, might_stop_tasks, simulated_causes, success, tasks, verdict,
+    Phrase, answer, down_nodes_clause, might_stop_tasks, simulated_causes, success, tasks, verdict,
 };
 use crate::output::plan::{PlanSection, ShownSections};
 use crate::output::swarm_report::{SwarmResult, Swarms};
@@ -93,8 +93,8 @@ fn accepted_risk(swarms: &Swarms<SwarmSummary>, sections: ShownSections) -> Stri
 pub(in crate::output::plan) fn swarm_result(planned: &SwarmPlan) -> String {
     // The stacks that Docker rejects are mentioned separately.
     let planned = &SwarmPlan { rejected: &[], ..*planned };
-    let text = outcome(planned);
-    match answer(planned).filter(|it| !text.contains(it)) {
+    let Phrase { text, has_answer } = outcome(planned);
+    match answer(planned).filter(|_| !has_answer) {
         Some(answer) => format!("{text}; apart from that, {answer}"),
         None => text,
     }
@@ -104,7 +104,7 @@ pub(in crate::output::plan) fn swarm_result(planned: &SwarmPlan) -> String {
 ///
 /// Problems come from the findings of the rules, and from the simulation. The text starts with whichever is worse: a
 /// fatal problem beats a risk, and the simulation wins a tie.
-fn outcome(planned: &SwarmPlan) -> String {
+fn outcome(planned: &SwarmPlan) -> Phrase {
     let findings = planned.other_findings();
     let simulated = simulated_causes(planned);
     // Findings that fail the deploy come first, so the first is the worst. A fatal one leads unless the simulation has
@@ -118,15 +118,19 @@ fn outcome(planned: &SwarmPlan) -> String {
     });
     // The usual headline quotes the simulation's worst problem, or says what works.
     if !is_finding_worst {
-        return verdict(planned).text;
+        let conclusion = verdict(planned);
+        return Phrase { text: conclusion.text, has_answer: conclusion.has_answer };
     }
 
     // Start with the findings. Then add the simulation's first problem, or else what still works.
     let start = failure_clause(planned, &findings).unwrap_or_else(|| count_findings(&findings));
-    let problem = simulated.into_iter().next().map(|(_, text)| text);
-    let rest = problem.or_else(|| result_despite_findings(planned, &findings));
-    let rest = rest.map_or_default(|it| format!("; {it}"));
-    format!("{start}{rest}{}", down_nodes_clause(planned.plan))
+    let problem = simulated.into_iter().next().map(|(_, phrase)| phrase);
+    let rest = problem.or_else(|| {
+        Some(Phrase::with_success(result_despite_findings(planned, &findings)?, planned))
+    });
+    let has_answer = rest.as_ref().is_some_and(|it| it.has_answer);
+    let rest = rest.map_or_default(|it| format!("; {}", it.text));
+    Phrase { text: format!("{start}{rest}{}", down_nodes_clause(planned.plan)), has_answer }
 }
 
 /// Returns a count such as "1 error and 2 warnings".

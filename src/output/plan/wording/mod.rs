@@ -42,8 +42,8 @@ pub(super) use update::{
     staying_up, unhealthy_result, updates_server,
 };
 pub(super) use verdict::{
-    PlanConclusion, answer, can_use_spare_node, changed, down_nodes_clause, might_stop_tasks,
-    partly_known, resumed, simulated_causes, success, tasks, verdict,
+    Phrase, PlanConclusion, answer, can_use_spare_node, changed, down_nodes_clause,
+    might_stop_tasks, partly_known, resumed, simulated_causes, success, tasks, verdict,
 };
 pub(in crate::output) use verdict::{left_out, resumes};
 pub(super) use why::{RULE, why};

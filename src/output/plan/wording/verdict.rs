@@ -25,20 +25,45 @@ pub(in crate::output::plan) struct PlanConclusion {
     pub(in crate::output::plan) status: StatusSymbol,
     /// The headline, which follows the stack's name and a colon.
     pub(in crate::output::plan) text: String,
+    /// Whether the headline has the [`answer`] to `--down` or `--drain`.
+    pub(in crate::output::plan) has_answer: bool,
     pub(in crate::output::plan) causes: Vec<(Cause, String)>,
+}
+
+/// A part of a headline.
+#[derive(Clone)]
+pub(in crate::output::plan) struct Phrase {
+    pub text: String,
+    /// Whether it has the [`answer`] to `--down` or `--drain`, which the last line must give exactly once.
+    pub has_answer: bool,
+}
+
+impl From<String> for Phrase {
+    fn from(text: String) -> Self {
+        Self { text, has_answer: false }
+    }
+}
+
+impl Phrase {
+    /// Returns `text`, which has what [`success`] says about the plan.
+    pub(in crate::output::plan) fn with_success(text: String, planned: &SwarmPlan) -> Self {
+        let recovers = planned.plan.what_if.as_ref().is_some_and(Failure::is_survived);
+        Self { text, has_answer: recovers && !planned.recovery_varies }
+    }
 }
 
 /// Returns the verdict on the plan of a swarm. It quotes the most serious problem.
 pub(in crate::output::plan) fn verdict(planned: &SwarmPlan) -> PlanConclusion {
     let causes = all_causes(planned);
-    let mut headline = headline(planned, &causes);
+    let Phrase { text: mut headline, has_answer } = headline(planned, &causes);
     if causes.len() == 1
         && let Some(variable) = variable_left_at_default(planned)
     {
         headline = format!("{headline}, assuming that the deploy does not set {variable}");
     }
     let text = headline + &down_nodes_clause(planned.plan);
-    PlanConclusion { status: planned.status_with_rejected().into(), text, causes }
+    let causes = causes.into_iter().map(|(cause, it)| (cause, it.text)).collect();
+    PlanConclusion { status: planned.status_with_rejected().into(), text, has_answer, causes }
 }
 
 /// Returns the variable on whose default the problem in the simulation rests, as `MEM` in `memory: ${MEM:-64G}`.
@@ -64,11 +89,11 @@ pub(in crate::output::plan) fn down_nodes_clause(plan: &Plan) -> String {
 ///
 /// A [`Cause`] is a kind of problem that the simulation finds. Findings and unknown values have no such kind, so they
 /// borrow one that is as serious: `Rejected` if they are fatal, and `NotRunning` for a mere risk.
-fn all_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
+fn all_causes(planned: &SwarmPlan) -> Vec<(Cause, Phrase)> {
     let mut clauses = simulated_causes(planned);
     for reported in planned.other_findings() {
         let cause = if reported.fails_deploy { Cause::Rejected } else { Cause::NotRunning };
-        clauses.push((cause, reported.message.clone()));
+        clauses.push((cause, reported.message.clone().into()));
     }
 
     let unknown = planned.unknown_names();
@@ -81,17 +106,20 @@ fn all_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
             }
             _ => format!("this depends on an assumption about {}", join_abbreviated(&unknown)),
         };
-        clauses.push((Cause::NotRunning, text));
+        clauses.push((Cause::NotRunning, text.into()));
     }
 
     // With `--down` or `--drain`, a port in host mode can move to another node, and so to another address.
-    clauses.extend(dead_address_clause(planned.plan).map(|it| (Cause::NotRunning, it)));
+    clauses.extend(dead_address_clause(planned.plan).map(|it| (Cause::NotRunning, it.into())));
     // These are global services whose constraints match no node.
     let nowhere: Vec<&str> =
         planned.plan.without_node().map(|it| planned.plan.facts.shown_name(it.name)).collect();
     if !nowhere.is_empty() {
         let verb = if planned.hides_nodes() { "might match" } else { "matches" };
-        clauses.push((Cause::NotRunning, format!("no node {verb} {}", join_abbreviated(&nowhere))));
+        clauses.push((
+            Cause::NotRunning,
+            format!("no node {verb} {}", join_abbreviated(&nowhere)).into(),
+        ));
     }
 
     clauses.sort_by_key(|(cause, _)| !cause.is_fatal());
@@ -103,7 +131,7 @@ const UNCERTAIN: Cause = Cause::OrderMatters;
 
 /// Returns the kind and the wording of each problem that the simulation finds, as opposed to the rules. It also
 /// mentions the stacks that were left out because Docker rejects them.
-pub(in crate::output::plan) fn simulated_causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
+pub(in crate::output::plan) fn simulated_causes(planned: &SwarmPlan) -> Vec<(Cause, Phrase)> {
     let plan = planned.plan;
     let mut clauses = Vec::new();
 
@@ -113,47 +141,54 @@ pub(in crate::output::plan) fn simulated_causes(planned: &SwarmPlan) -> Vec<(Cau
         && let Some(failure) = &plan.what_if
         && failure.is_survived()
     {
-        clauses.push((Cause::OrderMatters, recovery_by_chance(plan, failure)));
+        clauses.push((
+            Cause::OrderMatters,
+            Phrase { text: recovery_by_chance(plan, failure), has_answer: true },
+        ));
     }
 
     if !planned.rejected.is_empty() {
         let stacks = join_abbreviated(planned.rejected);
         clauses.push((
             Cause::Refused,
-            format!("the plan leaves out {stacks}, which Docker will reject"),
+            format!("the plan leaves out {stacks}, which Docker will reject").into(),
         ));
     }
     for (cause, text) in causes(planned) {
         // What fails only because of a guess is a risk like any other.
         let is_guess = cause.is_fatal() && !planned.is_certain;
-        clauses.push((if is_guess { UNCERTAIN } else { cause }, text));
+        let phrase = Phrase { text, has_answer: cause == Cause::NotSurvived };
+        clauses.push((if is_guess { UNCERTAIN } else { cause }, phrase));
     }
 
     clauses
 }
 
 /// Returns the start of the headline: the first of the `causes`, or what works despite it. They must have the fatal ones first.
-fn headline(planned: &SwarmPlan, causes: &[(Cause, String)]) -> String {
+fn headline(planned: &SwarmPlan, causes: &[(Cause, Phrase)]) -> Phrase {
     let fatal_count = causes.iter().filter(|(cause, _)| cause.is_fatal()).count();
     match causes.first() {
         None => headline_without_cause(planned),
         Some(_) if fatal_count > 1 => headline_of_several(causes, fatal_count),
-        Some((cause, text)) if cause.is_fatal() => text.clone(),
+        Some((cause, phrase)) if cause.is_fatal() => phrase.clone(),
         // The result is uncertain, so don't claim that anything works.
-        Some((cause, text)) if *cause == UNCERTAIN => match planned.half_read_inventory {
-            Some(path) => format!("{text}, unless the unknown parts of {path} change that"),
-            None => text.clone(),
+        Some((cause, phrase)) if *cause == UNCERTAIN => match planned.half_read_inventory {
+            Some(path) => Phrase {
+                text: format!("{}, unless the unknown parts of {path} change that", phrase.text),
+                ..*phrase
+            },
+            None => phrase.clone(),
         },
         Some((_, risk)) => headline_of_risk(planned, risk),
     }
 }
 
 /// Says what works. The status can still be bad, for a reason that only `diff` shows.
-fn headline_without_cause(planned: &SwarmPlan) -> String {
+fn headline_without_cause(planned: &SwarmPlan) -> Phrase {
     let plan = planned.plan;
     let what_works = success(&[planned]);
-    match planned.status_with_rejected() {
-        DeployStatus::Fails => deploy_stops(planned),
+    let text = match planned.status_with_rejected() {
+        DeployStatus::Fails => return deploy_stops(planned).into(),
         DeployStatus::Works => what_works,
         DeployStatus::Unknown if planned.has_gap(GapKind::NodeSizes) => {
             format!("{what_works}, provided that the nodes are large enough")
@@ -162,29 +197,36 @@ fn headline_without_cause(planned: &SwarmPlan) -> String {
         _ if plan.cluster.down_nodes().next().is_some() => what_works,
         _ if !planned.failures.possible_losses(plan).is_empty() => what_works,
         _ => format!("{what_works}, but `{}` shows a risk", diff_command(planned.selection)),
-    }
+    };
+    Phrase::with_success(text, planned)
 }
 
 /// Names two fatal `causes`. Of more, it names only the first and the answer to `--down` or `--drain`, and counts the rest.
-fn headline_of_several(causes: &[(Cause, String)], fatal_count: usize) -> String {
-    let first = &causes[0].1;
-    if fatal_count == 2 {
-        return format!("{first}; {}", causes[1].1);
-    }
+fn headline_of_several(causes: &[(Cause, Phrase)], fatal_count: usize) -> Phrase {
+    let (_, first) = &causes[0];
+    let second = if fatal_count == 2 {
+        causes.get(1)
+    } else {
+        causes[1..].iter().find(|(cause, _)| *cause == Cause::NotSurvived)
+    };
+    let second = second.map(|(_, it)| it);
 
-    let answer = causes[1..].iter().find(|(cause, _)| *cause == Cause::NotSurvived);
-    let rest = format_count(fatal_count - 1 - usize::from(answer.is_some()), "more problem");
-    match answer {
-        Some((_, answer)) => format!("{first}; {answer}, and {rest}"),
-        None => format!("{first}, and {rest}"),
+    let named = 1 + usize::from(second.is_some());
+    let rest = (fatal_count > 2)
+        .then(|| format!(", and {}", format_count(fatal_count - named, "more problem")));
+    Phrase {
+        text: first.text.clone()
+            + &second.map_or_default(|it| format!("; {}", it.text))
+            + &rest.unwrap_or_default(),
+        has_answer: first.has_answer || second.is_some_and(|it| it.has_answer),
     }
 }
 
 /// Names a `risk` after what works, unless that would mislead.
-fn headline_of_risk(planned: &SwarmPlan, risk: &str) -> String {
+fn headline_of_risk(planned: &SwarmPlan, risk: &Phrase) -> Phrase {
     let plan = planned.plan;
     if planned.status_with_rejected() == DeployStatus::Fails {
-        return deploy_stops(planned);
+        return deploy_stops(planned).into();
     }
 
     // If a global service matches no node, "no tasks to run" is no success.
@@ -193,9 +235,11 @@ fn headline_of_risk(planned: &SwarmPlan, risk: &str) -> String {
     let might_not_run =
         || plan.what_if.is_none() && planned.other_findings().into_iter().any(might_stop_tasks);
     if runs_nowhere || might_not_run() {
-        risk.to_owned()
+        risk.clone()
     } else {
-        format!("{}, but {risk}", success(&[planned]))
+        let both =
+            Phrase::with_success(format!("{}, but {}", success(&[planned]), risk.text), planned);
+        Phrase { has_answer: both.has_answer || risk.has_answer, ..both }
     }
 }
 

@@ -129,13 +129,9 @@ impl<S> Finding<S> {
         self.help(Help::default());
     }
 
-    /// Removes the options of its help with a command or a line to copy that `is_unwanted`.
-    pub(crate) fn drop_commands(&mut self, is_unwanted: impl Fn(&str) -> bool + Copy) {
-        for help in
-            self.texts.first_deploy_help.as_deref_mut().into_iter().chain([&mut self.texts.help])
-        {
-            help.drop_commands(is_unwanted);
-        }
+    /// Returns its help, and the one for a service that is not deployed yet.
+    pub(crate) fn helps_mut(&mut self) -> impl Iterator<Item = &mut Help> {
+        self.texts.first_deploy_help.as_deref_mut().into_iter().chain([&mut self.texts.help])
     }
 
     fn set_help(&mut self, help: Help) {
@@ -254,7 +250,9 @@ impl Finding {
         if self.acceptance.keys().iter().chain([&all_keys]).any(|it| mask(it) != *it) {
             self.withhold_ignore_comment();
         }
-        self.drop_commands(|it| mask(it) != it);
+        for help in self.helps_mut() {
+            help.drop_commands(|it| mask(it) != it);
+        }
         for text in self.printed_texts_mut() {
             *text = mask(text);
         }
