@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 use swarm_plan_core::ports;
 use swarm_plan_core::swarm::spec::Specs;
-use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::gaps::{GapKind, Gaps};
 use swarm_plan_lint::analysis::outcome::DeployStatus;
 use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
 use swarm_plan_lint::rules;
@@ -195,8 +195,8 @@ impl Published {
     }
 
     /// Returns what the list does not cover.
-    fn gaps(&self) -> NotChecked {
-        let mut gaps = self.planned.not_checked();
+    fn gaps(&self) -> Gaps {
+        let mut gaps = self.planned.gaps();
         gaps.keep(GapKind::PartialStack);
         gaps.add(GapKind::Ports, &self.unknown);
         gaps.add(GapKind::RefusedStacks, self.rejections.iter().map(|it| &it.label));
@@ -214,11 +214,7 @@ impl Published {
     ///
     /// The report flags the ports about which `check` has a finding, such as a published database. `running` has those
     /// of the running stacks that were not chosen. `skipped` has the files that might hold more stacks.
-    fn describe(
-        &self,
-        running: &[ExposedPort],
-        skipped: &NotChecked,
-    ) -> SwarmSection<SwarmPorts<'_>> {
+    fn describe(&self, running: &[ExposedPort], skipped: &Gaps) -> SwarmSection<SwarmPorts<'_>> {
         let simulation = self.planned.swarm.whole();
         let services: Vec<_> = self.specs.services.values().collect();
         let schedules = [simulation.final_schedule()];
@@ -526,9 +522,9 @@ fn print_rules(
 }
 
 /// Returns the files that the search for stacks skipped, unless the arguments name the stacks.
-fn skipped_files(args: &Arguments, projects: &mut OpenProjects) -> Result<NotChecked, Error> {
+fn skipped_files(args: &Arguments, projects: &mut OpenProjects) -> Result<Gaps, Error> {
     if !args.words.is_empty() || !args.stack.files.is_empty() || args.stack.name.is_some() {
-        return Ok(NotChecked::default());
+        return Ok(Gaps::default());
     }
 
     let here = projects.current_dir.clone();

@@ -11,7 +11,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::{Files, SourceId, Sources};
 use swarm_plan_core::value::day::Day;
-use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked, UnreadFilePart};
+use swarm_plan_lint::analysis::gaps::{FileGap, GapKind, Gaps};
 use swarm_plan_lint::analysis::settings::Mistake;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::Finding;
@@ -233,15 +233,15 @@ impl<'a> OpenProjects<'a> {
     }
 
     /// Returns the scripts and deploy commands under `folder` that the search for stacks did not follow.
-    pub(super) fn given_up(&mut self, folder: &Path) -> Result<NotChecked, Error> {
+    pub(super) fn given_up(&mut self, folder: &Path) -> Result<Gaps, Error> {
         let project = self.project_containing(folder, SearchDepth::Whole)?;
         let below = project.given_up.iter().filter(|it| project.path(&it.path).starts_with(folder));
-        let shown = |it: &UnreadFilePart| UnreadFilePart {
+        let shown = |it: &FileGap| FileGap {
             path: deploy::relativize_path(project.path(&it.path)).display().to_string(),
             ..*it
         };
 
-        let mut gaps = NotChecked::default();
+        let mut gaps = Gaps::default();
         gaps.add(GapKind::UnreadParts, below.map(shown));
         Ok(gaps)
     }

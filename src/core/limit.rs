@@ -1,4 +1,4 @@
-//! A limit that can hide a stack, a deploy or an error is a [`Limit`]. Code applies it through [`Cuts`], which
+//! A limit that can hide a stack, a deploy or an error is a [`Limit`]. Code applies it through [`ExceededLimits`], which
 //! remembers that it was exceeded, so that the report names it under "Not checked".
 //!
 //! A limit that only shortens a list for display, or that makes a value unknown, is a plain constant.
@@ -129,9 +129,9 @@ impl fmt::Display for Limit {
 
 /// The limits that one script or stack has exceeded. Its clones share them.
 #[derive(Clone, Debug, Default)]
-pub struct Cuts(Arc<Mutex<BTreeSet<Limit>>>);
+pub struct ExceededLimits(Arc<Mutex<BTreeSet<Limit>>>);
 
-impl Cuts {
+impl ExceededLimits {
     /// Records that a limit has cut something off.
     pub fn record(&self, limit: Limit) {
         self.locked().insert(limit);
@@ -152,9 +152,9 @@ impl Cuts {
         limit: Limit,
         items: I,
     ) -> impl Iterator<Item = I::Item> + use<I> {
-        let cuts = self.clone();
+        let exceeded_limits = self.clone();
         let counted = items.into_iter().zip(1..);
-        counted.map_while(move |(item, count)| cuts.allows(limit, count).then_some(item))
+        counted.map_while(move |(item, count)| exceeded_limits.allows(limit, count).then_some(item))
     }
 
     /// Returns the limits that were recorded.
@@ -169,15 +169,15 @@ impl Cuts {
 
 #[cfg(test)]
 mod tests {
-    use super::{Cuts, Limit};
+    use super::{ExceededLimits, Limit};
 
     #[test]
     fn only_an_item_beyond_the_limit_is_a_cut() {
-        let cuts = Cuts::default();
-        assert_eq!(cuts.take(Limit::Proxies, 0..8).count(), 8);
-        assert_eq!(cuts.all(), []);
+        let exceeded_limits = ExceededLimits::default();
+        assert_eq!(exceeded_limits.take(Limit::Proxies, 0..8).count(), 8);
+        assert_eq!(exceeded_limits.all(), []);
 
-        assert_eq!(cuts.take(Limit::Proxies, 0..9).count(), 8);
-        assert_eq!(cuts.all(), [Limit::Proxies]);
+        assert_eq!(exceeded_limits.take(Limit::Proxies, 0..9).count(), 8);
+        assert_eq!(exceeded_limits.all(), [Limit::Proxies]);
     }
 }

@@ -13,8 +13,8 @@ use swarm_plan_lint::behavior::traefik::route_change::OtherStacks;
 use swarm_plan_lint::rules::framework::finding::{Finding, FindingOrigin};
 use swarm_plan_project::change::consequences;
 use swarm_plan_project::change::earlier::EarlierProject;
-use swarm_plan_project::change::excuses::unexcused_rejections;
 use swarm_plan_project::change::old_state::{OldFiles, OldState};
+use swarm_plan_project::change::withdrawn_assumptions::rejections_without_assumptions;
 use swarm_plan_project::deploy::footprint::LoadedStack;
 use swarm_plan_project::deploy::{InputError, SharedFileSource, StackDeploy};
 use swarm_plan_project::repository::discovery::{Project, is_repository, root_of};
@@ -271,7 +271,7 @@ fn different(snapshot: &CheckSnapshot, old: Arc<OldState>) -> SinceLastCommit {
     });
 
     if let Some(before) = old.stack().and_then(|it| it.written_inputs()) {
-        found.extend(unexcused_rejections(before, snapshot, &snapshot.analysis.stack));
+        found.extend(rejections_without_assumptions(before, snapshot, &snapshot.analysis.stack));
     }
     SinceLastCommit::Different(old, found)
 }

@@ -102,7 +102,7 @@ fn as_shown(mut finding: Finding, snapshot: &CheckSnapshot) -> Finding {
 
 /// Returns the hint for a file that looks like a stack file, but that `check` does not take for one.
 /// `stack_files` are the files of that stack, relative to the file's directory.
-pub(super) fn not_checked(stack_files: Vec<String>, range: Range) -> LspDiagnostic {
+pub(super) fn gaps(stack_files: Vec<String>, range: Range) -> LspDiagnostic {
     let message = &format!(
         "this file is not checked, because it belongs to no stack\n\
          help: if it is deployed to a swarm, run `{}` in its directory",

@@ -276,7 +276,7 @@ impl Server {
         };
         let absolute = path.to_string_lossy().replace('\\', "/");
         let stack_files = with_base(&absolute, Completeness::Unknown, &self.files());
-        Some(diagnostics::not_checked(
+        Some(diagnostics::gaps(
             stack_files.into_iter().map(from_directory).collect(),
             lines.range(text, start..start + KEY.len()),
         ))

@@ -30,7 +30,7 @@ const MINUTE: u64 = 60_000;
 
 /// What the verdict of `watch` shows in addition to the states of the services.
 #[derive(Debug, Default)]
-pub(crate) struct WatchEvidence {
+pub(crate) struct WatchDetails {
     /// The latest details of each service, by name.
     pub(crate) details: BTreeMap<String, ProgressDetails>,
     /// The latest state of all followed services.
@@ -48,7 +48,7 @@ pub(crate) struct WatchEvidence {
     pub(crate) shared_paths: SharedPaths,
 }
 
-impl WatchEvidence {
+impl WatchDetails {
     /// Whether the verdict has the end of a log of this service.
     pub(super) fn shows_log_of(&self, service: &str) -> bool {
         let is_read = |it: &&TaskLog| it.problem.is_none() && !it.lines.is_empty();
@@ -112,18 +112,15 @@ impl<'a> Diagnosis<'a> {
 ///
 /// Details about one service are preferred to the general explanation of its error, which is looked up once for each
 /// error text.
-pub(super) fn diagnoses<'a>(
-    failed: &[&'a Progress],
-    evidence: &WatchEvidence,
-) -> Vec<Diagnosis<'a>> {
+pub(super) fn diagnoses<'a>(failed: &[&'a Progress], watched: &WatchDetails) -> Vec<Diagnosis<'a>> {
     let mut diagnoses = Vec::new();
     let mut texts_by_error = BTreeMap::new();
     for progress in failed {
         let Some(cause) = &progress.cause else { continue };
-        let explanations = if let Some(texts) = explain_details(progress, failed, evidence) {
+        let explanations = if let Some(texts) = explain_details(progress, failed, watched) {
             vec![texts]
         } else {
-            let look_up = || known_texts(&evidence.swarm, cause);
+            let look_up = || known_texts(&watched.swarm, cause);
             texts_by_error.entry(&cause.error).or_insert_with(look_up).clone()
         };
 
@@ -133,7 +130,7 @@ pub(super) fn diagnoses<'a>(
     }
 
     for diagnosis in &mut diagnoses {
-        diagnosis.name_service_of_log(&evidence.swarm);
+        diagnosis.name_service_of_log(&watched.swarm);
     }
     diagnoses
 }
@@ -152,14 +149,14 @@ fn add_diagnosis<'a>(diagnoses: &mut Vec<Diagnosis<'a>>, service: &'a str, texts
 fn explain_details(
     progress: &Progress,
     failed: &[&Progress],
-    evidence: &WatchEvidence,
+    watched: &WatchDetails,
 ) -> Option<[String; 3]> {
-    let own = evidence.details.get(&progress.service)?;
-    let known = failed.iter().filter_map(|it| evidence.details.get_key_value(&it.service));
+    let own = watched.details.get(&progress.service)?;
+    let known = failed.iter().filter_map(|it| watched.details.get_key_value(&it.service));
 
     if let Some(reason) = own.ended {
         let same = known.filter(|(_, details)| details.ended == Some(reason));
-        return Some(ended(evidence, reason, same));
+        return Some(ended(watched, reason, same));
     }
 
     let health = own.health?;
@@ -194,14 +191,14 @@ fn known_texts(swarm: &SwarmSelection, cause: &Cause) -> Vec<[String; 3]> {
 
 /// Returns the meaning, the cause and the remedy of a server that has exited with 0.
 fn ended<'a>(
-    evidence: &WatchEvidence,
+    watched: &WatchDetails,
     reason: EndedServer,
     services: impl Iterator<Item = (&'a String, &'a ProgressDetails)>,
 ) -> [String; 3] {
     let restart = |(name, details): (&String, &ProgressDetails)| {
-        let workload = Workload::of_spec(&details.spec, &evidence.shared_paths);
+        let workload = Workload::of_spec(&details.spec, &watched.shared_paths);
         let losses = SuggestedAction::Restart(workload).losses();
-        let command = format!("`{}`", SuggestedCommand::restart_service(&evidence.swarm, name));
+        let command = format!("`{}`", SuggestedCommand::restart_service(&watched.swarm, name));
         losses.iter().fold(command, |text, loss| format!("{text} ({loss})"))
     };
     let commands: Vec<String> = services.map(restart).collect();
@@ -278,21 +275,21 @@ pub(crate) fn abbreviated(line: &str, progress: &Progress) -> String {
 /// Writes the explanations, and then the logs.
 pub(super) fn write(
     failed: &[&Progress],
-    evidence: &WatchEvidence,
+    watched: &WatchDetails,
     page: &mut TerminalPage,
 ) -> io::Result<()> {
-    write_refusals(evidence, page)?;
-    write_diagnoses(failed, evidence, page)?;
-    write_logs(evidence, page)
+    write_refusals(watched, page)?;
+    write_diagnoses(failed, watched, page)?;
+    write_logs(watched, page)
 }
 
 /// The most columns to which the names of nodes are padded.
 const MAX_NODES_WIDTH: usize = 30;
 
 /// Writes why no node takes the pending tasks. Services with the same reasons share a paragraph.
-fn write_refusals(evidence: &WatchEvidence, page: &mut TerminalPage) -> io::Result<()> {
+fn write_refusals(watched: &WatchDetails, page: &mut TerminalPage) -> io::Result<()> {
     let mut groups: Vec<(Vec<&String>, &Vec<NodeRefusal>)> = Vec::new();
-    for (service, refusals) in &evidence.refusals {
+    for (service, refusals) in &watched.refusals {
         match groups.iter_mut().find(|(_, known)| *known == refusals) {
             Some((services, _)) => services.push(service),
             None => groups.push((vec![service], refusals)),
@@ -315,9 +312,9 @@ fn write_refusals(evidence: &WatchEvidence, page: &mut TerminalPage) -> io::Resu
         }
     }
 
-    if !evidence.refusals.is_empty() {
-        let plan = SuggestedCommand::reading_swarm(&evidence.swarm, "plan --live")
-            .words(&evidence.file_options);
+    if !watched.refusals.is_empty() {
+        let plan = SuggestedCommand::reading_swarm(&watched.swarm, "plan --live")
+            .words(&watched.file_options);
         page.line(0, &format!("Run `{plan}` for suggested fixes."))?;
     }
     Ok(())
@@ -325,17 +322,17 @@ fn write_refusals(evidence: &WatchEvidence, page: &mut TerminalPage) -> io::Resu
 
 fn write_diagnoses(
     failed: &[&Progress],
-    evidence: &WatchEvidence,
+    watched: &WatchDetails,
     page: &mut TerminalPage,
 ) -> io::Result<()> {
     // The reasons of the nodes replace the list of all possible causes.
     let unexplained = failed.iter().copied().filter(|progress| {
-        let is_told_by_log = evidence.shows_log_of(&progress.service) && points_to_log(progress);
-        !evidence.refusals.contains_key(&progress.service) && !is_told_by_log
+        let is_told_by_log = watched.shows_log_of(&progress.service) && points_to_log(progress);
+        !watched.refusals.contains_key(&progress.service) && !is_told_by_log
     });
 
     for Diagnosis { services, means, why, remedy } in
-        diagnoses(&unexplained.collect::<Vec<_>>(), evidence)
+        diagnoses(&unexplained.collect::<Vec<_>>(), watched)
     {
         page.blank()?;
         let subject =
@@ -346,8 +343,8 @@ fn write_diagnoses(
     Ok(())
 }
 
-fn write_logs(evidence: &WatchEvidence, page: &mut TerminalPage) -> io::Result<()> {
-    for TaskLog { task, lines, problem, .. } in &evidence.logs {
+fn write_logs(watched: &WatchDetails, page: &mut TerminalPage) -> io::Result<()> {
+    for TaskLog { task, lines, problem, .. } in &watched.logs {
         page.blank()?;
         match problem {
             Some(problem) => {

@@ -10,7 +10,7 @@ use termcolor::WriteColor;
 use crate::output::schema;
 use crate::review::stable_hash::conflict_fingerprint;
 use swarm_plan_core::source::{Sources, Span};
-use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::analysis::gaps::Gaps;
 use swarm_plan_lint::masking::escape::write_json;
 use swarm_plan_lint::rules::framework::diagnostic::{Safety, Severity};
 use swarm_plan_lint::rules::framework::finding::Finding;
@@ -40,7 +40,8 @@ struct Check<'a> {
     summary: Summary,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, schemars(with = "Option<schema::findings::NotCheckedSchema>"))]
-    not_checked: Option<&'a NotChecked>,
+    #[serde(rename = "not_checked")]
+    gaps: Option<&'a Gaps>,
 }
 
 #[derive(Serialize)]
@@ -178,7 +179,7 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
         stacks: stacks(report),
         findings: findings(report),
         summary: summary(report),
-        not_checked: report.not_checked.as_ref(),
+        gaps: report.gaps.as_ref(),
     };
 
     write_json(out, &check)?;

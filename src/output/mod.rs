@@ -9,13 +9,14 @@ mod checkstyle;
 mod diff;
 mod finding_json;
 
+mod change_gaps;
 mod convert;
 mod diagnosis;
-mod doubts;
 mod excerpt;
 pub(crate) mod explain;
 pub(crate) mod finding;
 mod fingerprint;
+mod gaps;
 mod github;
 mod gitlab;
 mod json;
@@ -24,7 +25,6 @@ mod links;
 mod markdown;
 #[cfg(feature = "miette")]
 pub mod miette;
-mod not_checked;
 mod paragraph;
 mod plan;
 mod ports;
@@ -56,7 +56,7 @@ pub(crate) use check::{
     CheckOptions, CheckReport, CheckScope, ReportFormat, ReportedDeploy, ReportedStack, Secrets,
 };
 pub(crate) use convert::ConversionReport;
-pub(crate) use diagnosis::{TaskLog, WatchEvidence, abbreviated, has_log};
+pub(crate) use diagnosis::{TaskLog, WatchDetails, abbreviated, has_log};
 pub(crate) use diff::View;
 pub(crate) use diff::{
     CommitVerdict, ComparedChange, ComparedStack, DeployLikelihood, EffectsIfAccepted, JsonShape,

@@ -6,15 +6,15 @@ use std::io::{self, Write};
 
 use serde_json::Value;
 use swarm_plan_core::plural::format_count;
-use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::analysis::gaps::Gaps;
 use swarm_plan_lint::analysis::outcome::DeployStatus;
 use swarm_plan_lint::masking::escape::write_json;
 use termcolor::{ColorSpec, NoColor, WriteColor};
 
 use crate::output::finding::{FindingBlock, drop_repeated_notes, group_by_remedy, with_service};
+use crate::output::gaps;
 use crate::output::links::WebLinks;
 use crate::output::markdown::{escape_markdown, message_to_markdown};
-use crate::output::not_checked;
 use crate::output::plan::TerminalPage;
 use crate::output::status_symbols::StatusSymbol;
 use crate::review::text::{join_abbreviated, join_with_and};
@@ -188,7 +188,7 @@ impl<T> Swarms<T> {
         page.findings(&conclusion.findings)?;
         page.blank()?;
         conclusion.closing.iter().try_for_each(|it| page.line(0, it))?;
-        not_checked::human(&conclusion.gaps, conclusion.main_limit.as_deref(), width, page.out)?;
+        gaps::human(&conclusion.gaps, conclusion.main_limit.as_deref(), width, page.out)?;
         conclusion.highlights.iter().try_for_each(|it| page.hanging_line(0, it))?;
         page.verdict(conclusion.status.into(), &conclusion.verdict)
     }
@@ -223,7 +223,7 @@ impl<T> Swarms<T> {
             .closing
             .iter()
             .try_for_each(|it| writeln!(out, "\n{}", message_to_markdown(it)))?;
-        write!(out, "{}", not_checked::markdown(&conclusion.gaps, conclusion.main_limit.as_deref()))
+        write!(out, "{}", gaps::markdown(&conclusion.gaps, conclusion.main_limit.as_deref()))
     }
 
     /// Returns the finding blocks for a report on one or more swarms, merged by remedy. The errors of the stacks that
@@ -346,7 +346,7 @@ pub(super) struct Conclusion {
     pub closing: Vec<String>,
     /// What "Not checked" starts with: the part of the command's own question that it cannot answer.
     pub main_limit: Option<String>,
-    pub gaps: NotChecked,
+    pub gaps: Gaps,
     /// The sentences that stand next to the verdict.
     pub highlights: Vec<String>,
     pub status: DeployStatus,

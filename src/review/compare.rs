@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
-use swarm_plan_lint::analysis::not_checked::GapKind;
+use swarm_plan_lint::analysis::gaps::GapKind;
 use swarm_plan_lint::analysis::verdict::ProblemAssessment;
 use swarm_plan_lint::analysis::vocabulary::VOCABULARY;
 use swarm_plan_lint::analysis::{JudgmentScope, PlanRequest};
@@ -18,7 +18,7 @@ use swarm_plan_project::change::assess_problems::Scale;
 use swarm_plan_project::change::compare::{compare_valid_parts, judge_rejected, judge_unchanged};
 use swarm_plan_project::change::config_edit::LineDetail;
 use swarm_plan_project::change::first_deploy;
-use swarm_plan_project::change::not_checked::{hashed_settings, not_checked};
+use swarm_plan_project::change::gaps::{gaps, hashed_settings};
 use swarm_plan_project::change::old_state::{OldStack, OldState};
 use swarm_plan_project::change::reportable::{ChangeQuestion, ReportableChange, judge_for_report};
 use swarm_plan_project::change::settings::WrittenStack;
@@ -138,7 +138,7 @@ fn review<'a>(
     let to_mask = (!options.show_secrets).then_some(hidden);
 
     let facts = outcome.report.change.clone().unwrap_or_default();
-    let mut gaps = not_checked(inputs, old, &prepared.stack, sources, diff, &facts, plan.is_some());
+    let mut gaps = gaps(inputs, old, &prepared.stack, sources, diff, &facts, plan.is_some());
     if new.is_judged_on_hashes && diff.running.is_real_swarm() {
         let unchecked = hashed_settings(diff, &prepared.stack, prepared.calls(sources));
         gaps.add(GapKind::HashedValues, unchecked);
@@ -170,7 +170,7 @@ fn review<'a>(
         status_findings: masked_for_both_versions(reported, comparison.hidden),
         unexplained: weighed.unexplained,
         stand_ins,
-        not_checked: gaps,
+        gaps: gaps,
         written,
         connections: connections::describe(prepared, sources, to_mask, inputs, &[]),
         order: SafeDeployOrder::default(),

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::value::inventory_facts::InventoryFacts;
 use swarm_plan_core::value::shared_paths::SharedPaths;
-use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::analysis::gaps::Gaps;
 use swarm_plan_lint::analysis::verdict::ProblemAssessment;
 use swarm_plan_lint::behavior::calls::stale::StaleCall;
 use swarm_plan_lint::behavior::stand_ins::StandIns;
@@ -48,7 +48,7 @@ pub(crate) struct DiffReview<'a> {
     pub(super) status_findings: Vec<ReportedFinding>,
     pub(super) unexplained: Option<ProblemAssessment>,
     pub(super) stand_ins: StandIns,
-    pub(super) not_checked: NotChecked,
+    pub(super) gaps: Gaps,
     pub(super) written: WrittenVersions,
     pub(super) connections: Connections,
     pub(super) order: SafeDeployOrder<'a>,
@@ -68,7 +68,7 @@ pub(crate) enum OldSideKind<'a> {
     /// A swarm, a snapshot or files outside Git.
     Given,
     /// A Git revision, with the `gaps` that were not checked before the change either.
-    Revision { gaps: &'a NotChecked },
+    Revision { gaps: &'a Gaps },
 }
 
 /// How far the specs of the old side can be trusted.
@@ -103,7 +103,7 @@ impl<'a> DiffReview<'a> {
             status_findings: Vec::new(),
             unexplained: None,
             stand_ins: StandIns::default(),
-            not_checked: NotChecked::default(),
+            gaps: Gaps::default(),
             written: WrittenVersions::default(),
             connections: Connections::default(),
             order: SafeDeployOrder::default(),
@@ -138,13 +138,13 @@ impl<'a> DiffReview<'a> {
     }
 
     /// The inputs of the deploy that are not known.
-    pub(crate) fn not_checked(&self) -> &NotChecked {
-        &self.not_checked
+    pub(crate) fn gaps(&self) -> &Gaps {
+        &self.gaps
     }
 
     /// Adds what the caller has not checked either.
-    pub(crate) fn add_gaps(&mut self, gaps: &NotChecked) {
-        self.not_checked.extend(gaps);
+    pub(crate) fn add_gaps(&mut self, gaps: &Gaps) {
+        self.gaps.extend(gaps);
     }
 
     /// Both versions as they are written. Empty if there are no edits to show.

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::plural::plural;
 use swarm_plan_core::source::Sources;
-use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::gaps::{GapKind, Gaps};
 
 use crate::review::text::join_with_and;
 
@@ -18,7 +18,7 @@ pub(crate) const KINDS: [GapKind; 4] = [
 
 /// Returns the sentence that names the `needs`, which have one of the [`KINDS`]. People work through this list before
 /// they deploy, so it is never shortened.
-pub(crate) fn sentence(needs: &NotChecked) -> Option<String> {
+pub(crate) fn sentence(needs: &Gaps) -> Option<String> {
     let phrases = needs.iter().map(|(kind, names)| {
         let noun = match kind {
             GapKind::ExternalSecrets => "secret",

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use swarm_plan_lint::analysis::not_checked::GapKind;
+use swarm_plan_lint::analysis::gaps::GapKind;
 use swarm_plan_project::change::config_edit::ConfigEdit;
 
 /// The external objects of a stack, by their kind and their key.

@@ -8,7 +8,7 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::is_true;
 use swarm_plan_core::swarm::spec::ServiceSpec;
-use swarm_plan_lint::analysis::not_checked::GapKind;
+use swarm_plan_lint::analysis::gaps::GapKind;
 
 use crate::review::objects::ExternalObject;
 use crate::review::objects::ExternalObjects;

@@ -12,7 +12,7 @@ use swarm_plan_core::stack::Object;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 use swarm_plan_core::value::namespace::Namespace;
-use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::gaps::{GapKind, Gaps};
 use swarm_plan_lint::analysis::outcome::{DeployStatus, StatusFinding};
 use swarm_plan_lint::analysis::private_text::hide_in_plan;
 use swarm_plan_lint::analysis::swarm::{SwarmMember, SwarmModel};
@@ -21,10 +21,10 @@ use swarm_plan_lint::behavior::stand_ins::StandIns;
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::framework::duplicates::first_holders;
 use swarm_plan_lint::rules::framework::finding::FindingOrigin;
+use swarm_plan_project::deploy::gaps::nodes_without_size;
 use swarm_plan_project::deploy::judged_swarm::{
     JudgedStack, RejectedStack, SwarmDeploys, missing_object,
 };
-use swarm_plan_project::deploy::not_checked::nodes_without_size;
 use swarm_plan_project::deploy::report::requirements::UnmatchedRequirement;
 use swarm_plan_project::deploy::{InputError, StackDeploy};
 
@@ -56,7 +56,7 @@ pub(crate) struct Accepted {
     /// The verdict from its findings and changes, before its tasks are placed.
     pub status: DeployStatus,
     status_findings: Vec<ReportedFinding>,
-    not_checked: NotChecked,
+    gaps: Gaps,
     /// What may be shown of its text in a real swarm.
     private_text: Option<Arc<PrivateText>>,
 }
@@ -123,9 +123,9 @@ impl PlannedSwarm {
             all_stand_ins.extend(stand_ins);
             connections.extend(connections::describe(prepared, sources, hidden, inputs, &names));
             // `true` says that there are nodes to place the tasks on, so the placement is not listed as unchecked.
-            let mut not_checked = inputs.not_checked(&prepared.stack, sources, true);
+            let mut gaps = inputs.gaps(&prepared.stack, sources, true);
             if let Some(cluster) = prepared.context.request.cluster {
-                not_checked.add(GapKind::NodeSizes, nodes_without_size(&prepared.stack, cluster));
+                gaps.add(GapKind::NodeSizes, nodes_without_size(&prepared.stack, cluster));
             }
             // Docker would refuse this deploy. Record the external objects that it lacks, so that the plan can say what
             // runs once they exist.
@@ -141,7 +141,7 @@ impl PlannedSwarm {
                 index,
                 status,
                 status_findings,
-                not_checked,
+                gaps,
                 private_text,
             });
         })?;
@@ -228,8 +228,8 @@ impl PlannedSwarm {
     }
 
     /// Returns the checks that could not be made for any of the stacks.
-    pub(crate) fn not_checked(&self) -> NotChecked {
-        self.accepted.iter().map(|it| &it.not_checked).collect()
+    pub(crate) fn gaps(&self) -> Gaps {
+        self.accepted.iter().map(|it| &it.gaps).collect()
     }
 
     /// Returns the unknown values of each service for which they decide how many tasks run, or where.

@@ -7,7 +7,7 @@ use swarm_plan_core::plan::failure_effect::FailureModel;
 use swarm_plan_core::plan::{OneShot, Plan, Service};
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::swarm::unknown::ServiceUnknowns;
-use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::gaps::{GapKind, Gaps};
 use swarm_plan_lint::analysis::outcome::{self, DeployStatus};
 use swarm_plan_lint::analysis::requests::InboundRoutes;
 use swarm_plan_lint::behavior::stand_ins::StandIns;
@@ -47,7 +47,7 @@ pub(crate) struct SwarmPlan<'a> {
     /// The path of the inventory, if it has keys that were not understood.
     pub half_read_inventory: Option<&'a str>,
     /// `None` if only the simulation is known.
-    pub not_checked: Option<&'a NotChecked>,
+    pub gaps: Option<&'a Gaps>,
     /// The unknown values that decide how many tasks of a service run, or where, by the service's full name.
     pub unknown_placement: &'a BTreeMap<String, ServiceUnknowns>,
     pub stand_ins: &'a StandIns,
@@ -103,7 +103,7 @@ impl<'a> SwarmPlan<'a> {
             is_certain: true,
             assumed_nodes: None,
             half_read_inventory: None,
-            not_checked: None,
+            gaps: None,
             unknown_placement: &NOTHING_UNKNOWN,
             stand_ins: StandIns::NONE,
             recovery_varies: false,
@@ -228,7 +228,7 @@ impl<'a> SwarmPlan<'a> {
 
     /// Whether something of this kind was not checked.
     pub(crate) fn has_gap(&self, kind: GapKind) -> bool {
-        self.not_checked.is_some_and(|it| it.iter().any(|(own, _)| own == kind))
+        self.gaps.is_some_and(|it| it.iter().any(|(own, _)| own == kind))
     }
 
     /// Returns the name of a service in a sentence. It needs the name of its stack only if there are several.

@@ -2,7 +2,7 @@
 
 use std::mem;
 
-use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::analysis::gaps::Gaps;
 use swarm_plan_lint::analysis::verdict::{Entry, Objection, Policy, ProblemAssessment, Verdict};
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_project::deploy::report::{RepositoryReport, StackReport};
@@ -26,7 +26,7 @@ pub(super) struct CheckResults {
     /// The verdict about a change; `None` if all findings count.
     pub novelty: Option<ChangeOmissions>,
     /// The gaps that belong to no stack, such as skipped files.
-    pub skipped: NotChecked,
+    pub skipped: Gaps,
     /// Whether an input could not be read or fixed. The error has already been printed.
     pub is_incomplete: bool,
     /// Whether `--diff` shows fixes that have not been written.

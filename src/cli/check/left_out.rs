@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use std::path::Path;
 
 use swarm_plan_core::source::{FileKind, Files};
-use swarm_plan_lint::analysis::not_checked::{Gap, GapKind, GapWeight, NotChecked};
+use swarm_plan_lint::analysis::gaps::{Gap, GapKind, GapWeight, Gaps};
 use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
 use swarm_plan_project::repository::discovery::{
     Completeness, Reason, SkippedFile, UNKNOWN_BASE, is_retired, resembles_stack, with_base,
@@ -35,9 +35,9 @@ pub(super) fn report(left_out: &[SkippedFile]) {
 }
 
 /// Returns the skipped files for the `Not checked` section, except those that the settings exclude.
-pub(in crate::cli) fn not_checked(left_out: &[SkippedFile]) -> NotChecked {
+pub(in crate::cli) fn gaps(left_out: &[SkippedFile]) -> Gaps {
     let skipped = left_out.iter().filter(|it| it.reason != Reason::Excluded);
-    let mut gaps = NotChecked::default();
+    let mut gaps = Gaps::default();
     gaps.add(GapKind::SkippedFiles, skipped.map(gap));
     gaps
 }

@@ -27,7 +27,7 @@ mod stack_selection;
 mod wrong_guess;
 
 pub(super) use arguments::Arguments;
-pub(super) use left_out::{is_worth_naming, no_stacks, not_checked as skipped_files};
+pub(super) use left_out::{gaps as skipped_files, is_worth_naming, no_stacks};
 
 use crate::cli::args::GlobalArgs;
 use crate::cli::check::findings::judge;

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::Arc;
 
-use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::analysis::gaps::Gaps;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::framework::rule::FailureScope;
@@ -153,10 +153,10 @@ pub(super) fn mark(
         if args.new_since.is_set()
             && let Some(gaps) = difference.old_gaps.get(&stack.index)
         {
-            stack.not_checked.subtract(gaps);
+            stack.gaps.subtract(gaps);
         }
         if let Some(facts) = difference.facts.get(&stack.index) {
-            add_lost_inputs(&mut stack.not_checked, &facts.deploy.lost, &stack.label);
+            add_lost_inputs(&mut stack.gaps, &facts.deploy.lost, &stack.label);
         }
     }
     reduce_bystanders(report, change);
@@ -198,7 +198,7 @@ fn reduce_bystanders(report: &mut RepositoryReport, change: &RepositoryChange) {
             return true;
         }
 
-        stack.not_checked = NotChecked::default();
+        stack.gaps = Gaps::default();
         stack.findings.retain(Finding::is_new);
         !stack.findings.is_empty()
     });

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
-use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::gaps::{GapKind, Gaps};
 use swarm_plan_lint::analysis::verdict::{FailureReason, Verdict};
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_project::deploy;
@@ -169,7 +169,7 @@ impl<'a> CheckPrinter<'a> {
     fn report<'r>(&'r self, findings: &'r CheckResults, verdict: &Verdict) -> CheckReport<'r> {
         let stacks = findings.stacks.iter().map(CheckedStack::reported).collect();
         let mut report = CheckReport::new(stacks, verdict.clone(), self.options());
-        report.not_checked = Some(self.gaps(findings));
+        report.gaps = Some(self.gaps(findings));
         report.scope = match &findings.novelty {
             Some(omissions) => CheckScope::Change(omissions),
             None if self.args.changed => CheckScope::ChangedStacks,
@@ -183,13 +183,13 @@ impl<'a> CheckPrinter<'a> {
     }
 
     /// Returns what the report lists as not checked.
-    fn gaps(&self, findings: &CheckResults) -> NotChecked {
+    fn gaps(&self, findings: &CheckResults) -> Gaps {
         if self.is_for_people() && self.global.quiet {
-            return NotChecked::default();
+            return Gaps::default();
         }
 
-        let of_stacks = findings.stacks.iter().map(|it| &it.report.not_checked);
-        let mut gaps: NotChecked = of_stacks.chain([&findings.skipped]).collect();
+        let of_stacks = findings.stacks.iter().map(|it| &it.report.gaps);
+        let mut gaps: Gaps = of_stacks.chain([&findings.skipped]).collect();
 
         // A hook would repeat these at every commit.
         let is_hook = self.is_for_people() && self.args.changed;

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashSet;
 use swarm_plan_core::source::Files;
-use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::analysis::gaps::Gaps;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_project::change::{ChangeProximity, RepositoryChange};
 use swarm_plan_project::deploy::report::{
@@ -46,7 +46,7 @@ pub(super) struct SelectedStacks {
     /// Whether the search met an unreadable path. The error has already been printed.
     pub failed: bool,
     /// The files and the scripts that the search skipped, and the inputs that the change loses.
-    pub skipped: NotChecked,
+    pub skipped: Gaps,
 }
 
 /// The state of the search for stacks.
@@ -56,7 +56,7 @@ struct StackSelection {
     /// The files that the search skipped, with paths relative to the current directory.
     left_out: Vec<SkippedFile>,
     /// The scripts and deploy commands that the search did not follow.
-    given_up: NotChecked,
+    given_up: Gaps,
     /// The stacks that were already added, to avoid checking one twice.
     added: FxHashSet<StackKey>,
 }
@@ -126,10 +126,10 @@ pub(super) fn select(args: &Arguments, global: &GlobalArgs) -> Result<SelectedSt
     {
         left_out.retain(|file| is_unchecked_edit(file, change, &stacks, args));
         // The change might affect what is beyond a limit.
-        skipped = skipped.cuts();
+        skipped = skipped.exceeded_limits();
         skipped.extend(&change.gaps);
     }
-    skipped.extend(&left_out::not_checked(&left_out));
+    skipped.extend(&left_out::gaps(&left_out));
     if global.verbose {
         left_out::report(&left_out);
     }

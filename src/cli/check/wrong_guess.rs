@@ -6,7 +6,7 @@
 use std::cmp::Reverse;
 use std::path::{Path, PathBuf};
 
-use swarm_plan_core::stack::unknown::Doubt;
+use swarm_plan_core::stack::unknown::UnknownDeployment;
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::Finding;
@@ -57,7 +57,7 @@ fn suspect<'s>(
     let source = &stack.correctable.as_ref().filter(|it| it.is_guessed())?.source;
     // A file that a script turns into the deployed one is certainly used.
     let is_processed = !source.unknown.steps.is_empty()
-        || matches!(source.unknown.doubt, Some(Doubt::GeneratedCopy(_)));
+        || matches!(source.unknown.deployment, Some(UnknownDeployment::GeneratedCopy(_)));
     let has_new_error = args.is_about_change()
         && stack.diagnostics.iter().any(|it| it.is_new() && it.severity == Severity::Error);
     if !source.has_other_stacks || is_processed || has_new_error {

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::value::namespace::Namespace;
-use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::gaps::{GapKind, Gaps};
 use swarm_plan_lint::analysis::vocabulary::VOCABULARY;
 use swarm_plan_lint::analysis::{DeployContext, PlanRequest, PreparationDepth, prepare};
 use swarm_plan_lint::behavior::services::known_replica_count;
@@ -379,7 +379,7 @@ struct NewSide<'a> {
     inputs: &'a DeployInputs,
     workspace: &'a Workspace,
     /// The values from outside Git that are taken to be the same on both sides.
-    assumed: &'a NotChecked,
+    assumed: &'a Gaps,
 }
 
 /// Returns the result for a stack whose files were removed. A finding of the whole change reports that.
@@ -559,7 +559,7 @@ fn report_shared_env_files(mut old: DeployInputs, new_files: &BTreeSet<PathBuf>)
 }
 
 fn of_swarm(swarm: Arc<RealSwarm>, saved_nodes: Option<Cluster>) -> Result<OldState, Error> {
-    if swarm.shown.unseen.services {
+    if swarm.shown.unreadable_lists.services {
         let name = &swarm.shown.name;
         return Err(Error::usage(format!("{name} does not contain the services of the swarm")));
     }

@@ -270,7 +270,9 @@ impl SwarmOverview {
         match detail {
             Detail::Overview => {
                 change.stacks.push(section);
-                change.notes.extend(self.running.unseen.networks.then(|| NO_NETWORKS.to_owned()));
+                change
+                    .notes
+                    .extend(self.running.unreadable_lists.networks.then(|| NO_NETWORKS.to_owned()));
             }
             Detail::Full if !section.rows.is_empty() => change.stacks.push(section),
             Detail::Full | Detail::Json => {}
@@ -337,7 +339,9 @@ pub(super) fn undeclared(pairs: &[StackPair]) -> UndeclaredObjects {
 /// Returns the running swarm, or `None` if its services cannot be read.
 fn running(pairs: &[StackPair]) -> Option<&DeployedState> {
     pairs.iter().find_map(|it| match &it.old {
-        OldSideSource::Live(_, swarm) if !swarm.shown.unseen.services => Some(&swarm.shown),
+        OldSideSource::Live(_, swarm) if !swarm.shown.unreadable_lists.services => {
+            Some(&swarm.shown)
+        }
         _ => None,
     })
 }

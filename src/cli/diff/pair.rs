@@ -4,7 +4,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use swarm_plan_core::cluster::snapshot::Snapshot;
-use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::analysis::gaps::Gaps;
 use swarm_plan_project::change::swarm_values::RealSwarm;
 use swarm_plan_project::change::{LooseFinding, StackImpact};
 use swarm_plan_project::deploy::{SharedFileSource, StackDeploy, Workspace};
@@ -21,19 +21,13 @@ pub(super) struct StackPair {
     /// Its new findings and lost inputs, if the old side is a revision.
     pub impact: Option<StackImpact>,
     /// The values from outside Git that are taken to be the same on both sides.
-    pub assumed: NotChecked,
+    pub assumed: Gaps,
 }
 
 impl StackPair {
     /// Returns a pair of which no report is known.
     pub(super) fn new(old: OldSideSource, new: Option<StackDeploy>) -> Self {
-        Self {
-            old,
-            new,
-            workspace: Workspace::disk(),
-            impact: None,
-            assumed: NotChecked::default(),
-        }
+        Self { old, new, workspace: Workspace::disk(), impact: None, assumed: Gaps::default() }
     }
 
     /// Whether the change edits something that the stack uses, or might have.
@@ -45,7 +39,7 @@ impl StackPair {
 /// The part of a change that belongs to none of today's stacks.
 #[derive(Default)]
 pub(super) struct UnattributedChange {
-    pub gaps: NotChecked,
+    pub gaps: Gaps,
     /// The changed files that look like stack files, but that no known command deploys.
     pub skipped: Vec<(StackPair, DeployLikelihood)>,
     pub findings: Vec<LooseFinding>,

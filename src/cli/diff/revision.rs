@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::value::shell;
-use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::gaps::{GapKind, Gaps};
 use swarm_plan_lint::behavior::stand_ins::shown_mark;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_project::change::{
@@ -63,7 +63,7 @@ pub(super) fn pairs(
 /// Pairs the changed files that look like stack files, but belong to no stack, with their versions in the revision `name`.
 fn skipped_pairs(
     change: &RepositoryChange,
-    gaps: &NotChecked,
+    gaps: &Gaps,
     name: &str,
     today: &Workspace,
 ) -> Vec<(StackPair, DeployLikelihood)> {
@@ -177,7 +177,7 @@ fn judge_and_pair(
 
         // Git has no earlier value for a variable that is set at deploy time. Record which are assumed to be the
         // same.
-        let mut assumed = NotChecked::default();
+        let mut assumed = Gaps::default();
         if let Some((stack, old_deploy)) = stack.as_ref().zip(old_deploy.as_ref()) {
             let names = stack.assumed_values(&new, old_deploy, &*files);
             assumed.add(GapKind::EarlierValues, names.iter().map(|it| shown_mark(it)));
@@ -217,7 +217,7 @@ fn gaps_of_change(
     pairs: &[StackPair],
     directory: &Path,
     projects: &mut OpenProjects,
-) -> Result<NotChecked, Error> {
+) -> Result<Gaps, Error> {
     let mut skipped = projects.left_out(directory)?;
     // "No changes" must not seem to cover the edit of a file that was taken for one of Compose.
     let touches_nothing = change.relations.iter().all(|it| *it < ChangeProximity::Touched);

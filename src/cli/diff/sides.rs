@@ -100,7 +100,7 @@ pub(super) fn sides(
     let mut sides = against_swarm(deploys, &others, &workspace, args, global)?;
     sides.secret_files = secret_files;
     if args.compares_whole_swarm() {
-        sides.rest.gaps = projects.given_up(&projects.current_dir.clone())?.cuts();
+        sides.rest.gaps = projects.given_up(&projects.current_dir.clone())?.exceeded_limits();
     }
     Ok(sides)
 }

@@ -111,7 +111,7 @@ fn keeps_facts(old: &StackDeploy, new: &StackDeploy) -> bool {
     normalized(&old.source.method) == normalized(&new.source.method)
         && old.source.node_signs.has_second_node == new.source.node_signs.has_second_node
         && old.source.deploy_time_variables.names.is_subset(&new.source.deploy_time_variables.names)
-        && old.source.unknown.doubt == new.source.unknown.doubt
+        && old.source.unknown.deployment == new.source.unknown.deployment
         && old.source.unknown.steps == new.source.unknown.steps
         && old.source.unknown.substitution_markers == new.source.unknown.substitution_markers
         && old.source.unknown.files == new.source.unknown.files

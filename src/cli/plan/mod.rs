@@ -15,7 +15,7 @@ pub(super) use named_nodes::check_policy;
 
 use std::sync::Arc;
 
-use swarm_plan_lint::analysis::not_checked::{GapWeight, NotChecked};
+use swarm_plan_lint::analysis::gaps::{GapWeight, Gaps};
 use swarm_plan_project::deploy::footprint::LoadedStack;
 use swarm_plan_project::deploy::inherited_ignores::InheritedIgnore;
 use swarm_plan_project::deploy::report::requirements;
@@ -71,7 +71,7 @@ pub(super) fn run(
     }
 
     let unread =
-        if args.selects_stacks() { NotChecked::default() } else { unread_stacks(&mut projects)? };
+        if args.selects_stacks() { Gaps::default() } else { unread_stacks(&mut projects)? };
     let simulations = prepared.iter().map(|it| SimulatedSwarm::new(it, &unread, args, global));
     let simulations = simulations.collect::<Result<Vec<_>, _>>()?;
     let verdict = print::report(&prepared, &simulations, args, global, terminal)?;
@@ -80,7 +80,7 @@ pub(super) fn run(
 
 /// Returns the stacks below the current directory that the plan lacks, because their files were skipped or not found,
 /// or because they are beyond a limit.
-fn unread_stacks(projects: &mut OpenProjects) -> Result<NotChecked, Error> {
+fn unread_stacks(projects: &mut OpenProjects) -> Result<Gaps, Error> {
     let here = projects.current_dir.clone();
     let mut skipped = projects.left_out(&here)?;
     skipped.retain(|it| it.weight == GapWeight::Stack);
@@ -90,7 +90,7 @@ fn unread_stacks(projects: &mut OpenProjects) -> Result<NotChecked, Error> {
     for (kind, gap) in given_up.stacks() {
         unread.add(kind, [gap.clone()]);
     }
-    unread.extend(&given_up.cuts());
+    unread.extend(&given_up.exceeded_limits());
     Ok(unread)
 }
 

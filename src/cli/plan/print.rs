@@ -57,7 +57,7 @@ pub(super) fn report(
     for (swarm, simulation) in swarms.iter().zip(simulations) {
         let mut plan = simulation.as_ref().map(|it| it.describe(asks_about_nodes));
         if is_brief && let Some(plan) = &mut plan {
-            plan.not_checked = None;
+            plan.gaps = None;
         }
 
         let steps = plan.as_ref().filter(|_| args.maintenance);

@@ -7,7 +7,7 @@ use std::path::Path;
 use swarm_plan_core::plan::failure_effect::FailureModel;
 use swarm_plan_core::plan::{self, Plan};
 use swarm_plan_core::swarm::unknown::ServiceUnknowns;
-use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::gaps::{GapKind, Gaps};
 use swarm_plan_lint::analysis::outcome::{self, DeployStatus, PlanBasis};
 use swarm_plan_lint::analysis::swarm::{PlanQuestion, ShownPlan};
 use swarm_plan_lint::analysis::verdict::{Entry, Policy, ProblemAssessment};
@@ -45,7 +45,7 @@ pub(super) struct SimulatedSwarm<'p> {
     network_users: Vec<(&'p str, &'p str)>,
     rejected: Vec<&'p str>,
     half_read_inventory: Option<String>,
-    not_checked: NotChecked,
+    gaps: Gaps,
     unknown_placement: BTreeMap<String, ServiceUnknowns>,
     status_findings: Vec<ReportedFinding>,
     findings_by_stack: Vec<(&'p str, &'p [ReportedFinding])>,
@@ -61,7 +61,7 @@ impl<'p> SimulatedSwarm<'p> {
     /// If an option is invalid, or the swarm is too large.
     pub(super) fn new(
         prepared: &'p PreparedSwarm,
-        unread_stacks: &NotChecked,
+        unread_stacks: &Gaps,
         args: &Arguments,
         global: &GlobalArgs,
     ) -> Result<Option<Self>, Error> {
@@ -89,10 +89,10 @@ impl<'p> SimulatedSwarm<'p> {
         let unknown_placement = planned.unknown_placement();
         // After the loss of a node, Swarm's random order can decide which service gets the remaining room.
         let recovery_varies = !plan.left_to_chance().is_empty();
-        let mut not_checked = planned.not_checked();
-        not_checked.extend(unread_stacks);
+        let mut gaps = planned.gaps();
+        gaps.extend(unread_stacks);
         let basis = PlanBasis {
-            lacks_node_sizes: not_checked.iter().any(|(kind, _)| kind == GapKind::NodeSizes),
+            lacks_node_sizes: gaps.iter().any(|(kind, _)| kind == GapKind::NodeSizes),
             stacks: planned.accepted.iter().map(|it| it.status).max().unwrap_or_default(),
             // The first four reasons leave open how many tasks run, or where.
             has_unknown: !unknown_placement.is_empty()
@@ -124,7 +124,7 @@ impl<'p> SimulatedSwarm<'p> {
             network_users: planned.network_users(),
             rejected: rejections.iter().map(|it| it.label.as_str()).collect(),
             half_read_inventory: source.half_read().map(path_for_display),
-            not_checked,
+            gaps,
             unknown_placement,
             status_findings,
             findings_by_stack: planned.findings_by_stack(),
@@ -163,7 +163,7 @@ impl<'p> SimulatedSwarm<'p> {
             is_certain: self.is_certain,
             assumed_nodes,
             half_read_inventory: self.half_read_inventory.as_deref(),
-            not_checked: Some(&self.not_checked),
+            gaps: Some(&self.gaps),
             unknown_placement: &self.unknown_placement,
             stand_ins: &planned.stand_ins,
             recovery_varies: self.recovery_varies,

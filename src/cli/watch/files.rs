@@ -97,7 +97,7 @@ impl DeclaredState {
         Some(StackFileMatch {
             differences: drift::differences(&diff),
             is_exact: diff.changes().all(is_exact),
-            sees_networks: !diff.running.unseen.networks,
+            sees_networks: !diff.running.unreadable_lists.networks,
         })
     }
 }

@@ -24,7 +24,7 @@ use crate::cli::live;
 use crate::cli::terminal::Terminal;
 use crate::cli::watch::show::ProgressPrinter;
 use crate::cli::watch::versions::ServicesSnapshot;
-use crate::output::{SwarmState, TaskLog, WatchEnd, WatchEvidence, WatchNote, has_log};
+use crate::output::{SwarmState, TaskLog, WatchDetails, WatchEnd, WatchNote, has_log};
 
 /// The time between two polls.
 const INTERVAL: Duration = Duration::from_millis(500);
@@ -356,13 +356,13 @@ impl<'a> ManagerSession<'a> {
     pub(super) fn logs(
         &mut self,
         end: &WatchEnd,
-        evidence: &WatchEvidence,
+        watched: &WatchDetails,
         secret_contents: &[String],
         count: usize,
     ) -> Vec<TaskLog> {
         let failed = end.unconverged().into_iter().filter_map(|progress| {
             let cause = progress.cause.as_ref().filter(|it| has_log(it))?;
-            let id = evidence.details.get(&progress.service)?.failed_task.as_deref()?;
+            let id = watched.details.get(&progress.service)?.failed_task.as_deref()?;
             let specs = self.specs.get(&progress.service)?;
             Some(FailedTask { id, name: &cause.task, service: &progress.service, specs })
         });

@@ -73,10 +73,10 @@ pub(super) fn run(
         notes.extend(verdict::verify(&mut end, &stacks, &after.names_except(&services), &deploy)?);
     }
 
-    verdict::add_evidence(&mut printer.evidence, &end, &stacks, &deploy, &mut manager);
-    notes.extend(verdict::remarks(&end, &scope, &manager, &printer.evidence));
+    verdict::add_details(&mut printer.watched, &end, &stacks, &deploy, &mut manager);
+    notes.extend(verdict::remarks(&end, &scope, &manager, &printer.watched));
     // The advice after a failure depends on what the command created or left alone.
-    printer.evidence.release = deploy.release(scope, &services, &before);
+    printer.watched.release = deploy.release(scope, &services, &before);
 
     printer.end(elapsed, &end, &notes, terminal)?;
     Ok(Outcome::clean_if(end.is_good()))

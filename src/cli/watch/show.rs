@@ -13,7 +13,7 @@ use crate::cli::error::Error;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::watch::deploy::WatchedDeploy;
 use crate::output::{
-    WatchEnd, WatchEvidence, WatchNote, WatchView, abbreviated, escape_control_chars,
+    WatchDetails, WatchEnd, WatchNote, WatchView, abbreviated, escape_control_chars,
 };
 
 pub(super) struct ProgressPrinter {
@@ -25,7 +25,7 @@ pub(super) struct ProgressPrinter {
     /// The last printed state and text of each service.
     last: BTreeMap<String, (Progress, String)>,
     /// The evidence, which is printed with the verdict.
-    pub(super) evidence: WatchEvidence,
+    pub(super) watched: WatchDetails,
 }
 
 impl ProgressPrinter {
@@ -38,9 +38,9 @@ impl ProgressPrinter {
         services: &[Service],
         expected: BTreeMap<String, u64>,
     ) -> Self {
-        let mut evidence =
-            WatchEvidence { swarm: deploy.engine.selection(), ..WatchEvidence::default() };
-        evidence.release.was_run = deploy.has_command();
+        let mut watched =
+            WatchDetails { swarm: deploy.engine.selection(), ..WatchDetails::default() };
+        watched.release.was_run = deploy.has_command();
 
         let format = deploy.args.format;
         let global = deploy.global;
@@ -55,7 +55,7 @@ impl ProgressPrinter {
             is_quiet: global.quiet,
             bars: is_interactive.then(|| (MultiProgress::new(), BTreeMap::new())),
             last: BTreeMap::new(),
-            evidence,
+            watched,
         }
     }
 
@@ -69,7 +69,7 @@ impl ProgressPrinter {
         terminal: &mut Terminal,
     ) -> Result<(), Error> {
         self.view.nodes.clone_from(nodes);
-        self.evidence.progress = reports.iter().map(|(progress, _)| progress.clone()).collect();
+        self.watched.progress = reports.iter().map(|(progress, _)| progress.clone()).collect();
 
         let millis = now.as_millis() as u64;
         let widths = reports.iter().map(|(progress, _)| progress.service.chars().count());
@@ -77,7 +77,7 @@ impl ProgressPrinter {
 
         for (progress, details) in reports {
             let service = &progress.service;
-            self.evidence.details.insert(service.clone(), details.clone());
+            self.watched.details.insert(service.clone(), details.clone());
             // A service that the deploy has left as it was needs no line.
             if self.is_idle(progress, details) {
                 continue;
@@ -138,7 +138,7 @@ impl ProgressPrinter {
         let has_line = self.last.contains_key(&progress.service)
             || self.bars.as_ref().is_some_and(|(_, bars)| bars.contains_key(&progress.service));
         self.format == ListFormat::Human
-            && self.evidence.release.was_run
+            && self.watched.release.was_run
             && details.earlier == PreviousSpecState::Same
             && matches!(progress.state, State::Watched | State::Converged)
             && !has_line
@@ -170,7 +170,7 @@ impl ProgressPrinter {
         let millis = elapsed.as_millis() as u64;
         match self.format {
             ListFormat::Json => {
-                self.view.end_event_with(millis, end, &self.evidence, notes, terminal.out())?;
+                self.view.end_event_with(millis, end, &self.watched, notes, terminal.out())?;
             }
             ListFormat::Human if self.is_quiet && end.is_good() && notes.is_empty() => {}
             ListFormat::Human => {
@@ -178,7 +178,7 @@ impl ProgressPrinter {
                 self.view.detailed_end(
                     millis,
                     end,
-                    &self.evidence,
+                    &self.watched,
                     notes,
                     width,
                     terminal.text(),

@@ -21,7 +21,7 @@ use crate::cli::watch::deploy::WatchedDeploy;
 use crate::cli::watch::files::{DeclaredState, StackFileMatch, secret_contents};
 use crate::cli::watch::follow::ManagerSession;
 use crate::cli::watch::scope::{WatchScope, owners};
-use crate::output::{NodeRefusal, WatchEnd, WatchEvidence, WatchNote, node_refusals};
+use crate::output::{NodeRefusal, WatchDetails, WatchEnd, WatchNote, node_refusals};
 
 /// A program that exits with 0 after more milliseconds than this may be a server.
 const LONG_LIFE: u64 = 10 * 60_000;
@@ -88,26 +88,26 @@ fn compare(
 }
 
 /// Adds the last state of the swarm, the logs of failed tasks, and why tasks are pending.
-pub(super) fn add_evidence(
-    evidence: &mut WatchEvidence,
+pub(super) fn add_details(
+    watched: &mut WatchDetails,
     end: &WatchEnd,
     stacks: &[StackDeploy],
     deploy: &WatchedDeploy,
     manager: &mut ManagerSession,
 ) {
     let _phase = Phase::start("collecting the evidence");
-    evidence.state = manager.last_state(!end.unconverged().is_empty());
+    watched.state = manager.last_state(!end.unconverged().is_empty());
 
     if !end.is_good()
         && let Some(count) = deploy.args.logs
     {
         let secrets: Vec<String> = stacks.iter().flat_map(secret_contents).collect();
-        evidence.logs = manager.logs(end, evidence, &secrets, count.into());
+        watched.logs = manager.logs(end, watched, &secrets, count.into());
     }
 
-    evidence.refusals = refusals(end, &deploy.engine);
-    evidence.file_options = deploy.file_options();
-    evidence.shared_paths = StackDeploy::read_shared_paths(stacks);
+    watched.refusals = refusals(end, &deploy.engine);
+    watched.file_options = deploy.file_options();
+    watched.shared_paths = StackDeploy::read_shared_paths(stacks);
 }
 
 /// Returns why each node refuses the pending tasks, by service. A swarm that cannot be read gives no
@@ -131,23 +131,23 @@ fn read_cluster(engine: &EngineArgs) -> Option<Cluster> {
 /// Returns the notes that `watch` adds to its verdict, such as a task that has moved away from its local volume, or a
 /// node that went down.
 ///
-/// `end` says how the watch ended, and `evidence` has the swarm's state then. `scope` tells the services that the
+/// `end` says how the watch ended, and `watched` has the swarm's state then. `scope` tells the services that the
 /// command deploys from those that it does not (`foreign`), and from those that it may (`unattributed`).
 pub(super) fn remarks(
     end: &WatchEnd,
     scope: &WatchScope,
     manager: &ManagerSession,
-    evidence: &WatchEvidence,
+    watched: &WatchDetails,
 ) -> Vec<WatchNote> {
     let mut notes = Vec::new();
     if end.is_good() {
         // A task that starts with an empty volume can converge, so the success alone would hide that its data stayed
         // behind.
-        notes.extend(manager.moves(&evidence.state));
+        notes.extend(manager.moves(&watched.state));
     }
 
     // A task that exits with 0 counts as done. After a long life, though, it may be a server that has stopped.
-    for (name, details) in &evidence.details {
+    for (name, details) in &watched.details {
         if let Some(life) = details.completed_after
             && life > LONG_LIFE
         {
@@ -156,17 +156,17 @@ pub(super) fn remarks(
     }
 
     // Swarm may stop trying to place a task that was pending when its service was deployed again.
-    for (name, details) in evidence.details.iter().filter(|(_, it)| it.may_be_forgotten) {
-        let workload = Workload::of_spec(&details.spec, &evidence.shared_paths);
+    for (name, details) in watched.details.iter().filter(|(_, it)| it.may_be_forgotten) {
+        let workload = Workload::of_spec(&details.spec, &watched.shared_paths);
         let restart = SuggestedAction::Restart(workload).sentence_with_caveats(format!(
             "run `{}`",
-            SuggestedCommand::restart_service(&evidence.swarm, name)
+            SuggestedCommand::restart_service(&watched.swarm, name)
         ));
         notes.push(WatchNote::Forgotten { service: name.clone(), restart });
     }
 
-    notes.extend(paused_nodes(evidence));
-    notes.extend(dead_nodes(end, evidence));
+    notes.extend(paused_nodes(watched));
+    notes.extend(dead_nodes(end, watched));
     if !manager.lost_managers().is_empty() {
         notes.push(WatchNote::LostManagers(manager.lost_managers().to_vec()));
     }
@@ -180,15 +180,15 @@ pub(super) fn remarks(
 }
 
 /// Returns a note for each paused node that keeps an old task, which Swarm's update status does not show.
-fn paused_nodes(evidence: &WatchEvidence) -> Vec<WatchNote> {
+fn paused_nodes(watched: &WatchDetails) -> Vec<WatchNote> {
     let mut services_by_node: BTreeMap<String, Vec<String>> = BTreeMap::new();
-    for (service, details) in &evidence.details {
+    for (service, details) in &watched.details {
         for node in &details.skipped_nodes {
             services_by_node.entry(node.clone()).or_default().push(service.clone());
         }
     }
 
-    let activate = SuggestedCommand::docker(&evidence.swarm, "node update --availability active");
+    let activate = SuggestedCommand::docker(&watched.swarm, "node update --availability active");
     let note =
         |(node, services)| WatchNote::PausedNode { node, services, activate: activate.clone() };
     services_by_node.into_iter().map(note).collect()
@@ -198,8 +198,8 @@ fn paused_nodes(evidence: &WatchEvidence) -> Vec<WatchNote> {
 ///
 /// Such a node is down, and has an orphaned task of that service, or of one that it calls and that is down too. For
 /// example, `web` keeps crashing because the node of `db` has died.
-fn dead_nodes(end: &WatchEnd, evidence: &WatchEvidence) -> Vec<WatchNote> {
-    let services = &evidence.state.running.services;
+fn dead_nodes(end: &WatchEnd, watched: &WatchDetails) -> Vec<WatchNote> {
+    let services = &watched.state.running.services;
     let unconverged: Vec<_> =
         end.unconverged().iter().filter_map(|it| services.get(&it.service)).collect();
     let is_involved = |service: &RunningService| {
@@ -211,12 +211,11 @@ fn dead_nodes(end: &WatchEnd, evidence: &WatchEvidence) -> Vec<WatchNote> {
     // The reasons for a pending task already name the nodes that are down.
     let involved: Vec<_> = services
         .values()
-        .filter(|it| !evidence.refusals.contains_key(&it.spec.name) && is_involved(it))
+        .filter(|it| !watched.refusals.contains_key(&it.spec.name) && is_involved(it))
         .collect();
 
     let mut notes = Vec::new();
-    for node in evidence.state.cluster.nodes.iter().filter(|it| it.state.value == NodeStatus::Down)
-    {
+    for node in watched.state.cluster.nodes.iter().filter(|it| it.state.value == NodeStatus::Down) {
         let affected = involved.iter().filter(|service| {
             let mut tasks = service.tasks.iter().flat_map(|it| &it.all);
             tasks.any(|it| it.node == node.id.value && it.state == TaskState::Orphaned)

@@ -48,7 +48,7 @@ pub use product::{
 };
 pub use product::{has_role, program_for_image};
 pub use settings::config_location;
-pub use settings::{Unread, unread, wants_executable, writes_settings};
+pub use settings::{ConfigRemedy, unread, wants_executable, writes_settings};
 pub use traefik::{labels as traefik_labels, options as traefik_options};
 pub use unauthenticated::page_port;
 pub use unauthenticated::{is_open, is_open_page};

@@ -9,7 +9,7 @@ fn places(image: &str) -> &'static [Config] {
 
 /// The change that makes an image read a config file that it currently ignores.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unread {
+pub enum ConfigRemedy {
     /// The file must be mounted at this path.
     Path(&'static str),
     /// The command has to name the file.
@@ -20,20 +20,20 @@ pub enum Unread {
 
 /// Returns why an image ignores the config file at `path`, or `None` if it reads it or this is
 /// unknown. The caller must check whether the command names the file.
-pub fn unread(image: &str, path: &str) -> Option<Unread> {
+pub fn unread(image: &str, path: &str) -> Option<ConfigRemedy> {
     let (folder, name) = path.rsplit_once('/')?;
     let places = places(image).iter().filter(|it| !it.executable);
     if let Some(it) = places.clone().find(|it| it.path == folder && !it.suffixes.is_empty()) {
         let is_read = it.suffixes.iter().any(|it| name.ends_with(it));
-        return (!is_read).then(|| Unread::End(&it.suffixes[0]));
+        return (!is_read).then(|| ConfigRemedy::End(&it.suffixes[0]));
     }
 
     let file = places
         .into_iter()
         .find(|config| config.names.iter().any(|known_name| known_name == name))?;
     match file.path.as_str() {
-        "" => Some(Unread::Command),
-        usual => (usual != path).then_some(Unread::Path(usual)),
+        "" => Some(ConfigRemedy::Command),
+        usual => (usual != path).then_some(ConfigRemedy::Path(usual)),
     }
 }
 
@@ -60,17 +60,20 @@ pub fn writes_settings(image: &str, word: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{Unread, unread, wants_executable};
+    use super::{ConfigRemedy, unread, wants_executable};
 
     #[test]
     fn files_are_read_where_the_image_looks() {
         let prometheus = "prom/prometheus:v3.5.0";
         let usual = "/etc/prometheus/prometheus.yml";
         assert_eq!(unread(prometheus, usual), None);
-        assert_eq!(unread(prometheus, "/etc/prometheus.yml"), Some(Unread::Path(usual)));
+        assert_eq!(unread(prometheus, "/etc/prometheus.yml"), Some(ConfigRemedy::Path(usual)));
         assert_eq!(unread(prometheus, "/etc/prometheus/rules.yml"), None);
-        assert_eq!(unread("redis:8", "/redis.conf"), Some(Unread::Command));
-        assert_eq!(unread("mariadb:11", "/etc/mysql/conf.d/a.conf"), Some(Unread::End(".cnf")));
+        assert_eq!(unread("redis:8", "/redis.conf"), Some(ConfigRemedy::Command));
+        assert_eq!(
+            unread("mariadb:11", "/etc/mysql/conf.d/a.conf"),
+            Some(ConfigRemedy::End(".cnf"))
+        );
         assert_eq!(unread("mariadb:11", "/etc/mysql/conf.d/a.cnf"), None);
         assert_eq!(unread("example/redis:8", "/redis.conf"), None);
     }

@@ -13,12 +13,12 @@ pub struct Capacity {
     /// The number of additional replicas that fit, or `None` if there is no limit.
     pub more: Option<u64>,
     /// Each limit with the number of nodes that reach it first, sorted by descending count.
-    pub limits: Vec<(Limit, usize)>,
+    pub limits: Vec<(Bottleneck, usize)>,
 }
 
 /// A resource or setting that limits the number of replicas.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Limit {
+pub enum Bottleneck {
     Cpus,
     Memory,
     /// A generic resource, such as `GPU`.
@@ -64,7 +64,7 @@ fn capacity(
         let Some(free) = network.free() else { continue };
         if capacity.more.is_none_or(|more| free < more) {
             capacity.more = Some(free);
-            capacity.limits = vec![(Limit::Addresses(network.name.clone()), 0)];
+            capacity.limits = vec![(Bottleneck::Addresses(network.name.clone()), 0)];
         }
     }
 
@@ -80,7 +80,7 @@ fn capacity(
 fn capacity_of_nodes(index: usize, scheduled: &Scheduled, schedule: &Schedule) -> Capacity {
     // `None` as soon as one node has no limit.
     let mut more: Option<u64> = Some(0);
-    let mut limits: Vec<(Limit, usize)> = Vec::new();
+    let mut limits: Vec<(Bottleneck, usize)> = Vec::new();
 
     for candidate in schedule.candidates(scheduled) {
         let node = &schedule.state.nodes[candidate.node as usize];
@@ -101,7 +101,7 @@ fn capacity_of_nodes(index: usize, scheduled: &Scheduled, schedule: &Schedule) -
     if more.is_none() {
         limits.clear();
     } else if limits.is_empty() {
-        limits.push((Limit::NoNode, schedule.state.nodes.len()));
+        limits.push((Bottleneck::NoNode, schedule.state.nodes.len()));
     }
 
     Capacity { service: index, more, limits }
@@ -109,12 +109,12 @@ fn capacity_of_nodes(index: usize, scheduled: &Scheduled, schedule: &Schedule) -
 
 /// Like [`tightest_limit`], but also considers cluster volumes, for which the scheduler only tells
 /// whether one more task fits.
-fn room_on_node(demand: &Demand, node: &NodeState, candidate: Room) -> Option<(u64, Limit)> {
+fn room_on_node(demand: &Demand, node: &NodeState, candidate: Room) -> Option<(u64, Bottleneck)> {
     match tightest_limit(demand, node, candidate.own_tasks.into()) {
         Some((room, limit)) if candidate.is_free => Some((room, limit)),
         Some((_, limit)) => Some((0, limit)),
-        None if !candidate.is_free => Some((0, Limit::Volume)),
-        None if !demand.volumes.is_empty() => Some((1, Limit::Volume)),
+        None if !candidate.is_free => Some((0, Bottleneck::Volume)),
+        None if !demand.volumes.is_empty() => Some((1, Bottleneck::Volume)),
         None => None,
     }
 }
@@ -124,9 +124,9 @@ fn room_on_node(demand: &Demand, node: &NodeState, candidate: Room) -> Option<(u
 ///
 /// For example, a task reserves 1 CPU and 2 GiB, and 4 CPUs and 5 GiB are free. Two more fit, limited by
 /// memory.
-fn tightest_limit(demand: &Demand, node: &NodeState, own_tasks: u64) -> Option<(u64, Limit)> {
-    let mut tightest: Option<(u64, Limit)> = None;
-    let mut keep_if_tighter = |room: u64, limit: Limit| {
+fn tightest_limit(demand: &Demand, node: &NodeState, own_tasks: u64) -> Option<(u64, Bottleneck)> {
+    let mut tightest: Option<(u64, Bottleneck)> = None;
+    let mut keep_if_tighter = |room: u64, limit: Bottleneck| {
         let candidate = (room, limit);
         if tightest.as_ref().is_none_or(|tightest| candidate < *tightest) {
             tightest = Some(candidate);
@@ -137,12 +137,12 @@ fn tightest_limit(demand: &Demand, node: &NodeState, own_tasks: u64) -> Option<(
     if demand.nano_cpus > 0
         && let Some(free) = node.nano_cpus
     {
-        keep_if_tighter(room(demand.nano_cpus, free), Limit::Cpus);
+        keep_if_tighter(room(demand.nano_cpus, free), Bottleneck::Cpus);
     }
     if demand.memory_bytes > 0
         && let Some(free) = node.memory_bytes
     {
-        keep_if_tighter(room(demand.memory_bytes, free), Limit::Memory);
+        keep_if_tighter(room(demand.memory_bytes, free), Bottleneck::Memory);
     }
     for resource in &demand.generic {
         let pool = node.generic.iter().find(|pool| pool.kind == resource.kind);
@@ -150,16 +150,16 @@ fn tightest_limit(demand: &Demand, node: &NodeState, own_tasks: u64) -> Option<(
         // A request by name has no count, and no node satisfies it. The huge count leaves room for no task.
         let wanted = resource.count.unwrap_or(i64::MAX);
         if wanted > 0 {
-            keep_if_tighter(room(wanted, free), Limit::Generic(resource.kind.to_owned()));
+            keep_if_tighter(room(wanted, free), Bottleneck::Generic(resource.kind.to_owned()));
         }
     }
 
     if demand.max_replicas > 0 {
-        keep_if_tighter(demand.max_replicas.saturating_sub(own_tasks), Limit::MaxReplicas);
+        keep_if_tighter(demand.max_replicas.saturating_sub(own_tasks), Bottleneck::MaxReplicas);
     }
     for port in &demand.host_ports {
         // A free host port serves exactly one task.
-        keep_if_tighter(u64::from(!node.ports.contains(port)), Limit::HostPort(port.port));
+        keep_if_tighter(u64::from(!node.ports.contains(port)), Bottleneck::HostPort(port.port));
     }
 
     tightest

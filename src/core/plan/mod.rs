@@ -79,7 +79,7 @@ pub use assume::assume;
 pub use assume::hash_assumed_values;
 pub use assumptions::{Assumptions, WITHDRAWAL, usual};
 pub use budget::too_many_tasks;
-pub use capacity::{Capacity, Limit};
+pub use capacity::{Bottleneck, Capacity};
 pub use crash::Crash;
 pub use deploy::refusal;
 pub use deploy::replaces_all_tasks;

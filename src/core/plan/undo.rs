@@ -256,10 +256,11 @@ fn has_same_tasks(one: &ServiceSpec, other: &ServiceSpec) -> bool {
 fn missing_object(spec: &ServiceSpec, swarm: &DeployedState) -> Option<Object> {
     let container = &spec.task_template.container_spec;
     let has_secret =
-        |id: &str| swarm.unseen.secrets || swarm.secrets.values().any(|it| it.id == id);
+        |id: &str| swarm.unreadable_lists.secrets || swarm.secrets.values().any(|it| it.id == id);
     let has_config =
-        |id: &str| swarm.unseen.configs || swarm.configs.values().any(|it| it.id == id);
-    let has_network = |name: &str| swarm.unseen.networks || swarm.networks.contains_key(name);
+        |id: &str| swarm.unreadable_lists.configs || swarm.configs.values().any(|it| it.id == id);
+    let has_network =
+        |name: &str| swarm.unreadable_lists.networks || swarm.networks.contains_key(name);
 
     if !container.secrets.iter().all(|it| has_secret(&it.id)) {
         return Some(Object::Secret);

@@ -1,6 +1,6 @@
 //! Collects the leaks of one text. If two overlap, the one that was added first is kept.
 
-use crate::secret::leak::{Confidence, Leak, LeakKind, LeakSeverity};
+use crate::secret::leak::{Leak, LeakKind, LeakSeverity, SecretCertainty};
 use crate::secret::published::is_published_key;
 use crate::secret::stand_in::is_stand_in;
 use crate::secret::strength::is_sample;
@@ -16,7 +16,7 @@ pub(super) struct RawLeak {
     pub kind: LeakKind,
     pub name: Option<String>,
     pub gravity: LeakSeverity,
-    pub confidence: Confidence,
+    pub certainty: SecretCertainty,
 }
 
 /// Whether the surroundings suggest that a value under a credential's name is not a credential.
@@ -50,8 +50,8 @@ impl LeakCollector {
         let range = written.range(&found.range);
         let in_default = written.in_default(&found.range);
         // `is_doubtful` recognizes values such as the message in a script's `echo "password: not found"`.
-        let confidence =
-            if is_doubtful(written, &found) { Confidence::Low } else { found.confidence };
+        let certainty =
+            if is_doubtful(written, &found) { SecretCertainty::Low } else { found.certainty };
         let value = written.text.get(found.range.clone()).unwrap_or_default();
         // A published key is harmless. Reserving its range keeps other detectors from reporting it.
         if is_published_key(value) {
@@ -73,7 +73,7 @@ impl LeakCollector {
             kind: found.kind,
             name: found.name,
             gravity,
-            confidence,
+            certainty,
             in_default,
             length: value.chars().count(),
             range: range.clone(),

@@ -6,7 +6,7 @@ use std::ops::Range;
 use crate::secret::arguments;
 use crate::secret::collector::{LeakCollector, RawLeak};
 use crate::secret::dollar::is_stray;
-use crate::secret::leak::{Confidence, LeakKind, LeakSeverity};
+use crate::secret::leak::{LeakKind, LeakSeverity, SecretCertainty};
 use crate::secret::name::NameSensitivity;
 use crate::secret::programs::{self, WordMeaning};
 use crate::secret::shell::{UnquotedWord, commands};
@@ -142,14 +142,14 @@ pub(super) fn hit(
     level: NameSensitivity,
     gravity: LeakSeverity,
 ) -> LeakInItem {
-    let confidence = match level {
-        NameSensitivity::Password => Confidence::High,
-        NameSensitivity::Secret => Confidence::Medium,
-        _ => Confidence::Low,
+    let certainty = match level {
+        NameSensitivity::Password => SecretCertainty::High,
+        NameSensitivity::Secret => SecretCertainty::Medium,
+        _ => SecretCertainty::Low,
     };
 
     let range = word.range(part.start, part.end);
     let kind = LeakKind::ProgramOption;
     let name = (name != NO_OPTION).then(|| name.to_owned());
-    (word.item, RawLeak { range, kind, name, gravity, confidence })
+    (word.item, RawLeak { range, kind, name, gravity, certainty })
 }

@@ -3,7 +3,7 @@
 use crate::secret::collector::{LeakCollector, RawLeak};
 use crate::secret::header::is_user_and_password;
 use crate::secret::json;
-use crate::secret::leak::{Confidence, LeakKind, LeakSeverity};
+use crate::secret::leak::{LeakKind, LeakSeverity, SecretCertainty};
 use crate::secret::segments::segments;
 use crate::secret::written::InterpolatedText;
 use base64::Engine;
@@ -28,10 +28,10 @@ pub(super) fn find(
     let auth = segments(name).iter().any(|it| it == "auth" || it == "basicauth");
     if (auth && is_user_and_password(value)) || (value.len() >= 24 && holds_credentials(value)) {
         let gravity = LeakSeverity::Major;
-        let confidence = Confidence::High;
+        let certainty = SecretCertainty::High;
         let range = range.clone();
         let name = Some(name.to_owned());
-        found.add(written, RawLeak { range, kind: LeakKind::Named, name, gravity, confidence });
+        found.add(written, RawLeak { range, kind: LeakKind::Named, name, gravity, certainty });
     }
 }
 

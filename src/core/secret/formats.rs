@@ -2,7 +2,7 @@
 //! SQL, Redis ACLs and proxy configurations.
 
 use crate::secret::collector::{LeakCollector, RawLeak};
-use crate::secret::leak::{Confidence, LeakKind};
+use crate::secret::leak::{LeakKind, SecretCertainty};
 use crate::secret::strength::looks_random;
 use crate::secret::value::judge_password;
 use crate::secret::written::InterpolatedText;
@@ -32,9 +32,9 @@ pub(super) fn find(line: Range<usize>, written: &InterpolatedText, found: &mut L
         let range = line.start + place.start..line.start + place.end;
         if let Some(gravity) = judge_password(&written.text[range.clone()]) {
             let kind = LeakKind::Named;
-            let confidence = Confidence::Medium;
+            let certainty = SecretCertainty::Medium;
             let name = Some(format.to_owned());
-            found.add(written, RawLeak { range, kind, name, gravity, confidence });
+            found.add(written, RawLeak { range, kind, name, gravity, certainty });
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Credentials of `Authorization` headers.
 
 use crate::secret::collector::{LeakCollector, RawLeak};
-use crate::secret::leak::{Confidence, LeakKind, LeakSeverity};
+use crate::secret::leak::{LeakKind, LeakSeverity, SecretCertainty};
 use crate::secret::name::NameSensitivity;
 use crate::secret::url_key::is_generated_key;
 use crate::secret::value::classify_credential;
@@ -82,7 +82,7 @@ pub(super) fn find_in_list(
                 kind: LeakKind::Authorization,
                 name: Some(name.to_owned()),
                 gravity: LeakSeverity::Major,
-                confidence: Confidence::Medium,
+                certainty: SecretCertainty::Medium,
             };
             found.add(written, leak);
         }
@@ -127,11 +127,9 @@ pub(super) fn find_scheme(
         let start = range.end - rest.trim_start().len();
         let range = start..start + credential.len();
         let kind = LeakKind::Authorization;
-        let confidence = Confidence::High;
-        found.add(
-            written,
-            RawLeak { range, kind, name: Some(name.to_owned()), gravity, confidence },
-        );
+        let certainty = SecretCertainty::High;
+        found
+            .add(written, RawLeak { range, kind, name: Some(name.to_owned()), gravity, certainty });
     }
 }
 

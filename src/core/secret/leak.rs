@@ -11,7 +11,7 @@ pub struct Leak {
     /// The variable, label, option or key that the value belongs to.
     pub name: Option<String>,
     pub gravity: LeakSeverity,
-    pub confidence: Confidence,
+    pub certainty: SecretCertainty,
     /// Whether the value is the default of a variable, as in `${NAME:-value}`.
     pub in_default: bool,
     /// The length of the value, in characters.
@@ -56,13 +56,13 @@ pub enum LeakSeverity {
 
 /// How certain it is that the value is a credential.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Confidence {
+pub enum SecretCertainty {
     Low,
     Medium,
     High,
 }
 
-impl Confidence {
+impl SecretCertainty {
     /// Returns the next lower confidence, or `Low` if it is already the lowest.
     pub(super) fn lowered(self) -> Self {
         if self == Self::High { Self::Medium } else { Self::Low }

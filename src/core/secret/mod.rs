@@ -65,7 +65,7 @@ pub use caution::{in_commands, in_variable, shapes, suspects};
 pub use deployed::{in_deployed, in_deployed_words};
 pub use dollar::{HASH_PREFIXES, stray_variables};
 pub(crate) use encrypted::is_encrypted;
-pub use leak::{Confidence, Leak, LeakKind, LeakSeverity};
+pub use leak::{Leak, LeakKind, LeakSeverity, SecretCertainty};
 pub use name::may_name_password;
 pub(crate) use named::may_replace_path;
 pub(crate) use placeholder::is_instruction;

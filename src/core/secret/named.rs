@@ -5,7 +5,7 @@ use crate::secret::command;
 use crate::secret::encoded;
 use crate::secret::header;
 use crate::secret::json;
-use crate::secret::leak::{Confidence, LeakKind, LeakSeverity};
+use crate::secret::leak::{LeakKind, LeakSeverity, SecretCertainty};
 use crate::secret::name::{NameSensitivity, is_amount, is_file, name_sensitivity};
 use crate::secret::pairs;
 use crate::secret::placeholder::is_placeholder;
@@ -115,15 +115,15 @@ fn credential_at_level(
     found: &mut LeakCollector,
 ) {
     let value = &written.text[range.clone()];
-    let (gravity, confidence) = match level {
+    let (gravity, certainty) = match level {
         // A `_FILE` variable whose value looks random probably holds the secret instead of its
         // path.
         NameSensitivity::None if is_file(name) && looks_random(value) => {
-            (classify_credential(value, NameSensitivity::Evidence), Confidence::Low)
+            (classify_credential(value, NameSensitivity::Evidence), SecretCertainty::Low)
         }
         // So may a `DB_PASSWORD_FILE` whose value looks like neither a path nor the name of a secret.
         NameSensitivity::None if may_replace_path(name, value) => {
-            (classify_credential(value, NameSensitivity::Password), Confidence::Low)
+            (classify_credential(value, NameSensitivity::Password), SecretCertainty::Low)
         }
         NameSensitivity::None => return,
         _ if lists_numeric_ids(name, value) || is_public_id(name, value) => return,
@@ -132,17 +132,15 @@ fn credential_at_level(
         NameSensitivity::Secret if is_number(value.trim()) && is_amount(name) => return,
         // Under a password's name, only a number of up to 5 digits is taken for a quantity.
         NameSensitivity::Password if is_small_number(value.trim()) && is_amount(name) => return,
-        NameSensitivity::Evidence => (classify_credential(value, level), Confidence::Low),
-        NameSensitivity::Secret => (classify_credential(value, level), Confidence::Medium),
-        NameSensitivity::Password => (classify_credential(value, level), Confidence::High),
+        NameSensitivity::Evidence => (classify_credential(value, level), SecretCertainty::Low),
+        NameSensitivity::Secret => (classify_credential(value, level), SecretCertainty::Medium),
+        NameSensitivity::Password => (classify_credential(value, level), SecretCertainty::High),
     };
 
     if let Some(gravity) = gravity {
         let range = trimmed(&written.text, range);
-        found.add(
-            written,
-            RawLeak { range, kind, name: Some(name.to_owned()), gravity, confidence },
-        );
+        found
+            .add(written, RawLeak { range, kind, name: Some(name.to_owned()), gravity, certainty });
     }
 }
 
@@ -313,11 +311,9 @@ fn password(
             Some((_, scheme)) => (LeakKind::Hash { scheme }, LeakSeverity::Minor),
             None => (LeakKind::Named, gravity),
         };
-        let confidence = Confidence::Medium;
-        found.add(
-            written,
-            RawLeak { range, kind, name: Some(name.to_owned()), gravity, confidence },
-        );
+        let certainty = SecretCertainty::Medium;
+        found
+            .add(written, RawLeak { range, kind, name: Some(name.to_owned()), gravity, certainty });
     }
 }
 

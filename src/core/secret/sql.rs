@@ -1,7 +1,7 @@
 //! Passwords in SQL statements that create or change a user.
 
 use crate::secret::collector::{LeakCollector, RawLeak};
-use crate::secret::leak::{Confidence, LeakKind};
+use crate::secret::leak::{LeakKind, SecretCertainty};
 use crate::secret::reference::has_shell_variable;
 use crate::secret::value::judge_password;
 use crate::secret::written::InterpolatedText;
@@ -41,7 +41,7 @@ pub(super) fn find(written: &InterpolatedText, found: &mut LeakCollector) {
                 kind: LeakKind::ProgramOption,
                 name: Some(keyword.to_owned()),
                 gravity,
-                confidence: Confidence::High,
+                certainty: SecretCertainty::High,
             };
             found.add(written, leak);
         }

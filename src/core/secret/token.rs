@@ -3,7 +3,7 @@
 
 use crate::secret::checksum;
 use crate::secret::collector::{LeakCollector, RawLeak};
-use crate::secret::leak::{Confidence, LeakKind, LeakSeverity};
+use crate::secret::leak::{LeakKind, LeakSeverity, SecretCertainty};
 use crate::secret::prefilter::Prefilter;
 use crate::secret::strength::entropy;
 use crate::secret::written::{InterpolatedText, UNKNOWN};
@@ -37,7 +37,7 @@ pub(super) struct TokenFormat {
     pub kind: &'static str,
     /// `None` for tokens that are meant to be public.
     gravity: Option<LeakSeverity>,
-    confidence: Confidence,
+    certainty: SecretCertainty,
     checksum: &'static str,
     /// The minimum length of a token, in bytes.
     least: usize,
@@ -69,10 +69,10 @@ impl TokenFormat {
                 "warning" => Some(LeakSeverity::Minor),
                 _ => None,
             },
-            confidence: match next()? {
-                "high" => Confidence::High,
-                "medium" => Confidence::Medium,
-                _ => Confidence::Low,
+            certainty: match next()? {
+                "high" => SecretCertainty::High,
+                "medium" => SecretCertainty::Medium,
+                _ => SecretCertainty::Low,
             },
             checksum: next()?,
             least: next()?.parse().ok()?,
@@ -311,10 +311,10 @@ fn report(
         return;
     }
 
-    let confidence = match checksum::agrees(shape.checksum, token) {
+    let certainty = match checksum::agrees(shape.checksum, token) {
         // Providers change their formats, so a wrong checksum only lowers the confidence.
-        Some(false) => shape.confidence.lowered(),
-        _ => shape.confidence,
+        Some(false) => shape.certainty.lowered(),
+        _ => shape.certainty,
     };
 
     let provider = shape.provider;
@@ -335,7 +335,7 @@ fn report(
         _ => LeakKind::Token { provider, kind },
     };
     let name = name.map(ToOwned::to_owned);
-    found.add(written, RawLeak { range, kind, name, gravity, confidence });
+    found.add(written, RawLeak { range, kind, name, gravity, certainty });
 }
 
 /// Returns the range and gravity of the private key with the given PEM header, or `None` if the

@@ -2,7 +2,7 @@
 //! `?token=…`.
 
 use crate::secret::collector::{LeakCollector, RawLeak};
-use crate::secret::leak::{Confidence, LeakKind, LeakSeverity};
+use crate::secret::leak::{LeakKind, LeakSeverity, SecretCertainty};
 use crate::secret::lines::is_comment;
 use crate::secret::name::{NameSensitivity, name_sensitivity};
 use crate::secret::named::credential;
@@ -219,8 +219,8 @@ fn report(range: Range<usize>, written: &InterpolatedText, found: &mut LeakColle
         // Documentation writes `scheme://username:password@host`.
         let is_template =
             gravity < LeakSeverity::Major && line.to_ascii_lowercase().ends_with("/username:");
-        let confidence = if is_template { Confidence::Low } else { Confidence::High };
-        found.add(written, RawLeak { range, kind, name: None, gravity, confidence });
+        let certainty = if is_template { SecretCertainty::Low } else { SecretCertainty::High };
+        found.add(written, RawLeak { range, kind, name: None, gravity, certainty });
     }
 }
 

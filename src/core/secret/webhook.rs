@@ -3,7 +3,7 @@
 use memchr::memmem;
 
 use crate::secret::collector::{LeakCollector, RawLeak};
-use crate::secret::leak::{Confidence, LeakKind, LeakSeverity};
+use crate::secret::leak::{LeakKind, LeakSeverity, SecretCertainty};
 use crate::secret::url_key::is_generated_key;
 use crate::secret::userinfo::{is_delimiter, rest_of_url};
 use crate::secret::written::InterpolatedText;
@@ -28,7 +28,7 @@ pub(super) fn find(name: Option<&str>, written: &InterpolatedText, found: &mut L
                     kind: LeakKind::Token { provider: "webhook", kind: "webhook key" },
                     name: name.map(str::to_owned),
                     gravity: LeakSeverity::Major,
-                    confidence: Confidence::Medium,
+                    certainty: SecretCertainty::Medium,
                 };
                 found.add(written, leak);
             }

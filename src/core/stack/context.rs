@@ -6,7 +6,7 @@ use std::sync::{Arc, OnceLock};
 use indexmap::IndexSet;
 
 use crate::image::build::Builds;
-use crate::limit::Cuts;
+use crate::limit::ExceededLimits;
 use crate::private::PrivateText;
 use crate::shell::deploy::CommandRefusal;
 use crate::source::Span;
@@ -50,7 +50,7 @@ pub struct StackContext {
     /// The other stacks of the swarm. If it is not set, it follows from `Stack::neighbors`.
     pub neighborhood: OnceLock<Neighborhood>,
     /// The limits that the analysis of the stack has exceeded so far.
-    pub cuts: Cuts,
+    pub exceeded_limits: ExceededLimits,
     /// The proxies of the stack with their files, and its routing table.
     pub routing: DerivedCache,
     /// The variables that helps offer in place of the exposed secrets.

@@ -28,12 +28,12 @@ pub struct TemplateValue {
     /// The Jinja statements that decide whether the variable is set.
     pub conditions: Vec<String>,
     /// The step, if it is not known to process this file. The value is then checked as it is written.
-    pub unresolved_step: Option<UnresolvedStep>,
+    pub unknown_fill_step: Option<UnknownFillStep>,
 }
 
 /// A step that fills in a file whose path is not known.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct UnresolvedStep {
+pub struct UnknownFillStep {
     /// Such as `sed`.
     pub program: &'static str,
     /// The path from the root of the repository.
@@ -52,11 +52,11 @@ impl EnvPlaceholders {
     }
 
     /// Returns the step for each value that is only guessed to be filled in.
-    pub fn unresolved_steps(&self) -> impl Iterator<Item = &UnresolvedStep> {
+    pub fn unresolved_steps(&self) -> impl Iterator<Item = &UnknownFillStep> {
         self.0
             .values()
             .flat_map(|it| it.values.values())
-            .filter_map(|it| it.unresolved_step.as_ref())
+            .filter_map(|it| it.unknown_fill_step.as_ref())
     }
 
     /// Keeps only the values that are known to be filled in.
@@ -89,7 +89,7 @@ impl EnvTemplate {
 impl TemplateValue {
     /// Whether a step is known to fill it in.
     pub fn is_filled(&self) -> bool {
-        self.unresolved_step.is_none()
+        self.unknown_fill_step.is_none()
     }
 
     /// Returns the names of its unknown parts.

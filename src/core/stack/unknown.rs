@@ -41,7 +41,7 @@ pub struct UnknownDeployInputs {
     /// The programs that get the files before Docker does, and may change them in any way.
     pub steps: Vec<String>,
     /// Why Docker might get other input than these files, although no such program is known.
-    pub doubt: Option<Doubt>,
+    pub deployment: Option<UnknownDeployment>,
     /// Strings in the stack files that a script replaces before the deploy, such as `__TAG__`.
     pub substitution_markers: Vec<String>,
     /// Whether a program such as `envsubst` or Compose replaces the variables before Docker parses the files.
@@ -97,7 +97,7 @@ impl UnknownDeployInputs {
     /// Withdraws those guesses. Variables, placeholders and the files that only the deploy has stay unknown.
     pub fn withdraw_guessed_repairs(&mut self) {
         self.steps.clear();
-        self.doubt = None;
+        self.deployment = None;
         self.candidates = None;
         self.partial.take_if(|it| it.is_guess());
         // These are the YAML aliases whose anchors another file was assumed to supply.
@@ -106,13 +106,13 @@ impl UnknownDeployInputs {
 
     /// Whether the deploy might work although Docker refuses these files as they are.
     pub fn may_be_repaired(&self) -> bool {
-        !self.steps.is_empty() || self.doubt.is_some()
+        !self.steps.is_empty() || self.deployment.is_some()
     }
 }
 
 /// A reason why the files of a stack might not be what Docker gets.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Doubt {
+pub enum UnknownDeployment {
     /// No command names the files together.
     GuessedMerge,
     /// The file at this path deploys in a way that could not be followed.
@@ -121,7 +121,7 @@ pub enum Doubt {
     GeneratedCopy(String),
 }
 
-impl Doubt {
+impl UnknownDeployment {
     /// Returns the path of the script or program that could not be followed.
     pub fn script(&self) -> Option<&str> {
         match self {
@@ -197,7 +197,7 @@ impl UnknownValues {
 /// network that it doesn't declare may be declared in the other file. Findings that the unseen part could
 /// resolve are therefore lowered or hidden, and those that are lowered quote [`Self::reason`] in a note.
 ///
-/// A [`Doubt`] is weaker: it doesn't show that any part is missing.
+/// A [`UnknownDeployment`] is weaker: it doesn't show that any part is missing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PartialStack {
     /// The deploy also reads this file, which is downloaded, generated or absent.

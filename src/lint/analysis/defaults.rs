@@ -10,7 +10,7 @@ use std::mem::discriminant;
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::Problem;
 
-use crate::analysis::certainty::Uncertainty;
+use crate::analysis::stack_assumptions::StackAssumptions;
 use crate::analysis::{
     DeployContext, JudgmentScope, PreparationDepth, PreparedDeploy, Request, judge, prepare,
 };
@@ -21,12 +21,13 @@ use crate::rules::framework::finding::{Finding, Stated};
 /// Returns the spans of the `refusals` that involve a default, but that no other value would avoid.
 pub(super) fn unavoidable_refusals(
     refusals: &[&Problem],
-    uncertainty: &Uncertainty,
+    stack_assumptions: &StackAssumptions,
     sources: &Sources,
     context: &DeployContext,
 ) -> BTreeSet<Span> {
-    let doubted: Vec<_> = refusals.iter().filter(|it| uncertainty.rests_on_default(it)).collect();
-    let variables = uncertainty.variables_at(doubted.iter().map(|it| it.span));
+    let doubted: Vec<_> =
+        refusals.iter().filter(|it| stack_assumptions.rests_on_default(it)).collect();
+    let variables = stack_assumptions.variables_at(doubted.iter().map(|it| it.span));
 
     let context = DeployContext { depth: PreparationDepth::Specs, ..*context };
     with_unknown_variables(&variables, sources, &context, |prepared, _| {
@@ -46,7 +47,7 @@ pub(super) fn unavoidable_refusals(
 /// still certain then keeps its severity.
 pub(super) fn confirm_errors(
     findings: &mut [Finding<Stated>],
-    uncertainty: &Uncertainty,
+    stack_assumptions: &StackAssumptions,
     sources: &Sources,
     context: &DeployContext,
 ) {
@@ -59,7 +60,7 @@ pub(super) fn confirm_errors(
         return;
     }
 
-    let variables = uncertainty.variables_at(doubted_errors.iter().map(|it| it.span));
+    let variables = stack_assumptions.variables_at(doubted_errors.iter().map(|it| it.span));
     let mut levels = context.request.levels.clone();
     levels.run_only(doubted_errors.iter().map(|it| it.rule).collect());
     let context =

@@ -8,7 +8,6 @@ use swarm_plan_core::plan::{Assumptions, Plan};
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::Stack;
 
-use crate::analysis::certainty::Uncertainty;
 use crate::analysis::defaults::confirm_errors;
 use crate::analysis::filters::{
     explain_invisible, explain_merges, fold_covered, limit_syntax_errors,
@@ -17,6 +16,7 @@ use crate::analysis::identify::identify;
 use crate::analysis::indentation::{explain_indentation, reports_symptoms};
 use crate::analysis::outcome::{DeployAnalysis, DeployFindings};
 use crate::analysis::settings::Levels;
+use crate::analysis::stack_assumptions::StackAssumptions;
 use crate::analysis::suppressions::{
     self, SuppressedFindings, classify_unused, directives, take_refused,
 };
@@ -265,7 +265,7 @@ impl<'a> Trial<'a, '_> {
         let Request { levels, environment, stack_name, .. } = prepared.context.request;
         let stack = &prepared.stack;
         let unparsed = UnparsedLines::new(stack, sources);
-        let uncertainty = Uncertainty::new(stack, sources);
+        let stack_assumptions = StackAssumptions::new(stack, sources);
 
         // Stage 1: add the findings about placement and about the change.
         let mut found = std::mem::take(&mut self.found);
@@ -289,7 +289,7 @@ impl<'a> Trial<'a, '_> {
         let missing_objects =
             findings.iter_mut().filter(|it| rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule));
         super::inventory::name_file(missing_objects, &prepared.context);
-        self.add_assumptions(&mut findings, &unparsed, &uncertainty);
+        self.add_assumptions(&mut findings, &unparsed, &stack_assumptions);
         // A team's own policies only run when all rules do. They leave out uncertain results themselves, so they need
         // no assumptions.
         if scope.rules == RulesToRun::All {
@@ -305,7 +305,7 @@ impl<'a> Trial<'a, '_> {
         }
         // Stage 4: apply the ignore comments. This can add findings, such as `unused-ignore`.
         let SuppressedFindings { all: silenced, unnamed_impacts } =
-            self.apply_comments(&mut findings, &unparsed, &uncertainty);
+            self.apply_comments(&mut findings, &unparsed, &stack_assumptions);
         rules::offer_partial_releases(&mut findings, stack);
 
         // Stage 5: give each finding the identity by which it is recognized in another commit, and sort the list.
@@ -327,7 +327,7 @@ impl<'a> Trial<'a, '_> {
         &self,
         findings: &mut Vec<Finding<Stated>>,
         unparsed: &UnparsedLines,
-        uncertainty: &Uncertainty,
+        stack_assumptions: &StackAssumptions,
     ) {
         unparsed.add_assumptions(findings, self.sources);
 
@@ -340,9 +340,9 @@ impl<'a> Trial<'a, '_> {
             }
         }
 
-        uncertainty.add_assumptions(findings);
+        stack_assumptions.add_assumptions(findings);
         // An error that holds for any value of its variables loses the assumption about a default again.
-        confirm_errors(findings, uncertainty, self.sources, &self.prepared.context);
+        confirm_errors(findings, stack_assumptions, self.sources, &self.prepared.context);
 
         // Without a running swarm, we only assume that the base commit is what is deployed.
         if self.scope.rules == RulesToRun::AssumedChange {
@@ -358,13 +358,13 @@ impl<'a> Trial<'a, '_> {
     /// Applies the `# swarm-plan: ignore[…]` comments: removes and returns the `findings` that they silence, and adds
     /// findings about the comments themselves, such as `unused-ignore`.
     ///
-    /// A comment is not called unused if it covers `unparsed` lines, or if the `uncertainty` about the inputs might
+    /// A comment is not called unused if it covers `unparsed` lines, or if the `stack_assumptions` about the inputs might
     /// hide the finding that it is for.
     fn apply_comments(
         &self,
         findings: &mut Vec<Finding>,
         unparsed: &UnparsedLines,
-        uncertainty: &Uncertainty,
+        stack_assumptions: &StackAssumptions,
     ) -> SuppressedFindings {
         let Self { prepared, sources, .. } = *self;
         let request = &prepared.context.request;
@@ -385,7 +385,7 @@ impl<'a> Trial<'a, '_> {
         let mut suppressed =
             suppressions::apply(&mut directives, request.stack_name, line_of, findings);
         classify_unused(&mut directives, prepared, &refused, line_of, |directive| {
-            unparsed.is_covered_by(directive, sources) || uncertainty.may_need(directive)
+            unparsed.is_covered_by(directive, sources) || stack_assumptions.may_need(directive)
         });
 
         findings.append(&mut refused);

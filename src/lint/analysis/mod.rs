@@ -7,7 +7,7 @@
 //!
 //! - Preparing: `contents`, `problems`, `adapt_specs` and `removed_services`.
 //! - Placing tasks: `inventory`, `swarm`, `simulation` and `cluster_rules`.
-//! - Recording what a finding assumes: `certainty`, `defaults` and `unparsed`.
+//! - Recording what a finding assumes: `stack_assumptions`, `defaults` and `unparsed`.
 //! - Joining, dropping and silencing findings: `indentation`, `merge_by_cause`, `filters` and `suppressions`.
 //! - Matching the findings of two versions: `identify` and `match_findings`.
 //! - Asking Git about a running swarm: `history`, `manual_changes` and `lost_defaults`.
@@ -18,7 +18,6 @@
 
 pub(crate) mod adapt_specs;
 mod assumed_constraints;
-mod certainty;
 pub(crate) mod cluster_rules;
 mod conflicts;
 pub mod contents;
@@ -28,6 +27,7 @@ mod emptied_secrets;
 mod engine;
 mod filters;
 pub mod fix;
+pub mod gaps;
 pub mod history;
 mod identify;
 mod indentation;
@@ -40,7 +40,6 @@ mod lost_defaults;
 mod manual_changes;
 pub mod match_findings;
 pub mod merge_by_cause;
-pub mod not_checked;
 pub mod outcome;
 pub mod partial;
 pub mod pending_tasks;
@@ -54,6 +53,7 @@ mod running_twin;
 pub mod running_values;
 pub mod settings;
 pub mod simulation;
+mod stack_assumptions;
 pub mod suppressions;
 pub mod swarm;
 mod tool_findings;

@@ -23,11 +23,11 @@ use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::{convert, manager, newer, unknown};
 use swarm_plan_core::value::inventory_facts::InventoryFacts;
 
-use crate::analysis::certainty::Uncertainty;
 use crate::analysis::contents::ContentLoading;
 use crate::analysis::history::RevisionHistory;
 use crate::analysis::inventory::Inventory;
 use crate::analysis::problems::{drop_consequences, is_independent_of_variables};
+use crate::analysis::stack_assumptions::StackAssumptions;
 use crate::analysis::swarm::{StackInSwarm, SwarmMember};
 use crate::analysis::value_origin::VariableOrigins;
 use crate::analysis::{Request, adapt_specs, defaults, private_text, removed_services};
@@ -335,11 +335,13 @@ fn certain_verdict(
 
     // A refusal of a default, as in `${PORT:-99999}`, is doubtful, unless it is `unavoidable`: it remains even if the
     // variable is treated as unknown.
-    let uncertainty = Uncertainty::new(stack, sources);
-    let unavoidable = defaults::unavoidable_refusals(&refusals, &uncertainty, sources, context);
+    let stack_assumptions = StackAssumptions::new(stack, sources);
+    let unavoidable =
+        defaults::unavoidable_refusals(&refusals, &stack_assumptions, sources, context);
     let (doubtful, certain): (Vec<_>, Vec<_>) = refusals.into_iter().partition(|it| {
-        let needs_default = uncertainty.rests_on_default(it) && !unavoidable.contains(&it.span);
-        needs_default || uncertainty.may_be_repaired(it)
+        let needs_default =
+            stack_assumptions.rests_on_default(it) && !unavoidable.contains(&it.span);
+        needs_default || stack_assumptions.may_be_repaired(it)
     });
     for key in doubtful.iter().filter_map(|it| it.service.as_ref()) {
         // `has_refused_default` tells the diff not to predict that Docker stops at this service. So it must not be set
@@ -352,7 +354,7 @@ fn certain_verdict(
 
     // In a partial stack, an error only counts if the files that we have not seen cannot repair it.
     stack::verdict(
-        certain.into_iter().filter(|it| !is_partial || uncertainty.is_fault_of_file(it.span)),
+        certain.into_iter().filter(|it| !is_partial || stack_assumptions.is_fault_of_file(it.span)),
     )
 }
 

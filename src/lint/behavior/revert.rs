@@ -15,7 +15,7 @@ use swarm_plan_core::value::namespace::Namespace;
 
 use crate::behavior::manual_change::IMAGE_PATH;
 use crate::behavior::running_commit::{
-    CommitLabel, EarlierVersion, RunningCommit, ServiceHistories, ServiceHistory, WhyUnknown,
+    CommitLabel, EarlierVersion, HistoryGap, RunningCommit, ServiceHistories, ServiceHistory,
 };
 
 /// How long an update can be undone. Later, the team has probably come to rely on it.
@@ -123,7 +123,7 @@ impl NoRevert {
             RunningCommit::Descendant(commit) => Some(Self::NewerCommit(commit.clone())),
             RunningCommit::OtherBranch(commit) => Some(Self::OtherBranch(commit.clone())),
             _ if history.is_newer_by_date => Some(Self::NewerUpdate),
-            RunningCommit::Unknown(WhyUnknown::GitFails(_)) => Some(Self::GitFails),
+            RunningCommit::Unknown(HistoryGap::GitFails(_)) => Some(Self::GitFails),
             RunningCommit::Ancestor(_) | RunningCommit::NoCommit | RunningCommit::Unknown(_) => {
                 None
             }

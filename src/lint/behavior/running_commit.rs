@@ -26,12 +26,12 @@ pub enum RunningCommit {
     OtherBranch(CommitLabel),
     /// The whole history was searched, so someone has changed it by hand.
     NoCommit,
-    Unknown(WhyUnknown),
+    Unknown(HistoryGap),
 }
 
 /// Why a search that has found no commit proves nothing.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum WhyUnknown {
+pub enum HistoryGap {
     ShallowClone,
     /// A partial clone cannot fetch the files of other commits.
     PartialClone,
@@ -43,7 +43,7 @@ pub enum WhyUnknown {
     GitFails(String),
 }
 
-impl WhyUnknown {
+impl HistoryGap {
     /// Returns the reason and its cure, if the fault lies with the clone or with Git.
     pub fn with_cure(&self) -> Option<&str> {
         match self {
@@ -79,7 +79,7 @@ pub struct ServiceHistory {
 
 impl ServiceHistory {
     /// Returns the history of a service that could not be compared with any commit.
-    pub fn unknown(reason: WhyUnknown) -> Self {
+    pub fn unknown(reason: HistoryGap) -> Self {
         Self {
             commit: RunningCommit::Unknown(reason),
             differs_outside_git: false,
@@ -106,7 +106,7 @@ impl ServiceHistory {
             RunningCommit::NoCommit => {
                 Some("It was changed by hand: no commit has the running value.".to_owned())
             }
-            RunningCommit::Unknown(WhyUnknown::SearchCut(count)) => {
+            RunningCommit::Unknown(HistoryGap::SearchCut(count)) => {
                 Some(format!("None of the last {count} revisions has the running value."))
             }
             RunningCommit::Unknown(_) => None,

@@ -8,7 +8,7 @@ use std::sync::OnceLock;
 use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::{SourceId, Span, normalize_path};
-use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::analysis::gaps::Gaps;
 use swarm_plan_lint::analysis::verdict::Verdict;
 use swarm_plan_lint::deploy_tools::Tool;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
@@ -26,7 +26,7 @@ pub(crate) struct CheckReport<'a> {
     pub verdict: Verdict,
     pub scope: CheckScope<'a>,
     /// `None` if the findings do not come from the analysis of a deploy.
-    pub not_checked: Option<NotChecked>,
+    pub gaps: Option<Gaps>,
     pub corrections: Corrections,
     /// The folders in which earlier fixes have saved passwords.
     pub saved_passwords: Vec<String>,
@@ -155,7 +155,7 @@ impl<'a> CheckReport<'a> {
             stacks,
             verdict,
             scope: CheckScope::All,
-            not_checked: None,
+            gaps: None,
             corrections,
             saved_passwords: Vec::new(),
             options,

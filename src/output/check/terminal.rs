@@ -9,7 +9,7 @@ use crate::output::check::{CheckReport, suggestion};
 use crate::output::paragraph::Paragraph;
 use crate::output::style::Style;
 use crate::output::summary::{CheckSummary, finding_counts, next_steps};
-use crate::output::{escape_control_chars, not_checked};
+use crate::output::{escape_control_chars, gaps};
 use crate::review::text::{prose_width, wrap_to};
 
 /// Writes the report of `check` for a terminal: the findings, the optional tables, the closing sentences, and the
@@ -28,9 +28,9 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
         write_counts_by_stack(report, out)?;
     }
     if options.shows_all
-        && let Some(gaps) = &report.not_checked
+        && let Some(gaps) = &report.gaps
     {
-        not_checked::table_with_all_names(gaps, options.width, out)?;
+        gaps::table_with_all_names(gaps, options.width, out)?;
     }
 
     let CheckSummary { status, verdict, paragraphs, advice } =

@@ -25,7 +25,7 @@ use swarm_plan_core::plan::diff::{self, Object};
 use swarm_plan_core::plan::effect::Unit;
 use swarm_plan_core::private::{MASK, StoredHash};
 use swarm_plan_core::source::Span;
-use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::analysis::gaps::Gaps;
 use swarm_plan_lint::analysis::verdict::Verdict;
 use swarm_plan_lint::behavior::traefik::route_change::RouteChange;
 use swarm_plan_lint::masking::escape::write_json;
@@ -73,7 +73,8 @@ pub(super) struct DiffJson<'a> {
     earlier_findings: Vec<StatusFindingJson>,
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     #[cfg_attr(test, schemars(with = "schema::findings::NotCheckedSchema"))]
-    not_checked: &'a NotChecked,
+    #[serde(rename = "not_checked")]
+    gaps: &'a Gaps,
     #[serde(flatten)]
     connections: &'a Connections,
     /// The steps of a safe order, each with the names of its changed services. Swarm itself updates all at the
@@ -310,7 +311,7 @@ impl<'a> DiffJson<'a> {
             earlier_findings: StatusFindingJson::all(
                 status_findings.iter().filter(|it| !it.is_new()),
             ),
-            not_checked: &reviewed.review.not_checked(),
+            gaps: &reviewed.review.gaps(),
             connections: &reviewed.review.connections(),
             safe_order: &reviewed.review.order().steps,
             route_changes: review.routes(mask),
@@ -334,8 +335,8 @@ impl<'a> DiffJson<'a> {
     /// `docker stack deploy` is listed as not reached, and the findings say why.
     pub(super) fn of_rejected(stack: &'a str, old: &'a str, problems: &[Problem]) -> Self {
         // The document borrows these two fields, so their empty values must outlive this call.
-        static EMPTY: LazyLock<(NotChecked, Connections)> = LazyLock::new(Default::default);
-        let (not_checked, connections) = &*EMPTY;
+        static EMPTY: LazyLock<(Gaps, Connections)> = LazyLock::new(Default::default);
+        let (gaps, connections) = &*EMPTY;
         let steps = diff::Stage::ALL.iter().enumerate().map(|(at, stage)| Step {
             n: at + 1,
             kind: stage.word(),
@@ -357,7 +358,7 @@ impl<'a> DiffJson<'a> {
             volumes: Vec::new(),
             findings: StatusFindingJson::all(findings().filter(|it| it.is_new())),
             earlier_findings: StatusFindingJson::all(findings().filter(|it| !it.is_new())),
-            not_checked,
+            gaps,
             connections,
             safe_order: &[],
             route_changes: Vec::new(),

@@ -4,7 +4,7 @@ use std::io;
 
 use serde::Serialize;
 use serde_json::Value;
-use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::analysis::gaps::Gaps;
 use swarm_plan_lint::analysis::verdict::{FailureReason, Objection};
 use swarm_plan_lint::masking::escape::write_json;
 use termcolor::WriteColor;
@@ -82,7 +82,8 @@ struct Document<'a> {
     stacks: Vec<Entry<'a>>,
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     #[cfg_attr(test, schemars(with = "schema::findings::NotCheckedSchema"))]
-    not_checked: NotChecked,
+    #[serde(rename = "not_checked")]
+    gaps: Gaps,
     /// The findings that belong to none of today's stacks: about a script, a template or a removed stack.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     findings: Vec<StatusFindingJson>,
@@ -179,7 +180,7 @@ impl ComparedChange {
                     schema: SCHEMA,
                     version: env!("CARGO_PKG_VERSION"),
                     stacks: self.stacks.iter().map(Entry::of).collect(),
-                    not_checked: self.all_gaps(),
+                    gaps: self.all_gaps(),
                     findings: self.loose_findings(),
                     undeclared,
                     standalone_services,

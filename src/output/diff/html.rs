@@ -12,7 +12,7 @@ use crate::output::finding::{ALSO, FindingBlock};
 use crate::output::plan::{STYLE, SwarmPage};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::split_at_code;
-use crate::output::{escape_control_chars, not_checked};
+use crate::output::{escape_control_chars, gaps};
 use crate::review::comparison::ReviewedComparison;
 use crate::review::text::join_abbreviated;
 
@@ -85,7 +85,7 @@ impl DiffReport<'_> {
             plans.flat_map(|it| &it.details.plan).map(|PlanData(it)| it.as_str()).collect();
         let mut main = String::new();
         self.write_main_element(!plans.is_empty(), &mut main).map_err(io::Error::other)?;
-        write!(out, "{main}{}", not_checked::folded_html(&self.all_gaps))?;
+        write!(out, "{main}{}", gaps::folded_html(&self.all_gaps))?;
 
         if !plans.is_empty() {
             let data = plans.join(",");

@@ -12,8 +12,8 @@ use swarm_plan_lint::masking::escape::write_json;
 use swarm_plan_lint::rules::RuleTopic;
 use termcolor::WriteColor;
 
+use crate::output::change_gaps::sentence;
 use crate::output::diff::report::Problem;
-use crate::output::doubts::sentence;
 use crate::output::escape_control_chars;
 use crate::output::finding_json::StatusFindingJson;
 #[cfg(test)]

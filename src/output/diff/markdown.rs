@@ -7,7 +7,7 @@ use crate::output::markdown::{
 };
 use crate::output::plan::markdown_table;
 use crate::output::status_symbols::StatusSymbol;
-use crate::output::{escape_control_chars, not_checked};
+use crate::output::{escape_control_chars, gaps};
 use crate::review::text::{MAX_PROSE_WIDTH, wrap_to};
 
 impl DiffReport<'_> {
@@ -16,7 +16,7 @@ impl DiffReport<'_> {
         let mut comment = MarkdownComment::default();
         let status = StatusSymbol::from(self.verdict.status()).emoji();
         comment.close(&format!("### {status} {}\n", message_to_markdown(&self.verdict_text)));
-        comment.end_with(paragraphs(&self.closing) + &not_checked::markdown_list(&self.all_gaps));
+        comment.end_with(paragraphs(&self.closing) + &gaps::markdown_list(&self.all_gaps));
         comment.add(&paragraphs(&self.base_notes));
 
         let findings: Vec<_> = self.findings.iter().map(|it| it.markdown_item(links)).collect();

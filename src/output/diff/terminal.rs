@@ -10,7 +10,7 @@ use crate::output::diff::report::{ComparedStack, DiffReport, EditLine, Mark, Sec
 use crate::output::plan::TerminalPage;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::Style;
-use crate::output::{escape_control_chars, not_checked};
+use crate::output::{escape_control_chars, gaps};
 use crate::review::text::wrap_to;
 
 /// The indentation of a row, of its further lines, of its edits, and of their further lines.
@@ -62,7 +62,7 @@ impl<'a> Printer<'a> {
     pub(super) fn ending(&mut self, report: &DiffReport) -> io::Result<()> {
         self.sentences(&report.closing)?;
         if report.all_gaps.iter().next().is_some() {
-            not_checked::table_with_all_topics(&report.all_gaps, self.width, self.out)?;
+            gaps::table_with_all_topics(&report.all_gaps, self.width, self.out)?;
             self.is_empty = false;
         }
 

@@ -127,7 +127,7 @@ pub(super) fn note(note: &Remark) -> Option<String> {
         Remark::NotRunning { running, tasks, error } => {
             service_note::missing_tasks(*running, *tasks, error.as_deref())
         }
-        Remark::Unseen => "The swarm did not show whether it exists.".to_owned(),
+        Remark::UnreadableLists => "The swarm did not show whether it exists.".to_owned(),
         Remark::UnseenNetwork => {
             "The swarm did not show its networks. Services might also join other networks than before."
                 .to_owned()

@@ -12,7 +12,7 @@ use crate::output::ports::{PortFindings, SwarmPorts, words};
 use crate::output::schema;
 use swarm_plan_core::ports::{Matrix, Purpose, Row};
 use swarm_plan_core::value::constraint::Role;
-use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::analysis::gaps::Gaps;
 use swarm_plan_lint::masking::escape::write_json;
 
 const SCHEMA: &str = "swarm-plan/ports/1";
@@ -39,7 +39,8 @@ struct Document<'a> {
     unforeseen: &'a BTreeSet<&'a str>,
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     #[cfg_attr(test, schemars(with = "schema::findings::NotCheckedSchema"))]
-    not_checked: &'a NotChecked,
+    #[serde(rename = "not_checked")]
+    gaps: &'a Gaps,
     /// Whether the nodes are assumed, because there is no inventory.
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
     assumed_nodes: bool,
@@ -141,7 +142,7 @@ pub(super) fn write(ports: &SwarmPorts, out: &mut dyn WriteColor) -> io::Result<
         nodes: nodes.collect(),
         needs: matrix.rows.iter().map(|it| need(matrix, it, &ports.objections)).collect(),
         unforeseen: &matrix.unforeseen,
-        not_checked: &ports.gaps,
+        gaps: &ports.gaps,
         assumed_nodes: ports.has_assumed_nodes(),
         other_swarms: &[],
     };

@@ -4,7 +4,7 @@ use std::io;
 
 use swarm_plan_core::ports::Matrix;
 use swarm_plan_core::swarm::spec::ServiceSpec;
-use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::gaps::{GapKind, Gaps};
 use swarm_plan_lint::analysis::outcome::DeployStatus;
 use swarm_plan_lint::analysis::verdict::{PortFacts, PortsOutcome};
 use termcolor::WriteColor;
@@ -32,7 +32,7 @@ pub(crate) struct SwarmPorts<'a> {
     /// The label of each deploy, if one differs from the name of its stack.
     pub labels: Vec<&'a str>,
     /// The gaps that can hide a port.
-    pub gaps: NotChecked,
+    pub gaps: Gaps,
     /// A clause about the listed stacks that fails the command, although no firewall is in the way.
     pub problem: Option<&'a str>,
     /// The findings that explain the `problem`.
@@ -104,7 +104,7 @@ impl PortsReport<'_> {
         let main_limit = self.swarms.contents().find_map(words::unknown_firewall);
 
         // The verdict names the rejected stacks.
-        let mut gaps: NotChecked = self.swarms.contents().map(|it| &it.gaps).collect();
+        let mut gaps: Gaps = self.swarms.contents().map(|it| &it.gaps).collect();
         gaps.remove(GapKind::RefusedStacks);
 
         let verdict = self.swarms.verdict(verdict::result(&self.swarms));

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use schemars::JsonSchema;
 use serde::Serialize;
-use swarm_plan_lint::analysis::not_checked::GapKind;
+use swarm_plan_lint::analysis::gaps::GapKind;
 use swarm_plan_lint::behavior::calls::route::RouteEvent;
 use swarm_plan_project::repository::discovery::DeployEvidence;
 

@@ -2,15 +2,15 @@
 
 use indexmap::IndexSet;
 use swarm_plan_core::plural::format_count;
-use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::gaps::{GapKind, Gaps};
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::is_doubt;
 
-use crate::output::doubts::UnknownEffects;
-use crate::output::not_checked::STACKS_BEYOND_LIMIT;
+use crate::output::change_gaps::ChangeGaps;
+use crate::output::gaps::STACKS_BEYOND_LIMIT;
 use crate::output::paragraph::Paragraph;
 use crate::output::summary::{existing_findings, finding_counts, printed, threshold};
-use crate::output::{CheckReport, ReportedStack, not_checked};
+use crate::output::{CheckReport, ReportedStack, gaps};
 use crate::review::needs::{self, required_variables};
 use crate::review::text::join_abbreviated;
 
@@ -46,8 +46,8 @@ impl ChangeOmissions {
     pub(super) fn summary(
         &self,
         report: &CheckReport,
-        gaps: &NotChecked,
-        doubts: &mut UnknownEffects,
+        gaps: &Gaps,
+        doubts: &mut ChangeGaps,
     ) -> (String, Vec<Paragraph>) {
         // A deploy that fails without any new finding. It goes into the verdict or, below, into a sentence.
         let mut failure = self.failure();
@@ -82,7 +82,7 @@ impl ChangeOmissions {
             // The skipped files go into `doubts` instead, so that they are named only once.
             let mut unread = gaps.clone();
             unread.remove(GapKind::SkippedFiles);
-            paragraphs.extend(not_checked::paragraph(&unread, &NotChecked::default()));
+            paragraphs.extend(gaps::paragraph(&unread, &Gaps::default()));
             doubts.add_skipped_files(gaps);
         } else if !self.kept.is_empty() {
             paragraphs.push(existing_findings(self.kept.iter().copied()).into());
@@ -137,12 +137,12 @@ fn added_findings(report: &CheckReport) -> Option<String> {
 }
 
 /// Returns the external objects among the new `gaps`, and the variables that have no default.
-fn new_needs(report: &CheckReport, gaps: &NotChecked) -> NotChecked {
+fn new_needs(report: &CheckReport, gaps: &Gaps) -> Gaps {
     let is_required = |name: &str| {
         report.stacks.iter().any(|it| required_variables(it.unmasked().sources).contains(name))
     };
 
-    let mut all = NotChecked::default();
+    let mut all = Gaps::default();
     for (kind, gap) in gaps.each().filter(|(kind, _)| needs::KINDS.contains(kind)) {
         if kind != GapKind::Variables || is_required(&gap.name) {
             all.add(kind, [gap.clone()]);

@@ -33,7 +33,7 @@ pub(super) fn sentence(
         .collect();
     (!clauses.is_empty()).then(|| {
         let text = clauses.join("; ");
-        crate::output::doubts::sentence(&format!("{text} (--show info)"))
+        crate::output::change_gaps::sentence(&format!("{text} (--show info)"))
     })
 }
 

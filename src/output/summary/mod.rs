@@ -17,16 +17,16 @@ pub(super) use counts::{existing_findings, finding_counts};
 use indexmap::IndexSet;
 use rustc_hash::FxHashSet;
 use swarm_plan_core::plural::format_count;
-use swarm_plan_lint::analysis::not_checked::{GapKind, GapWeight, NotChecked};
+use swarm_plan_lint::analysis::gaps::{GapKind, GapWeight, Gaps};
 use swarm_plan_lint::analysis::verdict::{Effect, FailureReason, Objection, ProblemAssessment};
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::is_doubt;
 
+use crate::output::change_gaps::ChangeGaps;
 use crate::output::check::ListedFinding;
-use crate::output::doubts::UnknownEffects;
-use crate::output::not_checked::STACKS_BEYOND_LIMIT;
+use crate::output::gaps::STACKS_BEYOND_LIMIT;
 use crate::output::paragraph::Paragraph;
-use crate::output::{CheckReport, CheckScope, ReportedStack, StatusSymbol, not_checked};
+use crate::output::{CheckReport, CheckScope, ReportedStack, StatusSymbol, gaps};
 use crate::review::mask::masked;
 use crate::review::text::{join_abbreviated, join_at_most};
 
@@ -46,14 +46,14 @@ impl CheckSummary {
     /// Summarizes a report, without tips about the command line. Its blocks report the passwords of the
     /// `reported_variables`.
     pub(super) fn of(report: &CheckReport, reported_variables: &FxHashSet<&str>) -> Self {
-        let nothing = NotChecked::default();
-        let gaps = report.not_checked.as_ref().unwrap_or(&nothing);
+        let nothing = Gaps::default();
+        let gaps = report.gaps.as_ref().unwrap_or(&nothing);
         let mut doubts = doubts(report);
 
         let mut advice = None;
         let (mut verdict, mut paragraphs) = match report.scope {
             CheckScope::Change(omissions) => omissions.summary(report, gaps, &mut doubts),
-            _ if report.stacks.is_empty() && report.not_checked.is_some() => {
+            _ if report.stacks.is_empty() && report.gaps.is_some() => {
                 ChangeOmissions::default().summary(report, gaps, &mut doubts)
             }
             _ => {
@@ -90,7 +90,7 @@ fn threshold(report: &CheckReport) -> String {
 }
 
 /// Returns the text of the verdict of a report that has all findings of its stacks.
-fn verdict_on_all(report: &CheckReport, doubts: &UnknownEffects) -> String {
+fn verdict_on_all(report: &CheckReport, doubts: &ChangeGaps) -> String {
     let counts = finding_counts(printed(report).map(|it| it.severity));
     let unprinted = report.findings().filter(|it| it.severity < report.options.least);
     let suggestions = unprinted.filter(|it| !is_doubt(it.rule, it.severity)).count();
@@ -115,7 +115,7 @@ fn verdict_on_all(report: &CheckReport, doubts: &UnknownEffects) -> String {
 
 /// Returns the part of the verdict that counts the stacks which were not checked.
 fn unchecked_stacks(report: &CheckReport) -> Option<String> {
-    let gaps = report.not_checked.as_ref()?;
+    let gaps = report.gaps.as_ref()?;
     match gaps.stacks().count() {
         _ if gaps.has_stacks_beyond_limit() => Some(STACKS_BEYOND_LIMIT.to_owned()),
         0 => None,
@@ -156,7 +156,7 @@ fn stacks_with(report: &CheckReport, is_wanted: impl Fn(&ListedFinding) -> bool)
 /// Returns the closing paragraph of a report that has all findings of its stacks.
 fn closing_on_all(
     report: &CheckReport,
-    gaps: &NotChecked,
+    gaps: &Gaps,
     reported_variables: &FxHashSet<&str>,
 ) -> Vec<Paragraph> {
     let mut sentences = Vec::from_iter(suppressed(report));
@@ -171,26 +171,22 @@ fn closing_on_all(
     // With `-v`, a table has every gap.
     if !report.options.shows_all {
         // A hook would repeat the limits at every commit.
-        let mut limits = if matches!(report.scope, CheckScope::All) {
-            gaps.clone()
-        } else {
-            NotChecked::default()
-        };
+        let mut limits =
+            if matches!(report.scope, CheckScope::All) { gaps.clone() } else { Gaps::default() };
         // Every report would name the images, which teaches people to skip this paragraph.
         limits.remove(GapKind::Images);
-        paragraphs.extend(not_checked::paragraph(gaps, &limits));
+        paragraphs.extend(gaps::paragraph(gaps, &limits));
     }
     paragraphs
 }
 
 /// Says how to get a skipped stack checked.
-fn advice_for_gaps(report: &CheckReport, gaps: &NotChecked) -> Option<String> {
+fn advice_for_gaps(report: &CheckReport, gaps: &Gaps) -> Option<String> {
     // A report suggests `swarm-plan add` once, and an error matters more than a file that was not checked.
     if report.corrections.listing.is_some() {
         return None;
     }
-    not_checked::advice_for_files(gaps, GapWeight::Usual)
-        .or_else(|| not_checked::advice_for_commands(gaps))
+    gaps::advice_for_files(gaps, GapWeight::Usual).or_else(|| gaps::advice_for_commands(gaps))
 }
 
 /// Names the workers that are down. If Swarm has replaced their tasks, no finding does.
@@ -205,11 +201,11 @@ fn dead_workers(report: &CheckReport) -> Option<String> {
 }
 
 /// Collects the changed inputs that were not understood.
-fn doubts(report: &CheckReport) -> UnknownEffects {
-    let mut doubts = UnknownEffects::default();
+fn doubts(report: &CheckReport) -> ChangeGaps {
+    let mut doubts = ChangeGaps::default();
     for finding in report.findings().filter(|it| is_doubt(it.rule, it.severity)) {
         let stack = finding.stack.masked();
-        let cause = finding.unmasked().doubt().map_paths(|it| masked(&stack, it));
+        let cause = finding.unmasked().change_gap().map_paths(|it| masked(&stack, it));
         let help = finding.masked().typed_help().first_in_one_line();
         doubts.add(&cause, Some(finding.rule), &finding.masked().message, help.as_deref());
     }

@@ -14,7 +14,7 @@ use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::cluster::{TaskError, hide};
 use termcolor::WriteColor;
 
-use crate::output::diagnosis::{self, Diagnosis, TaskLog, WatchEvidence};
+use crate::output::diagnosis::{self, Diagnosis, TaskLog, WatchDetails};
 use crate::output::escape_control_chars;
 use crate::output::plan::{NodeRefusal, TerminalPage};
 #[cfg(test)]
@@ -377,12 +377,12 @@ impl WatchView {
     }
 
     /// Writes the last event of `watch --format json`, which says how the deploy has ended. `now` is the number of
-    /// milliseconds since the start. `evidence` has the logs and states that explain a failure.
+    /// milliseconds since the start. `watched` has the logs and states that explain a failure.
     pub(crate) fn end_event_with(
         &self,
         now: u64,
         end: &WatchEnd,
-        evidence: &WatchEvidence,
+        watched: &WatchDetails,
         notes: &[WatchNote],
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
@@ -406,10 +406,10 @@ impl WatchView {
             compared: matches!(end, WatchEnd::AsDeclared { .. } | WatchEnd::Differs(_)),
             services,
             differences,
-            explanations: diagnosis::diagnoses(&with_current_error(end, evidence), evidence),
-            logs: &evidence.logs,
-            states: evidence.last_states(),
-            refusals: &evidence.refusals,
+            explanations: diagnosis::diagnoses(&with_current_error(end, watched), watched),
+            logs: &watched.logs,
+            states: watched.last_states(),
+            refusals: &watched.refusals,
             notes: notes.iter().map(|it| it.text(&self.nodes)).collect(),
         };
         writeln!(out, "{}", serde_json::to_string(&event)?)
@@ -420,12 +420,12 @@ impl WatchView {
         &self,
         now: u64,
         end: &WatchEnd,
-        evidence: &WatchEvidence,
+        watched: &WatchDetails,
         notes: &[WatchNote],
         width: usize,
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
-        WatchVerdict { view: self, end, evidence, notes, now }
+        WatchVerdict { view: self, end, watched, notes, now }
             .write(&mut TerminalPage::new(out, width))
     }
 }
@@ -433,11 +433,11 @@ impl WatchView {
 /// Returns the services that did not converge, except those whose error may be stale.
 pub(super) fn with_current_error<'a>(
     end: &'a WatchEnd,
-    evidence: &WatchEvidence,
+    watched: &WatchDetails,
 ) -> Vec<&'a Progress> {
     let mut failed = end.unconverged();
     failed.retain(|progress| {
-        !evidence.details.get(&progress.service).is_some_and(|details| details.may_be_forgotten)
+        !watched.details.get(&progress.service).is_some_and(|details| details.may_be_forgotten)
     });
     failed
 }

@@ -10,7 +10,7 @@ use swarm_plan_core::plural::{format_count, join_abbreviated};
 use swarm_plan_core::watch::{PreviousSpecState, Progress, ProgressDetails, State};
 use swarm_plan_lint::rules::advice::force_restart_advice;
 
-use crate::output::diagnosis::WatchEvidence;
+use crate::output::diagnosis::WatchDetails;
 use crate::output::plan::TerminalPage;
 use crate::output::watch::undo::Undo;
 use crate::review::text::join_with_and;
@@ -46,7 +46,7 @@ pub(super) struct LastState<'a> {
     undo: Option<String>,
 }
 
-impl WatchEvidence {
+impl WatchDetails {
     /// Returns the services that converged after a change.
     pub(super) fn done(&self) -> Vec<&Progress> {
         self.progress

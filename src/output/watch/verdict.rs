@@ -9,7 +9,7 @@ use swarm_plan_core::watch::{Progress, State};
 use swarm_plan_lint::analysis::outcome::DeployStatus;
 use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 
-use crate::output::diagnosis::{self, WatchEvidence, has_log, long_error};
+use crate::output::diagnosis::{self, WatchDetails, has_log, long_error};
 use crate::output::plan::TerminalPage;
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::watch::note::WatchNote;
@@ -21,7 +21,7 @@ use crate::review::text::join_abbreviated;
 pub(super) struct WatchVerdict<'a> {
     pub view: &'a WatchView,
     pub end: &'a WatchEnd,
-    pub evidence: &'a WatchEvidence,
+    pub watched: &'a WatchDetails,
     pub notes: &'a [WatchNote],
     /// The milliseconds that have passed.
     pub now: u64,
@@ -72,14 +72,14 @@ impl WatchVerdict<'_> {
 
     /// Whether the deploy left some services alone, and none of those was followed.
     fn is_partial(&self) -> bool {
-        let untouched = &self.evidence.release.untouched;
+        let untouched = &self.watched.release.untouched;
         !untouched.is_empty()
-            && self.evidence.progress.iter().all(|it| !untouched.contains(&it.service))
+            && self.watched.progress.iter().all(|it| !untouched.contains(&it.service))
     }
 
     /// Returns the clause for a deploy that has converged.
     fn all_run(&self) -> &'static str {
-        let has_ended = self.evidence.details.values().any(|it| it.completed > 0);
+        let has_ended = self.watched.details.values().any(|it| it.completed > 0);
         match (has_ended, self.is_partial()) {
             (false, false) => "all services are running",
             (false, true) => "all changed services are running",
@@ -116,9 +116,9 @@ impl WatchVerdict<'_> {
         page.blank()?;
         page.items(0, &lines.collect::<Vec<_>>(), usize::MAX)?;
 
-        let evidence = self.evidence;
-        let mut diff = SuggestedCommand::reading_swarm(&evidence.swarm, "diff --live")
-            .words(&evidence.file_options);
+        let watched = self.watched;
+        let mut diff = SuggestedCommand::reading_swarm(&watched.swarm, "diff --live")
+            .words(&watched.file_options);
         // Without a name, `diff` compares all stacks of the repository.
         if !self.view.name.contains(", ") {
             diff = diff.option("-s", &self.view.name);
@@ -129,7 +129,7 @@ impl WatchVerdict<'_> {
 
     /// Writes which services did not converge, why, and what to do. `followed` is the number of all services.
     fn failure(&self, followed: usize, page: &mut TerminalPage) -> io::Result<()> {
-        let Self { end, evidence, .. } = *self;
+        let Self { end, watched, .. } = *self;
         let unconverged = end.unconverged();
         let which = match unconverged.as_slice() {
             [only] => only.service.clone(),
@@ -144,31 +144,31 @@ impl WatchVerdict<'_> {
 
         page.blank()?;
         page.items(0, &self.rows(&unconverged), usize::MAX)?;
-        diagnosis::write(&with_current_error(end, evidence), evidence, page)?;
-        evidence.write_ways_out(page)?;
+        diagnosis::write(&with_current_error(end, watched), watched, page)?;
+        watched.write_ways_out(page)?;
 
         // Suggest a command for the first service that still exists, and whose log is not already printed above.
         let to_inspect = unconverged
             .iter()
-            .find(|it| it.state != State::Removed && !evidence.shows_log_of(&it.service));
+            .find(|it| it.state != State::Removed && !watched.shows_log_of(&it.service));
         let Some(first) = to_inspect else { return Ok(()) };
         page.blank()?;
-        page.command(0, &format!("Next: {}", next(&evidence.swarm, first)))
+        page.command(0, &format!("Next: {}", next(&watched.swarm, first)))
     }
 
     /// Describes the services that failed, those that are still updating, and those that are done. A long
     /// error that several of them have is printed for the first.
     fn rows(&self, failed: &[&Progress]) -> Vec<(String, String)> {
-        let evidence = self.evidence;
+        let watched = self.watched;
         let is_busy = |it: &&Progress| !it.state.is_final() && !failed.contains(it);
-        let busy = evidence.progress.iter().filter(is_busy).map(|it| ("still updating: ", it));
-        let done = evidence.done().into_iter().map(|it| ("done: ", it));
+        let busy = watched.progress.iter().filter(is_busy).map(|it| ("still updating: ", it));
+        let done = watched.done().into_iter().map(|it| ("done: ", it));
 
         let mut rows = Vec::new();
         let mut first_with_error = BTreeMap::new();
         for (label, progress) in failed.iter().map(|it| ("", *it)).chain(busy).chain(done) {
             let service = &progress.service;
-            let details = evidence.details.get(service);
+            let details = watched.details.get(service);
             let version = details.and_then(versions).map_or_default(|it| format!("; {it}"));
             let mut text = format!("{label}{}{version}", self.view.describe(progress, details));
 

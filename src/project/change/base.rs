@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use swarm_plan_core::source::Files;
-use swarm_plan_lint::analysis::not_checked::UnreadReason;
+use swarm_plan_lint::analysis::gaps::FileGapReason;
 
 use crate::change::earlier::EarlierProject;
 use crate::change::paths::ChangedPaths;
@@ -414,9 +414,10 @@ fn may_be_beyond_limit(old: &StackDeploy, files: &dyn Files, project: &Project) 
     let is_its_script = |path: &str| {
         old.script() == Some(path) || old.source.routes.iter().any(|it| it.run.starts_with(path))
     };
-    let mut cuts = project.given_up.iter().filter(|it| matches!(it.reason, UnreadReason::Limit(_)));
+    let mut exceeded_limits =
+        project.given_up.iter().filter(|it| matches!(it.reason, FileGapReason::Limit(_)));
     let mut own_files = old.source.files.iter().chain(old.all_env_files());
-    cuts.any(|it| is_its_script(&it.path)) && own_files.all(|it| files.size(it).is_ok())
+    exceeded_limits.any(|it| is_its_script(&it.path)) && own_files.all(|it| files.size(it).is_ok())
 }
 
 /// Prepares the `deploys` of a commit for a report on those with the `wanted` indexes. Applies the options of the

@@ -24,7 +24,7 @@ use swarm_plan_lint::rules::framework::rule::FailureScope;
 use crate::change::age::deploy::set_ages;
 use crate::change::context::ChangedDeploy;
 use crate::change::history::FixedRejection;
-use crate::change::history::uncertain::UncertainBase;
+use crate::change::history::assumed_base::AssumedBase;
 use crate::change::old_state::OldState;
 use crate::change::stack_version::TrialDeploy;
 use crate::change::{age, debug_log, repair};
@@ -53,7 +53,7 @@ pub(super) fn judge_after<T>(
     work: impl FnOnce(&PreparedDeploy, &DeployAnalysis, &Sources) -> T,
 ) -> Result<T, Box<RejectedFiles>> {
     deploy_after(inputs, parsed, old, scope, |prepared, mut outcome, sources| {
-        let Some((files, uncertain)) = old.files().zip(UncertainBase::find(inputs, old, &outcome))
+        let Some((files, uncertain)) = old.files().zip(AssumedBase::find(inputs, old, &outcome))
         else {
             complete_outcome(&mut outcome, inputs, old, prepared, sources, min_compared_severity);
             return Ok(work(prepared, &outcome, sources));

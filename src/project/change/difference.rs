@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use swarm_plan_core::source::Files;
+use swarm_plan_lint::analysis::gaps::{GapKind, Gaps};
 use swarm_plan_lint::analysis::match_findings::{FindingTally, TallyEntry};
-use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
 use swarm_plan_lint::analysis::vocabulary::VOCABULARY;
 use swarm_plan_lint::behavior::calls::route::RouteChange;
 use swarm_plan_lint::masking::mask::Mask;
@@ -31,7 +31,7 @@ pub struct Difference {
     /// The number of errors and warnings that are gone.
     pub repaired: usize,
     /// The "Not checked" entries that the base already had.
-    pub old_gaps: BTreeMap<usize, NotChecked>,
+    pub old_gaps: BTreeMap<usize, Gaps>,
     /// The differences that a stack's specs do not show, such as changed routes and lost inputs.
     pub facts: BTreeMap<usize, StackDifference>,
     /// The labels of the stacks whose earlier version cannot be read, each with the reason.
@@ -57,7 +57,7 @@ pub struct StackImpact {
     pub facts: StackDifference,
     pub context: ChangeContext,
     /// The "Not checked" entries that the base already had.
-    pub old_gaps: NotChecked,
+    pub old_gaps: Gaps,
     /// The way to its earlier versions, if the base has the stack.
     pub history: Option<Arc<StackHistory>>,
 }
@@ -332,7 +332,7 @@ impl ChangeBase {
         for (old_report, new_report) in self.pairs(&earlier, report) {
             let index = new_report.index;
             // A variable that the deploy computes is nothing new for the user to provide.
-            let mut known_gaps = old_report.not_checked.clone();
+            let mut known_gaps = old_report.gaps.clone();
             known_gaps
                 .add(GapKind::Variables, &today.chosen[index].source.method.computed_variables);
             difference.old_gaps.insert(index, known_gaps);
@@ -363,8 +363,8 @@ fn deploy_edits(
     let lost = lost_inputs::find_lost_inputs(old, new, current_files, old_files);
     DeployEdits {
         // A missing `prod.env` could be in both lists, so unread env files are listed only if no input at all is lost.
-        unread_env_files: if lost.is_empty() {
-            lost_inputs::unread_env_files(old, new)
+        unknown_env_files: if lost.is_empty() {
+            lost_inputs::unknown_env_files(old, new)
         } else {
             Vec::new()
         },

@@ -1,6 +1,6 @@
 //! Recognizes the edited files that seem to be for Compose, so that they don't cast doubt on a change to a stack.
 
-use swarm_plan_lint::analysis::not_checked::{GapKind, GapWeight};
+use swarm_plan_lint::analysis::gaps::{GapKind, GapWeight};
 
 use crate::change::{ChangeProximity, ChangeRequest, RepositoryChange, read};
 use crate::deploy::relativize_path;

@@ -5,15 +5,15 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::{SourceId, Sources, Span};
 use swarm_plan_core::swarm::spec::Specs;
-use swarm_plan_lint::analysis::not_checked::GapKind;
+use swarm_plan_lint::analysis::gaps::GapKind;
 use swarm_plan_lint::analysis::partial::finding_in_file;
 use swarm_plan_lint::analysis::{DeployContext, PreparationDepth, prepare};
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::advice::SuggestedAction;
-use swarm_plan_lint::rules::framework::change::{ScriptError, UncheckedFile};
+use swarm_plan_lint::rules::framework::change::{ChangedFileGap, ScriptError};
+use swarm_plan_lint::rules::framework::changed_file_gap_reason::ChangedFileGapReason;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::{Finding, Stated};
-use swarm_plan_lint::rules::framework::unchecked_reason::UncheckedReason;
 
 use crate::change::indirect_inputs::deploy_start;
 use crate::change::lost_inputs::BrokenCommand;
@@ -135,9 +135,9 @@ impl RepositoryChange {
             let path_from_root = project.relative(&full_path(&file));
             let error = self.paths.reach.as_ref().and_then(|it| it.script_error(&path_from_root));
             let reason = self.reasons.get(&gap.name).cloned().unwrap_or_else(|| {
-                UncheckedReason::Obstacle("it belongs to no known stack".to_owned())
+                ChangedFileGapReason::Obstacle("it belongs to no known stack".to_owned())
             });
-            let unchecked = UncheckedFile { path: gap.name.clone(), reason };
+            let unchecked = ChangedFileGap { path: gap.name.clone(), reason };
             let finding = rules::unknown_effect(unchecked, error);
             drafts.push(Draft {
                 finding,

@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 
 use memchr::memmem;
 use swarm_plan_core::source::Files;
-use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
-use swarm_plan_lint::rules::framework::change::{LostInput, UnreadEnvFile};
+use swarm_plan_lint::analysis::gaps::{GapKind, Gaps};
+use swarm_plan_lint::rules::framework::change::{LostInput, UnknownEnvFile};
 
 use crate::change::documentation_edits::is_document;
 use crate::change::earlier::EarlierProject;
@@ -186,7 +186,7 @@ fn is_in_generated_directory(command: &AbsentFile, base: &Revision, today: &Proj
 }
 
 /// Adds the files that broken commands lack.
-pub(super) fn add_broken_commands(gaps: &mut NotChecked, commands: &[BrokenCommand]) {
+pub(super) fn add_broken_commands(gaps: &mut Gaps, commands: &[BrokenCommand]) {
     for BrokenCommand { script, line, file, stack, .. } in commands {
         let kind = if stack.is_some() { GapKind::RemovedFiles } else { GapKind::LostInputs };
         gaps.add(kind, [format!("{file} ({script}:{line})")]);
@@ -194,7 +194,7 @@ pub(super) fn add_broken_commands(gaps: &mut NotChecked, commands: &[BrokenComma
 }
 
 /// Adds the inputs that the stack with this `label` loses.
-pub fn add_lost_inputs(gaps: &mut NotChecked, inputs: &[LostInput], label: &str) {
+pub fn add_lost_inputs(gaps: &mut Gaps, inputs: &[LostInput], label: &str) {
     for input in inputs {
         match input {
             LostInput::File(path) | LostInput::RequiredFile(path) => {
@@ -240,7 +240,7 @@ impl ReportedVersion<'_> {
 
     /// Returns the files that the report lists as not checked.
     fn unchecked_files(self) -> BTreeSet<PathBuf> {
-        let of_files = self.report.not_checked.iter().filter(|(kind, _)| *kind == GapKind::Files);
+        let of_files = self.report.gaps.iter().filter(|(kind, _)| *kind == GapKind::Files);
         of_files.flat_map(|(_, gaps)| gaps).map(|it| full_path(Path::new(&it.name))).collect()
     }
 }
@@ -368,7 +368,7 @@ fn is_optional_for(deploy: &StackDeploy, file: &Path, checkout: &Checkout) -> bo
 /// Returns the env files outside the repository that only one version of a deploy loads, if the stack has variables.
 ///
 /// For example, the script stops loading a `.env` that is not in Git. That file might have set any variable.
-pub(super) fn unread_env_files(old: ReportedVersion, new: ReportedVersion) -> Vec<UnreadEnvFile> {
+pub(super) fn unknown_env_files(old: ReportedVersion, new: ReportedVersion) -> Vec<UnknownEnvFile> {
     let both_have_scripts = old.deploy.script().is_some() && new.deploy.script().is_some();
     if new.report.variables.is_empty() || !both_have_scripts {
         return Vec::new();
@@ -382,10 +382,10 @@ pub(super) fn unread_env_files(old: ReportedVersion, new: ReportedVersion) -> Ve
 
     let mut files = Vec::new();
     for file in only_loaded_by(new, old) {
-        files.push(UnreadEnvFile { path: display_path(&file), is_loaded_now: true });
+        files.push(UnknownEnvFile { path: display_path(&file), is_loaded_now: true });
     }
     for file in only_loaded_by(old, new) {
-        files.push(UnreadEnvFile { path: display_path(&file), is_loaded_now: false });
+        files.push(UnknownEnvFile { path: display_path(&file), is_loaded_now: false });
     }
     files
 }

@@ -31,15 +31,14 @@ pub mod difference;
 mod disputed_ports;
 pub mod documentation_edits;
 pub mod earlier;
-pub mod excuses;
 pub(crate) mod existing_failures;
 pub mod first_deploy;
+pub mod gaps;
 pub mod history;
 mod indirect_inputs;
 mod local_files;
 mod loose_findings;
 pub mod lost_inputs;
-pub mod not_checked;
 pub mod old_state;
 pub mod old_values;
 mod outside_git;
@@ -57,6 +56,7 @@ pub mod swarm_values;
 mod unfollowed_files;
 mod unshown_edits;
 mod unused_inputs;
+pub mod withdrawn_assumptions;
 mod yaml_text_diff;
 
 pub use consequences::{Consequences, consequences};
@@ -69,8 +69,8 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use swarm_plan_core::parallel::in_parallel;
-use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
-use swarm_plan_lint::rules::framework::unchecked_reason::UncheckedReason;
+use swarm_plan_lint::analysis::gaps::{GapKind, Gaps};
+use swarm_plan_lint::rules::framework::changed_file_gap_reason::ChangedFileGapReason;
 
 use crate::change::base::ChangeBase;
 use crate::change::context::ChangeContext;
@@ -152,12 +152,12 @@ pub struct RepositoryChange {
     /// Whether a bystander differs from its earlier version only in its neighbors.
     only_neighbors_differ: bool,
     /// The inputs that the change loses, and that belong to none of these stacks.
-    pub gaps: NotChecked,
+    pub gaps: Gaps,
     broken: Vec<BrokenCommand>,
     /// For each of today's chosen stacks, the services that leave the other stacks of its swarm. Set by [`Self::compare`].
     departed: Vec<Vec<Arc<DepartedServices>>>,
     /// Why each changed file among the `gaps` might affect a deploy, by its path as the user sees it.
-    reasons: BTreeMap<String, UncheckedReason>,
+    reasons: BTreeMap<String, ChangedFileGapReason>,
     /// The commits that lead to the first base.
     base_history: Option<Arc<BaseBranch>>,
     /// The findings that belong to none of these stacks. If the user names the stacks, only those about their commands.
@@ -249,7 +249,7 @@ impl RepositoryChange {
                 }
             }
         }
-        let mut gaps = NotChecked::default();
+        let mut gaps = Gaps::default();
         gaps.add(GapKind::ChangedFiles, reasons.keys());
 
         Self {
@@ -315,7 +315,7 @@ impl RepositoryChange {
         base.reuse(today, |index| self.relations[index] == ChangeProximity::Unaffected);
         disputed_ports::mark_disputed_ports(base, today, &self.relations);
         renamed_images::share_with_base(base, today, &self.relations);
-        excuses::withdraw_from_edited(base, today, &self.relations);
+        withdrawn_assumptions::withdraw_from_edited(base, today, &self.relations);
 
         // A stack that is already a bystander differs in one of its own inputs. So might the stacks that are not
         // chosen, because their inputs were not compared.

@@ -7,7 +7,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::Stack;
-use swarm_plan_lint::rules::framework::unchecked_reason::UncheckedReason;
+use swarm_plan_lint::rules::framework::changed_file_gap_reason::ChangedFileGapReason;
 
 use crate::change::context::{ChangeContext, ChangedDeploy};
 use crate::change::indirect_inputs::ChangeReach;
@@ -139,7 +139,7 @@ impl ChangedPaths {
         &mut self,
         project: &Project,
         deploys: &[StackDeploy],
-    ) -> BTreeMap<PathBuf, UncheckedReason> {
+    ) -> BTreeMap<PathBuf, ChangedFileGapReason> {
         let Some(base) = &self.base else { return BTreeMap::new() };
         if self.is_only_prose() {
             return BTreeMap::new();

@@ -17,8 +17,8 @@ use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_lint::behavior::message_format::backticked_short_list;
 use swarm_plan_lint::behavior::recreated_objects::refused_removals;
 use swarm_plan_lint::deploy_tools::jinja;
-use swarm_plan_lint::rules::framework::change::{FileEdits, UncheckedFile};
-use swarm_plan_lint::rules::framework::unchecked_reason::UncheckedReason;
+use swarm_plan_lint::rules::framework::change::{ChangedFileGap, FileEdits};
+use swarm_plan_lint::rules::framework::changed_file_gap_reason::ChangedFileGapReason;
 use swarm_plan_lint::rules::shared::init_scripts::{
     INIT_DIRECTORY, script_name, skips_init_scripts,
 };
@@ -185,13 +185,13 @@ impl ChangedDeploy<'_> {
         old: &dyn Files,
         diff: &Diff,
         stale_configs: &BTreeMap<String, Vec<String>>,
-    ) -> Vec<UncheckedFile> {
+    ) -> Vec<ChangedFileGap> {
         // The diff already shows the files of new configs and secrets.
         let already_shown = self.files_of_new_objects(stack, diff);
         let mounted = services_by_edited_file.into_iter().map(|(path, services)| {
             let verb = if services.len() == 1 { "mounts" } else { "mount" };
             let effect = format!("It affects what {} {verb}", backticked_short_list(services));
-            UncheckedFile { path, reason: UncheckedReason::Effect(effect) }
+            ChangedFileGap { path, reason: ChangedFileGapReason::Effect(effect) }
         });
         let indirect = self.changed_indirect_inputs(stack, old).into_iter();
         let unfollowed = mounted.chain(indirect.filter(|it| !already_shown.contains(&it.path)));
@@ -199,7 +199,7 @@ impl ChangedDeploy<'_> {
         // A file that is reported as stale for one service is not reported again as unfollowed.
         let mut reported: BTreeSet<_> = stale_configs.values().flatten().cloned().collect();
         let unfollowed: Vec<_> = unfollowed.filter(|it| reported.insert(it.path.clone())).collect();
-        for UncheckedFile { path: file, .. } in &unfollowed {
+        for ChangedFileGap { path: file, .. } in &unfollowed {
             debug_log::stack(
                 &self.deploy,
                 format_args!(
@@ -216,29 +216,29 @@ impl ChangedDeploy<'_> {
         &self,
         stack: &Stack,
         old: &dyn Files,
-    ) -> Vec<UncheckedFile> {
+    ) -> Vec<ChangedFileGap> {
         let mut files = Vec::new();
-        let mut add = |path: PathBuf, reason: UncheckedReason| {
-            files.push(UncheckedFile { path: self.shown_path(path), reason });
+        let mut add = |path: PathBuf, reason: ChangedFileGapReason| {
+            files.push(ChangedFileGap { path: self.shown_path(path), reason });
         };
 
         for path in self.needed_files(stack).into_iter().filter(|it| old.hides_change(it)) {
             let obstacle = "a Git filter hides the earlier content";
-            add(path, UncheckedReason::Obstacle(obstacle.to_owned()));
+            add(path, ChangedFileGapReason::Obstacle(obstacle.to_owned()));
         }
         for (path, effect) in self.edited_object_sources(stack, old) {
-            add(path, UncheckedReason::Effect(effect));
+            add(path, ChangedFileGapReason::Effect(effect));
         }
         for (path, effect) in self.changes_behind_unknowns(stack, old) {
-            add(path, UncheckedReason::Effect(effect));
+            add(path, ChangedFileGapReason::Effect(effect));
         }
         if let Some(path) = self.changed_supplier(stack, old) {
             let effect = "It might affect a part that the stack file lacks";
-            add(path, UncheckedReason::Effect(effect.to_owned()));
+            add(path, ChangedFileGapReason::Effect(effect.to_owned()));
         }
         for path in self.altered_templates(old) {
             let obstacle = "swarm-plan does not run template statements";
-            add(path, UncheckedReason::Obstacle(obstacle.to_owned()));
+            add(path, ChangedFileGapReason::Obstacle(obstacle.to_owned()));
         }
         files
     }

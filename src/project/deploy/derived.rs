@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::environment::DeployTimeVariables;
-use swarm_plan_core::stack::unknown::{Doubt, UnknownDeployInputs};
+use swarm_plan_core::stack::unknown::{UnknownDeployInputs, UnknownDeployment};
 use swarm_plan_lint::analysis::settings::Levels;
 
 use crate::deploy::lookups::ImageLookups;
@@ -91,7 +91,7 @@ impl StackDeploy {
             namesake: guessed.namesake,
             is_reused: guessed.is_reused,
             // Known values don't show that the files belong together.
-            doubt: guessed.doubt.filter(|it| *it == Doubt::GuessedMerge),
+            deployment: guessed.deployment.filter(|it| *it == UnknownDeployment::GuessedMerge),
             // Nobody deploys a template with its placeholders.
             is_template: guessed.is_template,
             substitution_markers: if guessed.is_template {
@@ -156,7 +156,7 @@ impl StackDeploy {
         source.env_files.retain(|it| files.size(it).is_ok());
         // Without the old command and its `-c base.yml -c prod.yml`, merging the files is only a guess.
         if source.files.len() > 1 {
-            source.unknown.doubt = Some(Doubt::GuessedMerge);
+            source.unknown.deployment = Some(UnknownDeployment::GuessedMerge);
         }
         self
     }

@@ -62,7 +62,7 @@ fn add_declared(
             for mark in deploy.source.rendering.marks_in(written) {
                 let value = template.values.entry(name.to_owned()).or_default();
                 value.marks.push(mark.to_owned());
-                value.unresolved_step = None;
+                value.unknown_fill_step = None;
             }
         }
     }

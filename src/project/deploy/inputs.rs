@@ -12,7 +12,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::{DeployTimeVariables, Environment};
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_lint::analysis::PreparationDepth;
-use swarm_plan_lint::analysis::not_checked::UnreadFilePart;
+use swarm_plan_lint::analysis::gaps::FileGap;
 use swarm_plan_lint::analysis::{
     self, Analysis, AnalyzedDeploy, ContentLoading, DeployContext, Request,
 };
@@ -70,7 +70,7 @@ pub struct DeployInputs {
     /// The networks, secrets and configs that exist when the deploy starts.
     pub existing: Existing,
     /// The lines of the deploy's env files that are not followed.
-    pub given_up: Vec<UnreadFilePart>,
+    pub given_up: Vec<FileGap>,
     /// Whether the language server reads the deploy. It does not have the variables of the deploy.
     pub in_editor: bool,
 }

@@ -8,7 +8,7 @@ use swarm_plan_core::image::facts::{DeployImages, ScriptLogin};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Service;
 use swarm_plan_core::stack::Stack;
-use swarm_plan_lint::analysis::not_checked::Gap;
+use swarm_plan_lint::analysis::gaps::Gap;
 use swarm_plan_lint::deploy_tools::ResolveImage;
 use swarm_plan_lint::masking::confidential::ConfidentialValues;
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use swarm_plan_core::stack::loader::VariableLoss;
-use swarm_plan_core::stack::unknown::{Doubt, UnknownDeployInputs};
+use swarm_plan_core::stack::unknown::{UnknownDeployInputs, UnknownDeployment};
 
 use crate::deploy::{DeploySource, StackDeploy};
 use crate::repository::discovery::{DeployEvidence, Origin};
@@ -35,14 +35,14 @@ impl StackDeploy {
         // No command deploys either version, so an edit to some script must not make old faults look new.
         let stays_guessed = self.source.evidence == DeployEvidence::Resembles
             && new.source.evidence == DeployEvidence::Resembles;
-        if stays_guessed && new.source.unknown.doubt.is_none() {
-            self.own_source().unknown.doubt.take_if(|it| it.script().is_some());
+        if stays_guessed && new.source.unknown.deployment.is_none() {
+            self.own_source().unknown.deployment.take_if(|it| it.script().is_some());
         }
         // Learning which file a script generates doesn't change the stack either.
-        let [old_script, new_script] =
-            [&self, new].map(|it| it.source.unknown.doubt.as_ref().and_then(Doubt::script));
+        let [old_script, new_script] = [&self, new]
+            .map(|it| it.source.unknown.deployment.as_ref().and_then(UnknownDeployment::script));
         if stays_guessed && new_script.is_some() && old_script == new_script {
-            self.own_source().unknown.doubt.clone_from(&new.source.unknown.doubt);
+            self.own_source().unknown.deployment.clone_from(&new.source.unknown.deployment);
         }
         self
     }

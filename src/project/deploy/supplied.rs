@@ -5,7 +5,7 @@
 use std::path::Path;
 
 use swarm_plan_core::source::{Files, Sources};
-use swarm_plan_core::stack::unknown::Doubt;
+use swarm_plan_core::stack::unknown::UnknownDeployment;
 use swarm_plan_lint::behavior::message_format::is_misspelling;
 use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
 use swarm_plan_lint::rules::framework::assumption::Assumption;
@@ -105,10 +105,10 @@ impl StackDeploy {
         mut findings: impl Iterator<Item = &'f Finding>,
     ) -> Option<SuggestedCommand> {
         let source = &self.source;
-        let doubt = source.unknown.doubt.as_ref().map(Doubt::reason);
+        let deployment = source.unknown.deployment.as_ref().map(UnknownDeployment::reason);
         let is_doubt = |assumption: &Assumption| match assumption {
             Assumption::NotRepairedBy(_) => true,
-            Assumption::WholeStack { reason, .. } => Some(reason) == doubt.as_ref(),
+            Assumption::WholeStack { reason, .. } => Some(reason) == deployment.as_ref(),
             _ => false,
         };
         // A finding records these assumptions only if they have lowered it.

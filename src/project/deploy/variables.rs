@@ -1,7 +1,7 @@
 //! Collects the variables that Docker interpolates into a stack: those of the shell, and those of env files.
 //!
 //! The user *names* an env file with `--env-file` or in the settings. A deploy script *sources* or *loads* one, as in
-//! `. ./prod.env`. Lines that we cannot interpret are collected as [`UnreadFilePart`], and reported under "Not checked".
+//! `. ./prod.env`. Lines that we cannot interpret are collected as [`FileGap`], and reported under "Not checked".
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::env;
@@ -19,8 +19,8 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::{DeployScript, Environment};
 use swarm_plan_core::stack::unknown::UnknownDeployInputs;
 use swarm_plan_core::yaml;
-use swarm_plan_lint::analysis::not_checked::UnreadReason;
-use swarm_plan_lint::analysis::not_checked::{GapWeight, UnreadFilePart};
+use swarm_plan_lint::analysis::gaps::FileGapReason;
+use swarm_plan_lint::analysis::gaps::{FileGap, GapWeight};
 use swarm_plan_lint::analysis::settings::RenderingSettings;
 use swarm_plan_lint::analysis::value_origin::{EnvFileLocation, VariableOrigins};
 use swarm_plan_lint::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
@@ -46,7 +46,7 @@ pub(super) fn of_deploy(
     deploy: &StackDeploy,
     stack_name: &str,
     workspace: &Workspace,
-) -> Result<(Environment, Vec<UnreadFilePart>), InputError> {
+) -> Result<(Environment, Vec<FileGap>), InputError> {
     let mut unread_lines = Vec::new();
     let mut environment =
         merge_variables(&deploy.source.sourced_env_files, deploy, workspace, &mut unread_lines)?;
@@ -395,7 +395,7 @@ fn merge_variables(
     sourced: &[PathBuf],
     deploy: &StackDeploy,
     workspace: &Workspace,
-    unread_lines: &mut Vec<UnreadFilePart>,
+    unread_lines: &mut Vec<FileGap>,
 ) -> Result<Environment, InputError> {
     let git_ignored = ignored_env_files(deploy, &*workspace.files);
     // Without env files, only sources 3 and 5 remain, and `DeployMethod::environment` adds source 3 later.
@@ -484,11 +484,7 @@ struct Reader<'a> {
 
 impl Reader<'_> {
     /// Adds the variables of a file that the deploy sources, unless following its script has given them.
-    fn read_sourced(
-        &mut self,
-        path: &Path,
-        given_up: &mut Vec<UnreadFilePart>,
-    ) -> Result<(), InputError> {
+    fn read_sourced(&mut self, path: &Path, given_up: &mut Vec<FileGap>) -> Result<(), InputError> {
         let mut loadings = loadings(self.deploy, path).peekable();
         if loadings.peek().is_none() || loadings.any(|it| it.syntax == EnvFileSyntax::Compose) {
             self.read(path, Some(given_up))?;
@@ -500,11 +496,7 @@ impl Reader<'_> {
     }
 
     /// Adds the variables of a file that the user names.
-    fn read_named(
-        &mut self,
-        path: &Path,
-        given_up: &mut Vec<UnreadFilePart>,
-    ) -> Result<(), InputError> {
+    fn read_named(&mut self, path: &Path, given_up: &mut Vec<FileGap>) -> Result<(), InputError> {
         let deploy = self.deploy;
         let is_loaded = deploy.source.sourced_env_files.iter().any(|it| it == path)
             && loadings(deploy, path).next().is_some();
@@ -527,7 +519,7 @@ impl Reader<'_> {
     fn read(
         &mut self,
         path: &Path,
-        unread_lines: Option<&mut Vec<UnreadFilePart>>,
+        unread_lines: Option<&mut Vec<FileGap>>,
     ) -> Result<(), InputError> {
         let Self { deploy, workspace, .. } = *self;
         let text = match text(path, &*workspace.files) {
@@ -555,11 +547,11 @@ impl Reader<'_> {
                 "only lines with `NAME=value` are read"
             };
             if let Some(unread) = first_relevant {
-                unread_lines.push(UnreadFilePart {
+                unread_lines.push(FileGap {
                     weight: GapWeight::Usual,
                     path: path_for_display(path),
                     line: Some(unread.line),
-                    reason: UnreadReason::Other(reason),
+                    reason: FileGapReason::Other(reason),
                 });
             }
         } else if let Some(unread) = unparsed_lines.first() {
@@ -594,18 +586,18 @@ impl Reader<'_> {
 
     /// Adds the variables of the env files that the deploy script loads, with the damage that a byte order mark (BOM)
     /// or Windows line endings do in a shell. Lines that the user should know about go to `unread_lines`.
-    fn add_script_env_files(&mut self, unread_lines: &mut Vec<UnreadFilePart>) {
+    fn add_script_env_files(&mut self, unread_lines: &mut Vec<FileGap>) {
         self.evaluate_script_assignments();
 
         let deploy = self.deploy;
         for file in &deploy.source.method.loaded_env_files.files {
             let path = deploy.source.root.join(&file.path);
             let mut note_line = |line, reason| {
-                unread_lines.push(UnreadFilePart {
+                unread_lines.push(FileGap {
                     weight: GapWeight::Usual,
                     path: path_for_display(&relativize_path(path.clone())),
                     line: Some(line),
-                    reason: UnreadReason::Other(reason),
+                    reason: FileGapReason::Other(reason),
                 });
             };
 

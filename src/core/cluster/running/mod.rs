@@ -61,7 +61,7 @@ pub struct DeployedState {
     pub secrets: SwarmObjects<RunningObject>,
     pub configs: SwarmObjects<RunningObject>,
     /// The lists to which access was denied.
-    pub unseen: Unseen,
+    pub unreadable_lists: UnreadableLists,
     /// The names and the generated text of a real swarm.
     pub pieces: Arc<SwarmPieces>,
     /// The names of the secrets that the services of a real swarm use.
@@ -72,7 +72,7 @@ pub struct DeployedState {
 
 /// Flags for the lists that are unknown. The corresponding maps of [`DeployedState`] are empty.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Unseen {
+pub struct UnreadableLists {
     pub services: bool,
     pub networks: bool,
     pub secrets: bool,
@@ -256,7 +256,7 @@ impl DeployedState {
             networks: specs.networks.values().map(network).collect(),
             secrets: secrets.collect(),
             configs: configs.collect(),
-            unseen: Unseen::default(),
+            unreadable_lists: UnreadableLists::default(),
             pieces: Arc::default(),
             used_secrets: Arc::default(),
             facts: specs.facts.clone(),
@@ -286,7 +286,7 @@ impl DeployedState {
         let used_secrets = containers.flat_map(|it| &it.secrets).map(|it| it.name.clone());
         let used_secrets = Arc::new(used_secrets.collect());
 
-        let unseen = Unseen {
+        let unseen = UnreadableLists {
             services: snapshot.services.is_none(),
             networks: snapshot.networks.is_none(),
             secrets: snapshot.secrets.is_none(),
@@ -300,7 +300,7 @@ impl DeployedState {
             secrets,
             configs: configs.into(),
             networks: networks.into_iter().map(|it| (it.spec.name.clone(), it)).collect(),
-            unseen,
+            unreadable_lists: unseen,
             pieces: Arc::new(SwarmPieces::of_snapshot(snapshot)),
             used_secrets,
             facts: SpecFacts::default(),

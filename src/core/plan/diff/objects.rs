@@ -68,7 +68,7 @@ pub(super) fn networks(request: &Request) -> Vec<Change> {
             (Some(_), _) => failed(format!("network with name {name} already exists")),
             (None, Some(refusal)) => failed(refusal.to_string()),
             // The list of networks could not be read, so this one may exist after all.
-            (None, None) if request.running.unseen.networks => {
+            (None, None) if request.running.unreadable_lists.networks => {
                 Change { remarks: vec![Remark::UnseenNetwork], ..change(Outcome::Unknown) }
             }
             (None, None) => change(Outcome::Create),
@@ -162,7 +162,11 @@ fn object_change(
     let Some(old) = kind.running(request).get(sent.name) else {
         // Access to the list of these objects was denied, so this one may exist after all.
         if kind.is_unseen(request) {
-            return Change { outcome: Outcome::Unknown, remarks: vec![Remark::Unseen], ..base };
+            return Change {
+                outcome: Outcome::Unknown,
+                remarks: vec![Remark::UnreadableLists],
+                ..base
+            };
         }
         let Some(refusal) = &sent.refusal else {
             // Some tools append a hash of the content to the name, so the object may exist under that name.
@@ -377,8 +381,8 @@ impl DataKind {
     /// Whether access to the list of these objects was denied.
     fn is_unseen(self, request: &Request) -> bool {
         match self {
-            Self::Secret => request.running.unseen.secrets,
-            Self::Config => request.running.unseen.configs,
+            Self::Secret => request.running.unreadable_lists.secrets,
+            Self::Config => request.running.unreadable_lists.configs,
         }
     }
 

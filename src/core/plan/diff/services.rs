@@ -145,12 +145,12 @@ impl ServicePair<'_> {
 
         // `docker stack deploy` copies the image into a label, which would report the same change twice.
         fields.retain(|it| it.path != format!("Labels[{IMAGE_LABEL}]"));
-        fields.extend(self.unread_env_files());
+        fields.extend(self.unknown_env_files());
         (fields, names)
     }
 
     /// Returns the change of `env_file`, if it involves a file that only the deploy has.
-    fn unread_env_files(&self) -> Option<Field> {
+    fn unknown_env_files(&self) -> Option<Field> {
         let old = self.earlier.env_files.as_ref()?;
         let new = self.facts.env_files.as_ref()?;
         let listed = |files: &[EnvFilePath]| {

@@ -94,7 +94,7 @@ fn own_service<'a>(request: &Request<'a>, new: &ServiceSpec) -> Option<Cow<'a, R
         .services
         .get(&new.name)
         .filter(|it| belongs_to_stack(&it.spec.labels, request.name))?;
-    Some(if running.unseen.networks {
+    Some(if running.unreadable_lists.networks {
         Cow::Owned(in_networks_of(own, new))
     } else {
         Cow::Borrowed(own)

@@ -34,7 +34,10 @@ impl Diff<'_> {
     /// not all services of the swarm are known.
     pub fn users(&self, left: &Left) -> Option<Vec<String>> {
         let running = self.running;
-        if left.object == Object::Service || !running.is_real_swarm() || running.unseen.services {
+        if left.object == Object::Service
+            || !running.is_real_swarm()
+            || running.unreadable_lists.services
+        {
             return None;
         }
 

@@ -1,16 +1,16 @@
 //! Tests that computed values, references and samples are not reported as certain credentials.
 
 use super::leaks;
-use crate::secret::{Confidence, Context, LeakSeverity, Text, find};
+use crate::secret::{Context, LeakSeverity, SecretCertainty, Text, find};
 
 fn in_script(line: &str) -> Vec<String> {
     leaks(Context::Config, "", &format!("#!/usr/bin/env bash\n# It's a script.\n{line}\n"))
 }
 
-fn rating(context: Context, name: &str, value: &str) -> (LeakSeverity, Confidence) {
+fn rating(context: Context, name: &str, value: &str) -> (LeakSeverity, SecretCertainty) {
     let found = find(&Text { name: Some(name), value, context });
     assert_eq!(found.len(), 1, "{value}");
-    (found[0].gravity, found[0].confidence)
+    (found[0].gravity, found[0].certainty)
 }
 
 fn pem(body: &str) -> String {
@@ -86,13 +86,13 @@ fn samples_and_messages_are_not_certain() {
     let of_variable = |name, value| rating(Context::Environment, name, value);
     assert_eq!(of_variable("PASSWORD", "x").0, LeakSeverity::Placeholder);
     assert_eq!(of_variable("API_TOKEN", "${TOKEN:-zxqwerty0987}").0, LeakSeverity::Minor);
-    assert_eq!(of_variable("TRUSTSTORE_PASSWORD", "changeit").1, Confidence::Low);
-    assert_eq!(of_variable("DB_PASSWORD", "changeit").1, Confidence::High);
-    assert_eq!(of_variable("URL", "amqp://username:password@mq").1, Confidence::Low);
-    assert_eq!(of_variable("URL", "amqp://username:Harbor17x@mq").1, Confidence::High);
+    assert_eq!(of_variable("TRUSTSTORE_PASSWORD", "changeit").1, SecretCertainty::Low);
+    assert_eq!(of_variable("DB_PASSWORD", "changeit").1, SecretCertainty::High);
+    assert_eq!(of_variable("URL", "amqp://username:password@mq").1, SecretCertainty::Low);
+    assert_eq!(of_variable("URL", "amqp://username:Harbor17x@mq").1, SecretCertainty::High);
     let of_line = |line| rating(Context::Config, "", &format!("#!/bin/sh\n{line}")).1;
-    assert_eq!(of_line("echo 'password: not found' >&2"), Confidence::Low);
-    assert_eq!(of_line("PASSWORD='misty nectar spruce'"), Confidence::High);
+    assert_eq!(of_line("echo 'password: not found' >&2"), SecretCertainty::Low);
+    assert_eq!(of_line("PASSWORD='misty nectar spruce'"), SecretCertainty::High);
 }
 
 #[test]

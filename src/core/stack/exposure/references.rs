@@ -6,7 +6,7 @@ use rustc_hash::FxHashSet;
 
 use super::{Exposure, Section, has_shape, in_document_among};
 use crate::image::{file_variable, takes_secret_name};
-use crate::secret::{self, Confidence, LeakKind};
+use crate::secret::{self, LeakKind, SecretCertainty};
 use crate::source::{Files, SourceId, Sources};
 use crate::stack::Stack;
 use crate::stack::environment::Environment;
@@ -117,7 +117,7 @@ impl References<'_> {
         // The exposure stays, with low confidence, in two cases. A value that is not written like a name, such as
         // `postgres`, may be the password as well. And even a name becomes the password itself in a URL, or in a
         // variable that the image is known to take literally.
-        exposure.leak.confidence = Confidence::Low;
+        exposure.leak.certainty = SecretCertainty::Low;
         is_like_name && !is_used_as_password(exposure, self.stack)
     }
 

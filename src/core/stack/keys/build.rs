@@ -1,6 +1,6 @@
 //! `build`, which a deploy ignores.
 
-use crate::stack::keys::shape::{PAIRS, Record, SET, Shape, TEXT, Type, Unknown, Usage, key};
+use crate::stack::keys::shape::{ExtraKeys, PAIRS, Record, SET, Shape, TEXT, Type, Usage, key};
 
 /// A path or a mapping. Docker validates it and then ignores it.
 pub(super) const BUILD: Shape = Shape::OneOf(&[TEXT, Shape::Record(&DETAILS)]);
@@ -30,4 +30,4 @@ static DETAILS: Record = Record::closed(&[
         .usage(IGNORED)
         .since(9),
 ])
-.with(Unknown::Accepted(11));
+.with(ExtraKeys::Accepted(11));

@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value, json};
 
-use crate::stack::keys::shape::{MapShape, Others, Record, Shape, Type, Unknown, Usage};
+use crate::stack::keys::shape::{ExtraKeys, MapShape, Others, Record, Shape, Type, Usage};
 use crate::stack::keys::{KeyDoc, TOP};
 
 /// Matches a string with a variable, which can expand to anything.
@@ -120,7 +120,7 @@ fn record(source: &'static Record, minor: u8, cast: bool) -> Value {
     if !source.required.is_empty() {
         found["required"] = json!(source.required);
     }
-    if matches!(source.unknown, Unknown::Extensions(since) if minor >= since) {
+    if matches!(source.unknown, ExtraKeys::Extensions(since) if minor >= since) {
         found["patternProperties"] = json!({ "^x-": {} });
     }
     if !source.is_open(minor) {

@@ -23,7 +23,7 @@ mod volume;
 pub use json_schema::json_schema;
 pub use root::ROOT;
 pub use service::SERVICE;
-pub use shape::{KeyDoc, MapShape, Names, Others, Record, Shape, Type, Unknown, Usage};
+pub use shape::{ExtraKeys, KeyDoc, MapShape, Names, Others, Record, Shape, Type, Usage};
 
 /// The newest minor version of the format: `3.13`.
 pub const NEWEST: u8 = 13;

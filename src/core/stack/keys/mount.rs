@@ -1,6 +1,6 @@
 //! The keys of a service's `volumes`.
 
-use crate::stack::keys::shape::{BOOL, Record, SET, Shape, TEXT, Unknown, key};
+use crate::stack::keys::shape::{BOOL, ExtraKeys, Record, SET, Shape, TEXT, key};
 
 /// The list of mounts of a service.
 pub(super) const MOUNTS: Shape = Shape::Changed {
@@ -33,7 +33,7 @@ static BIND: Record = Record::closed(&[key(
     "Whether the node and the container see each other's new mounts below the path: `rprivate` \
      (the default), `private`, `rshared`, `shared`, `rslave` or `slave`.",
 )])
-.with(Unknown::Accepted(0));
+.with(ExtraKeys::Accepted(0));
 
 static VOLUME: Record = Record::closed(&[key(
     "nocopy",
@@ -42,11 +42,11 @@ static VOLUME: Record = Record::closed(&[key(
      the target.",
 )
 .cast()])
-.with(Unknown::Accepted(0));
+.with(ExtraKeys::Accepted(0));
 
 static TMPFS: Record = Record::closed(&[key(
     "size",
     &Shape::Size,
     "The maximum size in bytes, as a whole number. The default is no limit.",
 )])
-.with(Unknown::Accepted(0));
+.with(ExtraKeys::Accepted(0));

@@ -1,6 +1,6 @@
 //! `networks` at the top level.
 
-use crate::stack::keys::shape::{BOOL, OPTIONS, PAIRS, Record, Shape, TEXT, Type, Unknown, key};
+use crate::stack::keys::shape::{BOOL, ExtraKeys, OPTIONS, PAIRS, Record, Shape, TEXT, Type, key};
 
 pub(super) static NETWORK: Record = Record::closed(&[
     key(
@@ -34,7 +34,7 @@ pub(super) static NETWORK: Record = Record::closed(&[
     key("ipam", &Shape::Record(&IPAM), "The addresses of the network."),
     key("labels", &PAIRS, "Labels for the network."),
 ])
-.with(Unknown::Extensions(7))
+.with(ExtraKeys::Extensions(7))
 .or(&[Type::Mapping, Type::Null]);
 
 /// `external` of networks and volumes.

@@ -1,7 +1,7 @@
 //! A service's references to top-level networks, secrets and configs.
 
 use crate::stack::keys::shape::{
-    MapShape, NUMBER, Names, OPTIONS, Others, Record, SET, Shape, TEXT, Type, Unknown, Usage, key,
+    ExtraKeys, MapShape, NUMBER, Names, OPTIONS, Others, Record, SET, Shape, TEXT, Type, Usage, key,
 };
 
 /// The networks of a service: names, or names with details.
@@ -40,4 +40,4 @@ static FILE: Record = Record::closed(&[
     key("mode", &NUMBER, "The permissions of the file, as an octal number. The default is `0444`.")
         .cast(),
 ])
-.with(Unknown::Accepted(0));
+.with(ExtraKeys::Accepted(0));

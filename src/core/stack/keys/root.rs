@@ -3,7 +3,7 @@
 use crate::stack::keys::network::NETWORK;
 use crate::stack::keys::secret::{CONFIG, SECRET};
 use crate::stack::keys::service::SERVICE;
-use crate::stack::keys::shape::{MapShape, Names, Others, Record, Shape, TEXT, Unknown, key};
+use crate::stack::keys::shape::{ExtraKeys, MapShape, Names, Others, Record, Shape, TEXT, key};
 use crate::stack::keys::volume::VOLUME;
 
 pub static ROOT: Record = Record::closed(&[
@@ -49,7 +49,7 @@ pub static ROOT: Record = Record::closed(&[
     )
     .since(3),
 ])
-.with(Unknown::Extensions(4));
+.with(ExtraKeys::Extensions(4));
 
 /// A mapping from object names to objects of the given shape.
 const fn objects(shape: &'static Shape) -> Shape {

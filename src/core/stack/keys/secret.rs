@@ -1,6 +1,6 @@
 //! `secrets` and `configs` at the top level.
 
-use crate::stack::keys::shape::{OPTIONS, PAIRS, Record, Shape, TEXT, Type, Unknown, key};
+use crate::stack::keys::shape::{ExtraKeys, OPTIONS, PAIRS, Record, Shape, TEXT, Type, key};
 
 pub(super) static SECRET: Record = Record::closed(&[
     key("name", &TEXT, REAL_NAME).since(5),
@@ -16,7 +16,7 @@ pub(super) static SECRET: Record = Record::closed(&[
     key("template_driver", &TEXT, TEMPLATE).since(8),
     key("labels", &PAIRS, "Labels for the secret. A deploy can change only the labels."),
 ])
-.with(Unknown::Extensions(7));
+.with(ExtraKeys::Extensions(7));
 
 pub(super) static CONFIG: Record = Record::closed(&[
     key("name", &TEXT, REAL_NAME).since(5),
@@ -25,7 +25,7 @@ pub(super) static CONFIG: Record = Record::closed(&[
     key("template_driver", &TEXT, TEMPLATE).since(8),
     key("labels", &PAIRS, "Labels for the config. A deploy can change only the labels."),
 ])
-.with(Unknown::Extensions(7));
+.with(ExtraKeys::Extensions(7));
 
 const REAL_NAME: &str =
     "The name in the swarm, instead of `STACK_KEY`. To change the content, use a new name.";
@@ -42,5 +42,5 @@ static EXTERNAL: Record = Record::closed(&[key(
     &TEXT,
     "The name in the swarm. Deprecated: use `name` next to `external`.",
 )])
-.with(Unknown::Accepted(0))
+.with(ExtraKeys::Accepted(0))
 .or(&[Type::Bool, Type::Mapping]);

@@ -7,8 +7,8 @@ use crate::stack::keys::mount::MOUNTS;
 use crate::stack::keys::port::PORTS;
 use crate::stack::keys::reference::{ATTACHMENTS, FILES};
 use crate::stack::keys::shape::{
-    BOOL, COMMAND, DURATION, INTEGER, KeyDoc, MapShape, Names, Others, PAIRS, Record, SET, Shape,
-    TEXT, TEXT_OR_SET, Type, Unknown, Usage, key,
+    BOOL, COMMAND, DURATION, ExtraKeys, INTEGER, KeyDoc, MapShape, Names, Others, PAIRS, Record,
+    SET, Shape, TEXT, TEXT_OR_SET, Type, Usage, key,
 };
 
 pub static SERVICE: Record = Record::closed(&[
@@ -196,7 +196,7 @@ pub static SERVICE: Record = Record::closed(&[
     forbidden("mem_limit", RESOURCES),
     forbidden("memswap_limit", RESOURCES),
 ])
-.with(Unknown::Extensions(7));
+.with(ExtraKeys::Extensions(7));
 
 const RESOURCES: &str = "Set resource limits using deploy.resources";
 

@@ -139,14 +139,14 @@ pub struct Record {
     pub keys: &'static [KeyDoc],
     pub required: &'static [&'static str],
     /// The treatment of unknown keys.
-    pub unknown: Unknown,
+    pub unknown: ExtraKeys,
     /// The allowed types in Docker's order. They include [`Type::Mapping`].
     pub types: &'static [Type],
 }
 
 /// The treatment of unknown keys in a record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unknown {
+pub enum ExtraKeys {
     Refused,
     /// Keys that begin with `x-` are accepted from this minor version on.
     Extensions(u8),
@@ -157,11 +157,11 @@ pub enum Unknown {
 impl Record {
     /// Creates a record that refuses unknown keys.
     pub(super) const fn closed(keys: &'static [KeyDoc]) -> Self {
-        Self { keys, required: &[], unknown: Unknown::Refused, types: &[Type::Mapping] }
+        Self { keys, required: &[], unknown: ExtraKeys::Refused, types: &[Type::Mapping] }
     }
 
     /// Sets the treatment of unknown keys.
-    pub(super) const fn with(self, unknown: Unknown) -> Self {
+    pub(super) const fn with(self, unknown: ExtraKeys) -> Self {
         Self { unknown, ..self }
     }
 
@@ -187,12 +187,12 @@ impl Record {
 
     /// Whether `name` is an extension key in version `3.minor`. Extensions can have any value.
     pub fn is_extension(&self, name: &str, minor: u8) -> bool {
-        matches!(self.unknown, Unknown::Extensions(since) if minor >= since && name.starts_with("x-"))
+        matches!(self.unknown, ExtraKeys::Extensions(since) if minor >= since && name.starts_with("x-"))
     }
 
     /// Whether any unknown key is accepted in a version.
     pub fn is_open(&self, minor: u8) -> bool {
-        matches!(self.unknown, Unknown::Accepted(since) if minor >= since)
+        matches!(self.unknown, ExtraKeys::Accepted(since) if minor >= since)
     }
 }
 

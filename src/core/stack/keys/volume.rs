@@ -2,7 +2,7 @@
 
 use crate::stack::keys::network::EXTERNAL;
 use crate::stack::keys::shape::{
-    OPTIONS, PAIRS, Record, Shape, TEXT, TEXTS, Type, Unknown, Usage, key,
+    ExtraKeys, OPTIONS, PAIRS, Record, Shape, TEXT, TEXTS, Type, Usage, key,
 };
 
 pub(super) static VOLUME: Record = Record::closed(&[
@@ -26,10 +26,10 @@ pub(super) static VOLUME: Record = Record::closed(&[
     .usage(Usage::Ignored)
     .since(10),
 ])
-.with(Unknown::Extensions(7))
+.with(ExtraKeys::Extensions(7))
 .or(&[Type::Mapping, Type::Null]);
 
-const OPEN: Unknown = Unknown::Accepted(0);
+const OPEN: ExtraKeys = ExtraKeys::Accepted(0);
 
 static CLUSTER_SPEC: Record = Record::closed(&[
     key("group", &TEXT, "The group of the volume. A deploy ignores it."),

@@ -78,7 +78,7 @@ enum Difference {
     /// It is an entry of `environment` that the deploy replaces. A finding can quote it, but no row shows it.
     Quotable,
     /// No report can show it.
-    Unseen,
+    UnreadableLists,
 }
 
 impl fmt::Debug for RunningTexts {
@@ -134,7 +134,7 @@ impl RunningTexts {
                     running.difference = match running.difference {
                         Difference::Certain if may_lose_value => Difference::Certain,
                         Difference::Certain => Difference::Quotable,
-                        _ => Difference::Unseen,
+                        _ => Difference::UnreadableLists,
                     };
                 }
             }
@@ -162,7 +162,7 @@ impl RunningTexts {
             Difference::Quotable | Difference::Orphaned => {
                 !private.private_pieces(&it.field.text).is_empty()
             }
-            Difference::Open | Difference::Unseen => false,
+            Difference::Open | Difference::UnreadableLists => false,
         })
     }
 
@@ -211,7 +211,7 @@ impl RunningTexts {
     ) {
         for object in &mut self.objects {
             for running in
-                object.running.iter_mut().filter(|it| it.difference != Difference::Unseen)
+                object.running.iter_mut().filter(|it| it.difference != Difference::UnreadableLists)
             {
                 let RunningField { field, has_commit, secrets, values, .. } = running;
                 secrets.add_key(version, &object.name, field);
@@ -266,7 +266,7 @@ impl DifferingObject {
             let mut previous = RunningField::new(field, &self.sent, unknown);
             previous.is_previous = true;
             if !may_be_quoted || previous.is_variable() {
-                previous.difference = Difference::Unseen;
+                previous.difference = Difference::UnreadableLists;
             }
             self.running.push(previous);
         }
@@ -304,7 +304,7 @@ impl RunningField {
     }
 
     fn is_visible(&self) -> bool {
-        self.difference != Difference::Unseen && !self.is_variable()
+        self.difference != Difference::UnreadableLists && !self.is_variable()
     }
 
     /// Whether it fits today's files or a commit.

@@ -46,7 +46,7 @@ impl LostName<'_> {
     ) -> bool {
         let is_unanswered = match &call.resolution {
             HostResolution::Service(target) => target.shares_network == Some(false),
-            other => matches!(other, HostResolution::Missing | HostResolution::Unseen),
+            other => matches!(other, HostResolution::Missing | HostResolution::UnreadableLists),
         };
         if call.role != AddressRole::Connect || !is_unanswered {
             return false;

@@ -65,13 +65,13 @@ impl ServiceCalls {
             let caller = DnsMember::own(service, stack);
             let start = table.calls.len();
             // YAML aliases can repeat a long list of hosts for each service. Beyond the limit, services get no calls.
-            if !stack.context.cuts.allows(Limit::Calls, start) {
+            if !stack.context.exceeded_limits.allows(Limit::Calls, start) {
                 break;
             }
 
             let values = service.environment.iter().flat_map(|it| &it.value);
             if values.chain(settings::command_line(service)).any(|it| address::has_too_many(it)) {
-                stack.context.cuts.record(Limit::Hostnames);
+                stack.context.exceeded_limits.record(Limit::Hostnames);
             }
 
             // Read the service's own settings, the health check of its image, and its configuration files.

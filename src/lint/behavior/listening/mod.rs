@@ -41,7 +41,7 @@ impl ServicePorts {
 
     /// Reads a service of `stack`, or an earlier version of one, which gets these configuration `files`.
     pub fn of(service: &Named<Service>, files: &[ProxyConfigFile], stack: &Stack) -> Self {
-        let uses = uses::of_service(service, &stack.context.cuts);
+        let uses = uses::of_service(service, &stack.context.exceeded_limits);
         let mut listeners = Listeners::of(service, files, stack);
         listeners.add_stand_ins(&uses);
         Self { listeners, uses }

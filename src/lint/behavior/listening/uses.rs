@@ -1,6 +1,6 @@
 //! Finds the ports of a container to which something connects.
 
-use swarm_plan_core::limit::{Cuts, Limit};
+use swarm_plan_core::limit::{ExceededLimits, Limit};
 use swarm_plan_core::source::{Named, Spanned, ValueLocation};
 use swarm_plan_core::stack::field::{FieldValue, has_unknown, known_items};
 use swarm_plan_core::stack::{Service, Stack};
@@ -73,10 +73,10 @@ impl PortUse {
 }
 
 /// Returns the uses in the labels, the published ports and the health check of a service.
-pub(super) fn of_service(service: &Service, cuts: &Cuts) -> Vec<PortUse> {
+pub(super) fn of_service(service: &Service, exceeded_limits: &ExceededLimits) -> Vec<PortUse> {
     let mut uses = of_traefik(service);
     uses.extend(of_caddy(service));
-    uses.extend(cuts.take(Limit::PublishedPorts, of_published_ports(service)));
+    uses.extend(exceeded_limits.take(Limit::PublishedPorts, of_published_ports(service)));
     uses.extend(of_health_check(service));
     uses
 }

@@ -107,7 +107,8 @@ pub(super) fn check(view: &ProxyView, stack: &Stack) -> Vec<TraefikFault> {
 
     let first = |(at, own): (usize, &Router)| {
         let others = by_host.get(own.requests.first()?.host.as_deref()?)?;
-        let others: Vec<_> = stack.context.cuts.take(Limit::RoutersOfHost, others).collect();
+        let others: Vec<_> =
+            stack.context.exceeded_limits.take(Limit::RoutersOfHost, others).collect();
         let mut covering = others.iter().map(|it| (**it, &routers[**it]));
         let shadowed = covering.find_map(|(index, other)| {
             let takes_all = other.rank() >= own.rank() && other.covers(own);

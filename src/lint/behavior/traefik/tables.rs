@@ -36,7 +36,7 @@ struct Kept {
 impl Kept {
     fn read(stack: &Stack, builds: &Builds, disk: &dyn Files) -> Self {
         if stack.services.iter().any(|it| has_too_many_settings(it)) {
-            stack.context.cuts.record(Limit::TraefikSettings);
+            stack.context.exceeded_limits.record(Limit::TraefikSettings);
         }
 
         let services = stack.services.iter().filter(|it| is_traefik(it));
@@ -213,7 +213,7 @@ pub(super) fn proxies(own: &DerivedCache, stack: &Stack) -> Vec<VisibleProxy> {
         });
     let all: Vec<_> = own.chain(others).collect();
     if all.iter().filter(|it| it.is_certainly_in_swarm).count() > MAX_PROXIES {
-        stack.context.cuts.record(Limit::Proxies);
+        stack.context.exceeded_limits.record(Limit::Proxies);
     }
     all
 }

@@ -1,6 +1,6 @@
 //! What must be true for a finding to hold, and the one function that decides its level from that.
 
-use swarm_plan_core::stack::env_placeholders::UnresolvedStep;
+use swarm_plan_core::stack::env_placeholders::UnknownFillStep;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 
 use crate::rules::framework::diagnostic::Severity;
@@ -53,7 +53,7 @@ pub enum Assumption {
     /// This program, which gets the file before Docker does, does not repair it.
     NotRepairedBy(String),
     /// This step, whose target is unknown, does not fill in the placeholders of an env file.
-    NotFilledBy(UnresolvedStep),
+    NotFilledBy(UnknownFillStep),
     /// An override file that is checked alone has no base file.
     NoBaseFile,
     /// The stand-in for an unknown value is that value.
@@ -164,7 +164,7 @@ impl Assumption {
                     program.escape_debug()
                 ));
             }
-            Self::NotFilledBy(UnresolvedStep { program, script }) => {
+            Self::NotFilledBy(UnknownFillStep { program, script }) => {
                 let script = script.escape_debug();
                 return Some(format!(
                     "`{program}` in {script} might fill in the placeholder, but swarm-plan cannot tell which file it processes."

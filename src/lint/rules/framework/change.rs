@@ -11,7 +11,7 @@ use crate::behavior::calls::route::RouteChange;
 use crate::behavior::calls::stale::StaleCall;
 use crate::behavior::revert::Reverts;
 use crate::behavior::running_commit::ServiceHistories;
-use crate::rules::framework::unchecked_reason::UncheckedReason;
+use crate::rules::framework::changed_file_gap_reason::ChangedFileGapReason;
 
 /// The facts about the change of one stack that its [`Diff`](swarm_plan_core::plan::diff::Diff) cannot show.
 #[derive(Clone, Debug, Default)]
@@ -37,7 +37,7 @@ pub struct DeployEdits {
     /// What the deploy needs, and no longer has.
     pub lost: Vec<LostInput>,
     /// The env files outside the repository that the deploy starts or stops loading.
-    pub unread_env_files: Vec<UnreadEnvFile>,
+    pub unknown_env_files: Vec<UnknownEnvFile>,
     pub destination: Option<NewDestination>,
     /// The name that the stack seemed to have before, if that or its new name is only inferred.
     pub earlier_name: Option<String>,
@@ -55,7 +55,7 @@ pub struct DeployEdits {
 #[derive(Clone, Debug, Default)]
 pub struct FileEdits {
     /// The changed files that may reach the stack in a way that is not known.
-    pub unfollowed: Vec<UncheckedFile>,
+    pub unfollowed: Vec<ChangedFileGap>,
     /// The paths of the changed configs that a service mounts and does not read again, by the key of that service.
     pub stale_configs: BTreeMap<String, Vec<String>>,
     /// The names of the edited or added init scripts in the bind mounts of a database that keeps its data, by its key.
@@ -104,15 +104,15 @@ pub struct FormerStack {
 
 /// A changed file whose effect on a deploy is not known.
 #[derive(Clone, Debug)]
-pub struct UncheckedFile {
+pub struct ChangedFileGap {
     /// As the user sees it.
     pub path: String,
-    pub reason: UncheckedReason,
+    pub reason: ChangedFileGapReason,
 }
 
 /// An env file whose content is unknown, and that only one version of the deploy loads.
 #[derive(Clone, Debug)]
-pub struct UnreadEnvFile {
+pub struct UnknownEnvFile {
     pub path: String,
     pub is_loaded_now: bool,
 }
@@ -196,7 +196,7 @@ impl ChangeFacts {
     }
 
     /// Returns the changed files that may reach the stack in a way that is not known.
-    pub fn unfollowed_files(&self) -> &[UncheckedFile] {
+    pub fn unfollowed_files(&self) -> &[ChangedFileGap] {
         self.files.as_ref().map_or(&[], |it| &it.unfollowed)
     }
 
@@ -225,9 +225,9 @@ impl DeployEdits {
 
 /// Why the effect of a change is unknown. A report combines several of these into one sentence.
 #[derive(Clone, Debug, Default)]
-pub enum ChangeDoubt {
+pub enum ChangeGap {
     /// These files have changed, but were not checked.
-    UncheckedFiles(Vec<UncheckedFile>),
+    UncheckedFiles(Vec<ChangedFileGap>),
     /// A shell cannot run this script as intended.
     BrokenScript(String),
     /// An edit of a stack file has an unknown effect, which the rows of `diff` show with the edit.
@@ -237,12 +237,12 @@ pub enum ChangeDoubt {
     Other,
 }
 
-impl ChangeDoubt {
+impl ChangeGap {
     /// Returns a copy in which `convert` has replaced each path.
     pub fn map_paths(&self, convert: impl Fn(&str) -> String) -> Self {
         match self {
             Self::UncheckedFiles(files) => {
-                let converted = files.iter().map(|file| UncheckedFile {
+                let converted = files.iter().map(|file| ChangedFileGap {
                     path: convert(&file.path),
                     reason: file.reason.map_text(&convert),
                 });

@@ -114,7 +114,7 @@ fn find_dead_end<'a>(
         deployment
             .stack
             .context
-            .cuts
+            .exceeded_limits
             .allows(Limit::UpdatedTasks, tasks)
             .then(|| Settled::new(deployment.cluster, schedule, deployment.networks))
     });

@@ -39,7 +39,7 @@
 //!
 //! The pages of the images on Docker Hub, and their Dockerfiles.
 
-use swarm_plan_core::image::{Unread, config_location, unread};
+use swarm_plan_core::image::{ConfigRemedy, config_location, unread};
 use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::model::{FileReference, Text, text};
@@ -79,8 +79,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         }
 
         let patch = match reason {
-            Unread::Path(usual) => moved(reference, usual, context),
-            Unread::Command | Unread::End(_) => None,
+            ConfigRemedy::Path(usual) => moved(reference, usual, context),
+            ConfigRemedy::Command | ConfigRemedy::End(_) => None,
         };
         let finding = report(at, &target, reason, context);
         finding.fix(Patch::risky(patch, "use the path that the image reads"));
@@ -165,7 +165,7 @@ fn is_named(service: &Service, target: &str) -> bool {
 }
 
 /// Whether another file of the service, which the program does read, can include the file.
-fn may_be_included(service: &Service, target: &str, reason: Unread, stack: &Stack) -> bool {
+fn may_be_included(service: &Service, target: &str, reason: ConfigRemedy, stack: &Stack) -> bool {
     if has_unknown_target(service) {
         return true;
     }
@@ -177,11 +177,11 @@ fn may_be_included(service: &Service, target: &str, reason: Unread, stack: &Stac
     let mut others = files.chain(mounts).filter(|it| it != target);
 
     match reason {
-        Unread::Path(usual) => others.any(|it| {
+        ConfigRemedy::Path(usual) => others.any(|it| {
             it == usual || is_settings_in_command(&it, service) || holds_settings(&it, service)
         }),
-        Unread::Command => others.any(|it| is_settings_in_command(&it, service)),
-        Unread::End(_) => {
+        ConfigRemedy::Command => others.any(|it| is_settings_in_command(&it, service)),
+        ConfigRemedy::End(_) => {
             let (directory, name) = target.rsplit_once('/').unwrap_or_default();
             let is_mentioned =
                 stack.context.config_texts.contents.values().any(|it| it.contains(name));
@@ -236,17 +236,19 @@ fn moved(reference: &FileReference, target: &str, context: &RuleContext) -> Opti
 fn report<'f>(
     at: ValueLocation,
     target: &str,
-    reason: Unread,
+    reason: ConfigRemedy,
     context: &'f mut RuleContext,
 ) -> &'f mut Finding<Stated> {
     let help = match reason {
-        Unread::Path(usual) => format!("use the path `{usual}`"),
-        Unread::Command => format!("add the path to the command: {}", backticked_path(target)),
+        ConfigRemedy::Path(usual) => format!("use the path `{usual}`"),
+        ConfigRemedy::Command => {
+            format!("add the path to the command: {}", backticked_path(target))
+        }
         // The image would run any file with this ending, and stop if that fails.
-        Unread::End(".sh") => {
+        ConfigRemedy::End(".sh") => {
             "give a script a file extension such as `.sh`; mount other files elsewhere".to_owned()
         }
-        Unread::End(end) => format!("use a name that ends in `{end}`"),
+        ConfigRemedy::End(end) => format!("use a name that ends in `{end}`"),
     };
     context.report(at, format!("the image does not read {}", backticked_path(target))).help(help)
 }

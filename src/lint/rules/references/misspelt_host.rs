@@ -74,7 +74,8 @@ const SHORTEST_TYPO: usize = 5;
 
 /// Whether a call goes to a name without a domain that no known service has.
 fn lacks_service(call: &ServiceCall) -> bool {
-    let is_unresolved = matches!(call.resolution, HostResolution::Missing | HostResolution::Unseen);
+    let is_unresolved =
+        matches!(call.resolution, HostResolution::Missing | HostResolution::UnreadableLists);
     let is_internal = !call.host.contains('.') && call.role != AddressRole::Public;
     // An argument such as `redis:7` can be an image.
     let is_setting_with_port = !call.setting.is_empty() && call.port.is_some();
@@ -95,7 +96,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             other.target().is_some_and(|it| it.service.service == meant.name.value)
         };
         let is_image = runs(call, meant) && !context.calls_of(service).iter().any(is_meant);
-        let may_exist = same.is_none() && !is_image && call.resolution == HostResolution::Unseen;
+        let may_exist =
+            same.is_none() && !is_image && call.resolution == HostResolution::UnreadableLists;
 
         context
             .draft()

@@ -94,10 +94,10 @@ const TEMPLATES: &[&str] = &["dist", "in", "j2", "template", "tmpl", "tpl"];
 /// Reports a path in a variable or a command that narrowly misses a mount. It either names the node's side, such as
 /// `/srv/app` with the mount `/srv/app:/data`, or resembles the path of a mounted file.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let cuts = &stack.context.cuts;
+    let exceeded_limits = &stack.context.exceeded_limits;
     let mounts = service.volumes.len() + service.configs.len();
     // Each path is compared with each mount, so both numbers are limited.
-    if mounts == 0 || !cuts.allows(Limit::ServicePaths, mounts) {
+    if mounts == 0 || !exceeded_limits.allows(Limit::ServicePaths, mounts) {
         return;
     }
 
@@ -110,7 +110,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let texts = texts.filter(|it| !it.place.is_interpolated());
     let named_paths = texts.flat_map(|text| paths(text).map(move |it| (text, it)));
 
-    for (written, wanted) in cuts
+    for (written, wanted) in exceeded_limits
         .take(Limit::ServicePaths, named_paths)
         .filter(|(_, wanted)| !may_exist(service, wanted))
     {

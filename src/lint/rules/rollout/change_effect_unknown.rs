@@ -70,13 +70,13 @@ use crate::behavior::message_format::{backticked, backticked_path, backticked_sh
 use crate::behavior::recreated_objects::refused_removals;
 use crate::behavior::services::services_key_span;
 use crate::behavior::subject::FindingSubject;
-use crate::rules::framework::change::{ChangeDoubt, LostInput, ScriptError, UncheckedFile};
+use crate::rules::framework::change::{ChangeGap, ChangedFileGap, LostInput, ScriptError};
+use crate::rules::framework::changed_file_gap_reason::ChangedFileGapReason;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, FindingCause, Stated};
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
-use crate::rules::framework::unchecked_reason::UncheckedReason;
 use crate::rules::id;
 use crate::rules::shared::dollars::is_meant_for_container;
 
@@ -149,8 +149,8 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
     };
     // The same goes for the file of a config that the script cannot replace.
     let removals = refused_removals(&stack.context.builds, stack);
-    let is_blocked = |file: &UncheckedFile| {
-        removals.iter().any(|it| UncheckedReason::Effect(it.use_of_file()) == file.reason)
+    let is_blocked = |file: &ChangedFileGap| {
+        removals.iter().any(|it| ChangedFileGapReason::Effect(it.use_of_file()) == file.reason)
     };
     let unfollowed: Vec<_> = change
         .unfollowed_files()
@@ -161,7 +161,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
     if let [first, ..] = &unfollowed[..] {
         let draft = context.draft().with_subject(FindingSubject::named(&first.path));
         draft
-            .with_doubt(ChangeDoubt::UncheckedFiles(unfollowed.clone()))
+            .with_change_gap(ChangeGap::UncheckedFiles(unfollowed.clone()))
             .report_known_part(
                 mention(&first.path, stack).unwrap_or(fallback_span),
                 has_changed(&unfollowed),
@@ -216,7 +216,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
 /// Reports the env files outside the repository that the deploy starts or stops loading.
 fn check_env_files(top: Span, context: &mut RuleContext) {
     let change = context.change_facts();
-    for file in change.deploy.iter().flat_map(|it| &it.unread_env_files) {
+    for file in change.deploy.iter().flat_map(|it| &it.unknown_env_files) {
         let verb = if file.is_loaded_now { "now loads" } else { "no longer loads" };
         let message = format!(
             "the deploy {verb} {}, whose values are not in the repository",
@@ -242,7 +242,7 @@ fn check_uninterpreted_edits(top: Span, context: &mut RuleContext) {
     context
         .draft()
         .with_subject(FindingSubject::named(&first.file))
-        .with_doubt(ChangeDoubt::ShownInRows)
+        .with_change_gap(ChangeGap::ShownInRows)
         .report_known_part(top, message)
         .help("review the edit, or compare the rendered files with `swarm-plan diff OLD NEW`");
 }
@@ -265,7 +265,7 @@ fn check_unknown_values(diff: &Diff, stack: &Stack, top: Span, context: &mut Rul
     );
     let draft = context
         .draft()
-        .with_doubt(ChangeDoubt::ShownInRows)
+        .with_change_gap(ChangeGap::ShownInRows)
         .of_every_restart_if(diff.running.is_real_swarm());
     draft.report(first.span.unwrap_or(top), message).help("set the values, or use `--env-file`");
 }
@@ -349,13 +349,15 @@ fn only_settles_values(change: &Change, stack: &Stack) -> bool {
 /// Returns what the swarm has not shown about an object.
 fn unseen(change: &Change) -> Option<&'static str> {
     change.remarks.iter().find_map(|it| match it {
-        Remark::Unseen | Remark::UnseenNetwork => Some("the swarm did not show whether it exists"),
+        Remark::UnreadableLists | Remark::UnseenNetwork => {
+            Some("the swarm did not show whether it exists")
+        }
         Remark::MayResume => Some("its last update did not finish"),
         _ => None,
     })
 }
 
-fn has_changed(files: &[UncheckedFile]) -> String {
+fn has_changed(files: &[ChangedFileGap]) -> String {
     let names = backticked_short_list(files.iter().map(|it| it.path.as_str()));
     match files {
         [only] => only.reason.describe(&backticked_path(&only.path)),
@@ -383,11 +385,11 @@ pub fn is_unchecked_input(rule: &str, level: Severity) -> bool {
 ///
 /// `error` is set if the file is a script that a shell can't run. Its cause records why the effect of the change is
 /// unknown, for the report.
-pub fn of_file(unchecked: UncheckedFile, error: Option<ScriptError>) -> Finding<Stated> {
+pub fn of_file(unchecked: ChangedFileGap, error: Option<ScriptError>) -> Finding<Stated> {
     let file = unchecked.path.clone();
     let doubt = match error {
-        Some(_) => ChangeDoubt::BrokenScript(file.clone()),
-        None => ChangeDoubt::UncheckedFiles(vec![unchecked.clone()]),
+        Some(_) => ChangeGap::BrokenScript(file.clone()),
+        None => ChangeGap::UncheckedFiles(vec![unchecked.clone()]),
     };
     let (message, help) = match error {
         Some(ScriptError::CarriageReturn { .. }) => (
@@ -412,6 +414,6 @@ pub fn of_file(unchecked: UncheckedFile, error: Option<ScriptError>) -> Finding<
 
     let mut finding = Finding::new(RULE.id, RULE.severity, Span::default(), message);
     finding.help(help);
-    finding.set_cause(FindingCause::Doubt(doubt));
+    finding.set_cause(FindingCause::ChangeGap(doubt));
     finding
 }

@@ -1,6 +1,6 @@
 //! How findings describe a secret in plain text: by name, kind and length, never by its value.
 
-use swarm_plan_core::secret::{Confidence, LeakKind, LeakSeverity, was_stand_in};
+use swarm_plan_core::secret::{LeakKind, LeakSeverity, SecretCertainty, was_stand_in};
 use swarm_plan_core::stack::exposure::{Exposure, Section};
 use swarm_plan_core::stack::file_support::file_support;
 use swarm_plan_core::stack::{Stack, VariableUse};
@@ -217,7 +217,9 @@ fn is_harmless(exposure: &Exposure) -> bool {
     let leak = &exposure.leak;
     match leak.gravity {
         LeakSeverity::Placeholder => exposure.section == Section::Config,
-        LeakSeverity::Minor => leak.confidence < Confidence::High && leak.length < SHORTEST_SECRET,
+        LeakSeverity::Minor => {
+            leak.certainty < SecretCertainty::High && leak.length < SHORTEST_SECRET
+        }
         LeakSeverity::Major => false,
     }
 }
@@ -228,14 +230,14 @@ const SHORTEST_SECRET: usize = 6;
 /// Whether the value is certainly a credential that the deploy uses, however easy it is to guess.
 fn is_certain(exposure: &Exposure) -> bool {
     let leak = &exposure.leak;
-    match (leak.gravity, leak.confidence) {
-        (LeakSeverity::Placeholder, _) | (_, Confidence::Low) => false,
+    match (leak.gravity, leak.certainty) {
+        (LeakSeverity::Placeholder, _) | (_, SecretCertainty::Low) => false,
         (LeakSeverity::Major, _) => true,
         // A hash, the public half of a key pair, or a sample that the deploy can replace.
         _ if matches!(leak.kind, LeakKind::Hash { .. } | LeakKind::Token { .. }) => false,
         _ if leak.in_default => false,
-        (_, Confidence::High) => true,
-        (_, Confidence::Medium) => {
+        (_, SecretCertainty::High) => true,
+        (_, SecretCertainty::Medium) => {
             leak.length >= SHORTEST_SECRET && exposure.section != Section::Config
         }
     }

@@ -7,10 +7,10 @@ use swarm_plan_core::stack::{Object, Stack};
 use crate::behavior::message_format::{backticked, backticked_path, backticked_short_list};
 use crate::behavior::recreated_objects::{RefusedRemoval, refused_removals};
 use crate::behavior::subject::FindingSubject;
+use crate::rules::framework::changed_file_gap_reason::ChangedFileGapReason;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Stated};
 use crate::rules::framework::rule::RuleContext;
-use crate::rules::framework::unchecked_reason::UncheckedReason;
 
 /// Reports each object of this `kind` that the script cannot replace. It is a warning, because the first deploy
 /// works, and the script may ignore the failure in later ones.
@@ -39,7 +39,7 @@ pub(super) fn report_edits(kind: Object, diff: &Diff, stack: &Stack, context: &m
         let edited = change
             .unfollowed_files()
             .iter()
-            .find(|it| it.reason == UncheckedReason::Effect(removal.use_of_file()));
+            .find(|it| it.reason == ChangedFileGapReason::Effect(removal.use_of_file()));
         let Some(file) = edited.map(|it| &it.path) else { continue };
         if !is_in_use(removal.recreated, diff) {
             continue;

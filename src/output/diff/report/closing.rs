@@ -1,22 +1,21 @@
 //! The sentences between the findings and the verdict: what the deploy now needs, and what was not checked.
 
-use swarm_plan_lint::analysis::not_checked::{Gap, GapKind, NotChecked};
-use swarm_plan_lint::rules::framework::change::ChangeDoubt;
+use swarm_plan_lint::analysis::gaps::{Gap, GapKind, Gaps};
+use swarm_plan_lint::rules::framework::change::ChangeGap;
 use swarm_plan_lint::rules::framework::finding::Help;
 
+use crate::output::change_gaps::ChangeGaps;
 use crate::output::diff::report::problems::Problem;
 use crate::output::diff::report::stack::{ComparedStack, StackState};
-use crate::output::doubts::UnknownEffects;
 use crate::output::status_symbols::StatusSymbol;
 use crate::review::needs;
 
 /// Returns the sentence about the external objects and variables that the deploys did not need before.
 pub(super) fn needs(stacks: &[ComparedStack]) -> Option<String> {
-    let all: NotChecked = stacks.iter().map(|it| &it.needs).collect();
+    let all: Gaps = stacks.iter().map(|it| &it.needs).collect();
     // Stacks share their networks, so one that another stack has already used exists.
     let is_in_use = |kind, gap: &Gap| {
-        let has =
-            |gaps: &NotChecked| gaps.each().any(|(own, it)| own == kind && it.name == gap.name);
+        let has = |gaps: &Gaps| gaps.each().any(|(own, it)| own == kind && it.name == gap.name);
         kind == GapKind::ExternalNetworks
             && stacks
                 .iter()
@@ -27,7 +26,7 @@ pub(super) fn needs(stacks: &[ComparedStack]) -> Option<String> {
         all.each().any(|(kind, it)| kind != GapKind::Variables && it.name.contains(&used))
     };
 
-    let mut needs = NotChecked::default();
+    let mut needs = Gaps::default();
     for (kind, gap) in all.each() {
         if !is_in_use(kind, gap) && !is_in_object_name(&gap.name) {
             needs.add(kind, [gap.clone()]);
@@ -41,15 +40,15 @@ pub(super) fn needs(stacks: &[ComparedStack]) -> Option<String> {
 pub(super) fn doubts<'a>(
     problems: impl Iterator<Item = &'a Problem>,
     stacks: &[ComparedStack],
-    gaps: &NotChecked,
-) -> UnknownEffects {
+    gaps: &Gaps,
+) -> ChangeGaps {
     let mut effects = stacks.iter().flat_map(ComparedStack::service_effects);
     let has_doubtful_row = effects.any(|it| it.symbol() == StatusSymbol::Unknown);
 
-    let mut doubts = UnknownEffects::default();
+    let mut doubts = ChangeGaps::default();
     for Problem { finding, block, .. } in problems {
-        let cause = finding.as_ref().map_or(&ChangeDoubt::Other, |it| it.doubt());
-        if !(has_doubtful_row && matches!(cause, ChangeDoubt::ShownInRows)) {
+        let cause = finding.as_ref().map_or(&ChangeGap::Other, |it| it.change_gap());
+        if !(has_doubtful_row && matches!(cause, ChangeGap::ShownInRows)) {
             let help = block.help.first().and_then(Help::first_in_one_line);
             doubts.add(cause, block.rule, &block.message, help.as_deref());
         }

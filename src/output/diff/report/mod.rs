@@ -38,7 +38,7 @@ pub(crate) use undeployed::DeployLikelihood;
 use std::cmp::Reverse;
 
 use indexmap::IndexSet;
-use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::analysis::gaps::Gaps;
 use swarm_plan_lint::analysis::verdict::{Blame, Effect, Entry, Policy, Verdict};
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::RuleTopic;
@@ -47,7 +47,7 @@ use swarm_plan_lint::rules::framework::rule::RuleTag;
 
 use crate::output::diff::{JsonShape, SwarmTrouble, UndeclaredObjects, View};
 use crate::output::finding::{FindingBlock, drop_repeated_notes, group_by_remedy};
-use crate::output::{PlanFormat, not_checked};
+use crate::output::{PlanFormat, gaps};
 
 /// The options that decide what a report contains.
 #[derive(Clone, Copy, Debug)]
@@ -67,7 +67,7 @@ pub(crate) struct ComparedChange {
     pub stacks: Vec<ComparedStack>,
     /// Each has the label of the stack or the file that it is about.
     pub loose: Vec<(String, Problem)>,
-    pub gaps: NotChecked,
+    pub gaps: Gaps,
     /// Sentences about the comparison as a whole.
     pub notes: Vec<String>,
     /// The problems that count in the verdict, but that the caller lists itself.
@@ -101,7 +101,7 @@ pub(crate) struct DiffReport<'a> {
     /// What the deploy now needs, and what was not checked.
     pub(super) closing: Vec<String>,
     /// All that was not checked, if the user has asked for it.
-    pub(super) all_gaps: NotChecked,
+    pub(super) all_gaps: Gaps,
     pub(super) verdict: &'a Verdict,
     pub(super) verdict_text: String,
 }
@@ -125,8 +125,8 @@ impl ComparedChange {
         let own = self.problems().map(|(stack, problem)| problem.entry(stack));
         let troubles = self.troubles.iter().map(|it| Entry::of_trouble(&it.name));
         // The change might affect a stack that a limit hides.
-        let cuts = self.gaps.stacks().filter(|(_, it)| it.limit.is_some());
-        let unchecked = cuts.map(|(_, it)| Entry::of_unchecked_stack(&it.name));
+        let exceeded_limits = self.gaps.stacks().filter(|(_, it)| it.limit.is_some());
+        let unchecked = exceeded_limits.map(|(_, it)| Entry::of_unchecked_stack(&it.name));
         own.chain(self.listed_elsewhere.iter().cloned()).chain(troubles).chain(unchecked).collect()
     }
 
@@ -145,7 +145,7 @@ impl ComparedChange {
     }
 
     /// Returns everything that was not checked.
-    pub(super) fn all_gaps(&self) -> NotChecked {
+    pub(super) fn all_gaps(&self) -> Gaps {
         let deployed = self.stacks.iter().filter(|it| !it.is_hypothetical());
         deployed.map(|it| &it.all_gaps).chain([&self.gaps]).collect()
     }
@@ -230,9 +230,9 @@ impl<'a> DiffReport<'a> {
         if !view.shows_all() {
             closing.extend(undeployed::sentences(&mentioned, &main_stacks));
             closing.extend(untouched::rejections(change, policy));
-            let cuts = change.all_gaps().cuts();
-            let hiding = stacks.iter().map(|it| &it.hiding_gaps).chain([&cuts]);
-            closing.extend(not_checked::sentence(&hiding.collect()));
+            let exceeded_limits = change.all_gaps().exceeded_limits();
+            let hiding = stacks.iter().map(|it| &it.hiding_gaps).chain([&exceeded_limits]);
+            closing.extend(gaps::sentence(&hiding.collect()));
         }
 
         let with_rows = if view.shows_all() { stacks.iter().collect() } else { main_stacks };
@@ -246,7 +246,7 @@ impl<'a> DiffReport<'a> {
             findings: to_finding_blocks(&shown, stacks, options),
             stacks,
             closing: Vec::from_iter(closing),
-            all_gaps: if shows_gaps { change.all_gaps() } else { NotChecked::default() },
+            all_gaps: if shows_gaps { change.all_gaps() } else { Gaps::default() },
             verdict,
             verdict_text: ending.verdict,
         }

@@ -8,13 +8,13 @@ use indexmap::IndexSet;
 use serde::Serialize;
 use swarm_plan_core::plan::diff::{Object, Outcome, Reach, Stage};
 use swarm_plan_core::plural::plural;
-use swarm_plan_lint::analysis::not_checked::{Gap, GapKind, NotChecked};
+use swarm_plan_lint::analysis::gaps::{Gap, GapKind, Gaps};
 use swarm_plan_lint::analysis::outcome::DeployStatus;
 use swarm_plan_lint::analysis::verdict::{Entry, ProblemAssessment, Verdict};
 use swarm_plan_lint::behavior::stand_ins::StandIns;
 use swarm_plan_lint::masking::mask::{Mask, Reader};
 use swarm_plan_lint::rules::RuleTopic;
-use swarm_plan_lint::rules::framework::change::ChangeDoubt;
+use swarm_plan_lint::rules::framework::change::ChangeGap;
 use swarm_plan_lint::rules::framework::finding::{Finding, FindingCause};
 use swarm_plan_project::deploy::StackDeploy;
 use swarm_plan_project::deploy::outside_values::ReleaseVariable;
@@ -82,10 +82,10 @@ pub(crate) struct ComparedStack {
     /// Sentences about the deploy as a whole.
     pub notes: Vec<String>,
     /// The external objects and the variables that the deploy did not need before.
-    pub needs: NotChecked,
+    pub needs: Gaps,
     /// The gaps that could hide an effect of the deploy.
-    pub hiding_gaps: NotChecked,
-    pub all_gaps: NotChecked,
+    pub hiding_gaps: Gaps,
+    pub all_gaps: Gaps,
     /// The variables that are taken to have the same values as before.
     pub assumed_variables: BTreeSet<String>,
     /// The variables whose new value would restart a service that has no such row.
@@ -175,7 +175,7 @@ impl ComparedStack {
             fixed_error: review.fixed_error(),
             base_note: review.base_note(),
             needs: needs(reviewed, &external_objects, &mask),
-            all_gaps: review.not_checked().clone(),
+            all_gaps: review.gaps().clone(),
             details: optional_sections(reviewed, options),
             ..Self::new(about, review.label(), StackState::Unchanged)
         };
@@ -285,8 +285,8 @@ impl ComparedStack {
         is_unwanted: impl Fn(ProblemAssessment) -> bool,
     ) {
         self.problems.retain(|problem| {
-            let doubt = problem.finding.as_ref().map(|it| it.doubt());
-            !(matches!(doubt, Some(ChangeDoubt::ShownInRows)) && is_unwanted(problem.weight))
+            let doubt = problem.finding.as_ref().map(|it| it.change_gap());
+            !(matches!(doubt, Some(ChangeGap::ShownInRows)) && is_unwanted(problem.weight))
         });
     }
 
@@ -449,7 +449,7 @@ impl ComparedStack {
     }
 
     fn add_gaps(&mut self, reviewed: &ReviewedComparison) {
-        let gaps = reviewed.review.not_checked().each();
+        let gaps = reviewed.review.gaps().each();
         for (kind, gap) in gaps.filter(|(kind, _)| HIDING.contains(kind)) {
             self.hiding_gaps.add(kind, [gap.clone()]);
         }
@@ -508,15 +508,11 @@ impl ComparedStack {
 }
 
 /// Returns the external objects and the variables that a deploy did not need before.
-fn needs(
-    reviewed: &ReviewedComparison,
-    external_objects: &ExternalObjects,
-    mask: &Mask,
-) -> NotChecked {
+fn needs(reviewed: &ReviewedComparison, external_objects: &ExternalObjects, mask: &Mask) -> Gaps {
     let review = reviewed.review;
     let new_variables = review.new_variables();
-    let mut needs = NotChecked::default();
-    for (kind, gap) in review.not_checked().each().filter(|(kind, _)| needs::KINDS.contains(kind)) {
+    let mut needs = Gaps::default();
+    for (kind, gap) in review.gaps().each().filter(|(kind, _)| needs::KINDS.contains(kind)) {
         let is_new =
             matches!(review.old_side(), OldSideKind::Revision { gaps } if !gaps.has(kind, gap));
         // A rotated secret keeps its key, and gets another name.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use indexmap::IndexSet;
 use swarm_plan_core::plan::diff::{Change, Outcome};
 use swarm_plan_core::swarm::spec::Mode;
-use swarm_plan_lint::analysis::not_checked::GapKind;
+use swarm_plan_lint::analysis::gaps::GapKind;
 use swarm_plan_lint::deploy_tools::fresh_value::FreshValue;
 use swarm_plan_lint::masking::mask::Mask;
 use swarm_plan_project::deploy::outside_values::ReleaseVariable;
@@ -190,7 +190,7 @@ pub(super) fn placement_caveat(
     }
 
     let lacks_nodes = reviewed.plan.is_none()
-        && reviewed.review.not_checked().each().any(|(kind, _)| kind == GapKind::Placement);
+        && reviewed.review.gaps().each().any(|(kind, _)| kind == GapKind::Placement);
     (lacks_nodes && !reviewed.might_be_rejected() && reviewed.diff.changes().any(adds_requirement))
         .then_some("Not checked: placement on your nodes (use --nodes or --live).")
 }

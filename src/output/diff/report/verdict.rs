@@ -9,10 +9,10 @@ use swarm_plan_lint::analysis::verdict::{
 };
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 
+use crate::output::change_gaps::ChangeGaps;
 use crate::output::diff::report::counts;
 use crate::output::diff::report::stack::{ComparedStack, StackState};
-use crate::output::doubts::UnknownEffects;
-use crate::output::not_checked::STACKS_BEYOND_LIMIT;
+use crate::output::gaps::STACKS_BEYOND_LIMIT;
 use crate::output::summary::finding_counts;
 use crate::review::text::{join_at_most, join_with_and};
 
@@ -33,7 +33,7 @@ pub(super) struct Counts<'a> {
     pub troubles: usize,
     /// Whether a limit of ours has hidden stacks.
     pub has_unchecked_stacks: bool,
-    pub doubts: &'a UnknownEffects,
+    pub doubts: &'a ChangeGaps,
     /// Whether the user has chosen the level of `--fail-on` for `diff`. A CI job always has one.
     pub names_threshold: bool,
 }

@@ -22,7 +22,7 @@ use crate::output::plan::report::{PlanSummary, SwarmSummary, cells_after, swarm_
 use crate::output::plan::{ShownSections, human, json, wording};
 use crate::output::status_symbols::{StatusSymbol, verdict_word};
 use crate::output::table::TableCell;
-use crate::output::{WIDTH, not_checked};
+use crate::output::{WIDTH, gaps};
 use crate::review::reported_finding::DisprovedPart;
 use crate::review::simulation::SwarmPlan;
 use crate::review::single_points::SinglePoints;
@@ -93,7 +93,7 @@ pub(super) fn write(
 
     let mut gaps = String::new();
     for SwarmSummary { planned, .. } in swarms.contents() {
-        let list = planned.not_checked.map_or_default(not_checked::html);
+        let list = planned.gaps.map_or_default(gaps::html);
         gaps.extend(["<div class=\"gaps\">", &list, "</div>"]);
     }
 

@@ -28,7 +28,7 @@ use crate::output::status_symbols::{StatusSymbol, verdict_word};
 use crate::review::connections::Connections;
 use crate::review::simulation::SwarmPlan;
 use swarm_plan_core::plan::{self, Plan};
-use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::analysis::gaps::Gaps;
 use swarm_plan_lint::analysis::requests::InboundRoutes;
 use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 use swarm_plan_lint::masking::escape::write_json;
@@ -49,7 +49,8 @@ struct Document<'a> {
     labels: &'a [&'a str],
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, schemars(with = "Option<schema::findings::NotCheckedSchema>"))]
-    not_checked: Option<&'a NotChecked>,
+    #[serde(rename = "not_checked")]
+    gaps: Option<&'a Gaps>,
     /// The findings of `check` that affect the verdict.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     findings: Vec<StatusFindingJson>,
@@ -202,7 +203,7 @@ pub(super) fn write(planned: &SwarmPlan, out: &mut dyn WriteColor) -> io::Result
         other_swarms: &[],
         stacks: planned.stacks,
         labels: planned.telling_labels(),
-        not_checked: planned.not_checked,
+        gaps: planned.gaps,
         findings: planned.status_findings.iter().map(StatusFindingJson::from).collect(),
     };
 

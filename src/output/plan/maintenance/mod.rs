@@ -17,7 +17,7 @@ use swarm_plan_core::cluster::{Availability, NodeStatus};
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::maintenance::{Maintenance, TasksPerNode};
 use swarm_plan_core::plural::format_count;
-use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::gaps::{GapKind, Gaps};
 use swarm_plan_lint::analysis::outcome::DeployStatus;
 use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use swarm_plan_lint::rules::advice::SuggestedAction;
@@ -67,7 +67,7 @@ impl MaintenanceReport<'_> {
             (swarm.status, SwarmResult { subject: Some(subject.to_owned()), text })
         });
         // Images are unchecked in nearly every run, and that caveat would teach people to skip the others.
-        let mut gaps: NotChecked = self.swarms.contents().map(|it| &it.not_checked).collect();
+        let mut gaps: Gaps = self.swarms.contents().map(|it| &it.gaps).collect();
         gaps.remove(GapKind::Images);
         Conclusion {
             findings: self.swarms.findings(false, |_| Vec::new()),
@@ -109,7 +109,8 @@ pub(crate) struct SwarmMaintenance<'a> {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     spread_fallbacks: Vec<SpreadFallback>,
     #[cfg_attr(test, schemars(with = "crate::output::schema::findings::NotCheckedSchema"))]
-    not_checked: NotChecked,
+    #[serde(rename = "not_checked")]
+    gaps: Gaps,
     /// If the stacks run on several swarms, or are alternatives, a document like this one for each other.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     other_swarms: &'a [serde_json::Value],
@@ -188,7 +189,7 @@ impl<'a> SwarmMaintenance<'a> {
             moved: moved_services(plan, maintenance),
             spread,
             spread_fallbacks,
-            not_checked: planned.not_checked.cloned().unwrap_or_default(),
+            gaps: planned.gaps.cloned().unwrap_or_default(),
             other_swarms: &[],
             status,
         }

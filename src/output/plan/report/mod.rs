@@ -22,7 +22,7 @@ use std::io;
 
 use indexmap::IndexSet;
 use swarm_plan_core::plural::plural;
-use swarm_plan_lint::analysis::not_checked::{GapKind, NotChecked};
+use swarm_plan_lint::analysis::gaps::{GapKind, Gaps};
 use swarm_plan_lint::analysis::outcome::DeployStatus;
 use termcolor::{NoColor, WriteColor};
 
@@ -222,8 +222,8 @@ fn findings(planned: &SwarmPlan) -> Vec<FindingBlock> {
     blocks.collect()
 }
 
-fn gaps(planned: &SwarmPlan, sections: ShownSections) -> NotChecked {
-    let mut gaps = planned.not_checked.cloned().unwrap_or_default();
+fn gaps(planned: &SwarmPlan, sections: ShownSections) -> Gaps {
+    let mut gaps = planned.gaps.cloned().unwrap_or_default();
     if !sections.shows_all_sections() {
         gaps.remove(GapKind::Images);
     }

@@ -10,7 +10,7 @@ use swarm_plan_lint::analysis::requests::{RequestPath, can_overlap, stops_all_ta
 use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
 use swarm_plan_lint::rules::RuleTopic;
 
-use crate::output::doubts::sentence;
+use crate::output::change_gaps::sentence;
 use crate::output::plan::report::{ServiceRow, ServiceTable, SwarmSummary};
 use crate::output::plan::wording;
 use crate::review::forecast::outage_advice;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use swarm_plan_core::amount::format_duration;
-use swarm_plan_core::plan::{Breach, Failure, Hit, Limit, Lost, Plan};
+use swarm_plan_core::plan::{Bottleneck, Breach, Failure, Hit, Lost, Plan};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_lint::rules::advice::dependents::Dependents;
 
@@ -182,16 +182,16 @@ impl BreachText {
 }
 
 /// Names a resource that limits scaling, such as `CPUs on 3 nodes`.
-pub(in crate::output::plan) fn limit((limit, nodes): &(Limit, usize)) -> String {
+pub(in crate::output::plan) fn limit((limit, nodes): &(Bottleneck, usize)) -> String {
     let on = format!("on {}", format_count(*nodes, "node"));
     match limit {
-        Limit::Cpus => format!("CPUs {on}"),
-        Limit::Memory => format!("memory {on}"),
-        Limit::Generic(kind) => format!("{kind} {on}"),
-        Limit::HostPort(port) => format!("port {port} {on}"),
-        Limit::MaxReplicas => format!("`max_replicas_per_node` {on}"),
-        Limit::Volume => format!("its volume {on}"),
-        Limit::Addresses(network) => format!("addresses in {network}"),
-        Limit::NoNode => "no suitable node".to_owned(),
+        Bottleneck::Cpus => format!("CPUs {on}"),
+        Bottleneck::Memory => format!("memory {on}"),
+        Bottleneck::Generic(kind) => format!("{kind} {on}"),
+        Bottleneck::HostPort(port) => format!("port {port} {on}"),
+        Bottleneck::MaxReplicas => format!("`max_replicas_per_node` {on}"),
+        Bottleneck::Volume => format!("its volume {on}"),
+        Bottleneck::Addresses(network) => format!("addresses in {network}"),
+        Bottleneck::NoNode => "no suitable node".to_owned(),
     }
 }

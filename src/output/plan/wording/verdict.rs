@@ -2,7 +2,7 @@
 
 use swarm_plan_core::plan::{Cause, Change, Down, Failure, Plan, Problem, Service};
 use swarm_plan_core::plural::{format_count, plural};
-use swarm_plan_lint::analysis::not_checked::GapKind;
+use swarm_plan_lint::analysis::gaps::GapKind;
 use swarm_plan_lint::analysis::outcome::DeployStatus;
 use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use swarm_plan_lint::rules;

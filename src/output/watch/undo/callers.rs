@@ -6,7 +6,7 @@ use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::swarm::lifetime::calls;
 use swarm_plan_core::watch::Progress;
 
-use crate::output::diagnosis::WatchEvidence;
+use crate::output::diagnosis::WatchDetails;
 use crate::output::watch::undo::Undo;
 
 /// A service that works with its new version, and calls one that is to be undone.
@@ -18,7 +18,7 @@ pub(in crate::output::watch) struct ChangedCaller<'a> {
     pub undo: Option<Undo>,
 }
 
-impl WatchEvidence {
+impl WatchDetails {
     /// Returns the callers of the services with an undo command that the same deploy changed, and that have none.
     pub(in crate::output::watch) fn changed_callers(&self) -> Vec<ChangedCaller<'_>> {
         let undone =

@@ -15,7 +15,7 @@ use swarm_plan_core::watch::{Progress, ProgressDetails, State};
 use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
 use swarm_plan_lint::rules::advice::SuggestedAction;
 
-use crate::output::diagnosis::WatchEvidence;
+use crate::output::diagnosis::WatchDetails;
 use crate::output::watch::release::{SHORT_DIGEST, without_digest};
 use crate::review::undo_risks;
 
@@ -41,7 +41,7 @@ pub(super) enum Undo {
     Withheld(String),
 }
 
-impl WatchEvidence {
+impl WatchDetails {
     /// Returns how to undo the deploy of a service, or `None` unless its own new version has failed.
     pub(super) fn undo(&self, progress: &Progress) -> Option<Undo> {
         let undo = self.undo_of_release(progress);

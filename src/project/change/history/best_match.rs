@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use swarm_plan_core::stack::committed_value::CommittedValue;
-use swarm_plan_lint::behavior::running_commit::{RunningCommit, ServiceHistory, WhyUnknown};
+use swarm_plan_lint::behavior::running_commit::{HistoryGap, RunningCommit, ServiceHistory};
 
 use crate::change::history::comparison::{CommitComparison, ImageMatch};
 
@@ -88,7 +88,7 @@ impl BestMatch {
             Some(of_image) if is_unmatched && found_fields && !self.has_exact => of_image,
             // A commit only matches if a variable has supplied more than a plain value.
             _ if found == RunningCommit::NoCommit && self.has_exact => {
-                RunningCommit::Unknown(WhyUnknown::OutsideGit)
+                RunningCommit::Unknown(HistoryGap::OutsideGit)
             }
             _ => found,
         };

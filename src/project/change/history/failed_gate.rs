@@ -6,11 +6,11 @@ use std::collections::BTreeMap;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::Finding;
 
+use crate::change::history::assumed_base::conditional_warning;
 use crate::change::history::rejected::Acceptance;
 use crate::change::history::timeline::{
     BASE, FailureFilter, FailureKey, MAX_VERSIONS, NEW, Position, VersionTimeline,
 };
-use crate::change::history::uncertain::conditional_warning;
 use crate::change::read::OrLog;
 use crate::change::{StackImpact, age};
 use crate::deploy::{StackDeploy, Workspace};

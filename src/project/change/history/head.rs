@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 
-use swarm_plan_lint::behavior::running_commit::{CommitLabel, WhyUnknown};
+use swarm_plan_lint::behavior::running_commit::{CommitLabel, HistoryGap};
 
 use crate::deploy::StackDeploy;
 use crate::repository::discovery;
@@ -20,7 +20,7 @@ pub(super) struct HeadCommit {
     has_descendants: OnceLock<Option<bool>>,
     contains_all_commits: OnceLock<bool>,
     is_shallow: OnceLock<bool>,
-    failure: OnceLock<WhyUnknown>,
+    failure: OnceLock<HistoryGap>,
 }
 
 impl HeadCommit {
@@ -93,20 +93,20 @@ impl HeadCommit {
     }
 
     /// Returns why a stack of this repository has no committed versions.
-    pub(super) fn why_no_versions(&self) -> WhyUnknown {
+    pub(super) fn why_no_versions(&self) -> HistoryGap {
         let does_git_work = self.commit().is_some() || history::is_unborn(&self.root);
-        if does_git_work { WhyUnknown::OutsideGit } else { self.why_git_failed() }
+        if does_git_work { HistoryGap::OutsideGit } else { self.why_git_failed() }
     }
 
     /// Returns the reason for a question that Git has failed to answer.
-    pub(super) fn why_git_failed(&self) -> WhyUnknown {
+    pub(super) fn why_git_failed(&self) -> HistoryGap {
         const UNREADABLE: &str = "git cannot read the history";
 
         let reason =
             self.failure.get_or_init(|| match history::why_unusable(&self.root, UNREADABLE) {
-                Some(message) => WhyUnknown::GitFails(message),
-                None if history::is_partial(&self.root) => WhyUnknown::PartialClone,
-                None => WhyUnknown::GitFails(format!("{UNREADABLE}; run `git fsck`")),
+                Some(message) => HistoryGap::GitFails(message),
+                None if history::is_partial(&self.root) => HistoryGap::PartialClone,
+                None => HistoryGap::GitFails(format!("{UNREADABLE}; run `git fsck`")),
             });
         reason.clone()
     }

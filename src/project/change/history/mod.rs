@@ -10,9 +10,10 @@
 //! which running text is secret.
 //!
 //! Otherwise, start with `timeline`, for which `stack_commits` lists the commits to try. Three files act on a
-//! timeline: `rejected` replaces a base that Docker rejects, `uncertain` lowers findings that depend on whether the
+//! timeline: `rejected` replaces a base that Docker rejects, `assumed_base` lowers findings that depend on whether the
 //! base ran, and `failed_gate` repeats the findings of commits that failed CI.
 
+pub(super) mod assumed_base;
 mod best_match;
 mod commits;
 mod comparison;
@@ -30,7 +31,6 @@ pub mod stack_commits;
 mod supplied_image;
 mod tagged;
 mod timeline;
-pub(super) mod uncertain;
 mod update_dates;
 mod versions;
 

@@ -13,7 +13,7 @@ use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_lint::analysis::history::AskedService;
 use swarm_plan_lint::behavior::manual_change::IMAGE_PATH;
 use swarm_plan_lint::behavior::running_commit::{
-    CommitLabel, RunningCommit, ServiceHistories, ServiceHistory, WhyUnknown,
+    CommitLabel, HistoryGap, RunningCommit, ServiceHistories, ServiceHistory,
 };
 
 use crate::change::history::best_match::BestMatch;
@@ -55,7 +55,7 @@ pub fn find(deploy: &StackDeploy, swarm: &Cluster, services: &[AskedService]) ->
 /// Answers for a stack whose files have no history.
 fn by_dates_alone(deploy: &StackDeploy, services: &[AskedService]) -> ServiceHistories {
     let head = HeadCommit::of_deploy(deploy);
-    let reason = head.as_ref().map_or(WhyUnknown::OutsideGit, |it| it.why_no_versions());
+    let reason = head.as_ref().map_or(HistoryGap::OutsideGit, |it| it.why_no_versions());
     let histories = services.iter().map(|service| {
         let is_newer_by_date = !service.restored.is_empty()
             && UpdateDates::of(service.name, deploy, head.as_deref()).follows_head();
@@ -198,7 +198,7 @@ impl StackSearch<'_> {
     /// Returns the answer for a service that no commit matches.
     fn without_match(&self, name: &str, best: &BestMatch) -> RunningCommit {
         match self.versions.why_incomplete() {
-            Some(WhyUnknown::SearchCut(_)) if self.has_reached_last_deploy(name, best) => {
+            Some(HistoryGap::SearchCut(_)) if self.has_reached_last_deploy(name, best) => {
                 RunningCommit::NoCommit
             }
             Some(reason) => RunningCommit::Unknown(reason),

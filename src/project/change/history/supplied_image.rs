@@ -6,7 +6,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_lint::analysis::history::ImageSource;
 use swarm_plan_lint::behavior::manual_change::{is_same_image, tag_of};
-use swarm_plan_lint::behavior::running_commit::WhyUnknown;
+use swarm_plan_lint::behavior::running_commit::HistoryGap;
 
 use crate::change::history::versions::{CommittedVersion, StackVersions};
 use crate::deploy::StackDeploy;
@@ -37,7 +37,7 @@ pub(super) fn source_of(
     match versions.why_incomplete() {
         None => ImageSource::Variable,
         // A default, a literal or an env file in an older commit would have the tag.
-        Some(WhyUnknown::SearchCut(_)) if versions.never_had(tag_of(running)) => {
+        Some(HistoryGap::SearchCut(_)) if versions.never_had(tag_of(running)) => {
             ImageSource::Variable
         }
         Some(_) => ImageSource::Unknown,

@@ -14,7 +14,7 @@ use swarm_plan_core::stack::running_text::WrittenTexts;
 use swarm_plan_core::stack::{VariableUse, exposure};
 use swarm_plan_lint::analysis::running_values::{texts_with_unknown, written_texts};
 use swarm_plan_lint::analysis::{DeployContext, PreparationDepth, prepare};
-use swarm_plan_lint::behavior::running_commit::{CommitLabel, WhyUnknown};
+use swarm_plan_lint::behavior::running_commit::{CommitLabel, HistoryGap};
 
 use crate::change::history::commits::deploy_files;
 use crate::change::history::comparison::{ComparedSwarm, Comparisons, compare, literal_values};
@@ -236,7 +236,7 @@ impl StackVersions {
     }
 
     /// Returns why the swarm can run a commit that is not among [`Self::all`], once those have been read.
-    pub(super) fn why_incomplete(&self) -> Option<WhyUnknown> {
+    pub(super) fn why_incomplete(&self) -> Option<HistoryGap> {
         let end = locked(&self.ancestors).walk.end();
         let Some((descendants, other_branches)) = self.descendants().zip(self.other_branches())
         else {
@@ -246,12 +246,12 @@ impl StackVersions {
         if end == WalkEnd::GitFailed || self.repository.has_met_failure() {
             Some(self.head.why_git_failed())
         } else if end == WalkEnd::NoVersion {
-            Some(WhyUnknown::OutsideGit)
+            Some(HistoryGap::OutsideGit)
         } else if end == WalkEnd::Limit || descendants.len() + other_branches.len() >= MAX_REVISIONS
         {
-            Some(WhyUnknown::SearchCut(MAX_REVISIONS))
+            Some(HistoryGap::SearchCut(MAX_REVISIONS))
         } else {
-            self.head.is_shallow().then_some(WhyUnknown::ShallowClone)
+            self.head.is_shallow().then_some(HistoryGap::ShallowClone)
         }
     }
 

@@ -43,7 +43,7 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use rustc_hash::{FxBuildHasher, FxHashMap};
 use swarm_plan_core::source::{Files, decode_lossy};
-use swarm_plan_lint::rules::framework::unchecked_reason::UncheckedReason;
+use swarm_plan_lint::rules::framework::changed_file_gap_reason::ChangedFileGapReason;
 
 use crate::change::indirect_inputs::call_chain::{CallChain, FileCall, ReferencedPaths};
 use crate::change::indirect_inputs::names::referenced_variables;
@@ -203,7 +203,7 @@ impl ChangeReach {
     pub(super) fn changes_to_unfollowed_deploys(
         &self,
         project: &Project,
-    ) -> BTreeMap<PathBuf, UncheckedReason> {
+    ) -> BTreeMap<PathBuf, ChangedFileGapReason> {
         let unfollowed_deploys = &self.overview.gaps;
         // Possible inputs are the programs in the `rewritten-by` setting, the stack files that discovery skipped, and
         // the files that the unfollowed deploys read.
@@ -218,7 +218,7 @@ impl ChangeReach {
         let excluded: BTreeSet<_> = excluded.map(|it| &it.path).collect();
         // A file keeps the first reason that it gets, so the order of the loops below matters.
         let mut found = BTreeMap::new();
-        let mut add = |path: PathBuf, reason: UncheckedReason| {
+        let mut add = |path: PathBuf, reason: ChangedFileGapReason| {
             let file = project.relative(&path);
             if !excluded.contains(&file) && !found.contains_key(&path) {
                 log::debug!("the effect of the change to {file} is unknown");
@@ -235,11 +235,11 @@ impl ChangeReach {
                 } else {
                     "swarm-plan cannot tell whether a deploy uses it"
                 };
-                add(self.root.join(file), UncheckedReason::Obstacle(reason.to_owned()));
+                add(self.root.join(file), ChangedFileGapReason::Obstacle(reason.to_owned()));
             }
             if self.script_error(file).is_some() {
                 let reason = "a shell can no longer run the script".to_owned();
-                add(self.root.join(file), UncheckedReason::Obstacle(reason));
+                add(self.root.join(file), ChangedFileGapReason::Obstacle(reason));
             }
         }
 
@@ -248,14 +248,14 @@ impl ChangeReach {
             let command = format!("{}:{}", deploy.script, deploy.line);
             for (path, _) in self.of_deploy(&self.unknowns_of(deploy)) {
                 let reason = format!("swarm-plan cannot tell which stack files {command} deploys");
-                add(path, UncheckedReason::Obstacle(reason));
+                add(path, ChangedFileGapReason::Obstacle(reason));
             }
         }
 
         // As when `ssh manager "./up.sh shop"` becomes `ssh manager "./up.sh market"`.
         for script in self.changed_scripts.iter().filter(|it| self.has_changed_call(it)) {
             let effect = "It affects the arguments of a deploy script".to_owned();
-            add(self.root.join(script), UncheckedReason::Effect(effect));
+            add(self.root.join(script), ChangedFileGapReason::Effect(effect));
         }
         found
     }

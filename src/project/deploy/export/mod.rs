@@ -226,7 +226,7 @@ impl Exporter {
         }
 
         // A proxy in front of the Docker socket can deny access to the list of networks.
-        if self.running.unseen.networks {
+        if self.running.unreadable_lists.networks {
             append_comment(
                 "The manager does not show its networks, so they are external and named by id.",
                 NO_INDENT,

@@ -11,7 +11,7 @@ use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::{Stack, StackProblemDetails};
 use swarm_plan_core::value::constraint::Role;
 use swarm_plan_lint::analysis::AnalyzedDeploy;
-use swarm_plan_lint::analysis::not_checked::{Gap, GapKind, GapWeight, NotChecked};
+use swarm_plan_lint::analysis::gaps::{Gap, GapKind, GapWeight, Gaps};
 use swarm_plan_lint::behavior::traefik;
 use swarm_plan_lint::behavior::traefik::swarm_state;
 use swarm_plan_lint::rules::framework::assumption::Assumption;
@@ -39,7 +39,7 @@ pub struct StackReport {
     pub silenced: Vec<Silenced>,
     /// The impacts of its change that comments silence without naming them.
     pub unnamed_impacts: Vec<Finding>,
-    pub not_checked: NotChecked,
+    pub gaps: Gaps,
     /// The names of the workers that are down in its running swarm.
     pub dead_workers: Vec<String>,
     /// How many options and files of its proxies were not read.
@@ -79,15 +79,15 @@ impl StackReport {
         clues: MaskingClues,
     ) -> Self {
         let knows_nodes = inputs.cluster.as_ref().is_some_and(|cluster| !cluster.nodes.is_empty());
-        let mut not_checked = inputs.not_checked(&analysis.stack, &sources, knows_nodes);
-        inputs.add_unknown_firewalls(&mut not_checked);
+        let mut gaps = inputs.gaps(&analysis.stack, &sources, knows_nodes);
+        inputs.add_unknown_firewalls(&mut gaps);
         make_names_relative(&mut sources);
 
         let mut findings = std::mem::take(&mut analysis.report.findings);
         // Without an inventory, a severity can rest on a guess about the number of nodes. "Not checked" says so.
         let node_count_gaps =
             findings.iter().filter_map(|finding| assumed_nodes_gap(finding, &sources));
-        not_checked.add(GapKind::AssumedNodes, node_count_gaps);
+        gaps.add(GapKind::AssumedNodes, node_count_gaps);
         // A stack that was exported from a running swarm has no file in which the user could look up a line.
         if inputs.deploy.source.exported.is_some() {
             name_running_services(&mut findings, &inputs.name);
@@ -116,7 +116,7 @@ impl StackReport {
             sources,
             silenced: std::mem::take(&mut analysis.report.silenced),
             unnamed_impacts: std::mem::take(&mut analysis.report.unnamed_impacts),
-            not_checked,
+            gaps,
             dead_workers: inputs.cluster.as_deref().map_or_default(dead_workers),
             unread_routing: traefik::unread_parts(stack),
             // Invalid YAML can hide services, so the list is then unknown.

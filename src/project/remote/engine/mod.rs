@@ -84,7 +84,7 @@ impl RequestDeadline {
 
 /// A list that the Engine, or a proxy in front of it, denies access to.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unknown {
+pub struct UnreadableList {
     /// The name of the list in the API, such as `secrets` or `configs`.
     pub list: &'static str,
     pub status: u16,
@@ -94,7 +94,7 @@ pub struct Unknown {
 #[derive(Clone, Debug)]
 pub struct Found {
     pub snapshot: Snapshot,
-    pub unknown: Vec<Unknown>,
+    pub unknown: Vec<UnreadableList>,
 }
 
 /// Reads the complete state of a swarm, including the content of configs.
@@ -173,7 +173,7 @@ struct EngineClient<'a> {
     http: EngineHttpClient<'a>,
     /// The negotiated API version, such as `1.41`.
     version: String,
-    unknown: Vec<Unknown>,
+    unknown: Vec<UnreadableList>,
 }
 
 impl EngineClient<'_> {
@@ -252,7 +252,7 @@ impl EngineClient<'_> {
 
         match answer.refused(&path, &self.http) {
             UnsuccessfulResponse::Forbidden(status) => {
-                self.unknown.push(Unknown { list: name, status });
+                self.unknown.push(UnreadableList { list: name, status });
                 Ok(None)
             }
             UnsuccessfulResponse::Error(error) => Err(error),

@@ -76,7 +76,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use rustc_hash::FxHashSet;
-use swarm_plan_lint::analysis::not_checked::{Gap, GapWeight, UnreadFilePart, UnreadReason};
+use swarm_plan_lint::analysis::gaps::{FileGap, FileGapReason, Gap, GapWeight};
 use swarm_plan_lint::deploy_tools::{SourceCode, Tool};
 
 use crate::repository::discovery::assembling::reused_files;
@@ -98,10 +98,10 @@ use crate::repository::discovery::interpreting::{programs, result_cache};
 use crate::repository::discovery::reading::classify::{self, ClassifiedFiles};
 use crate::repository::discovery::reading::file_matching::{DiscoveryFiles, SearchAmong};
 use crate::repository::discovery::reading::script_text::mentions_build;
+use crate::repository::discovery::resolving::deploy_gaps::DeployGaps;
 use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
-use crate::repository::discovery::resolving::unfollowed_commands::UnfollowedCommands;
 use crate::repository::discovery::resolving::{
-    missing_files, resolve, unread_steps, written_files,
+    missing_files, resolve, unknown_steps, written_files,
 };
 use crate::repository::disk::walk::link_target;
 
@@ -132,7 +132,7 @@ struct Discovery {
     local_twins: BTreeSet<String>,
     nodes: role::NodesByEnvironment,
     /// The scripts and deploy commands that are not followed.
-    given_up: Vec<UnreadFilePart>,
+    given_up: Vec<FileGap>,
     absent: Vec<AbsentFile>,
     named_files: reused_files::NamedFiles,
     overview: RepositoryOverview,
@@ -161,7 +161,7 @@ fn discover(
     let facts = interpret_scripts(&world, &scripts, &possible_callers);
 
     // Steps are commands of unknown effect that may edit a stack file before it is deployed.
-    let steps = unread_steps::UnreadSteps::of(&world, &facts);
+    let steps = unknown_steps::UnknownSteps::of(&world, &facts);
     let Resolution { candidates, missing_bases, mut given_up, unresolved } =
         resolve_deploys(&world, &facts, &steps, declarations);
 
@@ -172,7 +172,7 @@ fn discover(
     // Choose among the commands' candidates, and guess stacks from the files that no command names.
     let Choice { mut stacks, mut left_out, context } =
         choose_stacks(&mut world, &facts, &all_scripts, candidates, &missing_bases, set_aside);
-    let unfollowed = UnfollowedCommands::new(&unresolved, entries);
+    let unfollowed = DeployGaps::new(&unresolved, entries);
     steps.add_to_guesses(&unfollowed, &mut stacks);
     left_out.extend(compose_only_files::take(&world, &context, &mut stacks));
     let local_twins =
@@ -337,7 +337,7 @@ struct Resolution<'f> {
     candidates: Vec<DiscoveredStack>,
     missing_bases: MissingBases,
     /// The commands that lead to no file, and the scripts that were not followed.
-    given_up: Vec<UnreadFilePart>,
+    given_up: Vec<FileGap>,
     /// The commands that lead to no stack.
     unresolved: Vec<&'f DeployCommand>,
 }
@@ -350,7 +350,7 @@ struct Resolution<'f> {
 fn resolve_deploys<'f>(
     world: &DiscoveryFiles,
     facts: &'f ScriptFacts,
-    steps: &unread_steps::UnreadSteps,
+    steps: &unknown_steps::UnknownSteps,
     declarations: &StackDeclarations,
 ) -> Resolution<'f> {
     let mut candidates = Vec::new();
@@ -374,8 +374,8 @@ fn resolve_deploys<'f>(
         }
 
         if deploy.evidence == DeployEvidence::Deployed {
-            let cut_line = |limit| UnreadFilePart::beyond(limit, &deploy.path, Some(deploy.line));
-            cut_lines.extend(resolved.cuts.all().into_iter().map(cut_line));
+            let cut_line = |limit| FileGap::beyond(limit, &deploy.path, Some(deploy.line));
+            cut_lines.extend(resolved.exceeded_limits.all().into_iter().map(cut_line));
         }
         candidates.extend(resolved.deployments);
         for (files, missing) in resolved.incomplete {
@@ -384,11 +384,11 @@ fn resolve_deploys<'f>(
     }
 
     let unresolved_lines: BTreeSet<_> = unresolved.iter().map(|it| (&it.path, it.line)).collect();
-    let lost = unresolved_lines.difference(&lines_with_file).map(|&(path, line)| UnreadFilePart {
+    let lost = unresolved_lines.difference(&lines_with_file).map(|&(path, line)| FileGap {
         weight: GapWeight::Usual,
         path: path.clone(),
         line: Some(line),
-        reason: UnreadReason::Other(Gap::DEPLOYED_FILE_NOT_FOUND),
+        reason: FileGapReason::Other(Gap::DEPLOYED_FILE_NOT_FOUND),
     });
     let mut given_up: Vec<_> =
         lost.chain(cut_lines).chain(facts.given_up.iter().cloned()).collect();

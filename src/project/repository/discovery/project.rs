@@ -10,7 +10,7 @@ use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::nodes::NodeSigns;
 use swarm_plan_core::stack::unknown::Elsewhere;
-use swarm_plan_lint::analysis::not_checked::{GapWeight, UnreadFilePart};
+use swarm_plan_lint::analysis::gaps::{FileGap, GapWeight};
 use swarm_plan_lint::deploy_tools::shell_file::misread::MisreadFile;
 
 use crate::repository::discovery::assembling::default_name::name_siblings;
@@ -62,7 +62,7 @@ pub struct Project {
     facts: Vec<DeployFacts>,
     nodes: NodesByEnvironment,
     /// The scripts and deploy commands that are not followed.
-    pub given_up: Vec<UnreadFilePart>,
+    pub given_up: Vec<FileGap>,
     /// The files that deploy commands name in vain.
     pub absent: Vec<AbsentFile>,
     pub overview: Arc<RepositoryOverview>,

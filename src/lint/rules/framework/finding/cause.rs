@@ -1,7 +1,7 @@
 //! The causes of findings that a later step treats in a way of their own.
 
 use crate::behavior::subject::FindingSubject;
-use crate::rules::framework::change::ChangeDoubt;
+use crate::rules::framework::change::ChangeGap;
 use crate::rules::framework::finding::{ExposedPassword, Finding, PassedSecret};
 
 /// What a rule knows about the cause of one finding. What holds for all its findings is a property of its `Rule`.
@@ -31,7 +31,7 @@ pub enum FindingCause {
         is_off_nodes: bool,
     },
     /// A change whose effect is unknown.
-    Doubt(ChangeDoubt),
+    ChangeGap(ChangeGap),
     /// A password in plain text.
     Password(Box<ExposedPassword>),
     /// A secret that a variable passes.
@@ -63,12 +63,8 @@ impl<S> Finding<S> {
 
     /// Returns why the effect of a change is unknown.
     #[doc(hidden)]
-    pub fn doubt(&self) -> &ChangeDoubt {
-        if let Some(FindingCause::Doubt(doubt)) = self.cause() {
-            doubt
-        } else {
-            &ChangeDoubt::Other
-        }
+    pub fn change_gap(&self) -> &ChangeGap {
+        if let Some(FindingCause::ChangeGap(gap)) = self.cause() { gap } else { &ChangeGap::Other }
     }
 
     /// Returns the facts about the password in plain text that it reports.

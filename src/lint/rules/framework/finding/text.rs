@@ -256,8 +256,8 @@ impl Finding {
         for text in self.printed_texts_mut() {
             *text = mask(text);
         }
-        if let Some(FindingCause::Doubt(doubt)) = self.cause() {
-            self.set_cause(FindingCause::Doubt(doubt.map_paths(mask)));
+        if let Some(FindingCause::ChangeGap(doubt)) = self.cause() {
+            self.set_cause(FindingCause::ChangeGap(doubt.map_paths(mask)));
         }
         for finding in self.stage.covered.iter_mut().chain(&mut self.stage.parts) {
             finding.mask_texts(mask);

@@ -8,7 +8,7 @@ use crate::behavior::calls::ServiceCall;
 use crate::behavior::calls::route::RouteFault;
 use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::assumption::Assumption;
-use crate::rules::framework::change::ChangeDoubt;
+use crate::rules::framework::change::ChangeGap;
 use crate::rules::framework::diagnostic::{Severity, Spot};
 use crate::rules::framework::finding::{Finding, FindingCause, FindingFact, FindingOrigin, Stated};
 use crate::rules::framework::rule::{FailureScope, RuleContext};
@@ -154,8 +154,8 @@ impl<'f> Draft<'f, '_> {
     }
 
     /// Says why the effect of a change is unknown.
-    pub(crate) fn with_doubt(mut self, doubt: ChangeDoubt) -> Self {
-        self.overrides.cause = Some(FindingCause::Doubt(doubt));
+    pub(crate) fn with_change_gap(mut self, doubt: ChangeGap) -> Self {
+        self.overrides.cause = Some(FindingCause::ChangeGap(doubt));
         self
     }
 

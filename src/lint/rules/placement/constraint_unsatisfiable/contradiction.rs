@@ -11,7 +11,7 @@ use crate::rules::framework::rule::RuleContext;
 pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let all = parsed_constraints(service);
     for (at, second) in all.iter().enumerate() {
-        let mut earlier = stack.context.cuts.take(Limit::Constraints, &all[..at]);
+        let mut earlier = stack.context.exceeded_limits.take(Limit::Constraints, &all[..at]);
         let Some(first) = earlier.find(|first| contradict(first, second)) else { continue };
 
         let message = format!(

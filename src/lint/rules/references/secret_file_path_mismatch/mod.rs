@@ -296,7 +296,7 @@ fn check_commands(service: &Named<Service>, stack: &Stack, context: &mut RuleCon
         known_items(words()).flat_map(|word| absolute_paths(word).map(move |it| (word, it)));
     let paths =
         paths.filter(|(_, path)| is_secret_path(path) || has_wrong_directory(path, service));
-    for (word, path) in stack.context.cuts.take(Limit::ServicePaths, paths) {
+    for (word, path) in stack.context.exceeded_limits.take(Limit::ServicePaths, paths) {
         // The path may exist through a mount, or be a directory that holds one of the secrets.
         let may_be_there =
             may_exist(service, path) || mounted.iter().any(|it| path_contains(path, it));

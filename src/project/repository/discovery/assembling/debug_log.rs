@@ -4,7 +4,7 @@
 //! settings, and can contain the value of a variable.
 
 use log::{Level, debug, log_enabled};
-use swarm_plan_lint::analysis::not_checked::Gap;
+use swarm_plan_lint::analysis::gaps::Gap;
 
 use crate::repository::discovery::base::deploy_facts::{DeployEvidence, DeployFacts};
 use crate::repository::discovery::base::file_log::shown;
@@ -30,11 +30,11 @@ pub(crate) fn decisions(tree: &Tree, project: &Project, facts: &[DeployFacts]) {
         let reason = why_left_out(project, path, reason);
         debug!("discovery leaves out {}, because {reason}", shown(tree, path));
     }
-    unfollowed_commands(tree, project);
+    deploy_gaps(tree, project);
 }
 
 /// Logs the deploy commands and scripts that discovery could not follow to a stack.
-fn unfollowed_commands(tree: &Tree, project: &Project) {
+fn deploy_gaps(tree: &Tree, project: &Project) {
     for part in &project.given_up {
         let line = part.line.map_or_default(|line| format!(":{line}"));
         let reason = Gap::from(part.clone()).reason().unwrap_or_default();

@@ -1,6 +1,6 @@
 //! The files that a project does not check. `check`, `diff` and `init` share this list.
 
-use swarm_plan_lint::analysis::not_checked::GapWeight;
+use swarm_plan_lint::analysis::gaps::GapWeight;
 
 use crate::repository::discovery::base::stack_definition::{ExcludedStackFile, Reason};
 use crate::repository::discovery::project::Project;

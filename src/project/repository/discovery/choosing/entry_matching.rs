@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use swarm_plan_core::stack::unknown::{Doubt, PartialStack, UnknownDeployInputs};
+use swarm_plan_core::stack::unknown::{PartialStack, UnknownDeployInputs, UnknownDeployment};
 use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 use swarm_plan_lint::deploy_tools::{DeployMethod, Tool};
 
@@ -296,7 +296,7 @@ fn with_command(entry: &DiscoveredStack, command: &DiscoveredStack) -> Discovere
         unknown.variables = false;
         unknown.partial = None;
         unknown.candidates = None;
-        unknown.doubt.take_if(|it| *it == Doubt::GuessedMerge);
+        unknown.deployment.take_if(|it| *it == UnknownDeployment::GuessedMerge);
         // Without `deployed-with`, it gives even a file with `!reset` straight to Docker.
         deploy.facts.method.tool.take_if(|it| *it == Tool::ComposeConfig);
     } else {
@@ -310,7 +310,7 @@ fn with_command(entry: &DiscoveredStack, command: &DiscoveredStack) -> Discovere
 
     if entry.states_tool() {
         // The owner has said what gets the files, so it doesn't matter that a script could not be followed.
-        unknown.doubt.take_if(|it| it.script().is_some());
+        unknown.deployment.take_if(|it| it.script().is_some());
     }
 
     // With `rewritten-by`, the settings say how the stack is deployed, even if only a document has its command.
@@ -318,7 +318,7 @@ fn with_command(entry: &DiscoveredStack, command: &DiscoveredStack) -> Discovere
         entry.facts.entry.as_ref().is_some_and(|it| it.deploy.rewritten_by.is_some());
     unknown.is_undeployed &= !has_rewriter;
 
-    let is_unfollowed = unknown.doubt.as_ref().is_some_and(|it| it.script().is_some());
+    let is_unfollowed = unknown.deployment.as_ref().is_some_and(|it| it.script().is_some());
     let has_only_guesses =
         command.facts.has_guessed_steps || (is_unfollowed && unknown.steps.is_empty());
     deploy.facts.is_settled_by_tool = has_only_guesses && !has_rewriter;

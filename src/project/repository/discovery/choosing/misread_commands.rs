@@ -15,13 +15,13 @@ use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
 use crate::repository::discovery::resolving::deploy_gap::DeployGap;
 use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 use crate::repository::discovery::resolving::resolve;
-use crate::repository::discovery::resolving::unread_steps::UnreadSteps;
+use crate::repository::discovery::resolving::unknown_steps::UnknownSteps;
 
 /// The results of interpreting the scripts.
 pub(crate) struct KnownCommands<'a, 't> {
     pub(crate) world: &'a DiscoveryFiles<'t>,
     pub facts: &'a ScriptFacts,
-    pub steps: &'a UnreadSteps<'a>,
+    pub steps: &'a UnknownSteps<'a>,
     /// The commands whose files were not found.
     pub(crate) unresolved: &'a [&'a DeployCommand],
     pub gaps: &'a [DeployGap],

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Node};
-use swarm_plan_lint::analysis::not_checked::GapWeight;
+use swarm_plan_lint::analysis::gaps::GapWeight;
 
 use crate::repository::discovery::base::deploy_facts::DeployEvidence;
 use crate::repository::discovery::base::purpose::{

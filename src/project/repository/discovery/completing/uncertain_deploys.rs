@@ -1,7 +1,7 @@
 //! Decides for which stacks it is not known what Docker really gets.
 
-use swarm_plan_core::stack::unknown::Doubt;
-use swarm_plan_lint::analysis::not_checked::{GapWeight, UnreadFilePart};
+use swarm_plan_core::stack::unknown::UnknownDeployment;
+use swarm_plan_lint::analysis::gaps::{FileGap, GapWeight};
 
 use crate::repository::discovery::base::deploy_facts::DeployEvidence;
 use crate::repository::discovery::base::route::DeployRoute;
@@ -9,9 +9,9 @@ use crate::repository::discovery::base::stack_definition::Origin;
 use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::interpreting::script_facts::{DeployCommand, StackFileArgument};
 use crate::repository::discovery::resolving::deploy_gap::DeployGap;
+use crate::repository::discovery::resolving::deploy_gaps::{DeployGaps, may_name};
 use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 use crate::repository::discovery::resolving::resolve::is_arbitrary;
-use crate::repository::discovery::resolving::unfollowed_commands::{UnfollowedCommands, may_name};
 
 /// The endings of programs of which only the deploy command is read. The strings of a `package.json` or a
 /// `Jenkinsfile` are whole steps instead.
@@ -25,9 +25,9 @@ const PROGRAMS: [&str; 12] =
 /// `gaps` say which files the `unfollowed` commands read. A command can be reached in several ways, and is in
 /// `given_up` only if none leads to a file.
 pub(crate) fn record(
-    unfollowed: &UnfollowedCommands,
+    unfollowed: &DeployGaps,
     gaps: &[DeployGap],
-    given_up: &[UnreadFilePart],
+    given_up: &[FileGap],
     stacks: &mut [DiscoveredStack],
 ) {
     // Nothing is known about what the command deploys: no way to it leads to a stack file, and its gaps name no file of
@@ -43,7 +43,7 @@ pub(crate) fn record(
     // is not so for `-c "$1"`, which passes a file on as it is.
     let mut without_source = unfollowed.commands.to_vec();
     without_source.retain(|it| !passes_any_file(it) && lacks_source(it));
-    let without_source = UnfollowedCommands {
+    let without_source = DeployGaps {
         commands: &without_source,
         entries_by_files: unfollowed.entries_by_files.clone(),
     };
@@ -60,11 +60,11 @@ pub(crate) fn record(
     };
 
     for DiscoveredStack { stack, facts, .. } in stacks {
-        facts.unknown.doubt = match (&stack.from, facts.evidence) {
+        facts.unknown.deployment = match (&stack.from, facts.evidence) {
             // No command names these files (`Origin::Look`). With several, as for `stack.yml` and `stack.prod.yml`,
             // even their combination is a guess.
             (Origin::Look, DeployEvidence::Resembles) if stack.files.len() > 1 => {
-                Some(Doubt::GuessedMerge)
+                Some(UnknownDeployment::GuessedMerge)
             }
             // A single guessed file is in doubt only if there is such a command.
             (Origin::Look, DeployEvidence::Resembles) => {
@@ -74,11 +74,11 @@ pub(crate) fn record(
                     facts.method.flags.prune = Some(true);
                 }
                 match near {
-                    Some(command) => Some(Doubt::GeneratedCopy(command.path.clone())),
+                    Some(command) => Some(UnknownDeployment::GeneratedCopy(command.path.clone())),
                     None => without_source
                         .that_might_deploy(&stack.files)
                         .next()
-                        .map(|it| Doubt::UnfollowedDeploy(it.path.clone())),
+                        .map(|it| UnknownDeployment::UnfollowedDeploy(it.path.clone())),
                 }
             }
             // Of a program such as `deploy.py`, only the deploy command is read, so the rest might edit the files.
@@ -86,10 +86,10 @@ pub(crate) fn record(
             (Origin::Deployed { path, .. }, _)
                 if is_program(path) && facts.routes.iter().all(starts_in_program) =>
             {
-                Some(Doubt::UnfollowedDeploy(path.clone()))
+                Some(UnknownDeployment::UnfollowedDeploy(path.clone()))
             }
             // `resolve` has recorded one for a template whose rendering it could not follow.
-            _ => facts.unknown.doubt.take(),
+            _ => facts.unknown.deployment.take(),
         };
     }
 }
@@ -101,7 +101,7 @@ pub(crate) fn weigh_lost_commands(
     gaps: &[DeployGap],
     stacks: &[DiscoveredStack],
     entries: &[DiscoveredStack],
-    given_up: &mut [UnreadFilePart],
+    given_up: &mut [FileGap],
 ) {
     for part in given_up {
         let is_here = |path: &str, line| part.path == path && part.line == Some(line);

@@ -172,11 +172,11 @@ fn add_suspected_marks(
 
     // A document can leave out the step that renders a template.
     let knows_all_steps = facts.evidence == DeployEvidence::Deployed
-        && unknown.doubt.is_none()
+        && unknown.deployment.is_none()
         && !renders_in_loop(scripts, stack);
     let mut suspected =
         if knows_all_steps { Vec::new() } else { suspected_marks(world, scripts, stack) };
-    let is_guessed = stack.from == Origin::Look || unknown.doubt.is_some();
+    let is_guessed = stack.from == Origin::Look || unknown.deployment.is_some();
     suspected.retain(|it| {
         (is_guessed || it.starts_with("{{")) && !unknown.substitution_markers.contains(it)
     });

@@ -39,8 +39,8 @@ pub(super) fn template(text: &str, steps: &[(&FillStep, Target)]) -> EnvTemplate
     }
     for step in with_target(Target::Unresolved) {
         for (name, marks) in replaced(&lines, &step.filler, Target::Unresolved) {
-            let unresolved_step = Some(step.as_unresolved());
-            let value = TemplateValue { marks, conditions: Vec::new(), unresolved_step };
+            let unknown_fill_step = Some(step.as_unresolved());
+            let value = TemplateValue { marks, conditions: Vec::new(), unknown_fill_step };
             template.values.entry(name.to_owned()).or_insert(value);
         }
     }

@@ -11,5 +11,5 @@ pub(crate) mod replaced_marks;
 pub(crate) mod result_cache;
 pub(crate) mod script_facts;
 pub(crate) mod script_reads;
-pub(crate) mod unread_step;
+pub(crate) mod unknown_step;
 pub(crate) mod written_dotenv;

@@ -7,10 +7,10 @@ use std::sync::Arc;
 
 use indexmap::IndexSet;
 use rustc_hash::{FxBuildHasher, FxHashMap, FxHashSet};
-use swarm_plan_core::limit::{Cuts, Limit};
+use swarm_plan_core::limit::{ExceededLimits, Limit};
 use swarm_plan_core::shell::deploy::CommandRefusal;
 use swarm_plan_core::stack::Object;
-use swarm_plan_lint::analysis::not_checked::UnreadFilePart;
+use swarm_plan_lint::analysis::gaps::FileGap;
 use swarm_plan_lint::deploy_tools::{DeployMethod, DockerLogin, StackRemoval};
 
 use crate::repository::discovery::base::deploy_facts::DeployEvidence;
@@ -19,7 +19,7 @@ use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::builds::BuildFacts;
 use crate::repository::discovery::interpreting::created_objects::CreatedObject;
 use crate::repository::discovery::interpreting::script_reads::ScriptReads;
-use crate::repository::discovery::interpreting::unread_step::UnreadStep;
+use crate::repository::discovery::interpreting::unknown_step::UnknownStep;
 use crate::repository::discovery::interpreting::written_dotenv::{DOTENV, UnreadDotenvs};
 use crate::repository::discovery::script::budget::{SEARCH, ScriptBudget};
 use crate::repository::discovery::script::make::ParsedMakefiles;
@@ -66,7 +66,7 @@ pub(crate) struct ScriptFacts {
     /// Commands that can edit a YAML file in place.
     pub edits: Vec<FileEdit>,
     /// The commands that are not understood, once for each file that they get.
-    pub steps: Vec<UnreadStep>,
+    pub steps: Vec<UnknownStep>,
     /// The `.env` files that runs write and don't read.
     pub(crate) dotenvs: UnreadDotenvs,
     /// How loops over the options of a script are followed.
@@ -84,7 +84,7 @@ pub(crate) struct ScriptFacts {
     /// The files of deploy tools that have a mistake, so that their deploys are unknown.
     pub unreadable: Vec<String>,
     /// The scripts that were not followed to their end.
-    pub given_up: Vec<UnreadFilePart>,
+    pub given_up: Vec<FileGap>,
     pub(crate) budget: Rc<ScriptBudget>,
     pub parsed: ParsedScripts,
     pub(crate) makefiles: ParsedMakefiles,
@@ -439,7 +439,7 @@ impl ScriptFacts {
         &'f self,
         last: &'f GeneratedFile,
         deploy: &DeployCommand,
-        cuts: &Cuts,
+        exceeded_limits: &ExceededLimits,
     ) -> Vec<&'f ProgramOutput> {
         // Versions differ in the values that replace their variables, as in `envsubst`, which is called a *rendering*.
         // A file that is not rendered, such as a plain copy, has one version. So does one without a `moment`, the point
@@ -484,7 +484,7 @@ impl ScriptFacts {
         let most = (Limit::FileVersions.most() / ways.count().max(1)).max(MIN_VERSIONS);
         let excess = writes.len().saturating_sub(most);
         if excess > 0 {
-            cuts.record(Limit::FileVersions);
+            exceeded_limits.record(Limit::FileVersions);
         }
         writes.into_iter().skip(excess).map(|it| &it.from).collect()
     }
@@ -566,7 +566,7 @@ impl ScriptFacts {
     }
 
     /// Records that a program that is not understood gets a word, if that can be the path of a stack file.
-    pub(crate) fn unread_step(&mut self, state: &ShellState, program: &str, word: &str) {
+    pub(crate) fn unknown_step(&mut self, state: &ShellState, program: &str, word: &str) {
         let path = word.rsplit('=').next().unwrap_or(word).trim_end_matches('/');
         self.builds.rewrite(path);
 
@@ -577,7 +577,7 @@ impl ScriptFacts {
         if is_path && counts && !path.contains(' ') && self.budget.spend(256 + path.len()) {
             let file = state.source(path);
             let moment = self.moment(state);
-            self.steps.push(UnreadStep { program: program.to_owned(), file, moment });
+            self.steps.push(UnknownStep { program: program.to_owned(), file, moment });
         }
     }
 
@@ -675,7 +675,7 @@ impl ScriptFacts {
             if place.is_document { format!("{}:{line}", place.path) } else { self.run.clone() };
         let is_described = place.is_document || self.is_example;
         if state.stands_for_dropped_paths && !is_described {
-            let unread = UnreadFilePart::beyond(Limit::ScriptPaths, &place.path, Some(line));
+            let unread = FileGap::beyond(Limit::ScriptPaths, &place.path, Some(line));
             if !self.given_up.contains(&unread) {
                 self.given_up.push(unread);
             }

@@ -2,14 +2,14 @@
 //!
 //! Start with `resolve`, which returns a `discovered_stack` for each combination of files that a command can mean.
 //! `locate` searches for the files, `written_files` traces those that a script generates, and `missing_files` lists
-//! those that don't exist. `deploy_gap` and `unfollowed_commands` describe the commands that lead to no stack.
+//! those that don't exist. `deploy_gap` and `deploy_gaps` describe the commands that lead to no stack.
 
 pub(crate) mod deploy_gap;
+pub(crate) mod deploy_gaps;
 pub(crate) mod discovered_stack;
 pub(crate) mod locate;
 pub(crate) mod missing_files;
 pub(crate) mod optional_files;
 pub(crate) mod resolve;
-pub(crate) mod unfollowed_commands;
-pub(crate) mod unread_steps;
+pub(crate) mod unknown_steps;
 pub(crate) mod written_files;

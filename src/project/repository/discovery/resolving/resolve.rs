@@ -4,11 +4,11 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use swarm_plan_core::limit::{Cuts, Limit};
+use swarm_plan_core::limit::{ExceededLimits, Limit};
 use swarm_plan_core::source::{SourceId, utf8_mark};
 use swarm_plan_core::stack::environment::DeployTimeVariables;
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
-use swarm_plan_core::stack::unknown::{Doubt, PartialStack};
+use swarm_plan_core::stack::unknown::{PartialStack, UnknownDeployment};
 use swarm_plan_core::yaml;
 use swarm_plan_lint::deploy_tools::joined_files::JoinedFiles;
 use swarm_plan_lint::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
@@ -36,7 +36,7 @@ use crate::repository::discovery::resolving::discovered_stack::{
 };
 use crate::repository::discovery::resolving::locate::{self, is_only_local};
 use crate::repository::discovery::resolving::optional_files;
-use crate::repository::discovery::resolving::unread_steps::UnreadSteps;
+use crate::repository::discovery::resolving::unknown_steps::UnknownSteps;
 use crate::repository::discovery::shell::{
     AddedText, ExportedEnvironment, OutputProcessing, ProgramOutput, RenderCommand, ScriptPath,
     bind_selection, is_shell_identifier, keeps_lines,
@@ -54,7 +54,7 @@ pub(crate) struct Resolved {
     /// needs.
     pub incomplete: Vec<(Vec<String>, String)>,
     /// The limits beyond which the command can deploy further stacks.
-    pub cuts: Cuts,
+    pub exceeded_limits: ExceededLimits,
 }
 
 /// One possible interpretation of the command's file arguments so far.
@@ -70,7 +70,7 @@ struct Reading {
     /// The generated files that were followed to their sources.
     followed: Vec<String>,
     /// Set if one of the files is a template, and the step that renders it was not found.
-    doubt: Option<Doubt>,
+    deployment: Option<UnknownDeployment>,
     /// The first file that does not exist.
     missing: Option<String>,
     /// The paths of all files that do not exist, other than templates.
@@ -112,11 +112,12 @@ impl Reading {
 pub(crate) fn resolve(
     world: &DiscoveryFiles,
     facts: &ScriptFacts,
-    steps: &UnreadSteps,
+    steps: &UnknownSteps,
     deploy: &DeployCommand,
 ) -> Resolved {
     let mut resolved = Resolved::default();
-    let reader = Resolver { world, facts, deploy, cuts: resolved.cuts.clone() };
+    let reader =
+        Resolver { world, facts, deploy, exceeded_limits: resolved.exceeded_limits.clone() };
     for reading in reader.readings() {
         let lacks_base = reading.is_unusable || reader.lacks_images(&reading.files);
         if lacks_base && let Some(missing) = reading.missing.clone() {
@@ -132,11 +133,11 @@ pub(crate) fn resolve(
 pub(crate) fn with_files(
     world: &DiscoveryFiles,
     facts: &ScriptFacts,
-    steps: &UnreadSteps,
+    steps: &UnknownSteps,
     deploy: &DeployCommand,
     files: &[String],
 ) -> DiscoveredStack {
-    let reader = Resolver { world, facts, deploy, cuts: Cuts::default() };
+    let reader = Resolver { world, facts, deploy, exceeded_limits: ExceededLimits::default() };
     // Even a reading without files has the programs through which they pass.
     let reading = reader.readings().into_iter().next().unwrap_or_default();
     reader.deployment(Reading { files: files.to_vec(), ..reading }, DeployEvidence::Deployed, steps)
@@ -146,7 +147,7 @@ struct Resolver<'r, 't> {
     world: &'r DiscoveryFiles<'t>,
     facts: &'r ScriptFacts,
     deploy: &'r DeployCommand,
-    cuts: Cuts,
+    exceeded_limits: ExceededLimits,
 }
 
 impl Resolver<'_, '_> {
@@ -174,7 +175,7 @@ impl Resolver<'_, '_> {
                 vec![Reading { files, ..reading }]
             }
         });
-        self.cuts.take(Limit::FileCombinations, all).collect()
+        self.exceeded_limits.take(Limit::FileCombinations, all).collect()
     }
 
     /// Resolves one file argument of the deploy command, `source`, to files of the repository.
@@ -229,7 +230,8 @@ impl Resolver<'_, '_> {
             && self.has_services(&template)
         {
             reading.files.push(template);
-            reading.doubt = Some(Doubt::UnfollowedDeploy(self.deploy.path.clone()));
+            reading.deployment =
+                Some(UnknownDeployment::UnfollowedDeploy(self.deploy.path.clone()));
             return vec![reading];
         }
 
@@ -451,7 +453,7 @@ impl Resolver<'_, '_> {
         let mut found = self.find(source, wanted, SearchAmong::Files);
         let extension = path::name(wanted).rsplit_once('.').map(|(_, it)| it);
         if extension.is_some_and(|it| placeholder::is_known(it) && !is_yaml(wanted)) {
-            found = self.cuts.take(Limit::FileCombinations, found).collect();
+            found = self.exceeded_limits.take(Limit::FileCombinations, found).collect();
         } else {
             found.truncate(MAX_GUESSES);
         }
@@ -564,11 +566,11 @@ impl Resolver<'_, '_> {
 
     /// Extends `reading` with each version of a generated file.
     fn generated(&self, reading: &Reading, made: &GeneratedFile, depth: usize) -> Vec<Reading> {
-        let mut versions = self.facts.versions(made, self.deploy, &self.cuts);
+        let mut versions = self.facts.versions(made, self.deploy, &self.exceeded_limits);
         // The versions of each step in a chain multiply.
         if depth > 2 && versions.len() > 1 {
             versions.truncate(1);
-            self.cuts.record(Limit::FileVersions);
+            self.exceeded_limits.record(Limit::FileVersions);
         }
         versions.into_iter().flat_map(|it| self.printed(reading.clone(), it, depth)).collect()
     }
@@ -624,7 +626,7 @@ impl Resolver<'_, '_> {
                     self.program_input(it, output, source, depth)
                 }
             });
-            readings = self.cuts.take(Limit::FileCombinations, next).collect();
+            readings = self.exceeded_limits.take(Limit::FileCombinations, next).collect();
         }
 
         for reading in &mut readings {
@@ -828,7 +830,7 @@ impl Resolver<'_, '_> {
         &self,
         reading: Reading,
         evidence: DeployEvidence,
-        steps: &UnreadSteps,
+        steps: &UnknownSteps,
     ) -> DiscoveredStack {
         let deploy = self.deploy;
         let mut facts = self.deploy_facts(&reading, evidence, steps);
@@ -883,7 +885,7 @@ impl Resolver<'_, '_> {
         &self,
         reading: &Reading,
         evidence: DeployEvidence,
-        steps: &UnreadSteps,
+        steps: &UnknownSteps,
     ) -> DeployFacts {
         let deploy = self.deploy;
         let mut facts = DeployFacts { evidence, ..DeployFacts::default() };
@@ -892,8 +894,9 @@ impl Resolver<'_, '_> {
             |it: &String| optional_files::is_optional(self.world, self.facts, deploy, it);
         facts.lacks_only_optional_files =
             !reading.absent.is_empty() && reading.absent.iter().all(is_optional);
-        facts.unknown.is_substituted = !reading.renderings.is_empty() || reading.doubt.is_some();
-        facts.unknown.doubt.clone_from(&reading.doubt);
+        facts.unknown.is_substituted =
+            !reading.renderings.is_empty() || reading.deployment.is_some();
+        facts.unknown.deployment.clone_from(&reading.deployment);
 
         // The filters after Compose have a model of their own.
         let none = OutputProcessing::default();

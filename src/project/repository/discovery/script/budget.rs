@@ -5,7 +5,7 @@
 
 use std::cell::Cell;
 
-use swarm_plan_core::limit::{Cuts, Limit};
+use swarm_plan_core::limit::{ExceededLimits, Limit};
 
 /// The units for one script, including the scripts that it runs.
 const PER_SCRIPT: usize = Limit::ScriptWork.most();
@@ -39,7 +39,7 @@ pub(crate) struct ScriptBudget {
     /// The units that the earlier scripts have spent.
     spent_before: usize,
     /// The other limits that the script has exceeded.
-    pub(in crate::repository::discovery) cuts: Cuts,
+    pub(in crate::repository::discovery) exceeded_limits: ExceededLimits,
 }
 
 impl Default for ScriptBudget {
@@ -55,7 +55,7 @@ impl ScriptBudget {
             left: Cell::new(Some(Self::share_after(spent))),
             spent_in_total: Cell::new(spent),
             spent_before: spent,
-            cuts: Cuts::default(),
+            exceeded_limits: ExceededLimits::default(),
         }
     }
 
@@ -71,7 +71,10 @@ impl ScriptBudget {
 
     /// Returns a separate budget for a second interpretation of the script.
     pub(in crate::repository::discovery) fn for_another_attempt(&self) -> Self {
-        Self { cuts: self.cuts.clone(), ..Self::after(self.spent_in_total.get()) }
+        Self {
+            exceeded_limits: self.exceeded_limits.clone(),
+            ..Self::after(self.spent_in_total.get())
+        }
     }
 
     /// Counts the `units` of such an attempt towards the total of all scripts.

@@ -10,7 +10,7 @@ use swarm_plan_core::shell::{
     self, PieceKind, ShellPiece, ShellPieces, program_name, without_wrappers,
 };
 use swarm_plan_core::source::SourceId;
-use swarm_plan_core::stack::env_placeholders::UnresolvedStep;
+use swarm_plan_core::stack::env_placeholders::UnknownFillStep;
 use swarm_plan_core::yaml::{self, Node, Value};
 
 use crate::repository::discovery::base::script_format::{ScriptFile, ScriptFormat};
@@ -82,13 +82,13 @@ impl FillStep {
     }
 
     /// Names the step for a report.
-    pub(in crate::repository::discovery) fn as_unresolved(&self) -> UnresolvedStep {
+    pub(in crate::repository::discovery) fn as_unresolved(&self) -> UnknownFillStep {
         let program = match self.filler {
             Filler::Template => "template",
             Filler::Editor(program, _) => program,
             Filler::Envsubst(_) => "envsubst",
         };
-        UnresolvedStep { program, script: self.script.clone() }
+        UnknownFillStep { program, script: self.script.clone() }
     }
 }
 

@@ -81,7 +81,9 @@ impl<'t> Justfile<'t> {
         order: &mut Vec<&'j Recipe<'t>>,
         budget: &ScriptBudget,
     ) {
-        if seen.contains(&recipe.name) || !budget.cuts.allows(Limit::Repetitions, seen.len() + 1) {
+        if seen.contains(&recipe.name)
+            || !budget.exceeded_limits.allows(Limit::Repetitions, seen.len() + 1)
+        {
             return;
         }
         seen.push(recipe.name);

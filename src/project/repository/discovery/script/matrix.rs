@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use swarm_plan_core::limit::{Cuts, Limit};
+use swarm_plan_core::limit::{ExceededLimits, Limit};
 use swarm_plan_core::yaml::Node;
 
 use crate::repository::discovery::base::placeholder;
@@ -66,27 +66,32 @@ fn title(node: &Node) -> String {
 }
 
 /// Returns the rows of a matrix after its `exclude` and `include`. A key whose list is computed has no value.
-pub(super) fn rows(matrix: &Node, cuts: &Cuts) -> Vec<MatrixRow> {
-    let mut rows = combinations(matrix, cuts);
+pub(super) fn rows(matrix: &Node, exceeded_limits: &ExceededLimits) -> Vec<MatrixRow> {
+    let mut rows = combinations(matrix, exceeded_limits);
 
-    for excluded in items(matrix, "exclude", cuts).map(|it| flatten("matrix", it)) {
+    for excluded in items(matrix, "exclude", exceeded_limits).map(|it| flatten("matrix", it)) {
         rows.retain(|row| !row.has_all(&excluded));
     }
 
     let has_computed_axis = entries(Some(matrix)).iter().any(|it| it.node.as_list().is_none());
     if !has_computed_axis {
-        include(matrix, &mut rows, cuts);
+        include(matrix, &mut rows, exceeded_limits);
     }
     rows
 }
 
 /// Returns the items of one list of a matrix.
-fn items<'n>(matrix: &'n Node, key: &str, cuts: &Cuts) -> impl Iterator<Item = &'n Node> + use<'n> {
-    cuts.take(Limit::MatrixRows, matrix.get(key).and_then(Node::as_list).unwrap_or_default())
+fn items<'n>(
+    matrix: &'n Node,
+    key: &str,
+    exceeded_limits: &ExceededLimits,
+) -> impl Iterator<Item = &'n Node> + use<'n> {
+    exceeded_limits
+        .take(Limit::MatrixRows, matrix.get(key).and_then(Node::as_list).unwrap_or_default())
 }
 
 /// Returns a row for each combination of the values on the axes of a matrix.
-fn combinations(matrix: &Node, cuts: &Cuts) -> Vec<MatrixRow> {
+fn combinations(matrix: &Node, exceeded_limits: &ExceededLimits) -> Vec<MatrixRow> {
     let axes = entries(Some(matrix))
         .iter()
         .filter(|it| !matches!(it.key.text.as_str(), "include" | "exclude"));
@@ -97,10 +102,10 @@ fn combinations(matrix: &Node, cuts: &Cuts) -> Vec<MatrixRow> {
     let mut rows = vec![MatrixRow::default()];
     for axis in axes.filter(|it| it.node.as_list().is_some()).take(16) {
         let name = format!("matrix.{}", axis.key.text);
-        let pairs = rows
-            .iter()
-            .flat_map(|row| items(matrix, &axis.key.text, cuts).map(move |it| (row, it)));
-        let longer = cuts.take(Limit::MatrixRows, pairs).map(|(row, node)| {
+        let pairs = rows.iter().flat_map(|row| {
+            items(matrix, &axis.key.text, exceeded_limits).map(move |it| (row, it))
+        });
+        let longer = exceeded_limits.take(Limit::MatrixRows, pairs).map(|(row, node)| {
             let mut row = row.clone();
             row.values.extend(flatten(&name, node));
             row.branches.push((name.clone(), title(node)));
@@ -112,9 +117,9 @@ fn combinations(matrix: &Node, cuts: &Cuts) -> Vec<MatrixRow> {
 }
 
 /// Applies `include`. An entry extends the rows whose original values it keeps, or else is a row of its own.
-fn include(matrix: &Node, rows: &mut Vec<MatrixRow>, cuts: &Cuts) {
+fn include(matrix: &Node, rows: &mut Vec<MatrixRow>, exceeded_limits: &ExceededLimits) {
     let originals = rows.clone();
-    for node in items(matrix, "include", cuts) {
+    for node in items(matrix, "include", exceeded_limits) {
         let values = flatten("matrix", node);
         let mut is_used = false;
         for (row, original) in rows.iter_mut().zip(&originals) {

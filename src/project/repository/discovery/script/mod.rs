@@ -29,7 +29,7 @@ mod yaml;
 use memchr::memmem;
 use swarm_plan_core::limit::Limit;
 use swarm_plan_core::yaml::{Node, Value};
-use swarm_plan_lint::analysis::not_checked::UnreadFilePart;
+use swarm_plan_lint::analysis::gaps::FileGap;
 
 use crate::repository::discovery::base::path;
 use crate::repository::discovery::base::script_format::{ScriptFile, ScriptFormat};
@@ -156,7 +156,7 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
 
     // The part that was not followed may log in or export variables, so neither is known for certain.
     if facts.budget.is_exceeded() {
-        facts.budget.cuts.record(Limit::ScriptWork);
+        facts.budget.exceeded_limits.record(Limit::ScriptWork);
         facts.logins.clear();
         // `others` says that the environment may have variables whose names we do not know.
         facts.deploys.iter_mut().for_each(|it| it.others = true);
@@ -165,11 +165,11 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
 
     let may_deploy =
         || may_call_deploy || !facts.deploys.is_empty() || mentions_deploy(&script.text);
-    let mut cuts = facts.budget.cuts.all();
-    cuts.retain(|_| script.kind != ScriptFormat::Document && may_deploy());
+    let mut exceeded_limits = facts.budget.exceeded_limits.all();
+    exceeded_limits.retain(|_| script.kind != ScriptFormat::Document && may_deploy());
     facts
         .given_up
-        .extend(cuts.into_iter().map(|it| UnreadFilePart::beyond(it, &script.path, None)));
+        .extend(exceeded_limits.into_iter().map(|it| FileGap::beyond(it, &script.path, None)));
 }
 
 /// Adds the deploys of a script that exceeded its budget, by interpreting single lines in isolation.

@@ -71,7 +71,7 @@ pub(super) fn with_inputs(
             let turns =
                 caller_states.iter().flat_map(|state| turns_within(&levels, state, world, budget));
             for turn in turns {
-                if !budget.cuts.allows(Limit::WorkflowCalls, states.len() + 1) {
+                if !budget.exceeded_limits.allows(Limit::WorkflowCalls, states.len() + 1) {
                     break 'callers;
                 }
 

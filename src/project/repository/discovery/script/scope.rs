@@ -201,7 +201,8 @@ impl CommandScope {
     fn enter_directory(&mut self, folder: &str, budget: &ScriptBudget) {
         let before = &self.state.folders;
         let inside = before.iter().map(|it| path::join(it, folder));
-        let all = budget.cuts.take(Limit::Directories, inside.chain(before.iter().cloned()));
+        let all =
+            budget.exceeded_limits.take(Limit::Directories, inside.chain(before.iter().cloned()));
         let all: Vec<_> = all.collect();
         self.state.folders = all.into();
     }
@@ -263,7 +264,7 @@ impl CommandScope {
         });
 
         // The iterations are stored like the rows of a CI matrix.
-        let rows = budget.cuts.take(Limit::Repetitions, files).map(|it| MatrixRow {
+        let rows = budget.exceeded_limits.take(Limit::Repetitions, files).map(|it| MatrixRow {
             values: [("item".to_owned(), path::rooted(&it.path))].into(),
             ..MatrixRow::default()
         });
@@ -341,11 +342,12 @@ fn apply_scope_entry(key: &str, node: &Node, scope: &mut CommandScope, budget: &
             }
         }
         "strategy" => {
-            let rows = node.get("matrix").map(|it| matrix::rows(it, &budget.cuts));
+            let rows = node.get("matrix").map(|it| matrix::rows(it, &budget.exceeded_limits));
             add_loop_rows(rows.unwrap_or_default(), scope);
         }
         "loop" | "with_items" | "with_list" => {
-            let items = budget.cuts.take(Limit::Repetitions, node.as_list().unwrap_or_default());
+            let items =
+                budget.exceeded_limits.take(Limit::Repetitions, node.as_list().unwrap_or_default());
             let rows = items.map(|it| MatrixRow {
                 values: matrix::flatten("item", it),
                 ..MatrixRow::default()
@@ -378,7 +380,7 @@ pub(super) fn turns(scope: &CommandScope, budget: &ScriptBudget) -> Vec<ShellSta
         let pairs = states.iter().flat_map(|state| rows.iter().map(move |row| (state, row)));
         let size = |row: &MatrixRow| row.values.values().map(|it| 64 + it.len()).sum::<usize>();
         let pairs = budget
-            .cuts
+            .exceeded_limits
             .take(Limit::Repetitions, pairs)
             .take_while(|(state, row)| budget.spend(state.size() + size(row)));
         states = pairs.map(|(state, row)| with_row(state.clone(), row)).collect();

@@ -540,7 +540,7 @@ impl<'r, 't> Reader<'r, 't> {
             .filter_map(|it| it.node.as_text());
         for input in inputs.filter(|it| path::mentions_yaml(it) && !mentions_deploy(it)) {
             for word in replace_template_expressions(input).split([',', '\n', ' ', '"', '\'']) {
-                self.facts.unread_step(&scope.state, program, word);
+                self.facts.unknown_step(&scope.state, program, word);
             }
         }
     }

@@ -152,7 +152,7 @@ impl ShellInterpreter<'_, '_> {
     ) -> Vec<ShellState> {
         let mut states = vec![state.clone()];
         self.nesting += 1;
-        for item in self.facts.budget.cuts.take(Limit::Repetitions, found) {
+        for item in self.facts.budget.exceeded_limits.take(Limit::Repetitions, found) {
             // The command can be another `find -exec`. Give up on the script if it nests too deeply.
             if self.nesting >= NESTING {
                 self.facts.budget.exceed();

@@ -74,7 +74,7 @@ impl ShellInterpreter<'_, '_> {
         let call = if is_make { format!("{path} {}", arguments.join(" ")) } else { path.clone() };
         let is_recursive = call == self.place.path || self.facts.calls.contains(&call);
         let depth = self.facts.calls.len() + 1;
-        if is_recursive || !self.facts.budget.cuts.allows(Limit::CallDepth, depth) {
+        if is_recursive || !self.facts.budget.exceeded_limits.allows(Limit::CallDepth, depth) {
             log_skipped("it is recursive or nested too deeply");
             return true;
         }

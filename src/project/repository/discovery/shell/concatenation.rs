@@ -88,7 +88,7 @@ impl ShellInterpreter<'_, '_> {
             content.added_text = content.added_text.max(AddedText::Edits);
         }
         if !earlier.is_certain {
-            self.facts.unread_step(state, ">>", file);
+            self.facts.unknown_step(state, ">>", file);
         }
         content
     }

@@ -5,7 +5,7 @@ use crate::repository::discovery::base::placeholder;
 use crate::repository::discovery::interpreting::programs::{
     ProgramAction, asks_to_write, is_own_program, is_test, only_reads,
 };
-use crate::repository::discovery::interpreting::unread_step::is_understood;
+use crate::repository::discovery::interpreting::unknown_step::is_understood;
 use crate::repository::discovery::reading::marks::used;
 use crate::repository::discovery::script::budget::SEARCH;
 use crate::repository::discovery::shell::docker::{options, positionals};
@@ -196,7 +196,7 @@ impl ShellInterpreter<'_, '_> {
         // Documentation, and scripts that lead to no deploy, do not count as creating files.
         let is_in_deploy = !self.facts.is_example && !self.facts.is_auxiliary;
         for word in words.iter().filter(|it| !is_current_directory(it)).chain(&directory) {
-            self.facts.unread_step(state, step_name, word);
+            self.facts.unknown_step(state, step_name, word);
 
             // If a word such as `--out=app.env` names a file that a stack needs and the repository lacks, the program
             // is taken to create it, from unknown sources.
@@ -255,7 +255,7 @@ impl ShellInterpreter<'_, '_> {
             }
             // An edit that is no readable substitution, such as `sed -i 3d` or `yq -i …`, could change anything.
             if is_in_place && !is_understood(&words) {
-                self.facts.unread_step(state, program, file);
+                self.facts.unknown_step(state, program, file);
             }
 
             let run = self.facts.run.clone();

@@ -59,13 +59,14 @@ impl ShellInterpreter<'_, '_> {
             return vec![state];
         }
 
-        let all = self.facts.budget.cuts.take(Limit::EnvFiles, &found).flat_map(|file| {
-            let mut state = state.bound(&file.values, &self.facts.budget);
-            if found.len() > 1 && !state.choices.contains(&file.path) {
-                state.choices.push(file.path.clone());
-            }
-            load(self, state, file)
-        });
+        let all =
+            self.facts.budget.exceeded_limits.take(Limit::EnvFiles, &found).flat_map(|file| {
+                let mut state = state.bound(&file.values, &self.facts.budget);
+                if found.len() > 1 && !state.choices.contains(&file.path) {
+                    state.choices.push(file.path.clone());
+                }
+                load(self, state, file)
+            });
         distinct(all.collect())
     }
 
@@ -237,7 +238,7 @@ impl ShellInterpreter<'_, '_> {
         };
         // A path such as `$STAGE.env` can mean several files, each of which gives a state of its own.
         let mut states = vec![state];
-        for path in self.facts.budget.cuts.take(Limit::EnvFiles, &paths) {
+        for path in self.facts.budget.exceeded_limits.take(Limit::EnvFiles, &paths) {
             for path in self.expanded_glob(&states, path) {
                 let next = states
                     .into_iter()

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::repository::discovery::base::path::is_yaml;
 use crate::repository::discovery::interpreting::programs::{ProgramAction, is_test};
-use crate::repository::discovery::interpreting::unread_step::only_replaces_marks;
+use crate::repository::discovery::interpreting::unknown_step::only_replaces_marks;
 use crate::repository::discovery::shell::exported::RenderCommand;
 use crate::repository::discovery::shell::processing::OutputProcessing;
 use crate::repository::discovery::shell::state::CopyOnWrite;

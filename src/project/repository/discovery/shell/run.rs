@@ -9,7 +9,7 @@ use swarm_plan_core::shell::command::{Redirect, ShellCommand};
 
 use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::interpreting::script_facts::{ScriptFacts, ScriptSource};
-use crate::repository::discovery::interpreting::unread_step::is_understood;
+use crate::repository::discovery::interpreting::unknown_step::is_understood;
 use crate::repository::discovery::reading::file_matching::{DiscoveryFiles, has_glob};
 use crate::repository::discovery::script::budget::{COMMAND, FOR_ALL_PATHS, FOR_ONE_PATH};
 use crate::repository::discovery::shell::RunState;
@@ -382,7 +382,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         }
 
         // A stack file stays what is deployed, with lines that are not known.
-        self.facts.unread_step(state, ">>", &file);
+        self.facts.unknown_step(state, ">>", &file);
         "/dev/null".to_owned()
     }
 
@@ -404,7 +404,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
                     && !printed.sources.iter().any(|it| may_be_yaml(&it.path));
                 if is_unexplained_yaml {
                     let program = filter.and_then(|it| it.first());
-                    self.facts.unread_step(state, program.map_or(">", |it| it), path);
+                    self.facts.unknown_step(state, program.map_or(">", |it| it), path);
                 }
                 self.facts.wrote(self.place, state, path, printed);
             }

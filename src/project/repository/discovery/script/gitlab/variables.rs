@@ -102,7 +102,7 @@ pub(super) fn of_job(
 
     let mut variants = Vec::new();
     for (rule, combination) in
-        budget.cuts.take(Limit::Repetitions, pairs).take_while(|_| budget.spend(cost))
+        budget.exceeded_limits.take(Limit::Repetitions, pairs).take_while(|_| budget.spend(cost))
     {
         let mut variant = base.clone();
         for (name, value) in combination {
@@ -143,7 +143,7 @@ pub(super) fn below(
 ) -> Vec<JobVariables> {
     let pairs = trigger.iter().flat_map(|outer| own.iter().map(move |it| (it.clone(), outer)));
     let pairs = budget
-        .cuts
+        .exceeded_limits
         .take(Limit::Repetitions, pairs)
         .take_while(|(inner, outer)| budget.spend(64 * (inner.values.len() + outer.values.len())));
 

@@ -217,7 +217,7 @@ impl MakeScope<'_, '_> {
         let shadowed = self.automatic.get(name).cloned();
 
         let mut results = Vec::new();
-        for word in self.budget.cuts.take(Limit::Repetitions, list.split_whitespace()) {
+        for word in self.budget.exceeded_limits.take(Limit::Repetitions, list.split_whitespace()) {
             if !self.budget.spend(64 + name.len() + word.len()) {
                 break;
             }

@@ -190,7 +190,7 @@ impl<'s, 't> MakeScope<'s, 't> {
         for rule in &self.make.rules {
             let targets = self.expand(&rule.targets, 0);
             let targets = targets.split_whitespace().filter(|it| !is_special(it));
-            for target in self.budget.cuts.take(Limit::Repetitions, targets) {
+            for target in self.budget.exceeded_limits.take(Limit::Repetitions, targets) {
                 let rules = self.rules.entry(target.to_owned()).or_default();
                 if rules.is_empty() {
                     self.targets.push(target.to_owned());
@@ -251,7 +251,7 @@ impl<'s, 't> MakeScope<'s, 't> {
         facts.calls.push(target.to_owned());
         // A `|` only separates the order-only prerequisites from the others.
         let prerequisites = prerequisite_list.split_whitespace().filter(|it| *it != "|");
-        for prerequisite in self.budget.cuts.take(Limit::Repetitions, prerequisites) {
+        for prerequisite in self.budget.exceeded_limits.take(Limit::Repetitions, prerequisites) {
             self.build(prerequisite, depth + 1, facts);
             are_prerequisites_idle &= self.idle.contains(prerequisite);
         }

@@ -7,7 +7,7 @@ use crate::repository::discovery::shell::{ScriptPath, substitutions};
 
 /// A command that gets a file or a directory, and may change it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct UnreadStep {
+pub(crate) struct UnknownStep {
     pub program: String,
     pub file: ScriptPath,
     pub moment: RunMoment,

@@ -200,35 +200,35 @@ impl Gap {
 
 /// A part of a file that its reader does not follow.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct UnreadFilePart {
+pub struct FileGap {
     pub path: String,
     /// The one-based line, unless it is the whole file.
     pub line: Option<usize>,
-    pub reason: UnreadReason,
+    pub reason: FileGapReason,
     pub weight: GapWeight,
 }
 
 /// Why a reader does not follow a part of a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum UnreadReason {
+pub enum FileGapReason {
     Limit(Limit),
     Other(&'static str),
 }
 
-impl UnreadFilePart {
+impl FileGap {
     /// Returns the part of the file at `path`, or of one of its lines, that is beyond a `limit`.
     pub fn beyond(limit: Limit, path: &str, line: Option<usize>) -> Self {
-        let reason = UnreadReason::Limit(limit);
+        let reason = FileGapReason::Limit(limit);
         Self { path: path.to_owned(), line, reason, weight: GapWeight::Usual }
     }
 }
 
-impl From<UnreadFilePart> for Gap {
-    fn from(UnreadFilePart { path, line, reason, weight }: UnreadFilePart) -> Self {
+impl From<FileGap> for Gap {
+    fn from(FileGap { path, line, reason, weight }: FileGap) -> Self {
         let name = line.map_or_else(|| path.clone(), |line| format!("{path}:{line}"));
         match reason {
-            UnreadReason::Limit(limit) => Self::beyond(limit, name),
-            UnreadReason::Other(cause) => Self { weight, ..Self::new(name, cause, None) },
+            FileGapReason::Limit(limit) => Self::beyond(limit, name),
+            FileGapReason::Other(cause) => Self { weight, ..Self::new(name, cause, None) },
         }
     }
 }
@@ -260,7 +260,7 @@ impl Serialize for Gap {
 /// Names are recorded as written in the stack file, before interpolation, so they cannot contain
 /// the secret value of a variable. Paths are masked.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct NotChecked(BTreeMap<GapKind, BTreeSet<Gap>>);
+pub struct Gaps(BTreeMap<GapKind, BTreeSet<Gap>>);
 
 /// A check that could not be made, and the things that it would cover.
 #[derive(serde::Serialize)]
@@ -272,7 +272,7 @@ struct Entry<'a> {
     remedy: &'static str,
 }
 
-impl NotChecked {
+impl Gaps {
     /// Records names of one kind. Without names, nothing is recorded.
     pub fn add(&mut self, kind: GapKind, names: impl IntoIterator<Item = impl Into<Gap>>) {
         for name in names {
@@ -331,12 +331,12 @@ impl NotChecked {
     }
 
     /// Returns the gaps that a limit of ours causes.
-    pub fn cuts(&self) -> Self {
-        let mut cuts = Self::default();
+    pub fn exceeded_limits(&self) -> Self {
+        let mut exceeded_limits = Self::default();
         for (kind, gap) in self.each().filter(|(_, it)| it.limit.is_some()) {
-            cuts.add(kind, [gap.clone()]);
+            exceeded_limits.add(kind, [gap.clone()]);
         }
-        cuts
+        exceeded_limits
     }
 
     /// Whether a limit of ours has probably hidden whole stacks.
@@ -355,7 +355,7 @@ impl NotChecked {
     }
 }
 
-impl<'a> FromIterator<&'a Self> for NotChecked {
+impl<'a> FromIterator<&'a Self> for Gaps {
     fn from_iter<I: IntoIterator<Item = &'a Self>>(stacks: I) -> Self {
         let mut all = Self::default();
         for stack in stacks {
@@ -365,7 +365,7 @@ impl<'a> FromIterator<&'a Self> for NotChecked {
     }
 }
 
-impl Serialize for NotChecked {
+impl Serialize for Gaps {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let entries = self.iter().map(|(kind, names)| Entry { kind, names, remedy: kind.remedy() });
         serializer.collect_seq(entries)

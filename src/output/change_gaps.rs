@@ -4,12 +4,12 @@ use std::hash::Hash;
 
 use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plural::format_count;
-use swarm_plan_lint::analysis::not_checked::{GapKind, GapWeight, NotChecked};
+use swarm_plan_lint::analysis::gaps::{GapKind, GapWeight, Gaps};
 use swarm_plan_lint::rules::RuleTopic;
-use swarm_plan_lint::rules::framework::change::ChangeDoubt;
-use swarm_plan_lint::rules::framework::unchecked_reason::UncheckedReason;
+use swarm_plan_lint::rules::framework::change::ChangeGap;
+use swarm_plan_lint::rules::framework::changed_file_gap_reason::ChangedFileGapReason;
 
-use crate::output::not_checked::advice_for_files;
+use crate::output::gaps::advice_for_files;
 use crate::output::plan::capitalized;
 use crate::review::text::{join_abbreviated, join_with_and};
 
@@ -18,9 +18,9 @@ const MAX_DOUBTS: usize = 4;
 
 /// The changes whose effect is not known.
 #[derive(Default)]
-pub(super) struct UnknownEffects {
+pub(super) struct ChangeGaps {
     /// The changed files, each with the reason.
-    files: IndexMap<String, UncheckedReason>,
+    files: IndexMap<String, ChangedFileGapReason>,
     /// The edited files that are not taken for stacks, each with the reason. They leave the verdict alone.
     skipped: IndexMap<String, String>,
     /// The sentences that say how to get the edited stacks among them checked.
@@ -31,16 +31,16 @@ pub(super) struct UnknownEffects {
     others: IndexSet<String>,
 }
 
-impl UnknownEffects {
+impl ChangeGaps {
     /// Adds a finding. Its texts must be masked.
     pub(super) fn add(
         &mut self,
-        cause: &ChangeDoubt,
+        cause: &ChangeGap,
         rule: Option<&'static str>,
         message: &str,
         help: Option<&str>,
     ) {
-        if let ChangeDoubt::UncheckedFiles(files) = cause {
+        if let ChangeGap::UncheckedFiles(files) = cause {
             for file in files {
                 self.files.entry(file.path.clone()).or_insert_with(|| file.reason.clone());
             }
@@ -53,7 +53,7 @@ impl UnknownEffects {
     }
 
     /// Adds the skipped files among the `gaps` of a change, unless a finding has named them.
-    pub(super) fn add_skipped_files(&mut self, gaps: &NotChecked) {
+    pub(super) fn add_skipped_files(&mut self, gaps: &Gaps) {
         self.advice.extend(advice_for_files(gaps, GapWeight::Stack));
 
         for (kind, gap) in gaps.each() {

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use swarm_plan_core::plural::{NAMED, format_count, plural};
-use swarm_plan_lint::analysis::not_checked::{Gap, GapKind, GapWeight, NotChecked};
+use swarm_plan_lint::analysis::gaps::{Gap, GapKind, GapWeight, Gaps};
 use swarm_plan_lint::rules::shared::engines;
 
 use crate::output::escape_control_chars;
-use crate::output::not_checked::sentences::Phrasing;
+use crate::output::gaps::sentences::Phrasing;
 use crate::review::text::join_at_most;
 
 /// How much the section lists.
@@ -21,7 +21,7 @@ pub(super) enum Coverage {
 }
 
 /// The unchecked inputs that share one entry of the section.
-pub(super) struct UncheckedTopic<'a> {
+pub(super) struct GapTopic<'a> {
     pub kind: GapKind,
     /// At least one, the most important first.
     gaps: Vec<&'a Gap>,
@@ -31,9 +31,9 @@ pub(super) struct UncheckedTopic<'a> {
 }
 
 /// Returns the topics, starting with those that are most likely to hide a failure.
-pub(super) fn topics(not_checked: &NotChecked, coverage: Coverage) -> Vec<UncheckedTopic<'_>> {
+pub(super) fn topics(gaps: &Gaps, coverage: Coverage) -> Vec<GapTopic<'_>> {
     let mut groups: BTreeMap<_, Vec<&Gap>> = BTreeMap::new();
-    for (kind, gap) in not_checked.each().filter(|(kind, _)| !kind.is_reported()) {
+    for (kind, gap) in gaps.each().filter(|(kind, _)| !kind.is_reported()) {
         let is_harmless_name = kind == GapKind::StackName && gap.is_minor();
         if !is_harmless_name || coverage == Coverage::AllTopics {
             groups.entry((kind, own_reason(kind, gap))).or_default().push(gap);
@@ -42,7 +42,7 @@ pub(super) fn topics(not_checked: &NotChecked, coverage: Coverage) -> Vec<Unchec
 
     let mut topics: Vec<_> = groups
         .into_iter()
-        .map(|((kind, reason), gaps)| UncheckedTopic { kind, gaps, reason, coverage })
+        .map(|((kind, reason), gaps)| GapTopic { kind, gaps, reason, coverage })
         .collect();
     topics.sort_by_key(|topic| (topic.gaps.iter().all(|gap| gap.is_minor()), rank(topic.kind)));
     topics
@@ -97,7 +97,7 @@ fn rank(kind: GapKind) -> u8 {
     }
 }
 
-impl UncheckedTopic<'_> {
+impl GapTopic<'_> {
     /// Says what was not checked. Names at most `most` inputs, unless all names were asked for.
     pub(super) fn subject(&self, most: usize) -> String {
         // Docker deploys an unset variable as an empty value without any message, so each one is named.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use rustc_hash::FxHashSet;
 use swarm_plan_core::source::{Sources, Span};
-use swarm_plan_core::stack::env_placeholders::UnresolvedStep;
+use swarm_plan_core::stack::env_placeholders::UnknownFillStep;
 use swarm_plan_core::stack::problem::FileStep;
 use swarm_plan_core::stack::unknown::PartialStack;
 use swarm_plan_core::stack::{Object, Problem, Stack, StackProblemDetails, Step, VariableUse};
@@ -23,7 +23,7 @@ use crate::rules::framework::suppression::Directive;
 
 /// The parts of one stack that are unknown or assumed.
 #[derive(Debug)]
-pub(super) struct Uncertainty<'a> {
+pub(super) struct StackAssumptions<'a> {
     stack: &'a Stack,
     sources: &'a Sources,
     /// The uses of variables with an unknown or assumed value, sorted by the span of their strings.
@@ -34,7 +34,7 @@ pub(super) struct Uncertainty<'a> {
     typos: FxHashSet<Span>,
 }
 
-impl<'a> Uncertainty<'a> {
+impl<'a> StackAssumptions<'a> {
     /// Builds three indexes of a stack, in which `add_assumptions` looks up the span of each finding to see what it
     /// assumes.
     ///
@@ -147,7 +147,7 @@ impl<'a> Uncertainty<'a> {
         let assumption = match unknown.steps.first() {
             Some(step) => Assumption::NotRepairedBy(step.clone()),
             None => Assumption::WholeStack {
-                reason: unknown.doubt.as_ref()?.reason(),
+                reason: unknown.deployment.as_ref()?.reason(),
                 is_unseen: false,
             },
         };
@@ -177,7 +177,7 @@ impl<'a> Uncertainty<'a> {
         let file = self.sources.get(span.source);
         let (name, _) = env_assignment(&file.text[file.line_range(file.line_of(span.start()))])?;
         let value = self.stack.env_placeholders.in_file(file.name.as_ref(), name)?;
-        value.unresolved_step.clone().map(Assumption::NotFilledBy)
+        value.unknown_fill_step.clone().map(Assumption::NotFilledBy)
     }
 
     /// Returns the names of the variables at these spans that have an unknown or assumed value.
@@ -385,9 +385,9 @@ impl<'a> Uncertainty<'a> {
 }
 
 /// Returns the step with an unknown target that could fill in the value of a variable.
-fn step_that_might_fill<'a>(stack: &'a Stack, variable: &str) -> Option<&'a UnresolvedStep> {
+fn step_that_might_fill<'a>(stack: &'a Stack, variable: &str) -> Option<&'a UnknownFillStep> {
     let (_, value) = stack.env_placeholders.loaded().find(|(name, _)| *name == variable)?;
-    value.unresolved_step.as_ref()
+    value.unknown_fill_step.as_ref()
 }
 
 /// Whether a file uses an undeclared network, volume, secret or config, although it declares others of that kind itself.

@@ -7,12 +7,12 @@ use crate::repository::discovery::reading::file_matching::is_match;
 use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 
 /// The deploy commands that led to no stack, and the entries of the settings that limit which stacks they can deploy.
-pub(crate) struct UnfollowedCommands<'a> {
+pub(crate) struct DeployGaps<'a> {
     pub commands: &'a [&'a DeployCommand],
     pub(crate) entries_by_files: FxHashMap<&'a [String], Vec<&'a DiscoveredStack>>,
 }
 
-impl<'a> UnfollowedCommands<'a> {
+impl<'a> DeployGaps<'a> {
     pub(crate) fn new(commands: &'a [&'a DeployCommand], entries: &'a [DiscoveredStack]) -> Self {
         let mut entries_by_files: FxHashMap<&[String], Vec<_>> = FxHashMap::default();
         for entry in entries {

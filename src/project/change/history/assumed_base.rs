@@ -23,7 +23,7 @@ use crate::change::old_state::OldState;
 use crate::deploy::DeployInputs;
 
 /// The corrections for a base that might not be what runs.
-pub(in crate::change) struct UncertainBase {
+pub(in crate::change) struct AssumedBase {
     /// They replace the findings at the same locations.
     pub warnings: Vec<Finding>,
     /// The specs of the base, without the updates that Docker has probably rejected.
@@ -46,7 +46,7 @@ impl Revert {
     }
 }
 
-impl UncertainBase {
+impl AssumedBase {
     /// Checks the `outcome` of deploying `new` after `old` against the history. Returns `None` if the findings stand.
     ///
     /// The base may not be what runs if Docker rejects it, if Docker stops partway through it, or if it failed CI and

@@ -2,14 +2,14 @@
 
 /// What a report says about an unchecked file. The texts have no period, and also fit a change to several files.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum UncheckedReason {
+pub enum ChangedFileGapReason {
     /// A sentence about the change, such as "It affects the deploy's variable `TAG`".
     Effect(String),
     /// A clause that follows "because", such as "a Git filter hides the earlier content".
     Obstacle(String),
 }
 
-impl UncheckedReason {
+impl ChangedFileGapReason {
     /// Says that the change to a list of `files` was not checked, and why.
     pub fn describe(&self, files: &str) -> String {
         match self {

@@ -4,7 +4,7 @@ use rustc_hash::FxHashSet;
 use swarm_plan_core::plan::diff::{self, Diff, Object};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
-use swarm_plan_lint::analysis::not_checked::{Gap, GapKind, NotChecked};
+use swarm_plan_lint::analysis::gaps::{Gap, GapKind, Gaps};
 use swarm_plan_lint::analysis::outcome::starts_tasks;
 use swarm_plan_lint::behavior::calls::ServiceCalls;
 use swarm_plan_lint::behavior::listening::may_set_port;
@@ -22,7 +22,7 @@ use crate::remote::engine::may_hide_objects;
 
 /// Returns what could not be checked about deploying `stack` after `old`: the skipped checks of the services that start
 /// tasks, and what is unknown about images, the deploy tool, the changed files and the running state.
-pub fn not_checked(
+pub fn gaps(
     inputs: &DeployInputs,
     old: &OldState,
     stack: &Stack,
@@ -30,11 +30,11 @@ pub fn not_checked(
     diff: &Diff,
     change: &ChangeFacts,
     has_simulated_placement: bool,
-) -> NotChecked {
+) -> Gaps {
     let started = started_services(diff);
     let mut started_part = stack.clone();
     started_part.services.retain(|it| started.contains(it.name.value.as_str()));
-    let mut gaps = inputs.not_checked(&started_part, sources, has_simulated_placement);
+    let mut gaps = inputs.gaps(&started_part, sources, has_simulated_placement);
 
     // Failed registry lookups matter for all services, because a new digest restarts an otherwise unchanged one.
     gaps.add(GapKind::ImageLookups, lookups::failures(stack, sources));
@@ -135,7 +135,7 @@ fn started_services<'a>(diff: &'a Diff) -> FxHashSet<&'a str> {
 }
 
 /// Adds the services whose fate depends on a switch of the deploy tool that is not known.
-fn add_unknown_switches(gaps: &mut NotChecked, inputs: &DeployInputs, old: &OldState, diff: &Diff) {
+fn add_unknown_switches(gaps: &mut Gaps, inputs: &DeployInputs, old: &OldState, diff: &Diff) {
     let flags = inputs.deploy.flags();
     if flags.prune.is_none() {
         let left = diff.left.iter().filter(|it| it.object == Object::Service);

@@ -4,10 +4,10 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::interpreting::script_facts::{DeployCommand, ScriptFacts};
-use crate::repository::discovery::interpreting::unread_step::{UnreadStep, is_understood};
+use crate::repository::discovery::interpreting::unknown_step::{UnknownStep, is_understood};
 use crate::repository::discovery::reading::file_matching::{DiscoveryFiles, is_specific};
+use crate::repository::discovery::resolving::deploy_gaps::DeployGaps;
 use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
-use crate::repository::discovery::resolving::unfollowed_commands::UnfollowedCommands;
 use crate::repository::discovery::resolving::written_files::CommandsByFile;
 use crate::repository::discovery::shell::OutputProcessing;
 
@@ -15,13 +15,13 @@ use crate::repository::discovery::shell::OutputProcessing;
 const MAX_GAPS: usize = 16;
 
 /// The steps of the runs that deploy. One run can have a step for each of a thousand stacks.
-pub(crate) struct UnreadSteps<'f> {
-    by_file: CommandsByFile<'f, UnreadStep>,
+pub(crate) struct UnknownSteps<'f> {
+    by_file: CommandsByFile<'f, UnknownStep>,
     /// By the last part of their paths, as it is written.
-    by_name: FxHashMap<&'f str, Vec<&'f UnreadStep>>,
+    by_name: FxHashMap<&'f str, Vec<&'f UnknownStep>>,
 }
 
-impl<'f> UnreadSteps<'f> {
+impl<'f> UnknownSteps<'f> {
     pub(crate) fn of(world: &DiscoveryFiles, facts: &'f ScriptFacts) -> Self {
         let runs: FxHashSet<_> = facts.deploys.iter().map(|it| &it.run).collect();
         let steps = facts.steps.iter().filter(|it| runs.contains(&it.moment.run));
@@ -54,7 +54,7 @@ impl<'f> UnreadSteps<'f> {
 
         // A step can also get the file itself, or its directory, which it can name as `.`.
         for file in files {
-            let gets_folder = |UnreadStep { file: argument, .. }: &&UnreadStep| {
+            let gets_folder = |UnknownStep { file: argument, .. }: &&UnknownStep| {
                 argument
                     .folders
                     .iter()
@@ -86,11 +86,7 @@ impl<'f> UnreadSteps<'f> {
     }
 
     /// Gives the stacks without a command the steps of the deploys that have no stack, which may be made from them.
-    pub(crate) fn add_to_guesses(
-        &self,
-        unfollowed: &UnfollowedCommands,
-        stacks: &mut [DiscoveredStack],
-    ) {
+    pub(crate) fn add_to_guesses(&self, unfollowed: &DeployGaps, stacks: &mut [DiscoveredStack]) {
         for DiscoveredStack { stack, facts, processing, .. } in
             stacks.iter_mut().filter(|it| it.facts.routes.is_empty())
         {

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::unknown::{Doubt, PartialStack};
+use swarm_plan_core::stack::unknown::{PartialStack, UnknownDeployment};
 use swarm_plan_lint::analysis::match_findings::FindingTally;
 use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::framework::rule::FailureScope;
@@ -18,8 +18,8 @@ use crate::change::ChangeProximity;
 use crate::change::base::{ChangeBase, Predecessor};
 use crate::change::indirect_inputs::versions::FileVersions;
 use crate::change::read::OrLog;
-use crate::deploy::excuse::Excuse;
 use crate::deploy::report::StacksToCheck;
+use crate::deploy::withdrawable_assumption::WithdrawableAssumption;
 use crate::deploy::{DeployInputs, StackDeploy, Workspace, full_path};
 
 /// The excuses that an edited stack loses, in both of its versions.
@@ -28,29 +28,29 @@ struct Withdrawal {
     old_index: usize,
     /// Its index among today's chosen stacks.
     new_index: usize,
-    excuses: Vec<Excuse>,
+    withdrawn_assumptions: Vec<WithdrawableAssumption>,
 }
 
 impl Withdrawal {
     /// Returns the excuses that one of `today`'s chosen stacks loses, or `None` if it is new, cannot be read or has no
-    /// [`unexcused_rejections`].
+    /// [`rejections_without_assumptions`].
     fn for_stack(new_index: usize, base: &ChangeBase, today: &StacksToCheck) -> Option<Self> {
         let Predecessor::SameStack(old_index) = base.predecessors[new_index] else { return None };
-        if !today.chosen[new_index].may_have_excuse() {
+        if !today.chosen[new_index].may_have_withdrawable_assumption() {
             return None;
         }
 
         let new = read_inputs(&today.chosen[new_index], &today.workspace)?;
         let old = read_inputs(&base.stacks.chosen[old_index], &base.stacks.workspace)?;
         let (_, stack) = &*today.workspace.parse_cache.load_shared(&new);
-        if unexcused_rejections(&old, &new, stack).is_empty() {
+        if rejections_without_assumptions(&old, &new, stack).is_empty() {
             return None;
         }
-        Some(Self { old_index, new_index, excuses: unearned_excuses(&old, &new) })
+        Some(Self { old_index, new_index, withdrawn_assumptions: unearned_excuses(&old, &new) })
     }
 }
 
-/// Withdraws the excuses of each edited stack that has [`unexcused_rejections`], so that these are reported as errors.
+/// Withdraws the excuses of each edited stack that has [`rejections_without_assumptions`], so that these are reported as errors.
 pub(super) fn withdraw_from_edited(
     base: &mut ChangeBase,
     today: &mut StacksToCheck,
@@ -60,15 +60,17 @@ pub(super) fn withdraw_from_edited(
     let withdrawals =
         in_parallel(edited.collect(), |index| Withdrawal::for_stack(index, base, today));
 
-    for Withdrawal { old_index, new_index, excuses } in withdrawals.into_iter().flatten() {
+    for Withdrawal { old_index, new_index, withdrawn_assumptions } in
+        withdrawals.into_iter().flatten()
+    {
         let deploy = &mut today.chosen[new_index];
         log::debug!(
             "no guess excuses a rejection of {}, because Docker accepted it before this change",
             deploy.source.files[0].display()
         );
-        deploy.withdraw_excuses(&excuses);
+        deploy.withdraw_excuses(&withdrawn_assumptions);
         // Otherwise, the old findings that the same guesses have lowered would look new.
-        base.stacks.chosen[old_index].withdraw_excuses(&excuses);
+        base.stacks.chosen[old_index].withdraw_excuses(&withdrawn_assumptions);
     }
 }
 
@@ -85,12 +87,16 @@ fn read_inputs(deploy: &StackDeploy, workspace: &Workspace) -> Option<DeployInpu
 ///
 /// For example, an edit uses an undeclared network. `check` may guess that another file declares it. But if Docker
 /// accepted the old files on their own, and the deploy is unchanged, such a file probably does not exist.
-pub fn unexcused_rejections(old: &DeployInputs, new: &DeployInputs, stack: &Stack) -> Vec<Finding> {
+pub fn rejections_without_assumptions(
+    old: &DeployInputs,
+    new: &DeployInputs,
+    stack: &Stack,
+) -> Vec<Finding> {
     // If `rewritten-by` names a program, the user has confirmed that it changes the files.
     let has_declared_step = new.deploy.source.rendering.rewritten_by.is_some();
-    let excuses = unearned_excuses(old, new);
+    let withdrawn_assumptions = unearned_excuses(old, new);
     let relies_on_guess =
-        excuses.iter().any(|it| it.applies(&stack.unknown, &stack.env_placeholders));
+        withdrawn_assumptions.iter().any(|it| it.applies(&stack.unknown, &stack.env_placeholders));
     if !relies_on_guess || has_declared_step {
         return Vec::new();
     }
@@ -99,14 +105,14 @@ pub fn unexcused_rejections(old: &DeployInputs, new: &DeployInputs, stack: &Stac
         return Vec::new();
     }
 
-    let mut rejections = rejections_without(&excuses, new);
+    let mut rejections = rejections_without(&withdrawn_assumptions, new);
     rejections.retain(|it| !is_left_to_generator(it, old));
     if rejections.is_empty() {
         return rejections;
     }
 
     // That the swarm lacks an external object doesn't show that the files need repairing.
-    let old_rejections = rejections_without(&excuses, old);
+    let old_rejections = rejections_without(&withdrawn_assumptions, old);
     let already_needed_help =
         old_rejections.iter().any(|it| !rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule));
     if already_needed_help {
@@ -119,22 +125,24 @@ pub fn unexcused_rejections(old: &DeployInputs, new: &DeployInputs, stack: &Stac
 /// Returns the excuses for which neither the `old` version nor an edit of the deploy is evidence.
 ///
 /// For example, if one secret file has always existed only on the server, a second one probably does too.
-fn unearned_excuses(old: &DeployInputs, new: &DeployInputs) -> Vec<Excuse> {
+fn unearned_excuses(old: &DeployInputs, new: &DeployInputs) -> Vec<WithdrawableAssumption> {
     let is_script_edited = |script: &str| is_edited(script.as_ref(), old, new);
-    let has_evidence = |excuse: Excuse| match excuse {
-        // The evidence would be that Docker rejects the old version, which `unexcused_rejections` tests.
-        Excuse::Repaired => false,
-        Excuse::FileElsewhere => {
-            let already_lacked_file = !old.deploy.source.unknown.files.guessed.is_empty();
-            already_lacked_file || new.deploy.script().is_some_and(is_script_edited)
-        }
-        Excuse::FilledIn => {
-            let already_had_placeholders = !old.deploy.source.method.env_placeholders.0.is_empty();
-            let mut steps = new.deploy.source.method.env_placeholders.unresolved_steps();
-            already_had_placeholders || steps.any(|it| is_script_edited(&it.script))
-        }
-    };
-    Excuse::ALL.into_iter().filter(|it| !has_evidence(*it)).collect()
+    let has_evidence =
+        |withdrawable_assumption: WithdrawableAssumption| match withdrawable_assumption {
+            // The evidence would be that Docker rejects the old version, which `rejections_without_assumptions` tests.
+            WithdrawableAssumption::Repaired => false,
+            WithdrawableAssumption::FileElsewhere => {
+                let already_lacked_file = !old.deploy.source.unknown.files.guessed.is_empty();
+                already_lacked_file || new.deploy.script().is_some_and(is_script_edited)
+            }
+            WithdrawableAssumption::FilledIn => {
+                let already_had_placeholders =
+                    !old.deploy.source.method.env_placeholders.0.is_empty();
+                let mut steps = new.deploy.source.method.env_placeholders.unresolved_steps();
+                already_had_placeholders || steps.any(|it| is_script_edited(&it.script))
+            }
+        };
+    WithdrawableAssumption::ALL.into_iter().filter(|it| !has_evidence(*it)).collect()
 }
 
 /// Whether a `rejection` is about a declaration that a generator probably adds.
@@ -143,7 +151,8 @@ fn unearned_excuses(old: &DeployInputs, new: &DeployInputs) -> Vec<Excuse> {
 /// volume before this change, `blog.yml` may now do so too.
 fn is_left_to_generator(rejection: &Finding, old: &DeployInputs) -> bool {
     let source = &old.deploy.source;
-    let deploys_generated_copy = matches!(source.unknown.doubt, Some(Doubt::GeneratedCopy(_)));
+    let deploys_generated_copy =
+        matches!(source.unknown.deployment, Some(UnknownDeployment::GeneratedCopy(_)));
     if !deploys_generated_copy {
         return false;
     }
@@ -159,9 +168,12 @@ fn is_left_to_generator(rejection: &Finding, old: &DeployInputs) -> bool {
         .is_some_and(|directory| candidates.have_undeclared(section, directory, old.tree()))
 }
 
-/// Returns the errors that stop the deploy if none of the `excuses` holds.
-fn rejections_without(excuses: &[Excuse], inputs: &DeployInputs) -> Vec<Finding> {
-    let inputs = inputs.without_excuses(excuses);
+/// Returns the errors that stop the deploy if none of the `withdrawn_assumptions` holds.
+fn rejections_without(
+    withdrawn_assumptions: &[WithdrawableAssumption],
+    inputs: &DeployInputs,
+) -> Vec<Finding> {
+    let inputs = inputs.without_excuses(withdrawn_assumptions);
     let analyzed =
         analysis::findings_of(vec![(&mut inputs.sources.clone(), inputs.context())]).pop();
     let mut findings = analyzed.unwrap_or_default().report.findings;
@@ -177,7 +189,7 @@ fn is_deployed_alike(old: &DeployInputs, new: &DeployInputs) -> bool {
     let has_unread_part =
         [before, after].iter().flat_map(|it| &it.partial).any(|it| !it.is_guess());
     let has_new_step = after.steps.iter().any(|it| !before.steps.contains(it));
-    let has_new_doubt = after.doubt.is_some() && after.doubt != before.doubt;
+    let has_new_doubt = after.deployment.is_some() && after.deployment != before.deployment;
 
     !has_unread_part
         && !has_new_step
@@ -192,7 +204,8 @@ fn program_paths(deploy: &StackDeploy) -> Vec<PathBuf> {
     if let Some(script) = deploy.script() {
         paths.extend(unknown.steps.iter().map(|it| Path::new(script).with_file_name(it)));
     }
-    paths.extend(unknown.doubt.as_ref().and_then(Doubt::script).map(PathBuf::from));
+    paths
+        .extend(unknown.deployment.as_ref().and_then(UnknownDeployment::script).map(PathBuf::from));
     paths
 }
 

@@ -1,4 +1,4 @@
-//! The guesses that keep a rejection from being an error. `change::excuses` decides when to withdraw them.
+//! The guesses that keep a rejection from being an error. `change::withdrawn_assumptions` decides when to withdraw them.
 
 use std::sync::Arc;
 
@@ -9,7 +9,7 @@ use crate::deploy::{DeployInputs, StackDeploy};
 
 /// A guess about why a deploy works, although Docker rejects the files in the repository.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Excuse {
+pub(crate) enum WithdrawableAssumption {
     /// Another file completes the stack files, or a step of the deploy repairs them.
     Repaired,
     /// A missing config, secret or env file exists where the stack is deployed.
@@ -18,7 +18,7 @@ pub(crate) enum Excuse {
     FilledIn,
 }
 
-impl Excuse {
+impl WithdrawableAssumption {
     pub(crate) const ALL: [Self; 3] = [Self::Repaired, Self::FileElsewhere, Self::FilledIn];
 
     /// Whether a deploy with these `unknown` inputs and `placeholders` has this excuse.
@@ -45,34 +45,35 @@ impl Excuse {
 
 impl StackDeploy {
     /// Whether the stack can have an excuse. Only loading it shows whether another file completes it.
-    pub(crate) fn may_have_excuse(&self) -> bool {
+    pub(crate) fn may_have_withdrawable_assumption(&self) -> bool {
         let unknown = &self.source.unknown;
         let placeholders = &self.source.method.env_placeholders;
         unknown.candidates.is_some()
-            || Excuse::ALL.iter().any(|it| it.applies(unknown, placeholders))
+            || WithdrawableAssumption::ALL.iter().any(|it| it.applies(unknown, placeholders))
     }
 
     /// Stops making these guesses.
-    pub(crate) fn withdraw_excuses(&mut self, excuses: &[Excuse]) {
+    pub(crate) fn withdraw_excuses(&mut self, withdrawn_assumptions: &[WithdrawableAssumption]) {
         let source = self.own_source();
-        for excuse in excuses {
-            excuse.withdraw(&mut source.unknown, &mut source.method.env_placeholders);
+        for withdrawable_assumption in withdrawn_assumptions {
+            withdrawable_assumption
+                .withdraw(&mut source.unknown, &mut source.method.env_placeholders);
         }
     }
 }
 
 impl DeployInputs {
     /// Returns the inputs after [`StackDeploy::withdraw_excuses`].
-    pub(crate) fn without_excuses(&self, excuses: &[Excuse]) -> Self {
+    pub(crate) fn without_excuses(&self, withdrawn_assumptions: &[WithdrawableAssumption]) -> Self {
         let mut unknown = Arc::unwrap_or_clone(Arc::clone(self.environment.unknown()));
         let mut placeholders =
             Arc::unwrap_or_clone(Arc::clone(self.environment.env_placeholders()));
-        for excuse in excuses {
-            excuse.withdraw(&mut unknown, &mut placeholders);
+        for withdrawable_assumption in withdrawn_assumptions {
+            withdrawable_assumption.withdraw(&mut unknown, &mut placeholders);
         }
 
         let mut inputs = self.clone();
-        inputs.deploy.withdraw_excuses(excuses);
+        inputs.deploy.withdraw_excuses(withdrawn_assumptions);
         inputs.environment =
             inputs.environment.with_unknown(unknown).with_env_placeholders(placeholders);
         inputs

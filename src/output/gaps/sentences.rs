@@ -1,10 +1,10 @@
 //! The short form of what was not checked: what could not be read, and the limits of running offline.
 
 use swarm_plan_core::plural::{NAMED, format_count};
-use swarm_plan_lint::analysis::not_checked::{GapKind, GapWeight, NotChecked};
+use swarm_plan_lint::analysis::gaps::{GapKind, GapWeight, Gaps};
 
 use crate::output::escape_control_chars;
-use crate::output::not_checked::topic::{Coverage, UncheckedTopic, topics};
+use crate::output::gaps::topic::{Coverage, GapTopic, topics};
 use crate::output::paragraph::Paragraph;
 use crate::review::text::{join_at_most, join_with_and};
 
@@ -72,7 +72,7 @@ fn place(kind: GapKind) -> Place {
 
 /// Returns "Not checked" for `check`: the inputs among the `gaps` that could not be read, and then the `limits` of running
 /// offline. It is a list if it has such an input and anything else, and otherwise one sentence.
-pub(in crate::output) fn paragraph(gaps: &NotChecked, limits: &NotChecked) -> Option<Paragraph> {
+pub(in crate::output) fn paragraph(gaps: &Gaps, limits: &Gaps) -> Option<Paragraph> {
     let mut items = unread_phrases(gaps, Phrasing::Full);
     let has_unread_input = !items.is_empty();
     items.extend(limit_phrases(limits, Phrasing::Full));
@@ -85,14 +85,14 @@ pub(in crate::output) fn paragraph(gaps: &NotChecked, limits: &NotChecked) -> Op
 }
 
 /// Returns the sentence about the inputs that could not be read, for the reports with tables.
-pub(super) fn unread_inputs(gaps: &NotChecked) -> Option<String> {
+pub(super) fn unread_inputs(gaps: &Gaps) -> Option<String> {
     let phrases = unread_phrases(gaps, Phrasing::Brief);
     (!phrases.is_empty()).then(|| format!("Could not read: {}.", phrases.join("; ")))
 }
 
 /// Names the inputs in the repository that could hide a problem.
-fn unread_phrases(gaps: &NotChecked, phrasing: Phrasing) -> Vec<String> {
-    let mut serious = NotChecked::default();
+fn unread_phrases(gaps: &Gaps, phrasing: Phrasing) -> Vec<String> {
+    let mut serious = Gaps::default();
     for (kind, gap) in
         gaps.each().filter(|(kind, it)| place(*kind) == Place::Unread && !it.is_minor())
     {
@@ -107,7 +107,7 @@ fn unread_phrases(gaps: &NotChecked, phrasing: Phrasing) -> Vec<String> {
 
     let phrases = topics.iter().take(MAX_REASONS).map(|it| it.with_cause(phrasing));
     let mut phrases: Vec<_> = phrases.collect();
-    let omitted: usize = topics.iter().skip(MAX_REASONS).map(UncheckedTopic::len).sum();
+    let omitted: usize = topics.iter().skip(MAX_REASONS).map(GapTopic::len).sum();
     if omitted > 0 {
         let inputs = format_count(omitted, "more input");
         phrases.push(match phrasing {
@@ -119,7 +119,7 @@ fn unread_phrases(gaps: &NotChecked, phrasing: Phrasing) -> Vec<String> {
 }
 
 /// Says how to settle the skipped file that is most likely to be a stack, unless it is less likely than `least`.
-pub(in crate::output) fn advice_for_files(gaps: &NotChecked, least: GapWeight) -> Option<String> {
+pub(in crate::output) fn advice_for_files(gaps: &Gaps, least: GapWeight) -> Option<String> {
     let files =
         gaps.each().map(|(_, it)| it).filter(|it| it.weight <= least && it.command.is_some());
     let file = files.min_by_key(|it| it.weight)?;
@@ -128,7 +128,7 @@ pub(in crate::output) fn advice_for_files(gaps: &NotChecked, least: GapWeight) -
 }
 
 /// Says how to settle the deploy commands whose stacks were not checked.
-pub(in crate::output) fn advice_for_commands(gaps: &NotChecked) -> Option<String> {
+pub(in crate::output) fn advice_for_commands(gaps: &Gaps) -> Option<String> {
     let commands =
         gaps.stacks().filter(|(kind, it)| *kind == GapKind::UnreadParts && it.limit.is_none());
     let names = Vec::from_iter(commands.map(|(_, it)| &it.name).collect::<indexmap::IndexSet<_>>());
@@ -140,7 +140,7 @@ pub(in crate::output) fn advice_for_commands(gaps: &NotChecked) -> Option<String
 
 /// Returns a sentence such as "Not checked: placement (--live) and images (--images)." for the reports with tables.
 /// `main_limit` is a phrase that comes first, such as the one about unknown nodes in `plan`.
-pub(super) fn offline_limits(gaps: &NotChecked, main_limit: Option<&str>) -> Option<String> {
+pub(super) fn offline_limits(gaps: &Gaps, main_limit: Option<&str>) -> Option<String> {
     let phrases = limit_phrases(gaps, Phrasing::Brief);
     let rest = (!phrases.is_empty()).then(|| join_with_and(&phrases));
     let parts: Vec<_> = main_limit.into_iter().chain(rest.as_deref()).collect();
@@ -148,7 +148,7 @@ pub(super) fn offline_limits(gaps: &NotChecked, main_limit: Option<&str>) -> Opt
 }
 
 /// Names the `gaps` that an option or a setting would close, but not the files that could not be read.
-fn limit_phrases(gaps: &NotChecked, phrasing: Phrasing) -> Vec<String> {
+fn limit_phrases(gaps: &Gaps, phrasing: Phrasing) -> Vec<String> {
     let mut topics = topics(gaps, Coverage::Usual);
     topics.sort_by_key(|it| it.kind);
     let mut with_options =
@@ -179,7 +179,7 @@ fn limit_phrases(gaps: &NotChecked, phrasing: Phrasing) -> Vec<String> {
 }
 
 /// Names what only the running swarm knows, as in "external secrets and placement".
-fn swarm_subject(topics: &[UncheckedTopic], phrasing: Phrasing) -> Option<String> {
+fn swarm_subject(topics: &[GapTopic], phrasing: Phrasing) -> Option<String> {
     let has = |kind: GapKind| topics.iter().any(|it| it.kind == kind);
     let nouns = |all: &[(GapKind, &'static str)]| -> Vec<&'static str> {
         all.iter().filter(|(kind, _)| has(*kind)).map(|(_, noun)| *noun).collect()

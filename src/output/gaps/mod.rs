@@ -11,12 +11,12 @@ use std::io;
 
 use quick_xml::escape::escape;
 use swarm_plan_core::plural::NAMED;
-use swarm_plan_lint::analysis::not_checked::NotChecked;
+use swarm_plan_lint::analysis::gaps::Gaps;
 use termcolor::WriteColor;
 
+use crate::output::gaps::sentences::{offline_limits, unread_inputs};
+use crate::output::gaps::topic::{Coverage, GapTopic, topics};
 use crate::output::markdown::{escape_markdown, message_to_markdown};
-use crate::output::not_checked::sentences::{offline_limits, unread_inputs};
-use crate::output::not_checked::topic::{Coverage, UncheckedTopic, topics};
 use crate::output::style::Style;
 use crate::review::text::{padded, prose_width, wrap_to};
 
@@ -31,41 +31,38 @@ const MARGIN: usize = 2;
 
 /// Writes the sentences of the closing paragraph for a terminal of `width` columns.
 pub(super) fn human(
-    not_checked: &NotChecked,
+    gaps: &Gaps,
     main_limit: Option<&str>,
     width: usize,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    closing_sentences(not_checked, main_limit).try_for_each(|it| {
+    closing_sentences(gaps, main_limit).try_for_each(|it| {
         Style::Prose.write_line(&wrap_to(&it, 0, MARGIN, prose_width(width)), out)
     })
 }
 
-fn closing_sentences(
-    not_checked: &NotChecked,
-    main_limit: Option<&str>,
-) -> impl Iterator<Item = String> {
-    unread_inputs(not_checked).into_iter().chain(offline_limits(not_checked, main_limit))
+fn closing_sentences(gaps: &Gaps, main_limit: Option<&str>) -> impl Iterator<Item = String> {
+    unread_inputs(gaps).into_iter().chain(offline_limits(gaps, main_limit))
 }
 
 /// Writes a table in which no name is left out, followed by an empty line.
 pub(super) fn table_with_all_names(
-    not_checked: &NotChecked,
+    gaps: &Gaps,
     width: usize,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let topics = topics(not_checked, Coverage::AllNames);
+    let topics = topics(gaps, Coverage::AllNames);
     write_section(&topics, width, out)?;
     if topics.is_empty() { Ok(()) } else { writeln!(out) }
 }
 
 /// Writes a table that also has the topics of nearly every report, after an empty line.
 pub(super) fn table_with_all_topics(
-    not_checked: &NotChecked,
+    gaps: &Gaps,
     width: usize,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
-    let topics = topics(not_checked, Coverage::AllTopics);
+    let topics = topics(gaps, Coverage::AllTopics);
     if !topics.is_empty() {
         writeln!(out)?;
     }
@@ -73,17 +70,13 @@ pub(super) fn table_with_all_topics(
 }
 
 /// Returns the gaps as one sentence, or `None` if there are none.
-pub(super) fn sentence(not_checked: &NotChecked) -> Option<String> {
-    let topics = topics(not_checked, Coverage::Usual);
-    let phrases: Vec<_> = topics.iter().map(UncheckedTopic::with_explanation).collect();
+pub(super) fn sentence(gaps: &Gaps) -> Option<String> {
+    let topics = topics(gaps, Coverage::Usual);
+    let phrases: Vec<_> = topics.iter().map(GapTopic::with_explanation).collect();
     (!phrases.is_empty()).then(|| format!("Not checked: {}.", phrases.join("; ")))
 }
 
-fn write_section(
-    topics: &[UncheckedTopic],
-    width: usize,
-    out: &mut dyn WriteColor,
-) -> io::Result<()> {
+fn write_section(topics: &[GapTopic], width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
     let width = width.min(WIDEST);
     match topics {
         [] => Ok(()),
@@ -97,11 +90,7 @@ fn write_line(text: &str, width: usize, out: &mut dyn WriteColor) -> io::Result<
 }
 
 /// Writes two left-aligned columns. A subject that is too long for the first one gets a line of its own.
-fn write_table(
-    topics: &[UncheckedTopic],
-    width: usize,
-    out: &mut dyn WriteColor,
-) -> io::Result<()> {
+fn write_table(topics: &[GapTopic], width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
     let room = (width * 3 / 5).saturating_sub(2 * MARGIN);
     let subjects: Vec<_> = topics.iter().map(|it| it.subject_within(room)).collect();
     let longest = subjects.iter().flatten().map(|it| it.chars().count()).max().unwrap_or(MARGIN);
@@ -120,22 +109,22 @@ fn write_table(
 }
 
 /// Returns the sentences of the closing paragraph as Markdown, each after an empty line.
-pub(super) fn markdown(not_checked: &NotChecked, main_limit: Option<&str>) -> String {
-    let paragraphs = closing_sentences(not_checked, main_limit)
-        .map(|it| format!("\n{}\n", message_to_markdown(&it)));
+pub(super) fn markdown(gaps: &Gaps, main_limit: Option<&str>) -> String {
+    let paragraphs =
+        closing_sentences(gaps, main_limit).map(|it| format!("\n{}\n", message_to_markdown(&it)));
     paragraphs.collect::<Vec<_>>().concat()
 }
 
 /// Returns all topics as a Markdown list, after an empty line.
-pub(super) fn markdown_list(not_checked: &NotChecked) -> String {
-    let describe = |topic: &UncheckedTopic| {
+pub(super) fn markdown_list(gaps: &Gaps) -> String {
+    let describe = |topic: &GapTopic| {
         format!(
             "{} ({})",
             escape_markdown(&topic.subject(NAMED)),
             message_to_markdown(&topic.explanation())
         )
     };
-    let items: Vec<_> = topics(not_checked, Coverage::Usual).iter().map(describe).collect();
+    let items: Vec<_> = topics(gaps, Coverage::Usual).iter().map(describe).collect();
 
     match &items[..] {
         [] => String::new(),
@@ -145,13 +134,13 @@ pub(super) fn markdown_list(not_checked: &NotChecked) -> String {
 }
 
 /// Returns the section for an HTML page.
-pub(super) fn html(not_checked: &NotChecked) -> String {
-    html_list(not_checked).map_or_default(|list| html_footer(&list))
+pub(super) fn html(gaps: &Gaps) -> String {
+    html_list(gaps).map_or_default(|list| html_footer(&list))
 }
 
 /// Like [`html`], but the list is hidden until the reader opens it.
-pub(super) fn folded_html(not_checked: &NotChecked) -> String {
-    let Some(list) = html_list(not_checked) else { return String::new() };
+pub(super) fn folded_html(gaps: &Gaps) -> String {
+    let Some(list) = html_list(gaps) else { return String::new() };
     let details =
         format!("<details><summary>All inputs that were not checked</summary>{list}</details>");
     format!("<footer class=\"unchecked\">{details}</footer>\n")
@@ -161,12 +150,12 @@ fn html_footer(content: &str) -> String {
     format!("<footer class=\"unchecked\"><h2>Not checked</h2>\n{content}</footer>\n")
 }
 
-fn html_list(not_checked: &NotChecked) -> Option<String> {
-    let items: String = topics(not_checked, Coverage::AllTopics).iter().map(html_item).collect();
+fn html_list(gaps: &Gaps) -> Option<String> {
+    let items: String = topics(gaps, Coverage::AllTopics).iter().map(html_item).collect();
     (!items.is_empty()).then(|| format!("<ul>\n{items}</ul>"))
 }
 
-fn html_item(topic: &UncheckedTopic) -> String {
+fn html_item(topic: &GapTopic) -> String {
     let mut explanation = String::new();
     for (index, part) in topic.explanation().split('`').enumerate() {
         let (open, close) = if index % 2 == 1 { ("<code>", "</code>") } else { ("", "") };

@@ -13,7 +13,7 @@ use swarm_plan_core::stack::model::{FileObject, FileReference, is_true, text};
 use swarm_plan_core::stack::{Object, Service, Stack, placeholder};
 use swarm_plan_core::swarm::validate::CONFIG_LIMIT;
 use swarm_plan_core::value::namespace::Namespace;
-use swarm_plan_lint::analysis::not_checked::{Gap, GapKind, GapWeight, NotChecked};
+use swarm_plan_lint::analysis::gaps::{Gap, GapKind, GapWeight, Gaps};
 use swarm_plan_lint::behavior::calls;
 use swarm_plan_lint::behavior::constraints::parsed_constraints;
 use swarm_plan_lint::behavior::message_format::unreadable;
@@ -28,8 +28,8 @@ use crate::repository::discovery::SkippedInventory;
 impl DeployInputs {
     /// Returns the checks that cannot be made for a stack that was loaded from `sources`.
     /// `knows_nodes` is whether the caller has nodes to place tasks on.
-    pub fn not_checked(&self, stack: &Stack, sources: &Sources, knows_nodes: bool) -> NotChecked {
-        let mut gaps = NotChecked::default();
+    pub fn gaps(&self, stack: &Stack, sources: &Sources, knows_nodes: bool) -> Gaps {
+        let mut gaps = Gaps::default();
         self.add_external_objects(stack, &mut gaps);
         self.add_unknown_nodes(stack, knows_nodes, &mut gaps);
         gaps.add(
@@ -61,14 +61,14 @@ impl DeployInputs {
     }
 
     /// Adds the limits that the rules have run into. The gaps name the stack by its first file.
-    fn add_cuts(&self, stack: &Stack, sources: &Sources, gaps: &mut NotChecked) {
+    fn add_cuts(&self, stack: &Stack, sources: &Sources, gaps: &mut Gaps) {
         let Some(first) = self.files.first() else { return };
         let gap = |limit| Gap::beyond(limit, self.shown_path((&sources.get(*first).name).into()));
-        gaps.add(GapKind::UnreadParts, stack.context.cuts.all().into_iter().map(gap));
+        gaps.add(GapKind::UnreadParts, stack.context.exceeded_limits.all().into_iter().map(gap));
     }
 
     /// Adds the services that cannot be placed without nodes, and an inventory that was skipped.
-    fn add_unknown_nodes(&self, stack: &Stack, knows_nodes: bool, gaps: &mut NotChecked) {
+    fn add_unknown_nodes(&self, stack: &Stack, knows_nodes: bool, gaps: &mut Gaps) {
         if !knows_nodes {
             let services = stack.services.iter().filter(|it| has_placement_needs(it));
             gaps.add(
@@ -89,7 +89,7 @@ impl DeployInputs {
     }
 
     /// Adds the required ports if no firewall is described, although there is an inventory or the user asks for them.
-    pub(super) fn add_unknown_firewalls(&self, gaps: &mut NotChecked) {
+    pub(super) fn add_unknown_firewalls(&self, gaps: &mut Gaps) {
         let rule = &required_port_closed::RULE;
         let levels = &self.deploy.options.levels;
         let mut nodes = self.cluster.iter().flat_map(|it| &it.nodes);
@@ -107,7 +107,7 @@ impl DeployInputs {
     }
 
     /// Adds the images that were not looked up, or whose lookup failed.
-    fn add_unread_images(&self, stack: &Stack, sources: &Sources, gaps: &mut NotChecked) {
+    fn add_unread_images(&self, stack: &Stack, sources: &Sources, gaps: &mut Gaps) {
         if self.deploy.options.images.is_none() {
             let unread = stack.services.iter().filter(|it| stack.images.facts(it).is_none());
             gaps.add(GapKind::Images, unread.filter_map(|it| lookups::written_image(it, sources)));
@@ -116,7 +116,7 @@ impl DeployInputs {
     }
 
     /// Adds a gap for each file that only the deploy has, or that is changed before Docker gets it.
-    fn add_unread_files(&self, stack: &Stack, sources: &Sources, gaps: &mut NotChecked) {
+    fn add_unread_files(&self, stack: &Stack, sources: &Sources, gaps: &mut Gaps) {
         // We see only a part of the stack, for example because the deploy merges in a generated file. The gap
         // names the stack by its first file.
         if stack.unknown.partial.is_some() {
@@ -164,7 +164,7 @@ impl DeployInputs {
     }
 
     /// Adds gaps for the traffic that we could not trace: Traefik routes, and calls from one service to another.
-    fn add_unread_routing(&self, stack: &Stack, gaps: &mut NotChecked) {
+    fn add_unread_routing(&self, stack: &Stack, gaps: &mut Gaps) {
         // Traefik loads a configuration file that we do not have, so the routes in it are unknown.
         let proxies = stack.services.iter().filter_map(|service| traefik::proxy_of(service, stack));
         // A stack that was exported from the swarm has none of its files, even if the repository does.
@@ -210,7 +210,7 @@ impl DeployInputs {
     }
 
     /// Adds the variables whose values are unknown, and the lines of env files that may set some.
-    fn add_unknown_variables(&self, stack: &Stack, gaps: &mut NotChecked) {
+    fn add_unknown_variables(&self, stack: &Stack, gaps: &mut Gaps) {
         if !stack.variables.is_empty() {
             gaps.add(GapKind::UnreadParts, self.given_up.iter().cloned());
         }
@@ -235,7 +235,7 @@ impl DeployInputs {
 
     /// Adds a gap for each external network, secret and config whose existence we cannot verify, because the swarm's
     /// list of such objects is unknown (`None` in `self.existing`).
-    fn add_external_objects(&self, stack: &Stack, gaps: &mut NotChecked) {
+    fn add_external_objects(&self, stack: &Stack, gaps: &mut Gaps) {
         // An object exists if the script or a stack that is deployed earlier creates it. Without `name:`, an external
         // object is named by its key.
         let scripted = &self.deploy.source.method.created_objects;
