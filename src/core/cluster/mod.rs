@@ -14,6 +14,7 @@ pub mod hide;
 pub mod inspect;
 pub mod inventory;
 mod manager_status;
+pub mod name_variables;
 mod node;
 mod object;
 pub mod pairing;

@@ -42,7 +42,6 @@ mod load;
 pub mod loader;
 mod merge;
 pub mod model;
-pub mod name_variables;
 pub mod neighborhood;
 pub mod neighbors;
 pub mod nodes;

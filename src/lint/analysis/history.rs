@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::fmt::Debug;
 
 use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::cluster::name_variables::NameVariable;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, changed_paths};
 use swarm_plan_core::private::PrivateText;
 use swarm_plan_core::stack::committed_value::CommittedValue;
-use swarm_plan_core::stack::name_variables::NameVariable;
 use swarm_plan_core::stack::running_text::RunningTexts;
 
 use crate::analysis::{JudgmentScope, PreparedDeploy, RulesToRun};

@@ -1,14 +1,15 @@
 //! Keeps a release readable in a comparison with a swarm: its images and hosts are shown, even if an ignored env file has them.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
+use swarm_plan_core::cluster::name_variables::{self, NameKind, NameVariable, names_in};
 use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::cluster::served_hosts;
 use swarm_plan_core::private::{WithheldText, looks_generated, pieces, telling_pieces};
 use swarm_plan_core::secret::{is_secret_name, may_name_password};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::name_variables::{self, NameKind, NameVariable, names_in};
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::value::namespace::Namespace;
 
@@ -102,18 +103,32 @@ impl<'a> NameSuppliers<'a> {
         suppliers
     }
 
-    /// Whether a report may show this `piece` of an image or a host.
+    /// Whether a report may show this `piece` of an image or a host. In `${TAG}-${OTHER}`, the tag vouches only for itself.
     fn allows(&self, kind: NameKind, piece: &str) -> bool {
-        let has = |part: &str| {
-            piece == part || (part.len() >= SHORTEST_CONTAINED && piece.contains(part))
+        let allowed = self.allowed.iter().filter(|(own, _)| *own == kind);
+        let allowed: Vec<_> = allowed.flat_map(|(_, part)| places_in(piece, part)).collect();
+        let is_covered = |place: Range<usize>| {
+            allowed.iter().any(|it| it.start <= place.start && place.end <= it.end)
         };
-        let is_allowed = self.allowed.iter().any(|(own, part)| *own == kind && has(part));
+
+        let has_other_value = !self.all.iter().flat_map(|it| places_in(piece, it)).all(is_covered);
         let is_refused = self.refused.iter().any(|(own, part)| {
             *own == kind && piece.contains(part) && !self.allowed.contains(&(kind, part))
         });
         let may_be_key = kind == NameKind::Host && looks_generated(piece);
-        !is_refused && !may_be_key && (is_allowed || !self.all.iter().any(|it| has(it)))
+        !has_other_value && !is_refused && !may_be_key
     }
+}
+
+/// Returns the byte ranges at which a `piece` has a `part`. A short part is in many pieces by chance, so it only counts
+/// as a whole word there.
+fn places_in(piece: &str, part: &str) -> impl Iterator<Item = Range<usize>> {
+    let places = piece.match_indices(part).map(|(at, it)| at..at + it.len());
+    places.filter(|it| {
+        let is_word = !piece[..it.start].ends_with(char::is_alphanumeric)
+            && !piece[it.end..].starts_with(char::is_alphanumeric);
+        it.len() >= SHORTEST_CONTAINED || is_word
+    })
 }
 
 /// Returns each variable in an image or a host, with the names of the `running` services that have it there.

@@ -42,11 +42,20 @@ impl IgnoredValues {
 
         let finder = searcher(&self.shown, MultiSearchMode::Longest);
         let shown = finder.iter().flat_map(|it| it.find_iter(report));
-        let shown = pieces::merged(shown.map(|it| it.range()).collect());
+        let shown = shown.map(|it| it.range()).filter(|it| !is_inside_name(report, it));
+        let shown = pieces::merged(shown.collect());
         found.retain(|word| {
             let around = shown.get(shown.partition_point(|it| it.end < word.end));
             around.is_none_or(|it| word.start < it.start)
         });
         found
     }
+}
+
+/// Whether these bytes of a `report` are only a part of a name, as the image `example` is of the host `shop.example.org`.
+fn is_inside_name(report: &str, range: &Range<usize>) -> bool {
+    let before = report[..range.start].strip_suffix(['.', '-']);
+    let after = report[range.end..].strip_prefix(['.', '-']);
+    before.is_some_and(|it| it.ends_with(char::is_alphanumeric))
+        || after.is_some_and(|it| it.starts_with(char::is_alphanumeric))
 }

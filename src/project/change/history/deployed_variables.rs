@@ -1,6 +1,6 @@
 //! Decides whether an image or a host has had its variable since before the last deploy, or gets it from the change.
 
-use swarm_plan_core::stack::name_variables::{self, NameVariable};
+use swarm_plan_core::cluster::name_variables::{self, NameVariable};
 
 use crate::change::history::versions::StackVersions;
 use crate::deploy::StackDeploy;

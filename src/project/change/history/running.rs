@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use swarm_plan_core::cluster::Cluster;
+use swarm_plan_core::cluster::name_variables::NameVariable;
 use swarm_plan_core::private::PrivateText;
 use swarm_plan_core::stack::committed_value::CommittedValue;
-use swarm_plan_core::stack::name_variables::NameVariable;
 use swarm_plan_core::stack::running_text::RunningTexts;
 use swarm_plan_lint::analysis::history::{AskedService, ImageSource, RevisionHistory};
 use swarm_plan_lint::behavior::running_commit::ServiceHistories;

@@ -1,8 +1,12 @@
 //! Finds the images of a stack and the hosts that a proxy serves for it, and the variables that supply them.
 
 use std::collections::BTreeSet;
+use std::sync::LazyLock;
+
+use regex::Regex;
 
 use crate::cluster::served_hosts;
+use crate::private::pieces;
 use crate::source::{Sources, Span};
 use crate::stack::committed_value::written_string;
 use crate::stack::{Service, Stack};
@@ -51,12 +55,13 @@ pub fn of_service(service: &Service, sources: &Sources) -> BTreeSet<NameVariable
     };
 
     if let Some(image) = service.image.as_ref().and_then(|it| written_string(it.span(), sources)) {
-        add(NameKind::Image, &image);
+        add(NameKind::Image, &with_plain_uses(&image));
     }
     for (name, span) in labels_and_variables(service) {
         let Some(written) = written_string(span, sources).filter(|it| it.contains('$')) else {
             continue;
         };
+        let written = with_plain_uses(&written);
         // An item of a list starts with its name.
         let value = written
             .split_once('=')
@@ -77,6 +82,18 @@ pub fn of_service(service: &Service, sources: &Sources) -> BTreeSet<NameVariable
     let passed = passed.map(|it| &it.name.value).filter(|it| !served_hosts(it, "a").is_empty());
     found.extend(passed.map(|it| NameVariable { kind: NameKind::Host, name: it.clone() }));
     found
+}
+
+/// Writes each use of a variable as `${NAME}`, followed by those in its default. Otherwise `${A:?set it}` would seem to be
+/// two hosts, and `${A:-${B}}` to have only one variable.
+fn with_plain_uses(written: &str) -> String {
+    static NAME: LazyLock<Regex> =
+        LazyLock::new(|| Regex::new(r"\$\{?([A-Za-z_][A-Za-z0-9_]*)").expect("a valid pattern"));
+
+    let uses = substitute(written, &|_| None).uses.into_iter().map(|it| it.range);
+    pieces::replaced(written, &pieces::merged(uses.collect()), |used| {
+        NAME.captures_iter(used).flat_map(|it| ["${", &it[1], "}"].map(str::to_owned)).collect()
+    })
 }
 
 /// Returns the name of each label and variable of a service, with the span of its value.
