@@ -16,6 +16,12 @@ use swarm_plan_project::deploy::DeployInputs;
 
 use crate::cli::args::StackArgs;
 
+/// The number of keys in `configs.NAME.Data`.
+const DEPTH_OF_CONTENT: usize = 3;
+
+/// The maps of a spec whose keys come from the stack file.
+const MAPS_WITH_OWN_KEYS: [&str; 4] = ["DriverOpts", "Labels", "Options", "Sysctls"];
+
 /// The mask for a printed stack.
 pub(super) struct PrintedStackMask {
     mask: Mask,
@@ -69,23 +75,28 @@ impl PrintedStackMask {
                 *data = MASK.into();
             }
         }
-        self.hide_in_strings(document, "");
+        self.hide_in_strings(document, "", 0);
     }
 
-    /// Masks the strings below a `key`, before JSON escapes them.
-    fn hide_in_strings(&self, value: &mut Value, key: &str) {
+    /// Masks the strings below a `key` at this `depth` of the document, before JSON escapes them.
+    fn hide_in_strings(&self, value: &mut Value, key: &str, depth: usize) {
         match value {
-            Value::String(_) if key == "Data" => {}
+            // The content of a config or a secret has been dealt with. A label can be called `Data` too.
+            Value::String(_) if key == "Data" && depth == DEPTH_OF_CONTENT => {}
             Value::String(text) => {
                 *text = match text.split_once('=').filter(|_| key == "Env") {
                     Some((name, value)) if self.is_ignored(name, value) => format!("{name}={MASK}"),
                     _ => self.text(text),
                 };
             }
-            Value::Array(items) => items.iter_mut().for_each(|it| self.hide_in_strings(it, key)),
+            Value::Array(items) => {
+                for item in items {
+                    self.hide_in_strings(item, key, depth + 1);
+                }
+            }
             Value::Object(fields) => {
-                fields.iter_mut().for_each(|(name, it)| self.hide_in_strings(it, name));
-                if key == "Labels" {
+                fields.iter_mut().for_each(|(name, it)| self.hide_in_strings(it, name, depth + 1));
+                if MAPS_WITH_OWN_KEYS.contains(&key) {
                     let labels = std::mem::take(fields).into_iter();
                     *fields = labels.map(|(name, it)| (self.text(&name), it)).collect();
                 }

@@ -94,7 +94,7 @@ impl WithheldText {
     /// Records a string of the stack file after its variables, which must be known by now, have been filled in.
     pub fn add_filled_string(&mut self, text: &str) {
         for piece in pieces::of(text).map(str::to_ascii_lowercase) {
-            if self.supplied_in(&piece).next().is_some() {
+            if !self.supplied.contains(&piece) && self.supplied_in(&piece).next().is_some() {
                 self.longer.insert(piece);
             }
         }
@@ -142,6 +142,26 @@ impl WithheldText {
         let variables = self.variables().filter(|it| telling_pieces(&it.text).next().is_some());
         let mut found: Vec<_> = variables.flat_map(|it| self.occurrences(text, it)).collect();
         found.extend(self.find(text, &BTreeSet::new()));
+        found
+    }
+
+    /// Returns the byte ranges around a `hidden` part of a text that continue an ignored value which has that part. Numbers
+    /// and common words are not hidden on their own, and Docker can cut a value, as it does a mount at each `:`.
+    pub fn rest_of_values(&self, text: &str, hidden: &Range<usize>) -> Vec<Range<usize>> {
+        let mut found = Vec::new();
+        for value in self.variables().filter(|it| it.pieces.len() > 1).map(|it| &it.text) {
+            for (at, part) in value.match_indices(&text[hidden.clone()]) {
+                let before =
+                    common_length(text[..hidden.start].chars().rev(), value[..at].chars().rev());
+                let after =
+                    common_length(text[hidden.end..].chars(), value[at + part.len()..].chars());
+                let common = hidden.start - before..hidden.end + after;
+                found.extend(
+                    pieces::ranges(text)
+                        .filter(|it| common.start <= it.start && it.end <= common.end),
+                );
+            }
+        }
         found
     }
 
@@ -195,7 +215,10 @@ impl WithheldText {
         let mut pieces = FxHashSet::default();
         self.variables().for_each(|it| pieces.extend(it.pieces.iter().cloned()));
         pieces.retain(|it| it.len() >= SHORTEST_REPEATED && !it.starts_with(char::is_alphabetic));
-        self.repeats(text, &pieces).chain(self.pieces_in_value(text)).collect()
+        self.repeats(text, &pieces)
+            .chain(self.pieces_in_value(text))
+            .chain(self.whole_variables_in(text))
+            .collect()
     }
 
     fn variables(&self) -> impl Iterator<Item = &IgnoredValue> {
@@ -299,6 +322,11 @@ pub(super) fn has_whole_or_start(set: &BTreeSet<String>, piece: &str) -> bool {
         Some(start) => has_start(set, start),
         None => set.contains(piece),
     }
+}
+
+/// Returns the number of bytes with which two sequences of characters start alike.
+fn common_length(one: impl Iterator<Item = char>, other: impl Iterator<Item = char>) -> usize {
+    one.zip(other).take_while(|(one, other)| one == other).map(|(it, _)| it.len_utf8()).sum()
 }
 
 fn has_start(set: &BTreeSet<String>, start: &str) -> bool {

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::ops::Range;
 
-use crate::secret::is_secret_name;
+use crate::secret::{is_secret_name, may_name_password};
 use crate::source::{Sources, Span};
 use crate::stack::environment::Environment;
 use crate::stack::model::Variable;
@@ -55,7 +55,8 @@ impl CommittedValue {
             let has_default =
                 matches!(used.operator, Some(Operator::DefaultIfEmpty | Operator::DefaultIfUnset));
             let value = tracked.get(&used.name).cloned().or(has_default.then_some(used.argument));
-            let public_value = value.filter(|_| !is_secret_name(&used.written));
+            let sounds_secret = is_secret_name(&used.written) || may_name_password(&used.written);
+            let public_value = value.filter(|_| !sounds_secret);
             variables.push(CommittedVariable { name: used.written, public_value });
         }
         known.push(text.get(copied..)?.replace("$$", "$"));

@@ -178,10 +178,16 @@ impl Mask {
         &self,
         text: &str,
         secrets: &[Range<usize>],
-        private: Vec<Range<usize>>,
+        mut private: Vec<Range<usize>>,
         reader: Reader,
         place: Option<Span>,
     ) -> String {
+        for mask in self.all_private() {
+            let parts = private.iter().chain(secrets);
+            let rest: Vec<_> =
+                parts.flat_map(|it| mask.rule.withheld.rest_of_values(text, it)).collect();
+            private.extend(rest);
+        }
         let mut hidden = pieces::joined(text, private);
         hidden.extend(secrets.iter().cloned());
         let hidden = with_joints(text, hidden);
