@@ -44,9 +44,10 @@ static STATEMENT: LazyLock<Regex> = LazyLock::new(|| {
 static PARAMETER: LazyLock<Regex> =
     LazyLock::new(|| Regex::new(r"[?&#]([^?&#=]+)=([^&]+)").expect("a valid pattern"));
 
-/// A word that can only stand for a credential, unlike `auth`, `key` and `login`.
+/// A word that can only stand for a credential, unlike `auth`, `keycloak` and `login`.
 static CREDENTIAL_WORD: LazyLock<Regex> = LazyLock::new(|| {
-    Regex::new(r"(?i-u)pass|pwd?\b|psk|secret|token|credential").expect("a valid pattern")
+    Regex::new(r"(?i-u)pass|pwd?\b|psk|secret|token|credential|\bkeys?\b|apikey")
+        .expect("a valid pattern")
 });
 
 /// A line of a config, with its addresses told from the names of its settings.
@@ -63,8 +64,15 @@ impl AddressedLine {
         let mut secrets = Vec::new();
         for (statement, address) in after_directives(line) {
             addresses.push(statement);
-            let inside = secrets_in_address(&line[address.clone()]);
-            secrets.extend(inside.map(|it| address.start + it.start..address.start + it.end));
+            // `ProxyPass` has its URL in the second argument.
+            let arguments = line[address.start..].split(';').next().unwrap_or_default();
+            let mut start = address.start;
+            for argument in arguments.split([' ', '\t']) {
+                secrets.extend(
+                    secrets_in_address(argument).map(|it| start + it.start..start + it.end),
+                );
+                start += argument.len() + 1;
+            }
         }
         // In `cat > /etc/app/password <<END`, the path says what the next lines are.
         if !line.contains("<<") {
@@ -161,6 +169,12 @@ fn is_certain_site(host: &str, before: &str) -> bool {
 
 /// Whether the `rest` of a line starts with a word that can be a password, and not with an address, a bracket or an operator.
 fn starts_with_argument(rest: &str) -> bool {
+    // In `put("/db/password", "hunter2")`, the argument follows a comma. In a list of sites, another host does.
+    if let Some(next) = rest.strip_prefix([',', '|']).filter(|it| !it.starts_with('|')) {
+        let next = next.trim_start_matches([' ', '\t', '"', '\'']);
+        let is_host = WORD.find(next).is_some_and(|it| it.start() == 0 && has_domain(it.as_str()));
+        return !is_host && starts_with_argument(next.trim_start_matches([',', '|']));
+    }
     let word = rest.split([' ', '\t', ';']).next().unwrap_or(rest);
     let is_syntax = word.chars().all(|it| "{}()[]<>|&,`#".contains(it));
     !is_syntax && !is_path(word) && !word.contains("://") && !has_port(word)

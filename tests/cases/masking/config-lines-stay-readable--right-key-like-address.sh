@@ -1,0 +1,26 @@
+# The name of a setting can look like a host or a path. Its value stays hidden, and so does a signature in a second argument.
+. "$LIB/lib.sh"
+
+put stack.yml <<'YAML'
+services:
+  web:
+    image: example/web:1.4
+    configs: [site]
+configs:
+  site: {file: ./site.conf, name: site_v1}
+YAML
+echo 'workers 1' > site.conf
+commit
+
+put site.conf <<'CONF'
+workers 2
+System.setProperty("db.password.test", "plumtree");
+props.put("api.key.dev", "peartree")
+put("/db/password", "walnutgrove")
+set api.key.eu cedargrove
+ProxyPass /shop http://api/orders?sig=damsonfield
+CONF
+sed -i 's/site_v1/site_v2/' stack.yml
+run diff HEAD --verbose
+says 'workers 2'
+lacks 'plumtree|peartree|walnutgrove|cedargrove|damsonfield'
