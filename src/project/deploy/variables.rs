@@ -3,6 +3,7 @@
 //! The user *names* an env file with `--env-file` or in the settings. A deploy script *sources* or *loads* one, as in
 //! `. ./prod.env`. Lines that we cannot interpret are collected as [`FileGap`], and reported under "Not checked".
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::env;
 use std::ffi::OsString;
@@ -19,20 +20,19 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::{DeployScript, Environment};
 use swarm_plan_core::stack::unknown::UnknownDeployInputs;
 use swarm_plan_core::yaml;
-use swarm_plan_lint::analysis::gaps::FileGapReason;
-use swarm_plan_lint::analysis::gaps::{FileGap, GapWeight};
+use swarm_plan_lint::analysis::gaps::{FileGap, FileGapReason, GapWeight};
 use swarm_plan_lint::analysis::settings::RenderingSettings;
 use swarm_plan_lint::analysis::value_origin::{EnvFileLocation, VariableOrigins};
+use swarm_plan_lint::analysis::{DeployContext, PreparationDepth, prepare};
 use swarm_plan_lint::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
 use swarm_plan_lint::deploy_tools::shell_file::UnexpandedValue;
 use swarm_plan_lint::deploy_tools::shell_file::misread::MisreadFile;
 use swarm_plan_lint::deploy_tools::{env_file, jinja, shell_file};
 use swarm_plan_lint::masking::mask::stream;
 
-use crate::deploy::DeployInputs;
 use crate::deploy::env_placeholders::with_env_placeholders;
 use crate::deploy::working_directory::WorkingDirectory;
-use crate::deploy::{InputError, StackDeploy, Workspace, full_path, relativize_path};
+use crate::deploy::{DeployInputs, InputError, StackDeploy, Workspace, full_path, relativize_path};
 use crate::repository::discovery::{Origin, is_template, template_marks};
 use crate::repository::disk::{self, Disk, path_for_display};
 
@@ -265,8 +265,17 @@ impl DeployInputs {
     /// placeholder there.
     pub fn require_readable_values(&self) -> Result<(), InputError> {
         let unknown = &self.environment.given().names;
+        let stack = LazyCell::new(|| {
+            let context = DeployContext { depth: PreparationDepth::Specs, ..self.context() };
+            prepare(&mut self.sources.clone(), context).stack
+        });
         let is_used = |name: &String| {
-            unknown.contains(name) && self.sources.all().any(|(_, it)| it.text.contains(name))
+            let entries = || stack.services.iter().flat_map(|it| &it.environment);
+            let is_passed_on = || {
+                entries().any(|it| it.name.value == *name && (it.from_shell || it.value.is_none()))
+            };
+            unknown.contains(name)
+                && (stack.variables.iter().any(|it| it.name == *name) || is_passed_on())
         };
         let invalid = |input: String, name: &str| InputError::Invalid {
             input,
