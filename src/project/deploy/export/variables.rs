@@ -26,6 +26,8 @@ pub(super) struct ExtractedVariables {
     private: Option<PrivateText>,
     /// The name of each password's variable.
     names: BTreeMap<String, String>,
+    /// The values that the detectors have found, or that look generated. Only their names suggest that the others are secret.
+    detected: BTreeSet<String>,
     /// The names that a new variable must not have.
     taken: BTreeSet<String>,
     /// The key of the service that is being written.
@@ -55,6 +57,7 @@ impl ExtractedVariables {
         Self {
             private: None,
             names,
+            detected: BTreeSet::new(),
             taken,
             service: String::new(),
             public_names: Vec::new(),
@@ -75,9 +78,14 @@ impl ExtractedVariables {
         let is_distinctive = |value: &str| {
             secret::is_distinctive(value) && !self.public_names.iter().any(|it| it.contains(value))
         };
+        // `SNMP_COMMUNITY=public` must not turn the path `/app/public` into that variable, which would also give it away.
+        let is_guessed_word = |value: &String| {
+            !self.detected.contains(value) && value.chars().all(char::is_lowercase)
+        };
         let found = self
             .names
             .keys()
+            .filter(|it| !is_guessed_word(it))
             .filter(|it| (it.len() >= MIN_SEARCHED && !is_word(it)) || is_distinctive(it));
         let of_process =
             if self.private.is_some() { stream::secrets_of_process() } else { Vec::new() };
@@ -107,13 +115,14 @@ impl ExtractedVariables {
             return value::literal(value);
         }
         let mut ranges = secret::in_deployed(&Text { name: Some(name), value, context });
+        let mut guess = None;
         if matches!(context, Context::Environment | Context::Label | Context::Option) {
             ranges.extend(secret::in_variable(name, value));
-            ranges.extend(vague_password(name, value));
+            guess = vague_password(name, value);
         }
         let private =
             if context == Context::Other { Vec::new() } else { self.private_parts(value) };
-        value::scalar(self.replace(name, value, ranges, &private))
+        value::scalar(self.replace(name, value, ranges, guess, &private))
     }
 
     /// Returns a mapping of labels or options.
@@ -138,14 +147,14 @@ impl ExtractedVariables {
 
         let options = [before.last()].into_iter().chain(words.iter().map(Some));
         let words = words.iter().zip(ranges).zip(options).map(|((word, mut ranges), option)| {
-            ranges.extend(vague_argument(option.map_or("", String::as_str), word));
+            let guess = vague_argument(option.map_or("", String::as_str), word);
             // An argument with spaces is probably a script.
             if word.contains(char::is_whitespace) {
                 let text = Text { name: None, value: word, context: Context::Command };
                 ranges.extend(secret::in_deployed(&text));
             }
             let private = self.private_parts(word);
-            self.replace("", word, ranges, &private)
+            self.replace("", word, ranges, guess, &private)
         });
         value::command(words.collect())
     }
@@ -159,12 +168,14 @@ impl ExtractedVariables {
     /// other `$` is doubled, so that Docker does not interpolate it.
     ///
     /// `name` is the key that has this value, or empty for a word of a command. `ranges` are the byte ranges of the
-    /// passwords that the caller has already found, and `private` are those of the other text that might be a key.
+    /// passwords that the caller has already found, `guess` is one that only its name suggests, and `private` are those of
+    /// the other text that might be a key.
     fn replace(
         &mut self,
         name: &str,
         value: &str,
         mut ranges: Vec<Range<usize>>,
+        guess: Option<Range<usize>>,
         private: &[Range<usize>],
     ) -> String {
         // Add what is recognizable by format, such as `postgres://user:PASSWORD@db`, and passwords from other values.
@@ -177,6 +188,8 @@ impl ExtractedVariables {
         );
         // A range that is out of bounds or splits a character cannot be replaced.
         ranges.retain(|range| !range.is_empty() && value.get(range.clone()).is_some());
+        self.detected.extend(ranges.iter().chain(private).map(|it| value[it.clone()].to_owned()));
+        ranges.extend(guess.filter(|it| !it.is_empty()));
         let all = pieces::merged([&ranges[..], private].concat());
 
         let mut text = String::new();
