@@ -192,38 +192,26 @@ impl Runner<'_> {
         }
     }
 
+    /// Runs the rules that compare the stack with its nodes, and says what their findings rest on.
+    ///
+    /// If no node has the label `db`, it may only be `nodes.yml` that is out of date. So such a finding names that file,
+    /// and is no longer certain if a part of the file could not be read.
     fn check_placement(
         &self,
         deployment: StackOnCluster,
         view: Option<&View>,
         found: &mut CollectedFindings,
     ) {
-        let before = found.listed.len();
+        let first = found.listed.len();
         self.run(rules::checking(Subjects::CLUSTER), deployment, view, found);
+        let findings = &mut found.listed[first..];
 
-        // In a comparison with Git, the service that holds a port can come from the earlier files.
-        let is_from_git = |finding: &Finding<Stated>| {
-            finding.rule == rules::id::PORT_HELD_BY_ANOTHER_SERVICE
-                && deployment.cluster.running.is_some()
-        };
-        // Two stack files that publish one port conflict on any nodes. Only pending tasks depend on their number.
-        let is_between_files = |finding: &Finding<Stated>| {
-            finding.conflict().is_some()
-                && rules::definition(finding.rule).group != Group::Placement
-                && finding.stage.stops != Some(FailureScope::Tasks)
-        };
-        // The findings of the group `Inventory` already point into that file.
-        let lacks = found.listed.iter_mut().skip(before).filter(|finding| {
-            let rule = rules::definition(finding.rule);
-            rule.group != Group::Inventory
-                && rule.impact.stops() != FailureScope::Nothing
-                && !is_from_git(finding)
-                && !is_between_files(finding)
-        });
-        super::inventory::name_file(lacks, &self.prepared.context);
+        let resting_on_inventory =
+            findings.iter_mut().filter(|it| rests_on_inventory(it, deployment.cluster));
+        super::inventory::name_file(resting_on_inventory, &self.prepared.context);
 
         if self.prepared.context.is_inventory_half_read {
-            for finding in found.listed.iter_mut().skip(before) {
+            for finding in findings {
                 finding.assumptions.push(Assumption::Likely);
                 finding.note("This is based only on the part of the inventory that could be read.");
             }
@@ -267,9 +255,7 @@ impl Runner<'_> {
         if context.is_inventory_half_read || found.listed.iter().any(is_of_pending) {
             return;
         }
-        // There is no such simulation if the order cannot matter, as when the stack reserves nothing. `is_certain` is
-        // false for a *weak* stack: there is less evidence that it is deployed than for the others.
-        let Some((simulation_as_last, is_certain)) = in_swarm.deployed_last() else { return };
+        let Some(simulation_as_last) = in_swarm.deployed_last() else { return };
 
         let deployment =
             StackOnCluster { schedule: Some(simulation_as_last.schedule()), ..deployment };
@@ -287,19 +273,37 @@ impl Runner<'_> {
 
         for finding in &mut found_as_last.listed {
             // A certain shortage is also found in the stack that fails in the shared simulation. `OtherSide` makes a
-            // report that has both prefer that one, and a note names the stacks that take the room. For a weak stack,
-            // the finding is lowered instead, because the stack might not run on this swarm at all.
-            if is_certain {
+            // report that has both prefer that one, and a note names the stacks that take the room. If the stack
+            // might not be deployed at all, the finding is lowered instead.
+            if in_swarm.may_be_undeployed() {
+                finding.assumptions.push(Assumption::WeakStack);
+            } else {
                 finding.origin = FindingOrigin::OtherSide;
                 name_rivals(finding, in_swarm, &simulation_as_last);
-            } else {
-                finding.assumptions.push(Assumption::WeakStack);
             }
         }
         // Say which inventory the findings rest on.
         super::inventory::name_file(found_as_last.listed.iter_mut(), context);
         found.listed.extend(found_as_last.into_vec());
     }
+}
+
+/// Whether a finding says that something will fail, and an edit of the inventory could prove it wrong.
+fn rests_on_inventory(finding: &Finding<Stated>, cluster: &Cluster) -> bool {
+    let rule = rules::definition(finding.rule);
+    let points_into_inventory = rule.group == Group::Inventory;
+    // In a comparison with Git, the service that holds a port can come from the earlier files.
+    let is_from_git =
+        finding.rule == rules::id::PORT_HELD_BY_ANOTHER_SERVICE && cluster.running.is_some();
+    // Two stack files that publish one port conflict on any nodes. Only pending tasks depend on their number.
+    let holds_on_any_nodes = finding.conflict().is_some()
+        && rule.group != Group::Placement
+        && finding.stage.stops != Some(FailureScope::Tasks);
+
+    rule.impact.stops() != FailureScope::Nothing
+        && !points_into_inventory
+        && !is_from_git
+        && !holds_on_any_nodes
 }
 
 /// Names the stacks that compete for room with the service of a finding, if their order is not known.

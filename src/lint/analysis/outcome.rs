@@ -225,7 +225,7 @@ pub fn doubted_service(finding: &Finding) -> Option<&str> {
         rules::lookup(finding.rule).is_some_and(|it| it.group == Group::Placement);
     let is_doubted = is_of_placement
         && finding.stage.stops == FailureScope::Tasks
-        && finding.assumptions.iter().any(Assumption::doubts_text);
+        && finding.assumptions.iter().any(Assumption::is_about_file_content);
     if is_doubted { finding.service.as_deref() } else { None }
 }
 

@@ -16,8 +16,8 @@ pub(super) struct CompletedFile {
     document: Document,
     /// The bytes of the word in the real file.
     word: Range<usize>,
-    /// The offset in `text` at which the stand-in ends.
-    stand_in_end: usize,
+    /// The offset in `text` after the stand-in for that word.
+    completed_word_end: usize,
 }
 
 impl CompletedFile {
@@ -37,12 +37,12 @@ impl CompletedFile {
             let mut text = context.document.text.to_string();
             text.replace_range(word.clone(), stand_in);
             let document = yaml::parse(SourceId::default(), &text);
-            let stand_in_end = word.start + stand_in.len();
+            let completed_word_end = word.start + stand_in.len();
             document.errors.is_empty().then(|| Self {
                 text,
                 document,
                 word: word.clone(),
-                stand_in_end,
+                completed_word_end,
             })
         })
     }
@@ -61,28 +61,38 @@ impl CompletedFile {
             return Some(edit);
         }
         // LSP does not allow additional edits to touch the main edit.
-        let edit =
-            if edit.span.start() > self.stand_in_end { edit } else { self.moved_away(&edit)? };
+        let edit = if edit.span.start() > self.completed_word_end {
+            edit
+        } else {
+            self.moved_away(&edit)?
+        };
 
         let real = |offset: usize| {
-            offset.checked_sub(self.stand_in_end).map_or(offset, |it| self.word.end + it)
+            offset.checked_sub(self.completed_word_end).map_or(offset, |it| self.word.end + it)
         };
         let span = Span::new(edit.span.source, real(edit.span.start()), real(edit.span.end()));
         Some(Edit { span, ..edit })
     }
 
-    /// Moves lines that would be appended at the cursor behind its line break. If the file ends without one, a new
-    /// top-level section goes above `services` instead.
+    /// Returns an edit that adds the same lines without touching the completed word, for one that starts right after it.
+    ///
+    /// That happens if the user completes `- back` in a list of networks on the last line, and the declaration of `back` is appended.
+    ///
+    /// - If a line break follows the word, the lines go after that.
+    /// - If the file ends with the word, a new section such as `networks:` goes above `services:`.
+    /// - Indented lines belong to the section above them, so they have no other place, and the result is `None`.
     fn moved_away(&self, edit: &Edit) -> Option<Edit> {
-        if edit.span.range() != (self.stand_in_end..self.stand_in_end) {
+        let word_end = self.completed_word_end;
+        if edit.span.range() != (word_end..word_end) {
             return None;
         }
         let line_break = ["\r\n", "\n"].into_iter().find(|it| edit.replacement.starts_with(it))?;
         let lines = edit.replacement.trim_matches(['\r', '\n']);
 
-        let offset = if self.text[self.stand_in_end..].starts_with(line_break) {
-            self.stand_in_end + line_break.len()
-        } else if lines.starts_with(' ') {
+        let is_indented = lines.starts_with(' ');
+        let offset = if self.text[word_end..].starts_with(line_break) {
+            word_end + line_break.len()
+        } else if is_indented {
             return None;
         } else {
             let sections = &self.document.root.as_map()?.entries;

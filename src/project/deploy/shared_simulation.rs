@@ -11,11 +11,10 @@ use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::assumed_nodes::AssumedNodes;
 use swarm_plan_core::stack::nodes::NodeSigns;
-use swarm_plan_lint::analysis::PreparationDepth;
 use swarm_plan_lint::analysis::inventory::{Inventory, assume, keep_on_managers};
 use swarm_plan_lint::analysis::swarm::links::StackLinks;
 use swarm_plan_lint::analysis::swarm::{StackInSwarm, SwarmEntry, SwarmMember, SwarmModel};
-use swarm_plan_lint::analysis::{DeployContext, PreparedDeploy, prepare};
+use swarm_plan_lint::analysis::{DeployContext, PreparationDepth, PreparedDeploy, prepare};
 
 use crate::deploy::{StackDeploy, Workspace, is_stdin};
 use crate::repository::discovery::DeployEvidence;
@@ -39,7 +38,11 @@ impl StackDeploy {
         strongest: DeployEvidence,
     ) -> SwarmEntry {
         let run = self.script().and(self.source.routes.first()).map(|it| it.run.clone());
-        SwarmEntry { member: member.into(), is_weak: self.source.evidence < strongest, run }
+        SwarmEntry {
+            member: member.into(),
+            may_be_undeployed: self.source.evidence < strongest,
+            run,
+        }
     }
 
     /// Loads this deploy as a member of a simulated swarm: the service specs with which it competes with other stacks

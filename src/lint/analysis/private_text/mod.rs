@@ -61,7 +61,7 @@ pub(super) fn find_on_swarm(
         // Beside a swarm, all free text needs a proof anyway, and the shell's names are those that run.
         let inputs =
             PrivateInputs { generated: Vec::new(), ..PrivateInputs::of(stack, sources, context) };
-        add_files(&mut private, &inputs, stack, sources, context);
+        add_repository_text(&mut private, &inputs, stack, sources, context);
         release::show_names(
             &mut private.withheld,
             &inputs,
@@ -98,7 +98,7 @@ impl PreparedDeploy<'_> {
         }
 
         let mut private = PrivateText::new(TextOrigin::Files, Arc::default());
-        add_files(
+        add_repository_text(
             &mut private,
             &PrivateInputs::of(stack, sources, context),
             stack,
@@ -113,8 +113,11 @@ impl PreparedDeploy<'_> {
     }
 }
 
-/// Adds what today's files prove, and the variables whose values they lack.
-fn add_files(
+/// Tells `private` which text is in the repository, and may therefore be shown, and which comes from elsewhere.
+///
+/// With `command: join ${REGION:-north}` and `REGION=south` in the shell, a report may show `join` and `north`, which
+/// everyone can read in Git. It prints `${REGION}` in place of `south`.
+fn add_repository_text(
     private: &mut PrivateText,
     inputs: &PrivateInputs,
     stack: &Stack,
@@ -124,15 +127,18 @@ fn add_files(
     private.withheld = inputs.withheld(stack, sources, context);
 
     let environment = context.request.environment;
-    let mut outside = used_variables(stack);
-    outside.retain(|it| environment.contains_key(*it));
-    let origins = context.variable_origins.filter(|_| !outside.is_empty());
+    let mut set_variables = used_variables(stack);
+    set_variables.retain(|it| environment.contains_key(*it));
+    // Finding the committed values reads env files, which is only worth it if the deploy sets a variable.
+    let origins = context.variable_origins.filter(|_| !set_variables.is_empty());
     let ignored: BTreeSet<String> = inputs.ignored.iter().map(|it| it.name.clone()).collect();
-    let public = origins
+    let committed = origins
         .map_or_default(|it| it.public_variables(private.origin()))
         .with_unknown_values(&ignored);
-    outside.retain(|it| environment.get(*it) != public.get(*it));
-    for variable in located(&outside, stack, context) {
+
+    let mut uncommitted = set_variables;
+    uncommitted.retain(|it| environment.get(*it) != committed.get(*it));
+    for variable in located(&uncommitted, stack, context) {
         private.add_outside_value(&variable.value);
         private.add_variable(variable);
     }
@@ -140,10 +146,12 @@ fn add_files(
     if private.origin() == TextOrigin::SwarmAndFiles {
         add_env_files(private, stack, sources, context);
     }
-    #[expect(clippy::iter_over_hash_type, reason = "the pieces go into another set")]
-    for piece in committed_pieces(stack, &public) {
-        private.add_public(&piece);
+    // These are the words of the stack as it would be with only the committed values.
+    #[expect(clippy::iter_over_hash_type, reason = "the words go into another set")]
+    for word in committed_pieces(stack, &committed) {
+        private.add_public(&word);
     }
+    // A reviewer has to see whom a service calls, even if the shell supplies the URL.
     if private.has_outside_values() {
         for call in ServiceCalls::new(stack, sources).connections() {
             private.add_public(&call.host);

@@ -12,7 +12,9 @@ use swarm_plan_core::swarm::spec::{Mode, ServiceSpec, Specs};
 
 use crate::analysis::inventory::assume;
 use crate::analysis::removed_services::ServiceRemoval;
-use crate::analysis::swarm::{StackInSwarm, SwarmEntry, SwarmMember, SwarmModel};
+use crate::analysis::swarm::{
+    SimulatedServices, StackInSwarm, SwarmEntry, SwarmMember, SwarmModel,
+};
 use crate::analysis::{DeployContext, PreparedDeploy, prepare};
 
 /// What is known about a swarm before a change.
@@ -92,7 +94,7 @@ impl SwarmModel {
             let added =
                 |at: usize| added_tasks(&self.earlier(at).specs, &self.entries[at].member.specs);
             let upcoming: Vec<_> =
-                self.strong().filter(|at| self.is_changed(*at)).flat_map(added).collect();
+                self.deployed().filter(|at| self.is_changed(*at)).flat_map(added).collect();
             let before = Arc::new(old.certain().result(&upcoming));
 
             let entries = self.entries_with(|at| self.over_earlier(at));
@@ -131,7 +133,7 @@ impl SwarmEntry {
     /// Whether both deploys give the scheduler the same work.
     fn is_placed_like(&self, other: &Self) -> bool {
         let (own, theirs) = (&self.member, &other.member);
-        self.is_weak == other.is_weak
+        self.may_be_undeployed == other.may_be_undeployed
             && self.run == other.run
             && own.specs == theirs.specs
             && own.uncertain == theirs.uncertain
@@ -166,7 +168,7 @@ impl StackInSwarm {
     /// Whether a failure of the stack in the shared simulation is certain, and follows these `earlier` specs.
     fn shares_transition(&self, earlier: &Specs) -> bool {
         let known = self.swarm.earlier(self.index);
-        !self.entry().is_weak
+        !self.entry().may_be_undeployed
             && known.uncertain.is_empty()
             && known.specs.services == earlier.services
     }
@@ -211,10 +213,10 @@ impl EarlierSwarm {
 
         let member = SwarmMember { specs: earlier.clone(), ..SwarmMember::default() };
         let StackInSwarm { swarm, index, .. } = StackInSwarm::of(member, nodes, in_swarm, false);
-        let simulation = if swarm.entries[index].is_weak {
-            swarm.simulate([(index, true)].into_iter())
+        let simulation = if swarm.entries[index].may_be_undeployed {
+            swarm.simulate([(index, SimulatedServices::All)].into_iter())
         } else {
-            swarm.simulate(swarm.strong().map(|at| (at, at == index)))
+            swarm.simulate(swarm.deployed().map(|at| (at, SimulatedServices::all_if(at == index))))
         };
         Self(Arc::new(simulation.result(&upcoming())))
     }

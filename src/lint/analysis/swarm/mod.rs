@@ -170,12 +170,26 @@ fn uncertain_services(stack: &Stack, specs: &Specs) -> BTreeSet<String> {
     keys.filter(|it| specs.services.contains_key(*it)).cloned().collect()
 }
 
+/// The services of a stack that take part in a simulation.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum SimulatedServices {
+    All,
+    /// Not those with `replicas: ${COUNT}` or the like, because a guessed size must not cause an error in another stack.
+    OfKnownSize,
+}
+
+impl SimulatedServices {
+    fn all_if(is_own_stack: bool) -> Self {
+        if is_own_stack { Self::All } else { Self::OfKnownSize }
+    }
+}
+
 /// A stack of a swarm, and how sure its place is.
 #[derive(Clone, Debug)]
 pub struct SwarmEntry {
     pub member: Arc<SwarmMember>,
-    /// Whether another stack of the repository has stronger evidence.
-    pub is_weak: bool,
+    /// Whether there is more evidence for another stack of the repository that it is deployed.
+    pub may_be_undeployed: bool,
     /// The run of a script or tool that deploys it. Only stacks of one run have a known order.
     pub run: Option<String>,
 }
@@ -226,7 +240,7 @@ impl SwarmModel {
         running_links: Vec<Arc<StackLinks>>,
     ) -> Arc<Self> {
         if let [only] = &mut entries[..] {
-            only.is_weak = false;
+            only.may_be_undeployed = false;
         }
 
         let past = earlier::SwarmBeforeChange::of_size(entries.len());
@@ -243,17 +257,17 @@ impl SwarmModel {
         })
     }
 
-    /// Simulates the stacks with these indexes, each with its [`SimulatedStack::includes_unknown_sizes`].
-    fn simulate(&self, parts: impl Iterator<Item = (usize, bool)>) -> Simulation {
+    /// Simulates the stacks with these indexes, each with these services.
+    fn simulate(&self, parts: impl Iterator<Item = (usize, SimulatedServices)>) -> Simulation {
         // The stacks of one run share a sequence, which is numbered after the first of them.
         let mut first_of_run = BTreeMap::new();
-        let parts = parts.map(|(at, includes_unknown_sizes)| SimulatedStack {
+        let parts = parts.map(|(at, services)| SimulatedStack {
             sequence: self.entries[at]
                 .run
                 .as_ref()
                 .map_or(at, |run| *first_of_run.entry(run).or_insert(at)),
             member: Arc::clone(&self.entries[at].member),
-            includes_unknown_sizes,
+            includes_unknown_sizes: services == SimulatedServices::All,
             is_shown: self.focus.as_ref().is_none_or(|it| it.contains(&at)),
         });
         Simulation::new(parts.collect(), &self.before, &self.running_links)
@@ -271,22 +285,24 @@ impl SwarmModel {
         }
     }
 
-    /// The indexes of the stacks with the strongest evidence.
-    fn strong(&self) -> impl Iterator<Item = usize> {
-        (0..self.entries.len()).filter(|at| !self.entries[*at].is_weak)
+    /// The indexes of the stacks with the best evidence that they are deployed.
+    fn deployed(&self) -> impl Iterator<Item = usize> {
+        (0..self.entries.len()).filter(|at| !self.entries[*at].may_be_undeployed)
     }
 
     /// The simulation of all stacks.
     pub fn whole(&self) -> &Simulation {
-        let all = (0..self.entries.len()).map(|at| (at, true));
+        let all = (0..self.entries.len()).map(|at| (at, SimulatedServices::All));
         self.whole.get_or_init(|| self.sharing_search(self.simulate(all), Self::whole))
     }
 
     /// The simulation of the stacks and services that rest on no guess.
     pub(super) fn certain(&self) -> &Simulation {
-        let has_guess =
-            || self.entries.iter().any(|it| it.is_weak || !it.member.uncertain.is_empty());
-        let simulate = || self.simulate(self.strong().map(|at| (at, false)));
+        let has_guess = || {
+            self.entries.iter().any(|it| it.may_be_undeployed || !it.member.uncertain.is_empty())
+        };
+        let simulate =
+            || self.simulate(self.deployed().map(|at| (at, SimulatedServices::OfKnownSize)));
         let certain = || has_guess().then(|| self.sharing_search(simulate(), Self::certain));
         self.certain.get_or_init(certain).as_ref().unwrap_or_else(|| self.whole())
     }
@@ -313,9 +329,9 @@ impl SwarmModel {
         };
 
         let whole = rows(self.whole());
-        let has_weak = self.entries.iter().any(|it| it.is_weak);
+        let has_doubtful_stack = self.entries.iter().any(|it| it.may_be_undeployed);
         let is_certain =
-            !has_weak || whole.plan.succeeds() || !rows(self.certain()).plan.succeeds();
+            !has_doubtful_stack || whole.plan.succeeds() || !rows(self.certain()).plan.succeeds();
         ShownPlan { is_certain, ..whole }
     }
 }
@@ -337,7 +353,7 @@ pub struct ShownPlan<'a> {
     /// The swarm after `--down` or `--drain`, if the report asks for its room and it has a quorum.
     pub after_loss: Option<Plan<'a>>,
     pub failures: FailureModel,
-    /// Whether its problems remain without the stacks that have weak evidence.
+    /// Whether its problems remain without the stacks that might not be deployed.
     pub is_certain: bool,
 }
 
@@ -398,7 +414,10 @@ impl StackInSwarm {
     fn replacing(known: Option<&Self>, member: SwarmMember, before: Arc<Cluster>) -> Self {
         let (mut entries, index) = match known {
             Some(known) => (known.swarm.entries.clone(), known.index),
-            None => (vec![SwarmEntry { member: Arc::default(), is_weak: false, run: None }], 0),
+            None => (
+                vec![SwarmEntry { member: Arc::default(), may_be_undeployed: false, run: None }],
+                0,
+            ),
         };
         entries[index].member = Arc::new(member);
 
@@ -423,42 +442,50 @@ impl StackInSwarm {
     pub(super) fn simulation(&self) -> &Simulation {
         let swarm = &self.swarm;
         let own = self.index;
-        if self.entry().is_weak {
-            self.own.get_or_init(|| swarm.simulate([(own, true)].into_iter()))
+        if self.entry().may_be_undeployed {
+            self.own.get_or_init(|| swarm.simulate([(own, SimulatedServices::All)].into_iter()))
         } else if self.member().uncertain.is_empty() {
             swarm.certain()
         } else if swarm.entries.len() == 1 {
             swarm.whole()
         } else {
-            self.own.get_or_init(|| swarm.simulate(swarm.strong().map(|at| (at, at == own))))
+            self.own.get_or_init(|| {
+                swarm
+                    .simulate(swarm.deployed().map(|at| (at, SimulatedServices::all_if(at == own))))
+            })
         }
     }
 
     /// Like [`Self::simulation`], without the stack's own services of unknown size.
     pub(super) fn certain_simulation(&self) -> &Simulation {
-        if self.entry().is_weak { self.simulation() } else { self.swarm.certain() }
+        if self.entry().may_be_undeployed { self.simulation() } else { self.swarm.certain() }
     }
 
-    /// Returns the simulation in which this stack is deployed after those whose order is not known, if that
-    /// can take room from it. The flag says whether a failure in it is certain.
-    pub(super) fn deployed_last(&self) -> Option<(Simulation, bool)> {
+    /// Whether there is less evidence that the stack is deployed than for the others, as when only they are in a script.
+    pub(super) fn may_be_undeployed(&self) -> bool {
+        self.entry().may_be_undeployed
+    }
+
+    /// Returns the simulation in which this stack is deployed after all that can come before it. Returns `None` if the
+    /// order cannot matter, as when the stack reserves nothing.
+    ///
+    /// If `shop` and `blog` each reserve 3 GB on a node with 4, Swarm leaves the tasks of the second one pending. The
+    /// shared simulation shows that for only one of them.
+    pub(super) fn deployed_last(&self) -> Option<Simulation> {
         let swarm = &self.swarm;
-        let entry = self.entry();
-        let needs_room = |member: &SwarmMember| member.specs.services.values().any(plan::reserves);
-        if swarm.entries.len() < 2 || !needs_room(&entry.member) {
+        let reserves_room = self.member().specs.services.values().any(plan::reserves);
+        if swarm.entries.len() < 2 || !reserves_room {
             return None;
         }
 
-        let earlier: Vec<usize> = swarm.strong().filter(|index| self.can_follow(*index)).collect();
-        let is_contested = entry.is_weak || self.has_waiting_successor(&earlier);
-        if !is_contested {
-            return None;
-        }
-
-        // Only this stack is simulated whole, with its uncertain services.
-        let order = earlier.into_iter().chain([self.index]);
-        let simulation = swarm.simulate(order.map(|index| (index, index == self.index)));
-        Some((simulation, !entry.is_weak))
+        let earlier: Vec<usize> =
+            swarm.deployed().filter(|index| self.can_follow(*index)).collect();
+        // A stack that might not be deployed is otherwise simulated alone, so it has never met the others.
+        let competes_for_room = self.may_be_undeployed() || self.has_waiting_successor(&earlier);
+        competes_for_room.then(|| {
+            let others = earlier.into_iter().map(|index| (index, SimulatedServices::OfKnownSize));
+            swarm.simulate(others.chain([(self.index, SimulatedServices::All)]))
+        })
     }
 
     /// Returns the stacks that take room from the service with this `key` in a `simulation`, although they might be
@@ -469,9 +496,9 @@ impl StackInSwarm {
         let swarm = &self.swarm;
         let run = &self.entry().run;
         // `ordered` has this stack and those that the same run of a script deploys, whose order is known. The
-        // `unordered` rest are the possible rivals. `strong` leaves out the stacks with less evidence of being deployed
+        // `unordered` rest are the possible rivals. `deployed` leaves out the stacks with less evidence of being deployed
         // than the others.
-        let (ordered, unordered): (Vec<usize>, Vec<_>) = swarm.strong().partition(|index| {
+        let (ordered, unordered): (Vec<usize>, Vec<_>) = swarm.deployed().partition(|index| {
             *index == self.index || (run.is_some() && swarm.entries[*index].run == *run)
         });
         let schedule = simulation.schedule();
@@ -483,9 +510,9 @@ impl StackInSwarm {
         };
 
         // Simulate only the stacks with a known order. If the service lacks room even then, no rival is to blame.
-        let without_rivals = self
-            .without_rivals
-            .get_or_init(|| swarm.simulate(ordered.into_iter().map(|index| (index, false))));
+        let without_rivals = self.without_rivals.get_or_init(|| {
+            swarm.simulate(ordered.into_iter().map(|index| (index, SimulatedServices::OfKnownSize)))
+        });
         if without_rivals.schedule().service(service.name).is_none_or(|it| it.pending() > 0) {
             return BTreeSet::new();
         }

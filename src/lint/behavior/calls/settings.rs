@@ -2,9 +2,8 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::secret;
-use swarm_plan_core::source::Sources;
-use swarm_plan_core::stack::field::known_items;
-use swarm_plan_core::stack::field::known_start;
+use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_core::stack::field::{known_items, known_start};
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -114,26 +113,38 @@ struct Reader<'a> {
     calls: &'a mut Vec<ServiceCall>,
 }
 
+/// Returns the ports in variables such as `DB_PORT`, by the start of their names, such as `DB_`, and by their file.
+///
+/// A report shows the port of a call. One from a variable of the deploy, or from another file than the host, may be private.
+fn ports_by_prefix(service: &Service) -> FxHashMap<(&str, SourceId), u16> {
+    let ports = service.environment.iter().filter_map(|variable| {
+        let prefix = variable.name.strip_suffix("PORT")?;
+        let port = variable.value.as_ref().filter(|it| !it.place.is_interpolated())?;
+        Some(((prefix, port.span().source), port.parse().ok()?))
+    });
+    ports.collect()
+}
+
 impl Reader<'_> {
+    /// Adds the addresses in the service's variables, such as `db` in `DATABASE_URL=postgres://db/shop`. With
+    /// `DB_HOST=db` and `DB_PORT=5432`, the call gets that port.
     fn variables(&mut self) {
-        let all = &self.caller.service.value.environment;
-        // A port from a variable or from another file may be a hidden value.
-        let ports = all.iter().filter_map(|variable| {
-            let prefix = variable.name.strip_suffix("PORT")?;
-            let port = variable.value.as_ref().filter(|it| !it.place.is_interpolated())?;
-            Some(((prefix, port.span().source), port.parse().ok()?))
-        });
-        let ports: FxHashMap<_, u16> = ports.collect();
+        let service = self.caller.service;
+        let ports = ports_by_prefix(service);
 
         // The values of the shell differ between the machines that deploy.
-        for variable in all.iter().filter(|it| !it.from_shell) {
+        for variable in service.environment.iter().filter(|it| !it.from_shell) {
             let Some(text) = &variable.value else { continue };
             let source = variable.env_file.map_or(CallSource::Variable, |_| CallSource::EnvFile);
             let name = variable.name.as_str();
-            let first = self.calls.len();
-            self.setting(name, text, 0, source);
-            // `DB_PORT` belongs to `DB_HOST`.
-            if let ([call], Some(prefix)) = (&mut self.calls[first..], name.strip_suffix("HOST")) {
+            let earlier_calls = self.calls.len();
+            // Unlike `--host=db` in a command, the text has only the value.
+            let value_start = 0;
+            self.setting(name, text, value_start, source);
+
+            if let ([call], Some(prefix)) =
+                (&mut self.calls[earlier_calls..], name.strip_suffix("HOST"))
+            {
                 call.port = call.port.or(ports.get(&(prefix, text.span().source)).copied());
             }
         }

@@ -67,11 +67,18 @@ fn is_missing(inner: &str, environment: &Environment) -> bool {
             .map_or(!is_open && !environment.given().others, |it| needs_value && it.is_empty())
 }
 
-/// Simplifies the text between `${` and `}`.
+/// Turns the `inner` text of a `${…}` into something that Docker interpolates as Compose would. Docker has neither `:+`
+/// nor nested variables, so those are decided here. Any other expression stays as it is.
+///
+/// | Expression | If `A` has a value | Otherwise |
+/// |---|---|---|
+/// | `${A:+debug}` | `debug` | Nothing |
+/// | `${A:-${B}}` | `${A}` | `${B}` |
 fn simplify_expression(inner: &str, environment: &Environment, depth: usize) -> String {
     let end = inner.find(|it: char| !it.is_ascii_alphanumeric() && it != '_');
     let (name, rest) = inner.split_at(end.unwrap_or(inner.len()));
     let operator = rest.trim_prefix(':');
+    // With a colon, an empty variable counts as unset. One that only the deploy gives is assumed to have a value.
     let has_value = match environment.get(name) {
         Some(value) => !value.is_empty() || !rest.starts_with(':'),
         None => environment.given().names.contains(name),

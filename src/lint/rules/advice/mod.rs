@@ -167,7 +167,7 @@ impl SuggestedAction<'_> {
         let mut losses = Vec::new();
         match self {
             Self::Remove(spec, others) => {
-                losses.extend(routes::of_removed([*spec], others));
+                losses.extend(routes::cost_of_removing([*spec], others));
                 losses.extend(workload::data_in_task(spec));
             }
             Self::RemoveOrphan { spec, others, diff, context } => {
@@ -414,7 +414,7 @@ fn of_stack(specs: &Specs, others: &Specs) -> Vec<ActionCost> {
     if !callers.is_empty() {
         losses.push(ActionCost::CallersOfName(callers.into_iter().collect()));
     }
-    losses.extend(routes::of_removed(specs.services.values(), others));
+    losses.extend(routes::cost_of_removing(specs.services.values(), others));
     losses
 }
 

@@ -95,40 +95,36 @@ impl Assumption {
             }
             Self::NoBaseFile | Self::StandIn | Self::UnreadLinesDoNotMatter => None,
             Self::WholeStack { is_unseen: true, .. } => {
-                let rule = rule?;
-                // No other file takes a secret back, and one rarely closes a page or undoes what a change does.
-                let can_be_repaired = finding.severity == Severity::Error
-                    && finding.origin != FindingOrigin::Change
-                    && rule.group != Group::Secrets
-                    && !rule.has(RuleTag::NeedsVisitors);
-                (!rule.reports_absence() && !can_be_repaired).then_some(Severity::Warning)
+                (!may_be_resolved_by_unseen_file(finding, rule?)).then_some(Severity::Warning)
             }
             _ => Some(Severity::Warning),
         }
     }
 
-    /// Lowers a finding to the `limit` of this assumption, and records and explains the assumption if it matters.
+    /// Lowers a finding to the `limit` of this assumption, and adds the note that tells the user why.
+    ///
+    /// The error about `${PORT:-99999}` becomes a warning that names `PORT`, and loses its fix. A finding that is mild
+    /// anyway gets a note only about an assumed swarm, such as `OneNode`, which the user can confirm in `nodes.yml`.
     fn apply(self, limit: Severity, finding: &mut Finding) {
-        let lowers = finding.severity > limit;
-        // A finding that is mild anyway does not need to explain why it is.
-        let matters = lowers || (limit == Severity::Warning && !self.doubts_text());
-        if !matters {
+        let is_lowered = finding.severity > limit;
+        let is_about_swarm = limit == Severity::Warning && !self.is_about_file_content();
+        if !is_lowered && !is_about_swarm {
             return;
         }
 
         finding.at_most(limit);
-        if lowers && self.doubts_text() {
+        // The fix would edit text that Docker might never get.
+        if self.is_about_file_content() {
             finding.fix = None;
         }
-
         if let Some(note) = self.note(finding.stage.stops) {
             finding.essential_note(note);
         }
         finding.assumptions.push(self);
     }
 
-    /// Whether it is about the values in the files, so that a fix could be wrong.
-    pub(crate) fn doubts_text(&self) -> bool {
+    /// Whether it is about what the files say when Docker gets them, and not about the swarm. A fix could then be wrong.
+    pub(crate) fn is_about_file_content(&self) -> bool {
         matches!(
             self,
             Self::Default { .. }
@@ -205,6 +201,16 @@ impl Assumption {
         };
         Some(note.to_owned())
     }
+}
+
+/// Whether a stack file that we have not seen could resolve a finding, as it can declare a missing network.
+fn may_be_resolved_by_unseen_file(finding: &Finding, rule: &Rule) -> bool {
+    // Docker merges files by adding to them. So a committed password stays committed, a published port or an open admin
+    // page usually stays open, and a change does what it does.
+    let survives_merge = rule.group == Group::Secrets
+        || rule.has(RuleTag::NeedsVisitors)
+        || finding.origin == FindingOrigin::Change;
+    rule.reports_absence() || (finding.severity == Severity::Error && !survives_merge)
 }
 
 /// Sets the severity of a finding from its assumptions and the settings, and says whether it is shown.
