@@ -100,7 +100,7 @@ self_cell!(
     }
 );
 
-/// The one simulation of a set of stacks.
+/// The one simulation of a set of stacks. All rules and commands share it, so they agree on where tasks will run.
 pub struct Simulation {
     input: Arc<Input>,
     schedule: OnceLock<OwnedSchedule>,

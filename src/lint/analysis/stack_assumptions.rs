@@ -1,5 +1,15 @@
 //! Finds what the findings of a stack assume about its unknown inputs, such as the default of a variable, and
 //! removes the fixes that could be wrong.
+//!
+//! Suppose `stack.yml` uses an undeclared network, and `deploy.sh` deploys a generated `ready/stack.yml`:
+//!
+//! 1. Discovery can't follow the script, so it records `UnknownDeployment::GeneratedCopy` in the stack's
+//!    `UnknownDeployInputs`.
+//! 2. `undefined-network` reports an error, as for any stack.
+//! 3. This module adds `Assumption::WholeStack` to the finding, because the script might declare the network.
+//! 4. `assumption::decide` lowers it to a warning with a note. Nothing else lowers or hides a finding for an assumption.
+//! 5. If Docker accepted the file before an edit added the network, `change::withdrawn_assumptions` withdraws
+//!    `WithdrawableAssumption::Repaired`, so `diff` and the hook report an error.
 
 use std::collections::BTreeSet;
 

@@ -40,6 +40,7 @@ pub struct Invocation {
     pub stacks: Vec<String>,
 }
 
+/// Only the command-line program sets it, at startup, so it does not affect users of the library.
 static INVOCATION: OnceLock<Invocation> = OnceLock::new();
 
 impl SwarmSelection {

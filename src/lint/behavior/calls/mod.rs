@@ -42,7 +42,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::behavior::calls::dns::{Dns, DnsMember};
 use crate::behavior::calls::hide::HiddenPlaces;
 
-/// The addresses that the services of one stack name.
+/// The addresses that the services of one stack name. A `PreparedDeploy` finds them once, for all rules and reports.
 #[derive(Clone, Debug, Default)]
 pub struct ServiceCalls {
     calls: Vec<ServiceCall>,

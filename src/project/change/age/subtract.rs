@@ -110,6 +110,8 @@ impl ChangeBase {
 
     /// Returns the indexes of the earlier stacks on which all rules must run: those that the change removes, edits or
     /// reconfigures. Any of their findings can be gone today, or can have moved to another stack.
+    ///
+    /// To save time, the other stacks get only the rules that have found a problem today.
     fn needing_all_rules(
         &self,
         compared: &[&StackReport],

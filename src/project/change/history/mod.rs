@@ -4,6 +4,9 @@
 //! from the base of a change to the last version that could have been deployed. Both open only the commits that touch
 //! the stack's inputs, and share them with the other stacks through `commits`.
 //!
+//! The search for the running commit caches `HEAD` and the committed versions until the process ends. The editor and the
+//! library therefore never use it.
+//!
 //! For a swarm, start with `running`, which lists the questions. `versions` keeps the commits that `recent` reads,
 //! and `comparison` compares one with the swarm. `running_commit` weighs the `tagged` commits, the `update_dates` and
 //! the `best_match`. `earlier_versions` lists what a revert can return to, and `running_text` finds the commits that say
