@@ -1,7 +1,7 @@
 //! The reports of all commands, for terminals and for other programs. Each format has its own file.
 //!
 //! Start with the folder of a command, such as `check`, `plan` or `ports`. Each builds one report value, which its
-//! formats print. They share the layout of a finding (`finding`), the list of unchecked inputs (`not_checked`), and
+//! formats print. They share the layout of a finding (`finding`), the list of unchecked inputs (`gaps`), and
 //! `table`. Nothing here judges a deploy: `review` does that, and owns the types of its results.
 
 mod check;

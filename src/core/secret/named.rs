@@ -104,7 +104,7 @@ pub(super) fn credential(
 }
 
 /// Reports the whole value at `range` if it is a credential. `level` says how strongly `name` suggests one, and sets
-/// the confidence: high for `DB_PASSWORD`, medium for `API_TOKEN`, and low for `KEY`. `classify_credential` returns no
+/// the certainty: high for `DB_PASSWORD`, medium for `API_TOKEN`, and low for `KEY`. `classify_credential` returns no
 /// gravity for a harmless value, such as a path.
 fn credential_at_level(
     name: &str,

@@ -312,7 +312,7 @@ fn report(
     }
 
     let certainty = match checksum::agrees(shape.checksum, token) {
-        // Providers change their formats, so a wrong checksum only lowers the confidence.
+        // Providers change their formats, so a wrong checksum only lowers the certainty.
         Some(false) => shape.certainty.lowered(),
         _ => shape.certainty,
     };

@@ -10,7 +10,7 @@
 //! - Inputs: `environment` has the variables. `unknown`, `substitution_markers` and `placeholder` describe what only
 //!   the deploy knows, and `field` lets rules tell such values from known ones. `joined` reads the files that Docker
 //!   gets as one text.
-//! - Context for the rules: secrets in plain text (`exposure`), related files (`beside`), other stacks
+//! - Context for the rules: secrets in plain text (`exposure`), facts about the deploy (`context`), other stacks
 //!   (`neighbors`, `neighborhood`) and nodes (`nodes`, `assumed_nodes`).
 //! - Output: `show` prints a stack as `docker stack config` does.
 

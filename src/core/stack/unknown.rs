@@ -197,7 +197,7 @@ impl UnknownValues {
 /// network that it doesn't declare may be declared in the other file. Findings that the unseen part could
 /// resolve are therefore lowered or hidden, and those that are lowered quote [`Self::reason`] in a note.
 ///
-/// A [`UnknownDeployment`] is weaker: it doesn't show that any part is missing.
+/// An [`UnknownDeployment`] is weaker: it doesn't show that any part is missing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PartialStack {
     /// The deploy also reads this file, which is downloaded, generated or absent.

@@ -26,7 +26,7 @@ impl MountedText<'_> {
     }
 }
 
-/// Reads the single text files that the services of a stack mount, except those in its `config_contents`.
+/// Reads the single text files that the services of a stack mount, except those in its `config_texts`.
 pub(crate) fn read(stack: &Stack, disk: &dyn Files) -> BTreeMap<String, String> {
     let mounts = stack.services.iter().flat_map(|it| ContainerMounts::of(it, stack).all);
     let mut paths: Vec<&str> = mounts.filter_map(|it| it.source).collect();

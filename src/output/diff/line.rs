@@ -76,7 +76,7 @@ impl ReviewedComparison<'_> {
             || self.plan.and_then(|it| pending(it, change)).is_some()
     }
 
-    /// Returns the first problem that a successful deploy causes for a service. Its secrets are not masked yet.
+    /// Returns the first problem that a successful deploy causes for a service.
     fn problem_for(&self, change: &Change) -> Option<Problem> {
         let status_findings = self.review.status_findings().iter();
         let mut impacts =

@@ -1,8 +1,8 @@
 //! The output of `ports`, as a report or as firewall rules. Each format and firewall has its own
 //! file.
 //!
-//! Start with `report`, which each format takes. The firewalls share `peers` for addresses, `script` for shell
-//! scripts, and `hcl` for Terraform.
+//! Start with `report`, which each format takes. The firewalls share `review::port_peers` for addresses, `script` for
+//! shell scripts, and `hcl` for Terraform.
 
 mod aws;
 mod docker_user;

@@ -1,4 +1,4 @@
-//! Keeps an edit from earning its file an excuse.
+//! Withdraws the assumptions that would make the mistake of an edit look harmless.
 //!
 //! `check` assumes that a repository works. If Docker rejects a file as it is written, it may guess that another file
 //! completes it, or that a step of the deploy repairs it. But a file that Docker accepted needed no such help, so an edit
@@ -22,7 +22,7 @@ use crate::deploy::report::StacksToCheck;
 use crate::deploy::withdrawable_assumption::WithdrawableAssumption;
 use crate::deploy::{DeployInputs, StackDeploy, Workspace, full_path};
 
-/// The excuses that an edited stack loses, in both of its versions.
+/// The assumptions that an edited stack loses, in both of its versions.
 struct Withdrawal {
     /// The index of the stack among the chosen ones of the base.
     old_index: usize,
@@ -32,7 +32,7 @@ struct Withdrawal {
 }
 
 impl Withdrawal {
-    /// Returns the excuses that one of `today`'s chosen stacks loses, or `None` if it is new, cannot be read or has no
+    /// Returns the assumptions that one of `today`'s chosen stacks loses, or `None` if it is new, cannot be read or has no
     /// [`rejections_without_assumptions`].
     fn for_stack(new_index: usize, base: &ChangeBase, today: &StacksToCheck) -> Option<Self> {
         let Predecessor::SameStack(old_index) = base.predecessors[new_index] else { return None };
@@ -50,7 +50,8 @@ impl Withdrawal {
     }
 }
 
-/// Withdraws the excuses of each edited stack that has [`rejections_without_assumptions`], so that these are reported as errors.
+/// Withdraws the assumptions of each edited stack that has [`rejections_without_assumptions`], so that these are reported
+/// as errors.
 pub(super) fn withdraw_from_edited(
     base: &mut ChangeBase,
     today: &mut StacksToCheck,
@@ -122,7 +123,7 @@ pub fn rejections_without_assumptions(
     rejections.into_iter().zip(are_new).filter_map(|(it, is_new)| is_new.then_some(it)).collect()
 }
 
-/// Returns the excuses for which neither the `old` version nor an edit of the deploy is evidence.
+/// Returns the assumptions for which neither the `old` version nor an edit of the deploy is evidence.
 ///
 /// For example, if one secret file has always existed only on the server, a second one probably does too.
 fn unearned_excuses(old: &DeployInputs, new: &DeployInputs) -> Vec<WithdrawableAssumption> {

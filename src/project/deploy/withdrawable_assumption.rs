@@ -21,7 +21,7 @@ pub(crate) enum WithdrawableAssumption {
 impl WithdrawableAssumption {
     pub(crate) const ALL: [Self; 3] = [Self::Repaired, Self::FileElsewhere, Self::FilledIn];
 
-    /// Whether a deploy with these `unknown` inputs and `placeholders` has this excuse.
+    /// Whether a deploy with these `unknown` inputs and `placeholders` rests on this assumption.
     pub(crate) fn applies(
         self,
         unknown: &UnknownDeployInputs,
@@ -44,7 +44,7 @@ impl WithdrawableAssumption {
 }
 
 impl StackDeploy {
-    /// Whether the stack can have an excuse. Only loading it shows whether another file completes it.
+    /// Whether the stack can rest on such an assumption. Only loading it shows whether another file completes it.
     pub(crate) fn may_have_withdrawable_assumption(&self) -> bool {
         let unknown = &self.source.unknown;
         let placeholders = &self.source.method.env_placeholders;

@@ -1,7 +1,7 @@
 //! Computes what `docker stack deploy` would change in a running swarm: each step in Docker's
 //! order, with the effect of each changed field.
 //!
-//! This module returns only data. Messages are written by `output` and `rules` in the main crate.
+//! This module returns only data. Messages are written by `rules` and `output` in the higher crates.
 //!
 //! Start with `steps`, which calls `objects` for networks, secrets and configs, and `update` for services. For
 //! a service that already runs, `normal` makes the two specs comparable, `compare` finds their differences,

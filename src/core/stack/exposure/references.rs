@@ -75,7 +75,7 @@ impl References<'_> {
     ///
     /// It can refer to a variable, a service, a file or a Docker secret. For example, `DB_PASSWORD: db_password` may
     /// only name a secret that the stack declares. If such a value may also be the password itself, the exposure stays,
-    /// but this lowers its confidence.
+    /// but this lowers its certainty.
     fn is_only_reference(&self, exposure: &mut Exposure, source: &str) -> bool {
         // The `$word` in `pa$word` was taken for a part of a password, but the stack has such a variable. A value with
         // the format of a token, hash or private key stays a secret regardless.

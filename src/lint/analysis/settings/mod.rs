@@ -2,7 +2,7 @@
 //! stack.
 //!
 //! The types are in this file, `deploys` and `rendering`. To follow a key, start in `read`, which parses the TOML.
-//! `schema` describes the keys for the JSON Schema, and `declare` edits a settings file.
+//! `declare` edits a settings file. The JSON Schema of the keys comes from `output::schema` in the main crate.
 
 mod declare;
 mod deploys;
