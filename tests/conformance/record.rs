@@ -1,5 +1,5 @@
 //! Records the results of a Docker CLI for the cases in `stack/`, by deploying each one to a mock
-//! Engine. See `.github/CONTRIBUTING.md` for usage.
+//! Engine. See `fixtures/conformance/README.md` for usage.
 
 use std::fs;
 use std::path::Path;
