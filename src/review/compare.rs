@@ -170,7 +170,7 @@ fn review<'a>(
         status_findings: masked_for_both_versions(reported, comparison.hidden),
         unexplained: weighed.unexplained,
         stand_ins,
-        gaps: gaps,
+        gaps,
         written,
         connections: connections::describe(prepared, sources, to_mask, inputs, &[]),
         order: SafeDeployOrder::default(),

@@ -83,8 +83,8 @@ pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<A
 
 /// Records which of the `sources` the caller has read the nodes from. Only their locations tell.
 fn mark_inventory(sources: &mut Sources, request: &Request) {
-    let nodes = request.cluster.iter().flat_map(|it| it.nodes.first()).map(|it| it.name.span());
-    let places = nodes.chain(request.inventory.iter().map(|it| it.span));
+    let nodes = request.cluster.and_then(|it| it.nodes.first()).map(|it| it.name.span());
+    let places = nodes.into_iter().chain(request.inventory.iter().map(|it| it.span));
     for place in places.filter(|it| !request.files.contains(&it.source)) {
         sources.mark_inventory(place.source);
     }

@@ -132,7 +132,6 @@ pub struct PreparedDeploy<'a> {
 /// It never fails: mistakes in the files are recorded in `stack.problems`, and Docker's first error in `verdict`.
 /// `context.depth` says how much is read besides the stack files. Env files are added to `sources`, so that findings
 /// can point into them.
-#[expect(clippy::large_types_passed_by_value, reason = "the result keeps the context")]
 pub fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> PreparedDeploy<'a> {
     let request = &context.request;
     // Reuse the stack if the caller has already loaded it from these sources.

@@ -311,8 +311,8 @@ impl<'a> DiffJson<'a> {
             earlier_findings: StatusFindingJson::all(
                 status_findings.iter().filter(|it| !it.is_new()),
             ),
-            gaps: &reviewed.review.gaps(),
-            connections: &reviewed.review.connections(),
+            gaps: reviewed.review.gaps(),
+            connections: reviewed.review.connections(),
             safe_order: &reviewed.review.order().steps,
             route_changes: review.routes(mask),
             versions: diff.running.versions(),

@@ -38,6 +38,11 @@ pub struct ReportableChange<'a> {
 }
 
 impl<'a> ReportableChange<'a> {
+    /// Returns the comparison of the specs.
+    ///
+    /// # Panics
+    ///
+    /// If the `outcome` has none. [`judge_for_report`] passes on no such change.
     pub fn diff(&self) -> &'a Diff<'a> {
         self.outcome.diff.as_ref().expect("Docker reads the files, and the old state is known")
     }

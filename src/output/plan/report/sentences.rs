@@ -221,7 +221,7 @@ impl SwarmSummary<'_> {
 
         let interrupted = || self.services.rows().filter(|it| it.downtime.is_some());
         let edits = outage_advice(
-            &planned.entrances,
+            planned.entrances,
             interrupted().map(|it| it.service.spec),
             planned.plan.facts,
         );
