@@ -40,7 +40,7 @@ impl ChangeGaps {
         message: &str,
         help: Option<&str>,
     ) {
-        if let ChangeGap::UncheckedFiles(files) = cause {
+        if let ChangeGap::ChangedFiles(files) = cause {
             for file in files {
                 self.files.entry(file.path.clone()).or_insert_with(|| file.reason.clone());
             }

@@ -39,7 +39,7 @@ struct Check<'a> {
     findings: Vec<JsonFinding<'a>>,
     summary: Summary,
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, schemars(with = "Option<schema::findings::NotCheckedSchema>"))]
+    #[cfg_attr(test, schemars(with = "Option<schema::findings::GapsSchema>"))]
     #[serde(rename = "not_checked")]
     gaps: Option<&'a Gaps>,
 }

@@ -52,7 +52,7 @@ impl EnvPlaceholders {
     }
 
     /// Returns the step for each value that is only guessed to be filled in.
-    pub fn unresolved_steps(&self) -> impl Iterator<Item = &UnknownFillStep> {
+    pub fn unknown_fill_steps(&self) -> impl Iterator<Item = &UnknownFillStep> {
         self.0
             .values()
             .flat_map(|it| it.values.values())

@@ -72,7 +72,7 @@ pub(super) struct DiffJson<'a> {
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     earlier_findings: Vec<StatusFindingJson>,
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
-    #[cfg_attr(test, schemars(with = "schema::findings::NotCheckedSchema"))]
+    #[cfg_attr(test, schemars(with = "schema::findings::GapsSchema"))]
     #[serde(rename = "not_checked")]
     gaps: &'a Gaps,
     #[serde(flatten)]

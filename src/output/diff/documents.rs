@@ -81,7 +81,7 @@ struct Document<'a> {
     version: &'static str,
     stacks: Vec<Entry<'a>>,
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
-    #[cfg_attr(test, schemars(with = "schema::findings::NotCheckedSchema"))]
+    #[cfg_attr(test, schemars(with = "schema::findings::GapsSchema"))]
     #[serde(rename = "not_checked")]
     gaps: Gaps,
     /// The findings that belong to none of today's stacks: about a script, a template or a removed stack.

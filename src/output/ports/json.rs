@@ -38,7 +38,7 @@ struct Document<'a> {
     /// Services with a port in host mode whose number Docker chooses when a task starts.
     unforeseen: &'a BTreeSet<&'a str>,
     #[cfg_attr(test, schemars(transform = schema::may_be_absent))]
-    #[cfg_attr(test, schemars(with = "schema::findings::NotCheckedSchema"))]
+    #[cfg_attr(test, schemars(with = "schema::findings::GapsSchema"))]
     #[serde(rename = "not_checked")]
     gaps: &'a Gaps,
     /// Whether the nodes are assumed, because there is no inventory.

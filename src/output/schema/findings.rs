@@ -14,7 +14,7 @@ use swarm_plan_project::repository::discovery::DeployEvidence;
 
 /// The checks that would matter and could not be made.
 #[derive(JsonSchema)]
-pub(in crate::output) struct NotCheckedSchema(Vec<GapsOfKind>);
+pub(in crate::output) struct GapsSchema(Vec<GapsOfKind>);
 
 /// A check that could not be made, and the things that it would cover.
 #[derive(JsonSchema)]

@@ -139,7 +139,7 @@ fn unearned_excuses(old: &DeployInputs, new: &DeployInputs) -> Vec<WithdrawableA
             WithdrawableAssumption::FilledIn => {
                 let already_had_placeholders =
                     !old.deploy.source.method.env_placeholders.0.is_empty();
-                let mut steps = new.deploy.source.method.env_placeholders.unresolved_steps();
+                let mut steps = new.deploy.source.method.env_placeholders.unknown_fill_steps();
                 already_had_placeholders || steps.any(|it| is_script_edited(&it.script))
             }
         };

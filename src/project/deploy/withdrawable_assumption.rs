@@ -30,7 +30,7 @@ impl WithdrawableAssumption {
         match self {
             Self::Repaired => unknown.has_guessed_repair(),
             Self::FileElsewhere => !unknown.files.guessed.is_empty(),
-            Self::FilledIn => placeholders.unresolved_steps().next().is_some(),
+            Self::FilledIn => placeholders.unknown_fill_steps().next().is_some(),
         }
     }
 

@@ -227,7 +227,7 @@ impl DeployEdits {
 #[derive(Clone, Debug, Default)]
 pub enum ChangeGap {
     /// These files have changed, but were not checked.
-    UncheckedFiles(Vec<ChangedFileGap>),
+    ChangedFiles(Vec<ChangedFileGap>),
     /// A shell cannot run this script as intended.
     BrokenScript(String),
     /// An edit of a stack file has an unknown effect, which the rows of `diff` show with the edit.
@@ -241,12 +241,12 @@ impl ChangeGap {
     /// Returns a copy in which `convert` has replaced each path.
     pub fn map_paths(&self, convert: impl Fn(&str) -> String) -> Self {
         match self {
-            Self::UncheckedFiles(files) => {
+            Self::ChangedFiles(files) => {
                 let converted = files.iter().map(|file| ChangedFileGap {
                     path: convert(&file.path),
                     reason: file.reason.map_text(&convert),
                 });
-                Self::UncheckedFiles(converted.collect())
+                Self::ChangedFiles(converted.collect())
             }
             Self::BrokenScript(file) => Self::BrokenScript(convert(file)),
             Self::ShownInRows | Self::Other => self.clone(),

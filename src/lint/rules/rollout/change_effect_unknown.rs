@@ -161,7 +161,7 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
     if let [first, ..] = &unfollowed[..] {
         let draft = context.draft().with_subject(FindingSubject::named(&first.path));
         draft
-            .with_change_gap(ChangeGap::UncheckedFiles(unfollowed.clone()))
+            .with_change_gap(ChangeGap::ChangedFiles(unfollowed.clone()))
             .report_known_part(
                 mention(&first.path, stack).unwrap_or(fallback_span),
                 has_changed(&unfollowed),
@@ -389,7 +389,7 @@ pub fn of_file(unchecked: ChangedFileGap, error: Option<ScriptError>) -> Finding
     let file = unchecked.path.clone();
     let doubt = match error {
         Some(_) => ChangeGap::BrokenScript(file.clone()),
-        None => ChangeGap::UncheckedFiles(vec![unchecked.clone()]),
+        None => ChangeGap::ChangedFiles(vec![unchecked.clone()]),
     };
     let (message, help) = match error {
         Some(ScriptError::CarriageReturn { .. }) => (

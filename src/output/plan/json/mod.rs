@@ -48,7 +48,7 @@ struct Document<'a> {
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     labels: &'a [&'a str],
     #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, schemars(with = "Option<schema::findings::NotCheckedSchema>"))]
+    #[cfg_attr(test, schemars(with = "Option<schema::findings::GapsSchema>"))]
     #[serde(rename = "not_checked")]
     gaps: Option<&'a Gaps>,
     /// The findings of `check` that affect the verdict.

@@ -108,7 +108,7 @@ pub(crate) struct SwarmMaintenance<'a> {
     /// The services that those commands may not spread, each with what to do instead.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     spread_fallbacks: Vec<SpreadFallback>,
-    #[cfg_attr(test, schemars(with = "crate::output::schema::findings::NotCheckedSchema"))]
+    #[cfg_attr(test, schemars(with = "crate::output::schema::findings::GapsSchema"))]
     #[serde(rename = "not_checked")]
     gaps: Gaps,
     /// If the stacks run on several swarms, or are alternatives, a document like this one for each other.

@@ -154,8 +154,8 @@ impl<'f> Draft<'f, '_> {
     }
 
     /// Says why the effect of a change is unknown.
-    pub(crate) fn with_change_gap(mut self, doubt: ChangeGap) -> Self {
-        self.overrides.cause = Some(FindingCause::ChangeGap(doubt));
+    pub(crate) fn with_change_gap(mut self, gap: ChangeGap) -> Self {
+        self.overrides.cause = Some(FindingCause::ChangeGap(gap));
         self
     }
 
