@@ -23,7 +23,7 @@ static DESTRUCTIVE: LazyLock<Regex> = LazyLock::new(|| {
     Regex::new(&format!("(?i){}", patterns.join("|"))).unwrap()
 });
 
-/// Returns the destructive words in the source of a rule whose statement does not ask an `Action` for their cost.
+/// Returns the destructive words in the source of a rule whose statement does not ask a `SuggestedAction` for their cost.
 fn unchecked_advice(source: &str) -> Vec<String> {
     // A message, a note or a summary describes a fault, and may name the command that has caused it.
     static DESCRIPTION: LazyLock<Regex> = LazyLock::new(|| {
@@ -58,7 +58,7 @@ fn plain_help_is_never_destructive() {
     }
     assert!(
         wrong.is_empty(),
-        "print these through an `Action` of src/lint/rules/advice: {wrong:#?}"
+        "print these through a `SuggestedAction` of src/lint/rules/advice: {wrong:#?}"
     );
 }
 
@@ -86,7 +86,7 @@ fn reports_ask_for_the_cost_of_destructive_commands() {
     for path in printing {
         assert!(
             asks.is_match(&read(&path)),
-            "{} needs an `Action` of src/lint/rules/advice",
+            "{} needs a `SuggestedAction` of src/lint/rules/advice",
             path.display()
         );
     }

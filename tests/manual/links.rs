@@ -31,6 +31,7 @@ fn documents() -> Vec<PathBuf> {
         "CHANGELOG.md",
         ".github/CONTRIBUTING.md",
         ".github/RELEASING.md",
+        "tests/README.md",
         "src/rules/README.md",
     ];
     let editors = fs::read_dir(root().join("editors")).unwrap();

@@ -1,7 +1,8 @@
 //! The stacks of one swarm, in the order of their deploys, and the simulation that all commands read.
 //!
 //! Usually there is one simulation. There is a second one only if some stacks or services rest on a guess,
-//! because these must not make the others fail.
+//! because these must not make the others fail. If the order of the deploys is unknown, another one deploys a stack after
+//! all others, to see whether it still fits.
 //!
 //! Start at `SwarmMember`, which is what one stack brings to a `SwarmModel`. A stack reads the simulations through
 //! its `StackInSwarm`. `earlier` builds the state of the swarm before a change.
