@@ -197,7 +197,7 @@ impl CheckedInventory {
         let hidden = if stream::shows_secrets() {
             Redactions::default()
         } else {
-            hidden::in_inventory(source, &sources)
+            hidden::in_quoted_file(source, &sources)
         };
         Ok(Self { sources, cluster: inputs.cluster, found: findings, hidden })
     }

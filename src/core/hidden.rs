@@ -106,8 +106,9 @@ impl StackSecrets {
     }
 }
 
-/// Finds what to mask in an inventory. It needs no secrets, but one that is copied from another tool can have some.
-pub fn in_inventory(source: SourceId, sources: &Sources) -> Redactions {
+/// Finds what to mask in a file that is neither a stack file nor an env file. Even an inventory can have secrets, if it
+/// was copied from another tool.
+pub fn in_quoted_file(source: SourceId, sources: &Sources) -> Redactions {
     static FOUND: Memo<Vec<Range<usize>>> = Memo::new();
 
     let text = &sources.get(source).text;
@@ -336,9 +337,14 @@ impl MaskingClues {
             }
         }
 
-        // Reports quote `nodes.yml` too, which can have secrets if it was copied from another tool.
-        for inventory in sources.inventories() {
-            spans.extend(in_inventory(inventory, sources).spans);
+        // Reports also quote `nodes.yml`, a deploy script, a config or the settings, and any line of those can have a secret.
+        let is_searched = |id: SourceId| {
+            self.env_files.contains(&id) || self.files.iter().any(|it| it.source == id)
+        };
+        for (other, _) in
+            sources.all().filter(|(id, _)| !self.files.is_empty() && !is_searched(*id))
+        {
+            spans.extend(in_quoted_file(other, sources).spans);
         }
         // Names stay readable: those of objects, and a value such as that of `DB_PASSWORD: DB_PASSWORD`.
         spans.retain(|it| {

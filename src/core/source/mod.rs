@@ -242,21 +242,14 @@ pub struct Source {
     pub text: String,
     lines: lines::LineBreakCounts,
     is_ascii: bool,
-    is_inventory: bool,
 }
 
 impl Source {
-    /// Creates a source that describes nodes. See [`Sources::mark_inventory`].
-    #[doc(hidden)]
-    pub fn of_inventory(name: impl Into<String>, text: impl Into<String>) -> Self {
-        Self { is_inventory: true, ..Self::new(name, text) }
-    }
-
     pub fn new(name: impl Into<String>, text: impl Into<String>) -> Self {
         let text = text.into();
         let lines = lines::LineBreakCounts::of(&text);
         let is_ascii = text.is_ascii();
-        Self { name: name.into(), text, lines, is_ascii, is_inventory: false }
+        Self { name: name.into(), text, lines, is_ascii }
     }
 
     /// Returns the position of a byte offset. An offset past the end or inside a character is
@@ -321,19 +314,6 @@ impl Sources {
         &self.0
     }
 
-    /// Records that a source describes nodes, so that reports mask the secrets which such a file can have.
-    #[doc(hidden)]
-    pub fn mark_inventory(&mut self, id: SourceId) {
-        if let Some(source) = self.0.get_mut(id.index()).filter(|it| !it.is_inventory) {
-            Arc::make_mut(source).is_inventory = true;
-        }
-    }
-
-    /// Returns the sources that describe nodes.
-    pub(crate) fn inventories(&self) -> impl Iterator<Item = SourceId> {
-        self.all().filter(|(_, source)| source.is_inventory).map(|(id, _)| id)
-    }
-
     /// Changes the name that reports show for a source.
     #[doc(hidden)]
     pub fn rename(&mut self, id: SourceId, name: String) {
@@ -345,8 +325,7 @@ impl Sources {
     /// Replaces the content of a source and keeps its name.
     pub fn replace(&mut self, id: SourceId, text: impl Into<String>) {
         if let Some(source) = self.0.get_mut(id.index()) {
-            let is_inventory = source.is_inventory;
-            *source = Arc::new(Source { is_inventory, ..Source::new(&source.name, text) });
+            *source = Arc::new(Source::new(&source.name, text));
         }
     }
 

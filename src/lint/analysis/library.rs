@@ -62,7 +62,6 @@ pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<A
     let neighborhoods: Vec<_> = lists.iter().map(|it| Neighborhood::of(it)).collect();
 
     let deploy = |(Subject { sources, request, .. }, neighbors): (Subject<'a>, _)| {
-        mark_inventory(sources, &request);
         (sources, DeployContext::plain(request, neighbors))
     };
     let checked = findings_of(subjects.into_iter().zip(&neighborhoods).map(deploy).collect());
@@ -79,15 +78,6 @@ pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<A
         stack.context.neighborhood.take();
     }
     analyses
-}
-
-/// Records which of the `sources` the caller has read the nodes from. Only their locations tell.
-fn mark_inventory(sources: &mut Sources, request: &Request) {
-    let nodes = request.cluster.and_then(|it| it.nodes.first()).map(|it| it.name.span());
-    let places = nodes.into_iter().chain(request.inventory.iter().map(|it| it.span));
-    for place in places.filter(|it| !request.files.contains(&it.source)) {
-        sources.mark_inventory(place.source);
-    }
 }
 
 impl Analysis {

@@ -281,12 +281,11 @@ impl StackDeploy {
         let Some(path) = &self.swarm.nodes else { return Ok(None) };
         let Some(text) = workspace.text(path, &*workspace.inventories)? else { return Ok(None) };
         let source = sources.add(path.display().to_string(), text);
-        sources.mark_inventory(source);
         let nodes =
             workspace.parse_nodes(&path.to_string_lossy(), source, &sources.get(source).text);
         // Each command that needs the nodes quotes their problems.
         if !nodes.problems.is_empty() {
-            stream::add_located(sources, &swarm_plan_core::hidden::in_inventory(source, sources));
+            stream::add_located(sources, &swarm_plan_core::hidden::in_quoted_file(source, sources));
         }
         Ok(Some(nodes))
     }

@@ -50,7 +50,6 @@ impl ParsedNodes {
         sources: &mut Sources,
     ) -> Arc<Self> {
         let source = sources.add(&file.name, file.text.as_str());
-        sources.mark_inventory(source);
         self.completed.nodes(&file.name, source, &file.text, || {
             let listed = Self::read(source, &file.text);
             let mut cluster = Cluster::clone(&self.cluster);
@@ -91,7 +90,7 @@ impl LiveSwarm {
     ) -> Self {
         Self {
             selection,
-            description: Arc::new(Source::of_inventory(
+            description: Arc::new(Source::new(
                 source,
                 export::inventory(&reported.cluster, source),
             )),
@@ -107,7 +106,7 @@ impl LiveSwarm {
         let text = serde_json::to_string(snapshot).unwrap_or_default();
         Self {
             selection,
-            description: Arc::new(Source::of_inventory(&snapshot.source, text)),
+            description: Arc::new(Source::new(&snapshot.source, text)),
             reported: None,
             parsed: ParseCache::default(),
             proxies: RunningProxies::default(),
