@@ -6,7 +6,9 @@ use std::sync::Arc;
 use swarm_plan_core::plan::Assumptions;
 use swarm_plan_core::plan::diff::{Change, Remark};
 use swarm_plan_core::private::PrivateText;
-use swarm_plan_lint::analysis::{JudgmentScope, PlanRequest, RulesToRun, judge, prepare};
+use swarm_plan_lint::analysis::{
+    DeployContext, JudgmentScope, PlanRequest, RulesToRun, judge, prepare,
+};
 use swarm_plan_project::deploy::drift::{self, DriftedKeys};
 use swarm_plan_project::deploy::{DeployInputs, LiveSwarm, StackDeploy};
 use swarm_plan_project::repository::disk::normalize_path;
@@ -63,16 +65,21 @@ impl DeclaredState {
         Ok(refusal::check_inventory(&inputs).then_some(Self { inputs }))
     }
 
+    /// After a deploy, nothing tells whether the change has newly made a private value a tag. So `watch` shows none.
+    fn context(&self) -> DeployContext<'_> {
+        DeployContext { shows_release: false, ..self.inputs.context() }
+    }
+
     /// Returns what the stack files and their history prove to be public.
     pub(super) fn private_text(&self) -> Option<Arc<PrivateText>> {
-        let prepared = prepare(&mut self.inputs.sources.clone(), self.inputs.context());
+        let prepared = prepare(&mut self.inputs.sources.clone(), self.context());
         prepared.stack.context.private_text().cloned()
     }
 
     /// Returns the estimated duration of each service's update, in milliseconds.
     pub(super) fn expected_durations(&self) -> BTreeMap<String, u64> {
         let mut sources = self.inputs.sources.clone();
-        let prepared = prepare(&mut sources, self.inputs.context());
+        let prepared = prepare(&mut sources, self.context());
         let simulation = Some(PlanRequest { assumptions: Assumptions::default(), is_brief: false });
         let outcome =
             judge(&prepared, &sources, JudgmentScope { rules: RulesToRun::Verdict, simulation });
@@ -87,7 +94,7 @@ impl DeclaredState {
 
     /// Compares the running services with the stack files. Returns `None` if Docker refuses the files.
     pub(super) fn compare(&self) -> Option<StackFileMatch> {
-        let prepared = prepare(&mut self.inputs.sources.clone(), self.inputs.context());
+        let prepared = prepare(&mut self.inputs.sources.clone(), self.context());
         let diff = prepared.diff()?;
         let is_exact = |change: &Change| {
             change.depends_on.is_empty()

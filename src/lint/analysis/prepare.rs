@@ -82,6 +82,8 @@ pub struct DeployContext<'a> {
     pub history: Option<&'a dyn RevisionHistory>,
     /// Whether the file only describes a running stack, so that nothing is deployed.
     pub is_export: bool,
+    /// Whether a comparison with a swarm shows the images and hosts that ignored env files give, as a reviewer needs them.
+    pub shows_release: bool,
     /// How much is read besides the stack files.
     pub depth: PreparationDepth,
 }
@@ -411,6 +413,7 @@ impl<'a> DeployContext<'a> {
             loaded: None,
             history: None,
             is_export: false,
+            shows_release: true,
             depth: PreparationDepth::Secrets,
         }
     }

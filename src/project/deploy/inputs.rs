@@ -163,6 +163,7 @@ impl DeployInputs {
             // The editor cannot wait for Git.
             history: (!self.in_editor).then_some(self),
             is_export: deploy.source.exported.is_some(),
+            shows_release: true,
             // The greatest depth also finds the secrets that a report has to mask.
             depth: PreparationDepth::Secrets,
         }

@@ -29,7 +29,7 @@ pub(super) fn show_names(
     sources: &Sources,
     context: &DeployContext,
 ) {
-    let Some(origins) = context.variable_origins else { return };
+    let Some(origins) = context.variable_origins.filter(|_| context.shows_release) else { return };
     if origins.ignored_values().is_empty() && inputs.files.is_empty() {
         return;
     }
@@ -92,7 +92,8 @@ impl<'a> NameSuppliers<'a> {
             let is_own = own_value.is_some_and(|it| it.trim() == ignored.value.trim());
             // Otherwise a pull request could have any private value printed, by making it a tag.
             let is_established = || {
-                runs_already(&ignored.value, variable.kind, &services, running)
+                let is_readable = !pieces::of(&ignored.value).any(looks_generated);
+                (is_readable && runs_already(&ignored.value, variable.kind, &services, running))
                     || context.history.is_some_and(|it| it.has_deployed(&variable, &services))
             };
             let is_allowed = is_own && !sounds_secret(&variable.name) && is_established();
