@@ -73,6 +73,10 @@ impl AddressedLine {
                 );
                 start += argument.len() + 1;
             }
+            // A comment beside such a directive can be about a password.
+            let comment =
+                line[address.end..].find(" #").map(|at| address.end + at + " #".len()..line.len());
+            secrets.extend(comment.filter(|it| !it.is_empty()));
         }
         // In `cat > /etc/app/password <<END`, the path says what the next lines are.
         if !line.contains("<<") {
@@ -102,7 +106,12 @@ fn after_directives(line: &str) -> impl Iterator<Item = (Range<usize>, Range<usi
         let ends_statement = line[address.end()..].trim_start().starts_with(';');
         let is_address =
             ends_statement || starts_like_address(address.as_str().trim_matches(['"', '\'']));
-        (is_listed(ADDRESS_DIRECTIVES, directive.as_str()) && is_address)
+        // Any other argument can be a password, and so can the lines of a block, as after `forward_auth`.
+        let rest = line[address.end()..].split([';', '#']).next().unwrap_or_default();
+        let has_only_addresses = rest
+            .split_whitespace()
+            .all(|it| starts_like_address(it.trim_matches(['"', '\''])) || it == "}");
+        (is_listed(ADDRESS_DIRECTIVES, directive.as_str()) && is_address && has_only_addresses)
             .then(|| (directive.start()..address.end(), address.range()))
     })
 }

@@ -19,8 +19,13 @@ props.put("api.key.dev", "peartree")
 put("/db/password", "walnutgrove")
 set api.key.eu cedargrove
 ProxyPass /shop http://api/orders?sig=damsonfield
+keyfile /etc/key maplemeadow
+ssl_password_file /etc/site; # teaselpatch
+forward_auth auth:9091 {
+    header_up X-Api thistledown
+}
 CONF
 sed -i 's/site_v1/site_v2/' stack.yml
 run diff HEAD --verbose
 says 'workers 2'
-lacks 'plumtree|peartree|walnutgrove|cedargrove|damsonfield'
+lacks 'plumtree|peartree|walnutgrove|cedargrove|damsonfield|maplemeadow|teaselpatch|thistledown'
