@@ -213,16 +213,14 @@ impl Finding {
     }
 
     /// Gives it the age that it has until it is compared with another version.
-    pub(super) fn with_own_age(mut self) -> Self {
-        self.stage.age = Age::without_base(self.origin);
-        self
+    pub(super) fn with_own_age(self) -> Self {
+        Self { stage: Decided { age: Age::without_base(self.origin), ..self.stage }, ..self }
     }
 
     /// Becomes another finding, but keeps its age and its place in the report.
-    pub(super) fn replace_with(&mut self, mut other: Self) {
-        other.stage.age = self.stage.age;
-        other.stage.listing = std::mem::take(&mut self.stage.listing);
-        *self = other;
+    pub(super) fn replace_with(&mut self, other: Self) {
+        let listing = std::mem::take(&mut self.stage.listing);
+        *self = Self { stage: Decided { age: self.stage.age, listing, ..other.stage }, ..other };
     }
 
     /// Whether the change introduces it.
