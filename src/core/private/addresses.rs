@@ -63,20 +63,11 @@ impl AddressedLine {
         let mut addresses = Vec::new();
         let mut secrets = Vec::new();
         for (statement, address) in after_directives(line) {
+            secrets.extend(secrets_in_arguments(line, address.start));
+            // The `pass` of `proxy_pass` is no password, so a comment beside it is like any other.
+            let is_upstream = line[statement.start..address.start].trim_end().ends_with("_pass");
+            secrets.extend(comment_after(line, address.end).filter(|_| !is_upstream));
             addresses.push(statement);
-            // `ProxyPass` has its URL in the second argument.
-            let arguments = line[address.start..].split(';').next().unwrap_or_default();
-            let mut start = address.start;
-            for argument in arguments.split([' ', '\t']) {
-                secrets.extend(
-                    secrets_in_address(argument).map(|it| start + it.start..start + it.end),
-                );
-                start += argument.len() + 1;
-            }
-            // A comment beside such a directive can be about a password.
-            let comment =
-                line[address.end..].find(" #").map(|at| address.end + at + " #".len()..line.len());
-            secrets.extend(comment.filter(|it| !it.is_empty()));
         }
         // In `cat > /etc/app/password <<END`, the path says what the next lines are.
         if !line.contains("<<") {
@@ -106,14 +97,40 @@ fn after_directives(line: &str) -> impl Iterator<Item = (Range<usize>, Range<usi
         let ends_statement = line[address.end()..].trim_start().starts_with(';');
         let is_address =
             ends_statement || starts_like_address(address.as_str().trim_matches(['"', '\'']));
-        // Any other argument can be a password, and so can the lines of a block, as after `forward_auth`.
-        let rest = line[address.end()..].split([';', '#']).next().unwrap_or_default();
-        let has_only_addresses = rest
-            .split_whitespace()
-            .all(|it| starts_like_address(it.trim_matches(['"', '\''])) || it == "}");
-        (is_listed(ADDRESS_DIRECTIVES, directive.as_str()) && is_address && has_only_addresses)
+        // The lines of a block can have passwords, as after `forward_auth`.
+        let opens_block =
+            line[address.end()..].split([';', '#']).next().is_some_and(|it| it.contains('{'));
+        (is_listed(ADDRESS_DIRECTIVES, directive.as_str()) && is_address && !opens_block)
             .then(|| (directive.start()..address.end(), address.range()))
     })
+}
+
+/// Returns the byte ranges of what might be secret in the arguments that start at the byte `first` of a line: the secrets
+/// in the addresses, and each further argument that is none. `ProxyPass` has its URL in the second.
+fn secrets_in_arguments(line: &str, first: usize) -> Vec<Range<usize>> {
+    let statement = line[first..].split(';').next().unwrap_or_default();
+    let mut secrets = Vec::new();
+    let mut start = first;
+    for argument in statement.split([' ', '\t']).take_while(|it| !it.starts_with('#')) {
+        let is_syntax = argument.chars().all(|it| "!}".contains(it));
+        if start == first || starts_like_address(argument.trim_matches(['"', '\''])) {
+            secrets.extend(secrets_in_address(argument).map(|it| start + it.start..start + it.end));
+        } else if !is_syntax {
+            secrets.push(start..start + argument.len());
+        }
+        start += argument.len() + 1;
+    }
+    secrets
+}
+
+/// Returns the byte range of the comment after the byte `start` of a line. It starts with `#`, or follows a `;` and is no
+/// further statement.
+fn comment_after(line: &str, start: usize) -> Option<Range<usize>> {
+    let rest = line[start..].trim_end();
+    let after_statement = rest.find(';').filter(|_| !rest.ends_with([';', '{', '}']));
+    let sign = rest.find('#').into_iter().chain(after_statement).min()?;
+    let text = rest[sign..].trim_start_matches([';', '#', '/', '}', ' ', '\t']);
+    (!text.is_empty()).then(|| start + rest.len() - text.len()..start + rest.len())
 }
 
 fn starts_like_address(text: &str) -> bool {

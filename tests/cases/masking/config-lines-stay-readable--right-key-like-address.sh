@@ -21,6 +21,10 @@ set api.key.eu cedargrove
 ProxyPass /shop http://api/orders?sig=damsonfield
 keyfile /etc/key maplemeadow
 ssl_password_file /etc/site; # teaselpatch
+ssl_password_file /etc/other;#hazelcopse
+keyfile /etc/other ; quincerow
+ProxyPass /api http://api:8080/ retry=0
+fastcgi_pass php:9000; # the workers
 forward_auth auth:9091 {
     header_up X-Api thistledown
 }
@@ -28,4 +32,5 @@ CONF
 sed -i 's/site_v1/site_v2/' stack.yml
 run diff HEAD --verbose
 says 'workers 2'
-lacks 'plumtree|peartree|walnutgrove|cedargrove|damsonfield|maplemeadow|teaselpatch|thistledown'
+lacks 'plumtree|peartree|walnutgrove|cedargrove|damsonfield|maplemeadow|teaselpatch|thistledown|hazelcopse|quincerow'
+says 'ProxyPass /api http://api:8080/'; says '# the workers'
