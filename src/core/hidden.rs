@@ -337,12 +337,10 @@ impl MaskingClues {
             }
         }
 
-        // Reports also quote `nodes.yml`, a deploy script, a config or the settings, and any line of those can have a secret.
-        let is_searched = |id: SourceId| {
-            self.env_files.contains(&id) || self.files.iter().any(|it| it.source == id)
-        };
+        // Reports also quote `nodes.yml`, a deploy script or a config, and any line of those can have a secret.
+
         for (other, _) in
-            sources.all().filter(|(id, _)| !self.files.is_empty() && !is_searched(*id))
+            sources.all().filter(|(id, _)| !self.files.is_empty() && !self.is_own_file(*id))
         {
             spans.extend(in_quoted_file(other, sources).spans);
         }
@@ -412,15 +410,24 @@ impl MaskingClues {
     ) -> BTreeSet<&'a str> {
         let text = |span: &Span| sources.get(span.source).text.get(span.range());
         let values = values.iter().map(String::as_str);
+        // A large config must not use up the limit before the secrets of the stack itself have been taken.
+        let (own, quoted): (Vec<&Span>, Vec<_>) =
+            masked.iter().partition(|it| self.is_own_file(it.source));
         let generated =
-            masked.iter().filter_map(text).chain(values.clone()).filter(|it| is_unmistakable(it));
+            own.into_iter().filter_map(text).chain(values.clone()).filter(|it| is_unmistakable(it));
+        let in_quoted_files = quoted.into_iter().filter_map(text).filter(|it| is_unmistakable(it));
 
         let detected: BTreeSet<_> =
             self.spans.iter().filter_map(text).chain(values).take(MAX_SEARCHED_SECRETS).collect();
         let others = detected.into_iter().filter(|it| {
             !is_unmistakable(it) && secret::is_distinctive(it) && !self.names.contains(it)
         });
-        generated.chain(others).take(MAX_SEARCHED_SECRETS).collect()
+        generated.chain(others).chain(in_quoted_files).take(MAX_SEARCHED_SECRETS).collect()
+    }
+
+    /// Whether a source is a stack file or an env file.
+    fn is_own_file(&self, source: SourceId) -> bool {
+        self.env_files.contains(&source) || self.files.iter().any(|it| it.source == source)
     }
 }
 

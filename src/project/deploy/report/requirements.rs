@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::hidden::in_quoted_file;
+use swarm_plan_core::source::{SourceId, Sources, Span};
 use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_lint::analysis::partial::finding_in_file;
 use swarm_plan_lint::analysis::settings::Levels;
+use swarm_plan_lint::masking::mask::stream;
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::framework::finding::Finding;
 
@@ -34,9 +36,20 @@ impl UnmatchedRequirement<'_> {
     pub fn finding(&self, sources: &mut Sources) -> Option<Finding> {
         let name = relativize_path(self.settings.path.clone()).display().to_string();
         let source = sources.add(name, self.settings.sources.get(self.span.source).text.as_str());
+        hide_comments(source, sources);
         let span = Span::new(source, self.span.start(), self.span.end());
         finding_in_file(rules::unmatched_requirement(self.key, span), sources, self.levels)
     }
+}
+
+/// Hides the secrets in the comments of the settings, which an excerpt would show. The ID of a rule only sounds secret.
+fn hide_comments(settings: SourceId, sources: &Sources) {
+    let text = &sources.get(settings).text;
+    let is_in_comment =
+        |span: &Span| text[..span.start()].rsplit('\n').next().is_some_and(|it| it.contains('#'));
+    let mut hidden = in_quoted_file(settings, sources);
+    hidden.spans.retain(is_in_comment);
+    stream::add_located(sources, &hidden);
 }
 
 /// Returns the entries in the settings of the `chosen` stacks that match no service of those or of the `others`.
