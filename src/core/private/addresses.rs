@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 
-use crate::private::config::SECRET_WORD;
+use crate::private::config::{SECRET_WORD, without_comment};
 use crate::secret::is_secret_name;
 
 /// The directives that take an address or the path of a file, although their names sound secret.
@@ -56,17 +56,19 @@ pub(super) struct AddressedLine {
     pub names: String,
     /// The byte ranges of the logins and secret parameters in the addresses after [`ADDRESS_DIRECTIVES`].
     pub secrets: Vec<Range<usize>>,
+    /// Whether no `;` ends such a directive, so that its arguments can continue on the next lines.
+    pub has_open_directive: bool,
 }
 
 impl AddressedLine {
     pub(super) fn of(line: &str) -> Self {
         let mut addresses = Vec::new();
         let mut secrets = Vec::new();
+        let mut has_open_directive = false;
         for (statement, address) in after_directives(line) {
             secrets.extend(secrets_in_arguments(line, address.start));
-            // The `pass` of `proxy_pass` is no password, so a comment beside it is like any other.
-            let is_upstream = line[statement.start..address.start].trim_end().ends_with("_pass");
-            secrets.extend(comment_after(line, address.end).filter(|_| !is_upstream));
+            secrets.extend(comment_after(line, address.end).filter(|_| !is_upstream_line(line)));
+            has_open_directive |= !without_comment(&line[address.end..]).contains(';');
             addresses.push(statement);
         }
         // In `cat > /etc/app/password <<END`, the path says what the next lines are.
@@ -84,7 +86,7 @@ impl AddressedLine {
                 .filter(|it| it.is_ascii_alphabetic())
                 .for_each(|it| *it = b'x');
         }
-        Self { names: String::from_utf8_lossy(&names).into_owned(), secrets }
+        Self { names: String::from_utf8_lossy(&names).into_owned(), secrets, has_open_directive }
     }
 }
 
@@ -98,8 +100,8 @@ fn after_directives(line: &str) -> impl Iterator<Item = (Range<usize>, Range<usi
         let is_address =
             ends_statement || starts_like_address(address.as_str().trim_matches(['"', '\'']));
         // The lines of a block can have passwords, as after `forward_auth`.
-        let opens_block =
-            line[address.end()..].split([';', '#']).next().is_some_and(|it| it.contains('{'));
+        let arguments = line[address.end()..].split([';', '#']).next().unwrap_or_default();
+        let opens_block = arguments.replace("${", "").contains('{');
         (is_listed(ADDRESS_DIRECTIVES, directive.as_str()) && is_address && !opens_block)
             .then(|| (directive.start()..address.end(), address.range()))
     })
@@ -113,7 +115,9 @@ fn secrets_in_arguments(line: &str, first: usize) -> Vec<Range<usize>> {
     let mut start = first;
     for argument in statement.split([' ', '\t']).take_while(|it| !it.starts_with('#')) {
         let is_syntax = argument.chars().all(|it| "!}".contains(it));
-        if start == first || starts_like_address(argument.trim_matches(['"', '\''])) {
+        // `ann:4821` is no further address, although it looks like a host with a port.
+        let unquoted = argument.trim_matches(['"', '\'']);
+        if start == first || is_path(unquoted) || unquoted.contains("://") {
             secrets.extend(secrets_in_address(argument).map(|it| start + it.start..start + it.end));
         } else if !is_syntax {
             secrets.push(start..start + argument.len());
@@ -127,10 +131,21 @@ fn secrets_in_arguments(line: &str, first: usize) -> Vec<Range<usize>> {
 /// further statement.
 fn comment_after(line: &str, start: usize) -> Option<Range<usize>> {
     let rest = line[start..].trim_end();
-    let after_statement = rest.find(';').filter(|_| !rest.ends_with([';', '{', '}']));
-    let sign = rest.find('#').into_iter().chain(after_statement).min()?;
+    let code = rest.split('#').next().unwrap_or(rest).trim_end();
+    let has_only_statements = code.trim_end_matches(['}', ' ', '\t']).ends_with([';', '{']);
+    let sign = code.find(';').filter(|_| !has_only_statements).or_else(|| rest.find('#'))?;
     let text = rest[sign..].trim_start_matches([';', '#', '/', '}', ' ', '\t']);
     (!text.is_empty()).then(|| start + rest.len() - text.len()..start + rest.len())
+}
+
+/// Whether a line is one statement with which nginx passes a request on. That `pass` is no password, so a comment beside
+/// it is like any other.
+fn is_upstream_line(line: &str) -> bool {
+    let directives = ["proxy_pass ", "fastcgi_pass ", "grpc_pass ", "uwsgi_pass "];
+    let code = without_comment(line);
+    directives.iter().any(|it| code.starts_with(it))
+        && code.ends_with(';')
+        && code.matches(';').count() == 1
 }
 
 fn starts_like_address(text: &str) -> bool {

@@ -210,6 +210,7 @@ pub fn masked_lines(text: &str) -> Vec<String> {
             let around = &lines[at.saturating_sub(1)..lines.len().min(at + 2)];
             let addressed = AddressedLine::of(content);
             let has_secret = SECRET_WORD.is_match(without_comment(&addressed.names))
+                || addressed.has_open_directive
                 || secret_value_key(content, around).is_some();
             open = OpenValue::after(content, indentation).filter(|_| has_secret);
             masked.push(masked_line(content, addressed, around));
@@ -218,7 +219,8 @@ pub fn masked_lines(text: &str) -> Vec<String> {
     masked
 }
 
-fn without_comment(line: &str) -> &str {
+/// Returns a line without a comment that follows its code.
+pub(super) fn without_comment(line: &str) -> &str {
     line.split(" #").next().unwrap_or(line).trim_end()
 }
 
@@ -276,7 +278,7 @@ fn generated_parts(line: &str) -> Vec<Range<usize>> {
 
 /// Masks a line. `around` has it and its neighbors, which can name its value.
 fn masked_line(line: &str, addressed: AddressedLine, around: &[&str]) -> String {
-    let AddressedLine { names, secrets: mut hidden } = addressed;
+    let AddressedLine { names, secrets: mut hidden, .. } = addressed;
     hidden.extend(generated_parts(line));
     hidden.extend(secret::shapes(line).into_iter().chain(secret::suspects(&names)));
     hidden.extend(password_in_url(line));
@@ -338,6 +340,13 @@ mod tests {
             "realm = shop\n\"ann\" \"hunter2\"",
             "proxy_pass http://ann:hunter2@api;",
             "proxy_pass hunter2",
+            "keyfile /etc/site \\\n    hunter2",
+            "keyfile /etc/key\n    hunter2",
+            "password_file /etc/users <<END\nhunter2\nEND",
+            "keyfile /etc/site [\nhunter2\n]",
+            "keyfile /etc/site ; was {hunter2}",
+            "proxy_pass http://api:80 # hunter2",
+            "location / { proxy_pass http://api; } # hunter2",
             "location / { proxy_pass http://hunter2:x@api; }",
             "location / { proxy_pass http://api/tiles?zoom=3&key=hunter2; }",
             "location /login { set $password hunter2; }",
@@ -404,6 +413,15 @@ mod tests {
         }
         let line = "proxy_pass http://maps/tiles?key=elm&zoom=3;";
         assert_eq!(masked_lines(line), ["proxy_pass http://maps/tiles?key=***&zoom=3;"]);
+    }
+
+    #[test]
+    fn addresses_stay_readable_beside_a_comment_or_a_variable() {
+        let statements = "location / { auth_request /auth; proxy_pass http://api:8080; }";
+        assert_eq!(masked_lines(&format!("{statements} # api")), [format!("{statements} # ***")]);
+
+        let proxies = ["ProxyPass / http://${BACKEND}:8080/", "ProxyPass /static !", "Timeout 30"];
+        assert_eq!(masked_lines(&proxies.join("\n")), proxies);
     }
 
     #[test]
