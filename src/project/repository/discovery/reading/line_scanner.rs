@@ -266,7 +266,7 @@ mod tests {
     /// The scanner must agree with the YAML parser on every fixture that it accepts.
     #[test]
     fn scanner_agrees_with_the_yaml_parser() {
-        let mut folders = vec![Path::new("fixtures").to_owned()];
+        let mut folders = vec![Path::new(env!("CARGO_MANIFEST_DIR")).join("../../fixtures")];
         let mut read = 0;
         while let Some(folder) = folders.pop() {
             for entry in std::fs::read_dir(folder).unwrap() {
