@@ -65,7 +65,7 @@ impl AddressedLine {
         let mut addresses = Vec::new();
         let mut secrets = Vec::new();
         let mut has_open_directive = false;
-        for (statement, address) in after_directives(line) {
+        for (statement, address) in after_directives(line).filter(|_| has_plain_statements(line)) {
             secrets.extend(secrets_in_arguments(line, address.start));
             secrets.extend(comment_after(line, address.end).filter(|_| !is_upstream_line(line)));
             has_open_directive |= !without_comment(&line[address.end..]).contains(';');
@@ -108,16 +108,14 @@ fn after_directives(line: &str) -> impl Iterator<Item = (Range<usize>, Range<usi
 }
 
 /// Returns the byte ranges of what might be secret in the arguments that start at the byte `first` of a line: the secrets
-/// in the addresses, and each further argument that is none. `ProxyPass` has its URL in the second.
+/// in the addresses, and each further argument that is no URL. `ProxyPass` has one in the second.
 fn secrets_in_arguments(line: &str, first: usize) -> Vec<Range<usize>> {
     let statement = line[first..].split(';').next().unwrap_or_default();
     let mut secrets = Vec::new();
     let mut start = first;
     for argument in statement.split([' ', '\t']).take_while(|it| !it.starts_with('#')) {
         let is_syntax = argument.chars().all(|it| "!}".contains(it));
-        // `ann:4821` is no further address, although it looks like a host with a port.
-        let unquoted = argument.trim_matches(['"', '\'']);
-        if start == first || is_path(unquoted) || unquoted.contains("://") {
+        if start == first || argument.contains("://") {
             secrets.extend(secrets_in_address(argument).map(|it| start + it.start..start + it.end));
         } else if !is_syntax {
             secrets.push(start..start + argument.len());
@@ -127,15 +125,29 @@ fn secrets_in_arguments(line: &str, first: usize) -> Vec<Range<usize>> {
     secrets
 }
 
-/// Returns the byte range of the comment after the byte `start` of a line. It starts with `#`, or follows a `;` and is no
-/// further statement.
+/// Returns the byte range of the text of a comment after the byte `start` of a line.
 fn comment_after(line: &str, start: usize) -> Option<Range<usize>> {
-    let rest = line[start..].trim_end();
-    let code = rest.split('#').next().unwrap_or(rest).trim_end();
-    let has_only_statements = code.trim_end_matches(['}', ' ', '\t']).ends_with([';', '{']);
-    let sign = code.find(';').filter(|_| !has_only_statements).or_else(|| rest.find('#'))?;
-    let text = rest[sign..].trim_start_matches([';', '#', '/', '}', ' ', '\t']);
-    (!text.is_empty()).then(|| start + rest.len() - text.len()..start + rest.len())
+    let (_, comment) = line[start..].split_once('#')?;
+    let text = comment.trim_start();
+    (!text.is_empty()).then(|| line.len() - text.len()..line.len())
+}
+
+/// Whether it is certain where the statements and the arguments of a line end. If not, the name of a directive hides the
+/// rest of the line, as any secret word does. A `;` can also be in a URL or in quotes, or start a comment.
+fn has_plain_statements(line: &str) -> bool {
+    let code = without_comment(line);
+    let has_usual_spaces = line.chars().all(|it| !it.is_whitespace() || " \t".contains(it));
+    let continues = code.ends_with('\\') || code.contains("<<");
+    let has_closed_quotes =
+        |part: &str| ['"', '\''].iter().all(|it| part.matches(*it).count().is_multiple_of(2));
+    let starts_anew = |part: &str| part.is_empty() || part.starts_with([' ', '\t', '}']);
+    let is_terminated = code.trim_end_matches(['}', ' ', '\t']).ends_with(';');
+
+    has_usual_spaces
+        && !continues
+        && code.split(';').all(has_closed_quotes)
+        && code.split(';').skip(1).all(starts_anew)
+        && (is_terminated || !code.contains(';'))
 }
 
 /// Whether a line is one statement with which nginx passes a request on. That `pass` is no password, so a comment beside

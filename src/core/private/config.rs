@@ -127,6 +127,12 @@ impl<'a> OpenValue<'a> {
         }
     }
 
+    /// Returns the further arguments that a directive without a `;` can have. The next line of Apache's `AuthUserFile` is
+    /// another directive, unless it is indented.
+    fn after_directive(content: &'a str, indentation: usize) -> Self {
+        Self::unclosed(without_comment(content)).unwrap_or(Self::Folded { key: indentation })
+    }
+
     /// Returns the here-document, bracket, quote or element that a line opens, but does not close.
     fn unclosed(code: &'a str) -> Option<Self> {
         let here_document = HERE_DOCUMENT.captures(code).and_then(|it| it.get(1));
@@ -210,9 +216,11 @@ pub fn masked_lines(text: &str) -> Vec<String> {
             let around = &lines[at.saturating_sub(1)..lines.len().min(at + 2)];
             let addressed = AddressedLine::of(content);
             let has_secret = SECRET_WORD.is_match(without_comment(&addressed.names))
-                || addressed.has_open_directive
                 || secret_value_key(content, around).is_some();
             open = OpenValue::after(content, indentation).filter(|_| has_secret);
+            if addressed.has_open_directive && !is_comment(content) {
+                open = open.or(Some(OpenValue::after_directive(content, indentation)));
+            }
             masked.push(masked_line(content, addressed, around));
         }
     }
@@ -341,7 +349,15 @@ mod tests {
             "proxy_pass http://ann:hunter2@api;",
             "proxy_pass hunter2",
             "keyfile /etc/site \\\n    hunter2",
-            "keyfile /etc/key\n    hunter2",
+            "keyfile /etc/site\n    hunter2",
+            "keyfile /etc/site /hunter2",
+            "keyfile /etc/site\u{a0}hunter2",
+            "password_file = /etc/site ; rotated\n    hunter2",
+            "ProxyPass /a http://api/;v=1 \\\n    hunter2",
+            "password_file /etc/users <<END;\nhunter2\nEND",
+            "proxy_pass \"http://api/?key=ab;hunter2\";",
+            "proxy_pass http://api/?key=ab;hunter2;",
+            "forward_auth auth:9091 \"a;b\" {\nheader_up X hunter2\n}",
             "password_file /etc/users <<END\nhunter2\nEND",
             "keyfile /etc/site [\nhunter2\n]",
             "keyfile /etc/site ; was {hunter2}",
@@ -420,7 +436,12 @@ mod tests {
         let statements = "location / { auth_request /auth; proxy_pass http://api:8080; }";
         assert_eq!(masked_lines(&format!("{statements} # api")), [format!("{statements} # ***")]);
 
-        let proxies = ["ProxyPass / http://${BACKEND}:8080/", "ProxyPass /static !", "Timeout 30"];
+        let proxies = [
+            "ProxyPass / http://${BACKEND}:8080/",
+            "ProxyPass /static !",
+            "AuthUserFile /etc/apache2/.htpasswd",
+            "Require valid-user",
+        ];
         assert_eq!(masked_lines(&proxies.join("\n")), proxies);
     }
 
