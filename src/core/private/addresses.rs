@@ -40,9 +40,9 @@ static STATEMENT: LazyLock<Regex> = LazyLock::new(|| {
         .expect("a valid pattern")
 });
 
-/// A parameter in the query of a URL.
+/// The name of a parameter anywhere in an address, as in `?next=/cb?token=`, or that of a variable with a default.
 static PARAMETER: LazyLock<Regex> =
-    LazyLock::new(|| Regex::new(r"[?&#]([^?&#=]+)=([^&]+)").expect("a valid pattern"));
+    LazyLock::new(|| Regex::new(r"\$\{\w+:?-|[^?&#=/,]+=").expect("a valid pattern"));
 
 /// A word that can only stand for a credential, unlike `auth`, `keycloak` and `login`.
 static CREDENTIAL_WORD: LazyLock<Regex> = LazyLock::new(|| {
@@ -138,6 +138,7 @@ fn has_plain_statements(line: &str) -> bool {
     let code = without_comment(line);
     let has_usual_spaces = line.chars().all(|it| !it.is_whitespace() || " \t".contains(it));
     let continues = code.ends_with('\\') || code.contains("<<");
+    let has_other_syntax = ["\\\"", "\\'", "`", "; //"].iter().any(|it| code.contains(it));
     let has_closed_quotes =
         |part: &str| ['"', '\''].iter().all(|it| part.matches(*it).count().is_multiple_of(2));
     let starts_anew = |part: &str| part.is_empty() || part.starts_with([' ', '\t', '}']);
@@ -145,6 +146,7 @@ fn has_plain_statements(line: &str) -> bool {
 
     has_usual_spaces
         && !continues
+        && !has_other_syntax
         && code.split(';').all(has_closed_quotes)
         && code.split(';').skip(1).all(starts_anew)
         && (is_terminated || !code.contains(';'))
@@ -174,8 +176,12 @@ fn secrets_in_address(address: &str) -> impl Iterator<Item = Range<usize>> {
             || is_secret_name(name)
             || ["sig", "code"].iter().any(|it| name.to_ascii_lowercase().contains(it))
     };
-    let parameters = PARAMETER.captures_iter(address).filter(move |it| sounds_secret(&it[1]));
-    login.into_iter().chain(parameters.filter_map(|it| Some(it.get(2)?.range())))
+    let names = PARAMETER
+        .find_iter(address)
+        .filter(move |it| sounds_secret(it.as_str().trim_matches(['$', '{', ':', '-', '='])));
+    let value_after =
+        |start: usize| start..address[start..].find('&').map_or(address.len(), |it| start + it);
+    login.into_iter().chain(names.map(move |it| value_after(it.end())).filter(|it| !it.is_empty()))
 }
 
 /// Whether the word at these bytes of a `line` is a path, a URL or a host, and not the name of a setting.

@@ -127,10 +127,12 @@ impl<'a> OpenValue<'a> {
         }
     }
 
-    /// Returns the further arguments that a directive without a `;` can have. The next line of Apache's `AuthUserFile` is
-    /// another directive, unless it is indented.
-    fn after_directive(content: &'a str, indentation: usize) -> Self {
-        Self::unclosed(without_comment(content)).unwrap_or(Self::Folded { key: indentation })
+    /// Returns the further arguments that a directive without a `;` can have. In an INI file, they are indented below it.
+    /// The line after Apache's `AuthUserFile` is another directive, however it is indented.
+    fn after_directive(content: &'a str, indentation: usize) -> Option<Self> {
+        let code = without_comment(content);
+        let is_assignment = code.split_whitespace().nth(1).is_some_and(|it| it.starts_with('='));
+        Self::unclosed(code).or(is_assignment.then_some(Self::Folded { key: indentation }))
     }
 
     /// Returns the here-document, bracket, quote or element that a line opens, but does not close.
@@ -219,7 +221,7 @@ pub fn masked_lines(text: &str) -> Vec<String> {
                 || secret_value_key(content, around).is_some();
             open = OpenValue::after(content, indentation).filter(|_| has_secret);
             if addressed.has_open_directive && !is_comment(content) {
-                open = open.or(Some(OpenValue::after_directive(content, indentation)));
+                open = open.or_else(|| OpenValue::after_directive(content, indentation));
             }
             masked.push(masked_line(content, addressed, around));
         }
@@ -349,7 +351,13 @@ mod tests {
             "proxy_pass http://ann:hunter2@api;",
             "proxy_pass hunter2",
             "keyfile /etc/site \\\n    hunter2",
-            "keyfile /etc/site\n    hunter2",
+            "password_file = /etc/site\n    hunter2",
+            "ProxyPass / http://api/\n  SetEnv DB_PASSWORD \\\nhunter2",
+            "proxy_pass http://sso/login?next=/cb?token=hunter2;",
+            "proxy_pass http://api/?u=a#access_token=hunter2;",
+            "proxy_pass http://api/${API_TOKEN:-hunter2};",
+            "keyfile /etc/site,password=hunter2",
+            "keyfile /etc/site `ab; hunter2`;",
             "keyfile /etc/site /hunter2",
             "keyfile /etc/site\u{a0}hunter2",
             "password_file = /etc/site ; rotated\n    hunter2",
@@ -442,7 +450,7 @@ mod tests {
             "AuthUserFile /etc/apache2/.htpasswd",
             "Require valid-user",
         ];
-        assert_eq!(masked_lines(&proxies.join("\n")), proxies);
+        assert_eq!(masked_lines(&proxies.join("\n  ")), proxies);
     }
 
     #[test]
