@@ -3,7 +3,7 @@
 use std::ops::Range;
 use std::sync::LazyLock;
 
-use regex::Regex;
+use regex::{Match, Regex};
 
 use crate::private::config::{SECRET_WORD, without_comment};
 use crate::secret::is_secret_name;
@@ -40,9 +40,9 @@ static STATEMENT: LazyLock<Regex> = LazyLock::new(|| {
         .expect("a valid pattern")
 });
 
-/// The name of a parameter anywhere in an address, as in `?next=/cb?token=`, or that of a variable with a default.
-static PARAMETER: LazyLock<Regex> =
-    LazyLock::new(|| Regex::new(r"\$\{\w+:?-|[^?&#=/,]+=").expect("a valid pattern"));
+/// A name inside an address, such as that of a parameter or a variable.
+static NAME: LazyLock<Regex> =
+    LazyLock::new(|| Regex::new(r"[A-Za-z0-9_]+").expect("a valid pattern"));
 
 /// A word that can only stand for a credential, unlike `auth`, `keycloak` and `login`.
 static CREDENTIAL_WORD: LazyLock<Regex> = LazyLock::new(|| {
@@ -138,7 +138,8 @@ fn has_plain_statements(line: &str) -> bool {
     let code = without_comment(line);
     let has_usual_spaces = line.chars().all(|it| !it.is_whitespace() || " \t".contains(it));
     let continues = code.ends_with('\\') || code.contains("<<");
-    let has_other_syntax = ["\\\"", "\\'", "`", "; //"].iter().any(|it| code.contains(it));
+    let has_other_syntax = ["\\\"", "\\'", "`"].iter().any(|it| code.contains(it))
+        || code.split(';').any(|it| it.trim_start().starts_with("//"));
     let has_closed_quotes =
         |part: &str| ['"', '\''].iter().all(|it| part.matches(*it).count().is_multiple_of(2));
     let starts_anew = |part: &str| part.is_empty() || part.starts_with([' ', '\t', '}']);
@@ -166,7 +167,8 @@ fn starts_like_address(text: &str) -> bool {
     is_path(text) || text.contains("://") || has_port(text)
 }
 
-/// Returns the byte ranges of the login in an address, and of the values of the parameters whose names sound secret.
+/// Returns the byte ranges of the login in an address, and of all that follows a secret word which is no part of its host
+/// or its path, as in `?token=…` and `${API_TOKEN:-…}`. Only in `name=value` is it certain that a `&` ends the value.
 fn secrets_in_address(address: &str) -> impl Iterator<Item = Range<usize>> {
     let start = address.find("://").map_or(0, |it| it + "://".len());
     let login = address.rfind('@').map(|end| start..end).filter(|it| !it.is_empty());
@@ -176,12 +178,19 @@ fn secrets_in_address(address: &str) -> impl Iterator<Item = Range<usize>> {
             || is_secret_name(name)
             || ["sig", "code"].iter().any(|it| name.to_ascii_lowercase().contains(it))
     };
-    let names = PARAMETER
-        .find_iter(address)
-        .filter(move |it| sounds_secret(it.as_str().trim_matches(['$', '{', ':', '-', '='])));
-    let value_after =
-        |start: usize| start..address[start..].find('&').map_or(address.len(), |it| start + it);
-    login.into_iter().chain(names.map(move |it| value_after(it.end())).filter(|it| !it.is_empty()))
+    let value_of = move |name: Match| {
+        let (before, after) = (&address[..name.start()], &address[name.end()..]);
+        let is_in_variable = before.rfind('{') > before.rfind('}') && !after.starts_with('}');
+        let is_assigned = after.split(['/', '?', '#']).next().is_some_and(|it| it.contains('='));
+        let may_have_value = is_in_variable || is_assigned || before.contains(['?', '#', '&']);
+
+        let is_parameter = after.starts_with('=') && !is_in_variable;
+        let length = after.find('&').filter(|_| is_parameter).unwrap_or(after.len());
+        let separator = usize::from(after.starts_with(['=', ':']));
+        may_have_value.then_some(name.end() + separator..name.end() + length)
+    };
+    let names = NAME.find_iter(address).filter(move |it| sounds_secret(it.as_str()));
+    login.into_iter().chain(names.filter_map(value_of).filter(|it| !it.is_empty()))
 }
 
 /// Whether the word at these bytes of a `line` is a path, a URL or a host, and not the name of a setting.
