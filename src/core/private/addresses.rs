@@ -40,6 +40,13 @@ static STATEMENT: LazyLock<Regex> = LazyLock::new(|| {
         .expect("a valid pattern")
 });
 
+/// An address whose parts can be told apart: it has no quotes, commas or nested variables inside, and no open value at its end.
+static PLAIN_ADDRESS: LazyLock<Regex> = LazyLock::new(|| {
+    let variable = r"\$\{[A-Za-z0-9_]+(?::?-[A-Za-z0-9._:/-]*)?\}";
+    let part = format!(r"(?:[A-Za-z0-9._:/@$%+~*?&#\[\]-]|{variable})");
+    Regex::new(&format!(r#"^["']?(?:=?{part})+["']?$"#)).expect("a valid pattern")
+});
+
 /// A name inside an address, such as that of a parameter or a variable.
 static NAME: LazyLock<Regex> =
     LazyLock::new(|| Regex::new(r"[A-Za-z0-9_]+").expect("a valid pattern"));
@@ -67,7 +74,8 @@ impl AddressedLine {
         let mut has_open_directive = false;
         for (statement, address) in after_directives(line).filter(|_| has_plain_statements(line)) {
             secrets.extend(secrets_in_arguments(line, address.start));
-            secrets.extend(comment_after(line, address.end).filter(|_| !is_upstream_line(line)));
+            let is_harmless = secrets.is_empty() && is_upstream_line(line);
+            secrets.extend(comment_after(line, address.end).filter(|_| !is_harmless));
             has_open_directive |= !without_comment(&line[address.end..]).contains(';');
             addresses.push(statement);
         }
@@ -76,7 +84,11 @@ impl AddressedLine {
             addresses.extend(
                 WORD.find_iter(line).map(|it| it.range()).filter(|it| is_address(line, it)),
             );
-            addresses.extend(PATH_PATTERN.find_iter(line).map(|it| it.range()));
+            // A pattern can also have a variable or a query, whose names announce a value.
+            let is_only_path =
+                |it: &Match| !it.as_str().contains("${") && !line[it.end()..].starts_with('=');
+            addresses
+                .extend(PATH_PATTERN.find_iter(line).filter(is_only_path).map(|it| it.range()));
         }
 
         let mut names = line.as_bytes().to_vec();
@@ -97,8 +109,8 @@ fn after_directives(line: &str) -> impl Iterator<Item = (Range<usize>, Range<usi
         let address = found.get(2)?;
         // In another format than nginx's, `proxy_pass hunter2` can be the password of a proxy.
         let ends_statement = line[address.end()..].trim_start().starts_with(';');
-        let is_address =
-            ends_statement || starts_like_address(address.as_str().trim_matches(['"', '\'']));
+        let is_address = PLAIN_ADDRESS.is_match(address.as_str())
+            && (ends_statement || starts_like_address(address.as_str().trim_matches(['"', '\''])));
         // The lines of a block can have passwords, as after `forward_auth`.
         let arguments = line[address.end()..].split([';', '#']).next().unwrap_or_default();
         let opens_block = arguments.replace("${", "").contains('{');
@@ -115,7 +127,7 @@ fn secrets_in_arguments(line: &str, first: usize) -> Vec<Range<usize>> {
     let mut start = first;
     for argument in statement.split([' ', '\t']).take_while(|it| !it.starts_with('#')) {
         let is_syntax = argument.chars().all(|it| "!}".contains(it));
-        if start == first || argument.contains("://") {
+        if start == first || (argument.contains("://") && PLAIN_ADDRESS.is_match(argument)) {
             secrets.extend(secrets_in_address(argument).map(|it| start + it.start..start + it.end));
         } else if !is_syntax {
             secrets.push(start..start + argument.len());
@@ -173,10 +185,11 @@ fn secrets_in_address(address: &str) -> impl Iterator<Item = Range<usize>> {
     let start = address.find("://").map_or(0, |it| it + "://".len());
     let login = address.rfind('@').map(|end| start..end).filter(|it| !it.is_empty());
 
-    let sounds_secret = |name: &str| {
-        SECRET_WORD.is_match(name)
-            || is_secret_name(name)
-            || ["sig", "code"].iter().any(|it| name.to_ascii_lowercase().contains(it))
+    let sounds_secret = |name: &Match| {
+        let small = name.as_str().to_ascii_lowercase();
+        let is_signature = address[name.end()..].starts_with('=')
+            && ["sig", "code"].iter().any(|it| small.contains(it));
+        SECRET_WORD.is_match(name.as_str()) || is_secret_name(name.as_str()) || is_signature
     };
     let value_of = move |name: Match| {
         let (before, after) = (&address[..name.start()], &address[name.end()..]);
@@ -189,7 +202,7 @@ fn secrets_in_address(address: &str) -> impl Iterator<Item = Range<usize>> {
         let separator = usize::from(after.starts_with(['=', ':']));
         may_have_value.then_some(name.end() + separator..name.end() + length)
     };
-    let names = NAME.find_iter(address).filter(move |it| sounds_secret(it.as_str()));
+    let names = NAME.find_iter(address).filter(sounds_secret);
     login.into_iter().chain(names.filter_map(value_of).filter(|it| !it.is_empty()))
 }
 

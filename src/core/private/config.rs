@@ -357,6 +357,13 @@ mod tests {
             "proxy_pass http://api/?u=a#access_token=hunter2;",
             "proxy_pass http://api/${API_TOKEN:-hunter2};",
             "keyfile /etc/site,password=hunter2",
+            "keyfile /etc/site,password:hunter2",
+            "proxy_pass http://api/?token=${API_TOKEN}; # was hunter2",
+            "proxy_pass http://api/?token=\n  hunter2;",
+            "proxy_pass http://api/?token=\"ab&hunter2\";",
+            "proxy_pass http://api/${TOKEN:-ab; hunter2};",
+            "location ~ ^/hook/${API_TOKEN:-hunter2} {",
+            "RewriteRule ^/a?password=hunter2 /x",
             "proxy_pass http://api/${env:API_TOKEN:hunter2};",
             "proxy_pass http://api/bot${API_TOKEN:-ab&hunter2=};",
             "proxy_pass http://api/?h=Authorization:hunter2;",
@@ -452,6 +459,7 @@ mod tests {
         let proxies = [
             "ProxyPass / http://${BACKEND}:8080/",
             "ProxyPass /static !",
+            "proxy_pass http://${GEOCODER_HOST:-geo}:8080/?page=signup&lang=en;",
             "AuthUserFile /etc/apache2/.htpasswd",
             "Require valid-user",
         ];
