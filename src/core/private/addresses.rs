@@ -44,7 +44,14 @@ static STATEMENT: LazyLock<Regex> = LazyLock::new(|| {
 static PLAIN_ADDRESS: LazyLock<Regex> = LazyLock::new(|| {
     let variable = r"\$\{[A-Za-z0-9_]+(?::?-[A-Za-z0-9._:/-]*)?\}";
     let part = format!(r"(?:[A-Za-z0-9._:/@$%+~*?&#\[\]-]|{variable})");
-    Regex::new(&format!(r#"^["']?(?:=?{part})+["']?$"#)).expect("a valid pattern")
+    let pattern = r"\^/[A-Za-z0-9._/()|*+$-]*";
+    Regex::new(&format!(r#"^["']?(?:(?:=?{part})+|{pattern})["']?$"#)).expect("a valid pattern")
+});
+
+/// A sign of an editing script, whose patterns look like paths, as in `sed '/PASSWORD/s/old/new/'`.
+static EDITING_SCRIPT: LazyLock<Regex> = LazyLock::new(|| {
+    Regex::new(r#"(?-u)\b(?:sed|g?awk|perl)[ \t"]|(?:^|[ \t])-e[ \t]|["' ]/\^|/s[/~%!]"#)
+        .expect("a valid pattern")
 });
 
 /// A name inside an address, such as that of a parameter or a variable.
@@ -80,13 +87,16 @@ impl AddressedLine {
             addresses.push(statement);
         }
         // In `cat > /etc/app/password <<END`, the path says what the next lines are.
-        if !line.contains("<<") {
+        if !line.contains("<<") && !EDITING_SCRIPT.is_match(line) {
             addresses.extend(
                 WORD.find_iter(line).map(|it| it.range()).filter(|it| is_address(line, it)),
             );
             // A pattern can also have a variable or a query, whose names announce a value.
-            let is_only_path =
-                |it: &Match| !it.as_str().contains("${") && !line[it.end()..].starts_with('=');
+            let is_only_path = |it: &Match| {
+                !it.as_str().contains("${")
+                    && !line[it.end()..].starts_with('=')
+                    && !has_attached_value(it.as_str())
+            };
             addresses
                 .extend(PATH_PATTERN.find_iter(line).filter(is_only_path).map(|it| it.range()));
         }
@@ -213,11 +223,17 @@ fn is_address(line: &str, range: &Range<usize>) -> bool {
     let after = line[range.end..].trim_start_matches([' ', '\t', '"', '\'']);
 
     // A key can look like an address, as in `/db/password = …`. In a URL with `@`, a login comes before the host.
-    if word.ends_with(':') || after.starts_with(['=', ':']) || word.contains('@') {
+    if word.ends_with(':')
+        || after.starts_with(['=', ':'])
+        || word.contains('@')
+        || has_attached_value(word)
+    {
         return false;
     }
+    let setting = line.split([' ', '\t']).next().unwrap_or(line);
     let previous = before.trim_end_matches([':', '=', ' ', '"']).rsplit([' ', '\t', '"']).next();
-    let follows_host_setting = previous.is_some_and(|it| is_listed(HOST_SETTINGS, it));
+    let follows_host_setting = previous.is_some_and(|it| is_listed(HOST_SETTINGS, it))
+        || (setting == "reverse_proxy" && has_port(word));
     let host = word.split('/').next().unwrap_or(word);
     let is_spelled_out = is_path(word) || word.contains("://") || has_domain(host);
     if !is_spelled_out && !follows_host_setting {
@@ -225,14 +241,20 @@ fn is_address(line: &str, range: &Range<usize>) -> bool {
     }
 
     let is_first = before.trim_matches('[').is_empty();
-    if is_first && !is_path(word) && !word.contains("://") && !is_certain_site(host, before) {
+    let is_bare_name = !is_path(word) && !word.contains("://");
+    if is_bare_name && is_first && !is_certain_site(host, before) {
+        return false;
+    }
+    let expects_host =
+        follows_host_setting || is_listed(HOST_SETTINGS, setting) || before.ends_with("(`");
+    if is_bare_name && !expects_host && may_be_dotted_setting(host, before, after) {
         return false;
     }
 
     // A path can also be a command or a key with an argument, as in `/usr/bin/htpasswd -b` and `put /db/password hunter2`.
     let path =
         word.split_once("://").map_or(word, |(_, rest)| rest).split_once('/').map_or("", |it| it.1);
-    let takes_paths = line.split([' ', '\t']).next().is_some_and(|it| is_listed(PATH_SETTINGS, it));
+    let takes_paths = is_listed(PATH_SETTINGS, setting);
     let may_take_secret = is_first
         || (SECRET_WORD.is_match(path) && !takes_paths)
         || CREDENTIAL_WORD.is_match(host)
@@ -242,10 +264,33 @@ fn is_address(line: &str, range: &Range<usize>) -> bool {
 
 /// Whether a `host` at the start of a line is a site, as in a Caddyfile, and no section such as `[auth.local]` or `secrets.app {`.
 fn is_certain_site(host: &str, before: &str) -> bool {
+    before.is_empty() && (has_certain_domain(host) || host.matches('.').count() > 1)
+}
+
+/// Whether a `host` ends in a way in which the name of a setting doesn't, unlike `.dev` and `.db`.
+fn has_certain_domain(host: &str) -> bool {
     let name = host.split(':').next().unwrap_or(host);
-    let has_plain_domain =
-        name.rsplit('.').next().is_some_and(|it| is_listed("com lan localhost net org", it));
-    before.is_empty() && (has_plain_domain || name.matches('.').count() > 1)
+    name.rsplit('.').next().is_some_and(|it| is_listed("com lan localhost net org", it))
+}
+
+/// Whether what looks like a `host` can be the name of a setting, such as `app.secrets.db` or `<auth.basic.dev>`. In a
+/// site such as `auth.example.dev`, only the first label sounds secret, and no value follows.
+fn may_be_dotted_setting(host: &str, before: &str, after: &str) -> bool {
+    let later_labels = host.split_once('.').map_or("", |it| it.1);
+    !has_certain_domain(host)
+        && !has_port(host)
+        && (CREDENTIAL_WORD.is_match(host)
+            || SECRET_WORD.is_match(later_labels)
+            || before.ends_with('<')
+            || starts_with_argument(after))
+}
+
+/// Whether a `word` has a value after a secret word and a colon, as the option `/Password:hunter2` has.
+fn has_attached_value(word: &str) -> bool {
+    let host = word.split('/').next().unwrap_or(word);
+    !word.contains("://")
+        && !has_port(host)
+        && SECRET_WORD.find(word).is_some_and(|it| word[it.start()..].contains(':'))
 }
 
 /// Whether the `rest` of a line starts with a word that can be a password, and not with an address, a bracket or an operator.

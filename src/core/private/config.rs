@@ -401,6 +401,17 @@ mod tests {
             "secrets.app {\ndb hunter2\n}",
             "[auth.local]\nann = hunter2",
             "radius server key hunter2",
+            "sqlpackage /Action:Publish /TargetPassword:hunter2",
+            "backend = token:hunter2",
+            "RewriteRule ^/a?password:hunter2 /x",
+            "app.secrets.db {\nann = hunter2\n}",
+            "<db.password.dev>\nhunter2\n</db.password.dev>",
+            "<entry name=\"db.password.dev\">\nhunter2\n</entry>",
+            "[env \"secrets.dev\"]\ndb = hunter2",
+            "git config app.auth.id hunter2",
+            "System.setProperty(\"signingKey.dev\", \"hunter2\")",
+            "sed -i '/DB_PASSWORD/s/old/hunter2/' /app/.env",
+            "awk '/password/ { $2 = \"hunter2\" }' app.conf",
             "url = https://example.org/login;password=hunter2",
             "cat > /etc/app/credentials <<END\nhunter2\nEND",
         ] {
@@ -444,6 +455,9 @@ mod tests {
             "ssl_certificate_key /etc/tls/site.key;",
             "rewrite ^/old /login permanent;",
             "ProxyPass /login http://api:8000/login",
+            "ProxyPassMatch ^/api/(.*)$ http://api:8080/$1",
+            "auth.example.de {\nreverse_proxy /auth/* keycloak:8080\n}",
+            "server_name example.de login.example.de www.example.de;",
         ] {
             assert_eq!(masked_lines(text).join("\n"), text);
         }
