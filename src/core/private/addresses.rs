@@ -50,7 +50,7 @@ static PLAIN_ADDRESS: LazyLock<Regex> = LazyLock::new(|| {
 
 /// A sign of an editing script, whose patterns look like paths, as in `sed '/PASSWORD/s/old/new/'`.
 static EDITING_SCRIPT: LazyLock<Regex> = LazyLock::new(|| {
-    Regex::new(r#"(?-u)\b(?:sed|g?awk|perl)[ \t"]|(?:^|[ \t])-e[ \t]|["' ]/\^|/s[/~%!]"#)
+    Regex::new(r#"(?-u)\b(?:sed|[gmn]?awk|perl)[ \t"]|(?:^|[ \t])-e[ \t]|["' ]/\^|/s[/~%!]"#)
         .expect("a valid pattern")
 });
 
@@ -251,12 +251,18 @@ fn is_address(line: &str, range: &Range<usize>) -> bool {
         return false;
     }
 
-    // A path can also be a command or a key with an argument, as in `/usr/bin/htpasswd -b` and `put /db/password hunter2`.
+    // Any other line can be code, whose password comes later, as in `curl https://auth.example.org -u ann:hunter2`.
+    let takes_paths = is_listed(PATH_SETTINGS, setting);
+    if !takes_paths && !is_listed(HOST_SETTINGS, setting) && !follows_host_setting {
+        let is_open_call = line.matches('(').count() > line.matches(')').count();
+        let is_pattern_with_block = is_path(word) && word.ends_with('/') && after.starts_with('{');
+        return !is_open_call && !is_pattern_with_block && has_only_addresses(&line[range.end..]);
+    }
+
+    // Even here, an address can be a key with an argument, as in `server /db/password hunter2`.
     let path =
         word.split_once("://").map_or(word, |(_, rest)| rest).split_once('/').map_or("", |it| it.1);
-    let takes_paths = is_listed(PATH_SETTINGS, setting);
-    let may_take_secret = is_first
-        || (SECRET_WORD.is_match(path) && !takes_paths)
+    let may_take_secret = (SECRET_WORD.is_match(path) && !takes_paths)
         || CREDENTIAL_WORD.is_match(host)
         || (!is_spelled_out && !has_port(word));
     !may_take_secret || !starts_with_argument(after)
@@ -280,9 +286,10 @@ fn may_be_dotted_setting(host: &str, before: &str, after: &str) -> bool {
     !has_certain_domain(host)
         && !has_port(host)
         && (CREDENTIAL_WORD.is_match(host)
+            || host.contains(char::is_uppercase)
             || SECRET_WORD.is_match(later_labels)
             || before.ends_with('<')
-            || starts_with_argument(after))
+            || !has_only_addresses(after))
 }
 
 /// Whether a `word` has a value after a secret word and a colon, as the option `/Password:hunter2` has.
@@ -291,6 +298,26 @@ fn has_attached_value(word: &str) -> bool {
     !word.contains("://")
         && !has_port(host)
         && SECRET_WORD.find(word).is_some_and(|it| word[it.start()..].contains(':'))
+}
+
+/// Whether the `rest` of a line has no word that can be a password, but only addresses, variables and names of functions.
+fn has_only_addresses(rest: &str) -> bool {
+    let code = without_comment(rest);
+    WORD.find_iter(code).all(|found| {
+        let (word, after) = (found.as_str(), &code[found.end()..]);
+        let is_variable = code[..found.start()].ends_with('{')
+            && after.starts_with('}')
+            && word.bytes().all(|it| it.is_ascii_uppercase() || it == b'_');
+        let is_plain_path = is_path(word) && !word.contains(':');
+        let is_url = word.contains("://") && !word.contains('@');
+        let is_port = word.strip_prefix(':').is_some_and(|it| it.parse::<u16>().is_ok());
+        is_variable
+            || after.starts_with('(')
+            || is_plain_path
+            || is_url
+            || is_port
+            || has_domain(word)
+    })
 }
 
 /// Whether the `rest` of a line starts with a word that can be a password, and not with an address, a bracket or an operator.
