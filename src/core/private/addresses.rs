@@ -54,6 +54,12 @@ static EDITING_SCRIPT: LazyLock<Regex> = LazyLock::new(|| {
         .expect("a valid pattern")
 });
 
+/// A sign that `return`, `alias` or `server` starts a line of code: a call with a string, or an assignment.
+static CODE: LazyLock<Regex> = LazyLock::new(|| {
+    Regex::new(r#"(?-u)\w\((?u:.*)["']|^alias \w+=|^(?:host|root|server) *="#)
+        .expect("a valid pattern")
+});
+
 /// A name inside an address, such as that of a parameter or a variable.
 static NAME: LazyLock<Regex> =
     LazyLock::new(|| Regex::new(r"[A-Za-z0-9_]+").expect("a valid pattern"));
@@ -253,10 +259,12 @@ fn is_address(line: &str, range: &Range<usize>) -> bool {
 
     // Any other line can be code, whose password comes later, as in `curl https://auth.example.org -u ann:hunter2`.
     let takes_paths = is_listed(PATH_SETTINGS, setting);
-    if !takes_paths && !is_listed(HOST_SETTINGS, setting) && !follows_host_setting {
-        let is_open_call = line.matches('(').count() > line.matches(')').count();
+    let is_directive = (takes_paths || is_listed(HOST_SETTINGS, setting)) && !CODE.is_match(line);
+    if !is_directive {
         let is_pattern_with_block = is_path(word) && word.ends_with('/') && after.starts_with('{');
-        return !is_open_call && !is_pattern_with_block && has_only_addresses(&line[range.end..]);
+        return !is_unfinished(line)
+            && !is_pattern_with_block
+            && has_only_addresses(&line[range.end..]);
     }
 
     // Even here, an address can be a key with an argument, as in `server /db/password hunter2`.
@@ -298,6 +306,16 @@ fn has_attached_value(word: &str) -> bool {
     !word.contains("://")
         && !has_port(host)
         && SECRET_WORD.find(word).is_some_and(|it| word[it.start()..].contains(':'))
+}
+
+/// Whether a command, a list or a string continues on the next line, where its password can be.
+fn is_unfinished(line: &str) -> bool {
+    let code = without_comment(line);
+    let count = |sign: char| code.matches(sign).count();
+    count('(') > count(')')
+        || count('[') > count(']')
+        || ['"', '\''].into_iter().any(|it| !count(it).is_multiple_of(2))
+        || ["|", "&&"].iter().any(|it| code.trim_end_matches([' ', '{']).ends_with(it))
 }
 
 /// Whether the `rest` of a line has no word that can be a password, but only addresses, variables and names of functions.
