@@ -40,7 +40,8 @@ static STATEMENT: LazyLock<Regex> = LazyLock::new(|| {
         .expect("a valid pattern")
 });
 
-/// An address whose parts can be told apart: it has no quotes, commas or nested variables inside, and no open value at its end.
+/// An address in which it is clear where each value ends, such as `http://${HOST}/?page=2` or `^/api/(.*)$`. An inner
+/// quote, a comma, a nested variable or a final `=` makes that unclear.
 static PLAIN_ADDRESS: LazyLock<Regex> = LazyLock::new(|| {
     let variable = r"\$\{[A-Za-z0-9_]+(?::?-[A-Za-z0-9._:/-]*)?\}";
     let part = format!(r"(?:[A-Za-z0-9._:/@$%+~*?&#\[\]-]|{variable})");
@@ -85,10 +86,15 @@ impl AddressedLine {
         let mut addresses = Vec::new();
         let mut secrets = Vec::new();
         let mut has_open_directive = false;
-        for (statement, address) in after_directives(line).filter(|_| has_plain_statements(line)) {
+        for (statement, address) in after_directives(line) {
+            if !has_plain_statements(line) {
+                break;
+            }
             secrets.extend(secrets_in_arguments(line, address.start));
-            let is_harmless = secrets.is_empty() && is_upstream_line(line);
-            secrets.extend(comment_after(line, address.end).filter(|_| !is_harmless));
+            // A comment beside a secret can have its old value.
+            if !secrets.is_empty() || !is_upstream_line(line) {
+                secrets.extend(comment_after(line, address.end));
+            }
             has_open_directive |= !without_comment(&line[address.end..]).contains(';');
             addresses.push(statement);
         }
@@ -135,8 +141,8 @@ fn after_directives(line: &str) -> impl Iterator<Item = (Range<usize>, Range<usi
     })
 }
 
-/// Returns the byte ranges of what might be secret in the arguments that start at the byte `first` of a line: the secrets
-/// in the addresses, and each further argument that is no URL. `ProxyPass` has one in the second.
+/// Returns the byte ranges to mask in a directive's arguments, which start at the byte `first`. The first argument and any
+/// URL, as in `ProxyPass /api http://api/`, are searched for secrets. Any other argument is masked whole.
 fn secrets_in_arguments(line: &str, first: usize) -> Vec<Range<usize>> {
     let statement = line[first..].split(';').next().unwrap_or_default();
     let mut secrets = Vec::new();
@@ -181,8 +187,7 @@ fn has_plain_statements(line: &str) -> bool {
         && (is_terminated || !code.contains(';'))
 }
 
-/// Whether a line is one statement with which nginx passes a request on. That `pass` is no password, so a comment beside
-/// it is like any other.
+/// Whether a line is a single statement such as `proxy_pass http://api;`. It isn't about a password, so its comment is shown.
 fn is_upstream_line(line: &str) -> bool {
     let directives = ["proxy_pass ", "fastcgi_pass ", "grpc_pass ", "uwsgi_pass "];
     let code = without_comment(line);
@@ -195,8 +200,8 @@ fn starts_like_address(text: &str) -> bool {
     is_path(text) || text.contains("://") || has_port(text)
 }
 
-/// Returns the byte ranges of the login in an address, and of all that follows a secret word which is no part of its host
-/// or its path, as in `?token=…` and `${API_TOKEN:-…}`. Only in `name=value` is it certain that a `&` ends the value.
+/// Returns the byte ranges of the login and the secret values in an address, as in `?token=…` and `${API_TOKEN:-…}`.
+/// The value of a parameter ends at `&`. Any other value is masked to the end of the address.
 fn secrets_in_address(address: &str) -> impl Iterator<Item = Range<usize>> {
     let start = address.find("://").map_or(0, |it| it + "://".len());
     let login = address.rfind('@').map(|end| start..end).filter(|it| !it.is_empty());
@@ -214,7 +219,10 @@ fn secrets_in_address(address: &str) -> impl Iterator<Item = Range<usize>> {
         let may_have_value = is_in_variable || is_assigned || before.contains(['?', '#', '&']);
 
         let is_parameter = after.starts_with('=') && !is_in_variable;
-        let length = after.find('&').filter(|_| is_parameter).unwrap_or(after.len());
+        let length = match after.find('&') {
+            Some(next_parameter) if is_parameter => next_parameter,
+            _ => after.len(),
+        };
         let separator = usize::from(after.starts_with(['=', ':']));
         may_have_value.then_some(name.end() + separator..name.end() + length)
     };

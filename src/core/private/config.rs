@@ -429,7 +429,8 @@ mod tests {
             "url = https://example.org/login;password=hunter2",
             "cat > /etc/app/credentials <<END\nhunter2\nEND",
         ] {
-            assert!(!masked_lines(text).concat().contains("hunter2"), "{text}");
+            let shown = masked_lines(text).concat();
+            assert!(shown.contains("***") && !shown.contains("hunter2"), "{text}");
         }
         assert_eq!(masked_lines("id = Vq7mZr41xKpe # ours"), ["id = *** # ours"]);
     }
