@@ -428,6 +428,12 @@ mod tests {
             "awk '/password/ { $2 = \"hunter2\" }' app.conf",
             "url = https://example.org/login;password=hunter2",
             "cat > /etc/app/credentials <<END\nhunter2\nEND",
+            "- path: /etc/app/db_password\n  content: hunter2",
+            "- put\n- /db/password\n- hunter2",
+            "auth.users.db {\nann hunter2\n}",
+            "redir https://example.org/auth?code=hunter2",
+            "sed '/DB_PASSWORD/s%old%hunter2%' /app/.env",
+            "mysql -h auth.example.org -p'/hunter2'",
         ] {
             let shown = masked_lines(text).concat();
             assert!(shown.contains("***") && !shown.contains("hunter2"), "{text}");
@@ -475,6 +481,16 @@ mod tests {
             "ProxyPassMatch ^/api/(.*)$ http://api:8080/$1",
             "auth.example.de {\nreverse_proxy /auth/* keycloak:8080\n}",
             "server_name example.de login.example.de www.example.de;",
+            "passbolt.example.de, www.example.de {\nencode gzip\n}",
+            "location ~ \\.(key|pem)$ {\ndeny all;\n}",
+            "location @login {\nreturn 302 /login?next=home;\n}",
+            "CustomLog /var/log/apache2/auth.log combined",
+            "sso.auth.example.io {\nencode gzip\n}",
+            "server sso keycloak:8080 check",
+            "- targets: [\"keycloak:8080\", \"api:8080\"]",
+            "export ISSUER=https://auth.example.org/realms/shop",
+            "<url>https://auth.example.org/realms/shop</url>",
+            "NAME=$(cat /etc/keycloak/name)",
         ] {
             assert_eq!(masked_lines(text).join("\n"), text);
         }

@@ -10,6 +10,7 @@
 //! The detectors in `secret` are a second layer, which can only hide more.
 
 mod addresses;
+mod arguments;
 pub mod config;
 mod hash;
 pub(crate) mod ignored_file;
