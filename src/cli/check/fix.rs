@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use indexmap::IndexSet;
+use rustc_hash::FxHashMap;
 use swarm_plan_core::hidden::{MaskingClues, Redactions};
 use swarm_plan_core::plural;
 use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_lint::analysis::fix::Fixed;
 use swarm_plan_lint::analysis::match_findings::FindingTally;
-use swarm_plan_lint::analysis::swarm::StackInSwarm;
 use swarm_plan_lint::rules::framework::diagnostic::{Safety, Severity};
 use swarm_plan_lint::rules::framework::finding::{Finding, FindingOrigin};
 use swarm_plan_project::change::{RepositoryChange, age};
@@ -171,16 +171,6 @@ impl FixApplier {
             neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);
         }
 
-        // `--unsafe-fixes` also fixes findings about the change, which point into the unedited text. An early repair
-        // would move that text, so a stack with such a finding is only repaired in the loop below.
-        let least_fixed = self.least;
-        let may_repair = |index| {
-            let compared = unfixed_report.stack(index).filter(|_| args.unsafe_fixes);
-            is_wanted(index, change.as_deref(), args)
-                && compared.is_none_or(|it| fixable_about_change(it, least_fixed).next().is_none())
-        };
-        self.repair_rejected(stacks, may_repair, &old_findings_by_stack, terminal);
-
         let mut fixer =
             RepositoryFixer::new(stacks.chosen.iter().chain(&stacks.others), Workspace::disk());
         let mut report = RepositoryReport::default();
@@ -209,56 +199,14 @@ impl FixApplier {
 
         // Fixes have changed the files that were read.
         stacks.workspace = Workspace::disk();
+        if self.stdout() == StdoutContent::Findings && !self.files.is_empty() {
+            let report = checked_again(stacks, change.as_deref(), args, &report);
+            return (report, std::mem::take(&mut self.errors));
+        }
         report.spare_ignores_of_unchecked(stacks);
         // Merge the duplicates among the stacks, and hide what the baselines accept.
         report.settle(&stacks.baselines);
         (report, std::mem::take(&mut self.errors))
-    }
-
-    /// If Docker rejects several stacks of simulated swarms, repairs and writes them, and links them again. With `--new`,
-    /// the findings in `old_findings_by_stack` are left alone.
-    ///
-    /// A repair can bring back services that the simulation has left out. This way, the swarm is simulated once with all
-    /// of them, instead of once for each stack among neighbors that are still broken.
-    fn repair_rejected(
-        &mut self,
-        stacks: &mut StacksToCheck,
-        may_repair: impl Fn(usize) -> bool,
-        old_findings_by_stack: &BTreeMap<usize, FindingTally>,
-        terminal: &mut Terminal,
-    ) {
-        let allowed = stacks.chosen.iter().enumerate().filter(|(index, _)| may_repair(*index));
-        let rejected: Vec<_> = allowed
-            .filter(|(_, it)| it.swarm.in_swarm.as_ref().is_some_and(StackInSwarm::is_rejected))
-            .collect();
-        if rejected.len() < 2 || self.stdout() != StdoutContent::Findings {
-            return;
-        }
-
-        let least = self.least;
-        let mut fixer =
-            RepositoryFixer::new(stacks.chosen.iter().chain(&stacks.others), Workspace::disk());
-        for (index, deploy) in rejected {
-            let keep_repairs = |findings: &mut [Finding]| {
-                remove_unwanted_fixes(findings, old_findings_by_stack.get(&index), least);
-                for finding in findings.iter_mut().filter(|it| !it.is_refusal()) {
-                    finding.fix = None;
-                }
-            };
-            // No finding about the swarm can count against a repair.
-            let mut alone = deploy.clone();
-            alone.swarm.in_swarm = None;
-            if let Err(error) = self.apply(alone, &keep_repairs, None, &mut fixer, terminal) {
-                log::debug!("a repair is tried again with the other fixes: {error}");
-            }
-        }
-        // That second try also reports a password that cannot be saved.
-        self.errors.clear();
-
-        if !self.files.is_empty() {
-            stacks.workspace = Workspace::disk();
-            neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);
-        }
     }
 
     /// Fixes one stack, and returns a report of the findings that remain, which gets this `index`. Fails if a file cannot
@@ -510,6 +458,43 @@ impl FixApplier {
     }
 }
 
+/// Returns what `check` finds after all writes. The fixes of one stack can give another a finding, as when a repaired
+/// stack takes up its room. `while_fixing` has the report of each stack right after its own fixes.
+fn checked_again(
+    stacks: &mut StacksToCheck,
+    change: Option<&RepositoryChange>,
+    args: &Arguments,
+    while_fixing: &RepositoryReport,
+) -> RepositoryReport {
+    let is_quiet = true;
+    let mut report = report_of(stacks, change, args, is_quiet);
+    // The fixer has an error for each of them.
+    report.unreadable.clear();
+
+    for stack in &mut report.stacks {
+        let earlier = while_fixing.stack(stack.index).map_or(&[][..], |it| &it.findings);
+        let tried: FxHashMap<_, _> =
+            earlier.iter().map(|it| ((it.rule, it.span, &it.service), it)).collect();
+        for finding in &mut stack.findings {
+            match tried.get(&(finding.rule, finding.span, &finding.service)).copied() {
+                Some(tried) if tried.message == finding.message => {
+                    take_result_of_trial(finding, tried)
+                }
+                _ => finding.fix = None,
+            }
+        }
+    }
+    report
+}
+
+/// Gives a finding the fix as it was judged in its `tried` copy, and the notes that say why that was rejected.
+fn take_result_of_trial(finding: &mut Finding, tried: &Finding) {
+    for note in tried.notes().skip(finding.notes().count()) {
+        finding.note(note.text);
+    }
+    finding.fix.clone_from(&tried.fix);
+}
+
 fn old_findings(stack: &StackReport) -> FindingTally<'static> {
     FindingTally::of(stack.findings.iter().filter(|it| !it.is_new()))
 }
@@ -536,14 +521,9 @@ fn findings_about_change(
     if inputs.files.iter().any(|it| text(&inputs.sources, *it) != text(&report.sources, *it)) {
         return Vec::new();
     }
-    fixable_about_change(report, least).cloned().collect()
-}
-
-/// Returns the listed findings about the change that have a fix, and are at least as severe as `least`.
-fn fixable_about_change(report: &StackReport, least: Severity) -> impl Iterator<Item = &Finding> {
     let of_change =
         report.findings.iter().filter(|it| it.origin == FindingOrigin::Change && it.is_listed());
-    of_change.filter(move |it| it.fix.is_some() && it.severity >= least)
+    of_change.filter(|it| it.fix.is_some() && it.severity >= least).cloned().collect()
 }
 
 /// A file that fixes may edit: its path as the user gave it, and its ID.
@@ -603,12 +583,9 @@ fn report_remaining(
 ) -> StackReport {
     let mut analyzed = inputs.findings(&mut sources);
     for (finding, noted) in analyzed.report.findings.iter_mut().zip(fixed.analysis.diagnostics) {
-        // This copy has the severity in the change, the fix as it was judged, and notes that say why that was rejected.
+        // This copy has the severity in the change.
         finding.severity = noted.severity;
-        for note in noted.notes().skip(finding.notes().count()) {
-            finding.note(note.text);
-        }
-        finding.fix = noted.fix;
+        take_result_of_trial(finding, &noted);
     }
     StackReport::new(index, inputs, fixed.sources, &mut analyzed, clues)
 }
