@@ -91,6 +91,7 @@ pub(super) fn run(
         found.change = Some(facts.into());
         let deployment = StackOnCluster { diff: Some(diff), ..deployment };
         runner.run(rules::checking(Subjects::CHANGES), deployment, view.as_ref(), found);
+        super::stopped_services::report(diff, scope.rules, found);
         // A service that a later commit has added is no leftover, so no help may remove it.
         for help in found.listed.iter_mut().flat_map(Finding::helps_mut) {
             help.drop_removals(&added_later);

@@ -30,7 +30,7 @@ use crate::rules::framework::assumption::{self, Assumption, FindingVisibility};
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::collected::{self, CollectedFindings};
 use crate::rules::framework::finding::{Finding, FindingOrigin, Stated};
-use crate::rules::framework::rule::{FailureScope, Rule, Subjects};
+use crate::rules::framework::rule::{FailureScope, Rule, RuleTag, Subjects};
 use crate::rules::framework::suppression::Directive;
 
 /// Above this product of nodes and services, an editor does not place tasks while someone types.
@@ -67,11 +67,15 @@ pub struct PlanRequest {
 impl JudgmentScope {
     /// Whether the findings of a rule are needed.
     pub(super) fn includes(self, rule: &Rule) -> bool {
-        let is_of_change =
-            || rule.depends_on_capacity() || rule.check.subjects().intersects(Subjects::CHANGES);
+        let is_of_change = || {
+            rule.depends_on_capacity()
+                || rule.has(RuleTag::CanStopGlobalService)
+                || rule.check.subjects().intersects(Subjects::CHANGES)
+        };
         match self.rules {
             RulesToRun::All => true,
             RulesToRun::Plan if rule.concerns_plan() => true,
+            RulesToRun::Plan if rule.has(RuleTag::CanKeepTasksFromStarting) => true,
             RulesToRun::Verdict | RulesToRun::Plan => {
                 rule.impact.stops() != FailureScope::Nothing || is_of_change()
             }

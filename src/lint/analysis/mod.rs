@@ -54,6 +54,7 @@ pub mod running_values;
 pub mod settings;
 pub mod simulation;
 mod stack_assumptions;
+mod stopped_services;
 pub mod suppressions;
 pub mod swarm;
 mod tool_findings;

@@ -84,7 +84,9 @@ pub use refusals::is_compose_key;
 pub use refusals::is_compose_only;
 pub use refusals::is_refusal;
 pub use refusals::misspelled_keys;
-pub use rollout::change_effect_unknown::{is_doubt, is_unchecked_input, of_file as unknown_effect};
+pub use rollout::change_effect_unknown::{
+    is_doubt, is_unchecked_input, of_file as unknown_effect, of_unread_base as unread_base,
+};
 pub use rollout::orphaned_service::{
     describe_removed as describe_orphans, of_stack as orphaned_stack,
 };
@@ -136,6 +138,7 @@ pub mod id {
     ];
     pub const NOT_A_STACK_FILE: &str = compose::not_a_stack_file::RULE.id;
     pub const IMAGE_MISSING: &str = refusals::IMAGE_MISSING.id;
+    pub(crate) const SERVICE_NOT_RUNNING: &str = rollout::service_not_running::RULE.id;
     pub(crate) const EMPTY_STACK: &str = compose::empty_stack::RULE.id;
     pub(crate) const COMPOSE_ONLY_KEY: &str = refusals::COMPOSE_ONLY_KEY.id;
     pub const LOCAL_VOLUME_UNPINNED: &str = storage::local_volume_unpinned::RULE.id;

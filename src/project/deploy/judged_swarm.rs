@@ -6,6 +6,7 @@
 use std::sync::{Arc, Mutex};
 
 use swarm_plan_core::cluster::{Cluster, Node};
+use swarm_plan_core::plan::diff::Object as DiffObject;
 use swarm_plan_core::source::{Named, SourceId, Sources, Span, Spanned, ValueLocation};
 use swarm_plan_core::stack::{Object, Problem, Stack, StackProblemDetails};
 use swarm_plan_lint::analysis::outcome::{self, DeployStatus, StatusFinding};
@@ -290,9 +291,19 @@ fn lacks_only_external_objects(prepared: &PreparedDeploy, errors: &[Finding]) ->
 /// Returns the status findings of a plan: those of any deploy, and the warnings that concern its topics.
 fn status_findings<'a>(judgment: &'a DeployAnalysis) -> Vec<StatusFinding<'a>> {
     let mut status_findings = judgment.status_findings();
+    // Tasks that a deploy keeps have started already.
+    let keeps_tasks = |finding: &Finding| {
+        let mut changes = judgment.diff.iter().flat_map(|it| it.changes());
+        changes.any(|it| {
+            it.object == DiffObject::Service
+                && it.key == finding.service
+                && !outcome::starts_tasks(it)
+        })
+    };
     for finding in &judgment.report.findings {
-        let is_relevant = rules::definition(finding.rule).concerns_plan()
-            && finding.severity >= Severity::Warning;
+        let is_of_plan = rules::definition(finding.rule).concerns_plan()
+            || (finding.says_tasks_will_not_start() && !keeps_tasks(finding));
+        let is_relevant = is_of_plan && finding.severity >= Severity::Warning;
         if is_relevant && !status_findings.iter().any(|it| std::ptr::eq(it.finding, finding)) {
             status_findings.push(StatusFinding::of_risk(finding));
         }

@@ -115,8 +115,8 @@ fn note_no_node(
     }
 
     let is_reported = change.remarks.iter().any(|it| matches!(it, Remark::NotRunning { .. }));
-    let has_no_task = pair.is_none() || change.tasks == Some(0) || stops_all_tasks(change);
-    if has_no_task && !is_reported {
+    let has_no_task = pair.is_none() || change.tasks == Some(0);
+    if stops_all_tasks(change) || (has_no_task && !is_reported) {
         change.remarks.push(Remark::NoNode);
     }
 }
@@ -297,6 +297,14 @@ fn apply_global_constraints(pair: &ServicePair, change: &mut Change) {
             Some((started, stopped)) => Remark::GlobalTasks { started, stopped },
             None => Remark::GlobalTasksUnknown,
         });
+    }
+}
+
+impl Change {
+    /// Whether a global service has tasks, and its new constraints match no node.
+    #[doc(hidden)]
+    pub fn loses_all_nodes(&self) -> bool {
+        stops_all_tasks(self) && self.remarks.contains(&Remark::NoNode)
     }
 }
 

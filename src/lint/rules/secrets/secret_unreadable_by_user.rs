@@ -50,7 +50,7 @@ use crate::behavior::message_format::backticked;
 use crate::behavior::services::backticked_name;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
-use crate::rules::framework::finding::{Finding, Help, Stated};
+use crate::rules::framework::finding::{Finding, FindingFact, Help, Stated};
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
 use crate::rules::secrets::variable_help::access_keys;
 
@@ -61,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
     check: Check::Several(&[Check::Service(check), Check::Service(check_file_variables)]),
-    tags: &[RuleTag::NeedsRegistry],
+    tags: &[RuleTag::NeedsRegistry, RuleTag::CanKeepTasksFromStarting],
     ..Rule::DEFAULT
 };
 
@@ -126,7 +126,8 @@ fn check_file_variables(service: &Named<Service>, stack: &Stack, context: &mut R
         };
         context
             .report(file.place, message)
-            .help(format!("give the secret {keys} in the service's `secrets`"));
+            .help(format!("give the secret {keys} in the service's `secrets`"))
+            .add_facts([FindingFact::TasksWillNotStart]);
     }
 }
 

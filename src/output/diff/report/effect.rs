@@ -49,6 +49,7 @@ pub(crate) enum EffectKind {
     Restarts,
     Removed,
     Stops,
+    MightStop,
     MightRestart,
     RunsAgain,
     /// It has no running task, and gets some.
@@ -96,7 +97,9 @@ impl EffectKind {
             | Self::Restarts
             | Self::RunsAgain => StatusSymbol::Restart,
             Self::Removed | Self::Dropped => StatusSymbol::Remove,
-            Self::MightRestart | Self::MightScale | Self::MightUpdate => StatusSymbol::Unknown,
+            Self::MightStop | Self::MightRestart | Self::MightScale | Self::MightUpdate => {
+                StatusSymbol::Unknown
+            }
             Self::Stops
             | Self::Starts
             | Self::Scales
@@ -276,6 +279,7 @@ impl ReviewedComparison<'_> {
             _ if matches!(words::scaling(change), Some((1.., 0))) => {
                 Effect::new(EffectKind::Stops, "{will} stop")
             }
+            _ if change.loses_all_nodes() => self.loss_of_all_nodes(change),
             // It stays at 0 replicas, so even a new image has no task to replace.
             Outcome::Restart | Outcome::InPlace if self.changes_absent_tasks(change) => {
                 Effect::new(EffectKind::Updated, "{will} be updated without a restart,")
@@ -299,6 +303,18 @@ impl ReviewedComparison<'_> {
                 None => Effect::new(EffectKind::Updated, "{will} be updated without a restart"),
             },
         }
+    }
+
+    /// Returns the effect on a global service that matches no node any more. The findings say how certain that is, and
+    /// whether it is a failure.
+    fn loss_of_all_nodes(&self, change: &Change) -> Effect {
+        let key = change.key.as_deref().unwrap_or_default();
+        if !self.review.certainly_lacks_node(key) {
+            return Effect::new(EffectKind::MightStop, "might stop");
+        }
+        let mut findings = self.review.status_findings().iter();
+        let fails = findings.any(|it| it.fails_deploy && it.services.iter().any(|own| own == key));
+        Effect { fails, ..Effect::new(EffectKind::Stops, "{will} stop") }
     }
 
     /// Returns the effect of new tasks for the service with this key, without a forecast of its downtime.

@@ -11,7 +11,8 @@ use swarm_plan_lint::rules::framework::rule::{FailureScope, Group, RuleTag};
 use crate::output::plan::report::SwarmSummary;
 use crate::output::plan::report::named_problem::named_problem;
 use crate::output::plan::wording::{
-    Phrase, answer, down_nodes_clause, might_stop_tasks, simulated_causes, success, tasks, verdict,
+    Phrase, answer, down_nodes_clause, might_stop_tasks, no_node_clause, simulated_causes, success,
+    tasks, verdict,
 };
 use crate::output::plan::{PlanSection, ShownSections};
 use crate::output::swarm_report::{SwarmResult, Swarms};
@@ -125,7 +126,8 @@ fn outcome(planned: &SwarmPlan) -> Phrase {
     // Start with the findings. Then add the simulation's first problem, or else what still works.
     let start = failure_clause(planned, &findings).unwrap_or_else(|| count_findings(&findings));
     let problem = simulated.into_iter().next().map(|(_, phrase)| phrase);
-    let rest = problem.or_else(|| {
+    let no_node = || no_node_clause(planned).map(Phrase::from);
+    let rest = problem.or_else(no_node).or_else(|| {
         Some(Phrase::with_success(result_despite_findings(planned, &findings)?, planned))
     });
     let has_answer = rest.as_ref().is_some_and(|it| it.has_answer);

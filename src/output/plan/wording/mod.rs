@@ -43,7 +43,8 @@ pub(super) use update::{
 };
 pub(super) use verdict::{
     Phrase, PlanConclusion, answer, can_use_spare_node, changed, down_nodes_clause,
-    might_stop_tasks, partly_known, resumed, simulated_causes, success, tasks, verdict,
+    might_stop_tasks, no_node_clause, partly_known, resumed, simulated_causes, success, tasks,
+    verdict,
 };
 pub(in crate::output) use verdict::{left_out, resumes};
 pub(super) use why::{RULE, why};

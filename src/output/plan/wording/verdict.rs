@@ -111,19 +111,17 @@ fn all_causes(planned: &SwarmPlan) -> Vec<(Cause, Phrase)> {
 
     // With `--down` or `--drain`, a port in host mode can move to another node, and so to another address.
     clauses.extend(dead_address_clause(planned.plan).map(|it| (Cause::NotRunning, it.into())));
-    // These are global services whose constraints match no node.
-    let nowhere: Vec<&str> =
-        planned.plan.without_node().map(|it| planned.plan.facts.shown_name(it.name)).collect();
-    if !nowhere.is_empty() {
-        let verb = if planned.hides_nodes() { "might match" } else { "matches" };
-        clauses.push((
-            Cause::NotRunning,
-            format!("no node {verb} {}", join_abbreviated(&nowhere)).into(),
-        ));
-    }
+    clauses.extend(no_node_clause(planned).map(|it| (Cause::NotRunning, it.into())));
 
     clauses.sort_by_key(|(cause, _)| !cause.is_fatal());
     clauses
+}
+
+/// Names the global services that match no node. They have no pending task, so the simulation alone seems to succeed.
+pub(in crate::output::plan) fn no_node_clause(planned: &SwarmPlan) -> Option<String> {
+    let names: Vec<_> = planned.plan.without_node().map(|it| planned.name_of(it)).collect();
+    let verb = if planned.hides_nodes() { "might match" } else { "matches" };
+    (!names.is_empty()).then(|| format!("no node {verb} {}", join_abbreviated(&names)))
 }
 
 /// The kind of any result that is uncertain, because it depends on chance or rests on a guess. It is not fatal.
@@ -229,13 +227,15 @@ fn headline_of_risk(planned: &SwarmPlan, risk: &Phrase) -> Phrase {
         return deploy_stops(planned).into();
     }
 
-    // If a global service matches no node, "no tasks to run" is no success.
-    let runs_nowhere = tasks(plan) == 0 && plan.without_node().next().is_some();
-    // With `--down` or `--drain`, what works is the answer to that question, and stays despite such a finding.
-    let might_not_run =
-        || plan.what_if.is_none() && planned.other_findings().into_iter().any(might_stop_tasks);
-    if runs_nowhere || might_not_run() {
-        risk.clone()
+    // If a service will not run, that is the news. The caller adds the answer to `--down` or `--drain`.
+    let stopping = planned.other_findings().into_iter().find(|it| might_stop_tasks(it));
+    let stopping = stopping.filter(|_| plan.what_if.is_none());
+    let not_running =
+        no_node_clause(planned).or_else(|| Some(planned.message_with_service(stopping?)));
+    if let Some(clause) = not_running {
+        let text =
+            if clause.contains(&risk.text) { clause } else { format!("{clause}; {}", risk.text) };
+        Phrase { text, ..*risk }
     } else {
         let both =
             Phrase::with_success(format!("{}, but {}", success(&[planned]), risk.text), planned);
@@ -251,6 +251,7 @@ fn deploy_stops(planned: &SwarmPlan) -> String {
 /// Whether tasks might not run although the simulation has placed them, as with the mount `d:/d`.
 pub(in crate::output::plan) fn might_stop_tasks(finding: &ReportedFinding) -> bool {
     finding.stage.stops != FailureScope::Nothing
+        || finding.says_tasks_will_not_start()
         || rules::definition(finding.rule).has(RuleTag::LosesVariable)
 }
 

@@ -18,6 +18,10 @@ pub(crate) enum FindingFact {
     FirstStartVariable(FirstStartVariable),
     /// The services that could be deployed without running into it, until that becomes a part of its help.
     PartialRelease(Box<PartialRelease>),
+    /// Its global service matches no node. That can be intended, unless the service has tasks now.
+    LeavesNoNode,
+    /// It says that the tasks of its service will not start, although its rule fails no deploy.
+    TasksWillNotStart,
 }
 
 /// A variable whose value a service stores in its volume when it first starts, such as `POSTGRES_USER`.
@@ -88,6 +92,17 @@ impl<S> Finding<S> {
         self.facts.iter().find_map(|it| {
             if let FindingFact::FirstStartVariable(variable) = it { Some(variable) } else { None }
         })
+    }
+
+    /// Whether it is only a warning because the service that matches no node is global.
+    pub(crate) fn leaves_no_node(&self) -> bool {
+        self.facts.iter().any(|it| matches!(it, FindingFact::LeavesNoNode))
+    }
+
+    /// Whether it says that tasks will not start, although its rule fails no deploy.
+    #[doc(hidden)]
+    pub fn says_tasks_will_not_start(&self) -> bool {
+        self.facts.iter().any(|it| matches!(it, FindingFact::TasksWillNotStart))
     }
 
     /// Whether it has a partial release that is not yet a part of its help.

@@ -46,7 +46,7 @@ pub enum ChangeRole {
     Intentional,
     /// The impact recurs each time that the tasks of the service are replaced.
     EachRestart,
-    /// They compare two versions of the repository, and hold whatever runs.
+    /// They follow from the versions in the repository, and hold whatever runs.
     Repository,
     /// Like `Repository`, but they say that an edit was not checked, which also holds in a file that cannot be parsed.
     UncheckedEdit,

@@ -21,4 +21,8 @@ pub enum RuleTag {
     CutsServiceOff,
     /// `diff` shows the findings at any level, because they say what the deploy as a whole is.
     AlwaysShown,
+    /// Some findings have `FindingFact::LeavesNoNode`, so the hook compares them with the tasks of the old version.
+    CanStopGlobalService,
+    /// Some findings have `FindingFact::TasksWillNotStart`, so `plan` runs the rule.
+    CanKeepTasksFromStarting,
 }

@@ -89,6 +89,10 @@
 //! With `!=`, a wrong role or architecture, a wildcard or a label name in the wrong case has the opposite effect: the
 //! constraint matches every node. That is a warning.
 //!
+//! A global service that matches none of your nodes only gets a warning, because it may be meant for nodes that join
+//! later. It is an error in a change that takes the last node from a service that has tasks. If you stop the service
+//! that way on purpose, add `# swarm-plan: ignore[constraint-unsatisfiable]` to the line.
+//!
 //! ## Source
 //!
 //! SwarmKit, `manager/constraint/constraint.go`. Reported in moby/moby#30916.
@@ -111,7 +115,7 @@ use crate::behavior::constraints::ParsedConstraint;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Stated};
 use crate::rules::framework::rule::{
-    Check, FailureScope, Group, Rule, RuleContext, RuleImpact, RuleTag,
+    ChangeRole, Check, FailureScope, Group, Rule, RuleContext, RuleImpact, RuleTag,
 };
 
 pub(crate) const RULE: Rule = Rule {
@@ -142,7 +146,8 @@ pub(crate) const RULE: Rule = Rule {
         "constraint-role-value",
         "constraint-unknown-key",
     ],
-    tags: &[RuleTag::SuggestsSpelling],
+    in_change: ChangeRole::Repository,
+    tags: &[RuleTag::SuggestsSpelling, RuleTag::CanStopGlobalService],
     in_table: Some("no node matches"),
     ..Rule::DEFAULT
 };

@@ -19,7 +19,7 @@ use crate::behavior::services::may_be_global;
 use crate::rules::advice::{RemedyWriter, Workload, label_command, misspelled_label};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::finding::{Finding, Help, Stated};
+use crate::rules::framework::finding::{Finding, FindingFact, Help, Stated};
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::framework::shared_cause::SharedCause;
 use crate::rules::placement::placing::{Obstacle, is_blocked_by, ready_nodes};
@@ -110,6 +110,7 @@ fn report(
     let finding = draft
         .downgrade_if(may_be_global(service), Severity::Warning)
         .report(culprit.parsed.text.place, message(culprit));
+    finding.add_facts(may_be_global(service).then_some(FindingFact::LeavesNoNode));
     add_notes(finding, service, culprit);
 
     // If an unavailable node matches, the constraint is spelled correctly.
