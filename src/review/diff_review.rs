@@ -4,6 +4,7 @@
 //! takes a [`Mask`] is masked. Any other can have secrets, unless it says otherwise.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::iter::once;
 
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::value::inventory_facts::InventoryFacts;
@@ -125,6 +126,17 @@ impl<'a> DiffReview<'a> {
             it.fails_deploy && it.stage.stops == FailureScope::Tasks && !it.is_of_placement()
         });
         stopping.filter_map(|it| it.service.as_deref())
+    }
+
+    /// Whether a finding says for certain that the service with this `key` gets no node, even if a comment accepts it.
+    pub(crate) fn certainly_lacks_node(&self, key: &str) -> bool {
+        let report = self.change.map(|it| &it.new.outcome.report);
+        let listed = report.iter().flat_map(|it| &it.findings);
+        let silenced = report.iter().flat_map(|it| &it.silenced).map(|it| &it.finding);
+        let mut all = listed.chain(silenced).flat_map(|it| once(it).chain(&it.stage.parts));
+        all.any(|it| {
+            it.service.as_deref() == Some(key) && it.stage.is_certain && it.keeps_tasks_pending()
+        })
     }
 
     /// The failure of the deploy, if no finding explains it.
@@ -316,6 +328,13 @@ impl<'a> DiffReview<'a> {
     /// Returns what the deploy does to the routes of Traefik.
     pub(crate) fn routes(&self, mask: &Mask) -> Vec<RouteChange> {
         routes::masked(self.route_changes(), mask)
+    }
+
+    /// Whether a route goes away without a finding, because the deploy undoes the one that brought it.
+    pub(crate) fn reverts_route(&self, route: &RouteChange) -> bool {
+        self.change.zip(self.facts()).is_some_and(|(change, facts)| {
+            facts.running.reverts.excuse(route, &facts.routes, change.new.diff().name)
+        })
     }
 
     /// Whether the deploy adds the route with this address, which therefore has no clients yet.

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plural::{format_count, join_abbreviated};
-use swarm_plan_lint::behavior::manual_change::has_overwritten;
+use swarm_plan_lint::behavior::manual_change::{IMAGE_PATH, has_overwritten};
 use swarm_plan_lint::behavior::revert::{NoRevert, Revert, Reverts};
 use swarm_plan_lint::rules::framework::change::ChangeFacts;
 
@@ -21,7 +21,30 @@ pub(super) fn sentences(diff: &Diff, facts: &ChangeFacts) -> Vec<String> {
     let is_stale = facts.running.reverts.barred().any(|(_, reason)| reason.is_stale());
 
     let undoes = of_revert(&reverts).filter(|_| diff.succeeds() && !is_stale);
-    undoes.into_iter().chain(of_other_branches(&facts.running.reverts)).collect()
+    let of_branches = of_other_branches(&facts.running.reverts).into_iter();
+    undoes.into_iter().chain(of_branches).chain(of_unmerged_code(diff, facts)).collect()
+}
+
+/// Names each commit of another branch whose image the deploy replaces, although `HEAD` might lack its code.
+fn of_unmerged_code(diff: &Diff, facts: &ChangeFacts) -> Vec<String> {
+    let mut by_commit: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    let released =
+        diff.changes().filter(|change| change.fields.iter().any(|it| it.path == IMAGE_PATH));
+    for change in released {
+        let history = facts.running.services.get(&change.name);
+        if let Some((commit, key)) =
+            history.and_then(|it| it.unmerged_commit.as_ref()).zip(change.key.as_ref())
+        {
+            by_commit.entry(&commit.id).or_default().push(key);
+        }
+    }
+    let sentences = by_commit.into_iter().map(|(id, services)| {
+        format!(
+            "The swarm runs commit {id} of another branch in {}, and HEAD might lack its changes.",
+            join_abbreviated(&services)
+        )
+    });
+    sentences.collect()
 }
 
 /// Names the services in which a deploy undoes the last one, and says when that was.

@@ -10,11 +10,11 @@ use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::framework::rule::FailureScope;
 use swarm_plan_project::change::lost_inputs::add_lost_inputs;
 use swarm_plan_project::change::{ChangeProximity, ChangeRequest, Consequences, RepositoryChange};
-use swarm_plan_project::deploy::StackDeploy;
 use swarm_plan_project::deploy::report::{RepositoryReport, StackReport, StacksToCheck};
+use swarm_plan_project::deploy::{InputError, StackDeploy};
 use swarm_plan_project::repository::discovery::root_of;
 use swarm_plan_project::repository::disk::revision::TreeSource;
-use swarm_plan_project::repository::disk::{Disk, history};
+use swarm_plan_project::repository::disk::{self, Disk, history};
 use swarm_plan_project::repository::phase::Phase;
 
 use crate::cli::args::GlobalArgs;
@@ -84,8 +84,11 @@ pub(super) fn open(
     let project = projects.project_containing(&directory, search_depth)?;
     let error = match RepositoryChange::open(&request, today, project) {
         Ok(change) => return Ok(change),
-        Err(error) => Error::from(error),
+        Err(error) => error,
     };
+    // Invalid settings in the base are no failure of Git, and the commit that repairs them should get its `✓`.
+    let has_git_failed = matches!(error, InputError::Git(_));
+    let error = Error::from(error);
 
     // A base that the user did not name is optional: without it, all findings count.
     if args.new_since.is_named() {
@@ -93,7 +96,8 @@ pub(super) fn open(
     }
     // Only `--new` promises to hide old findings, so only it gets a warning. A repository without commits is expected
     // to lack a base.
-    if args.new_since.is_set() && !global.quiet && !history::is_unborn(&root) {
+    let needs_base = args.new_since.is_set() && !history::is_unborn(&root);
+    if needs_base && !global.quiet {
         terminal::complain(&format!(
             "cannot compare with the last commit, so all findings are reported: {error}"
         ));
@@ -101,7 +105,9 @@ pub(super) fn open(
 
     // Open the change again without a base, so that all findings count as new.
     request.bases.clear();
-    Ok(RepositoryChange::open(&request, today, project)?)
+    let mut change = RepositoryChange::open(&request, today, project)?;
+    change.is_base_unreadable = needs_base && has_git_failed && disk::is_repository(&root);
+    Ok(change)
 }
 
 /// Whether `--changed` judges a tree that differs from the first of the `bases`.
@@ -146,6 +152,8 @@ pub(super) fn mark(
     } else {
         change.add_consequences(today, report, &difference.facts)
     };
+
+    change.report_unread_base(today, report);
 
     // Adjust the "Not checked" list of each stack. `--new` drops the items that the base had too. With or without it,
     // the list gets the inputs that the change takes away from the stack, such as an env file or a variable.

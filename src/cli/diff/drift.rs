@@ -306,7 +306,12 @@ fn add_origins(
     let inputs = on_swarm.read()?;
     let mut deploy = deploy.clone();
     deploy.swarm.adopt_facts(&inputs.deploy.swarm.inventory);
-    let origins = running_commit::find(&deploy, &inputs.cluster.unwrap_or_default(), &differing);
+    let origins = running_commit::find(
+        &deploy,
+        &inputs.environment,
+        &inputs.cluster.unwrap_or_default(),
+        &differing,
+    );
     let stack_name = deploy.stack_name();
     for AskedService { name, .. } in differing {
         let key = Namespace(&stack_name).strip(name);

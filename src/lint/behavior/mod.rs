@@ -22,6 +22,7 @@ pub mod program_settings;
 pub mod proxy_networks;
 pub mod recreated_objects;
 pub mod revert;
+mod reverted_routes;
 pub mod running_commit;
 pub(crate) mod scripted_networks;
 pub mod service_update;

@@ -66,6 +66,13 @@ impl ProgramSetting {
     }
 }
 
+/// Whether the name of a variable suggests a directory, as `PGDATA` and `UPLOAD_DIR` do.
+pub fn may_name_path(name: &str) -> bool {
+    ["DATA", "DIR", "DIRECTORY", "FOLDER", "HOME", "PATH", "ROOT"]
+        .iter()
+        .any(|it| name.ends_with(it))
+}
+
 /// Splits a name into words in upper case, so that `--http-port` and `HTTP_PORT` give the same.
 pub fn name_words(name: &str) -> Vec<String> {
     let words = name.split(|it: char| !it.is_ascii_alphanumeric());

@@ -31,6 +31,8 @@ pub struct Revert {
     updated: BTreeSet<String>,
     /// The settings in which the deploy still differs from the previous spec, such as an image with a new tag.
     differing: BTreeSet<String>,
+    /// The settings of the earlier commits that the deploy undoes only in part, as a badly resolved conflict can.
+    half_undone: BTreeSet<String>,
     /// Whether the deploy keeps none of the settings that the last update changed, except perhaps its image.
     pub is_whole: bool,
     /// Whether the last update changed the label with the image, which only `docker stack deploy` writes.
@@ -53,6 +55,7 @@ impl Revert {
             is_whole: replaces_all(&updated, service, new),
             updated,
             differing: changed_paths(previous, new),
+            half_undone: BTreeSet::new(),
             follows_release: previous.labels.get(IMAGE_LABEL)
                 != service.spec.labels.get(IMAGE_LABEL),
             committed_spec: None,
@@ -72,7 +75,12 @@ impl Revert {
         if let Some(in_head) = &earlier.differing_in_head {
             differing.retain(|it| in_head.contains(it));
         }
+        let is_kept = |path: &String| {
+            path != IMAGE_PATH && earlier.updated.contains(path) && differing.contains(path)
+        };
+        let half_undone = earlier.updated_by_commit.iter().filter(|it| it.iter().any(is_kept));
         let revert = Self {
+            half_undone: half_undone.flatten().cloned().collect(),
             age: recent_update(service, stack)?,
             is_whole: replaces_all(&earlier.updated, service, new),
             updated: earlier.updated.clone(),
@@ -97,6 +105,11 @@ impl Revert {
     pub fn restores(&self, chosen: impl Fn(&str) -> bool) -> bool {
         self.updated.iter().any(|it| chosen(it)) && !self.differing.iter().any(|it| chosen(it))
     }
+
+    /// Whether one of the `chosen` settings comes from a commit of which the deploy keeps a part.
+    pub(crate) fn is_partial_for(&self, chosen: impl Fn(&str) -> bool) -> bool {
+        self.half_undone.iter().any(|it| chosen(it))
+    }
 }
 
 /// Whether a `new` spec keeps none of the `updated` settings of a `service`, except perhaps its image.
@@ -114,7 +127,8 @@ pub enum NoRevert {
     NewerUpdate,
     /// It runs this commit, which `HEAD` has never had.
     OtherBranch(CommitLabel),
-    GitFails,
+    /// Git fails, or the job has no repository, so it might be stale.
+    NoHistory,
 }
 
 impl NoRevert {
@@ -123,7 +137,9 @@ impl NoRevert {
             RunningCommit::Descendant(commit) => Some(Self::NewerCommit(commit.clone())),
             RunningCommit::OtherBranch(commit) => Some(Self::OtherBranch(commit.clone())),
             _ if history.is_newer_by_date => Some(Self::NewerUpdate),
-            RunningCommit::Unknown(HistoryGap::GitFails(_)) => Some(Self::GitFails),
+            RunningCommit::Unknown(HistoryGap::GitFails(_) | HistoryGap::JobWithoutRepository) => {
+                Some(Self::NoHistory)
+            }
             RunningCommit::Ancestor(_) | RunningCommit::NoCommit | RunningCommit::Unknown(_) => {
                 None
             }

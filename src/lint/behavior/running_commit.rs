@@ -37,6 +37,8 @@ pub enum HistoryGap {
     PartialClone,
     /// The stack files, or some of its values, are not stored in Git.
     OutsideGit,
+    /// A CI job has the files, but no repository, as after a download of an archive.
+    JobWithoutRepository,
     /// Only this many commits were searched.
     SearchCut(usize),
     /// Git is missing or fails. The message has the cure, if one is known.
@@ -51,9 +53,17 @@ impl HistoryGap {
             Self::PartialClone => {
                 Some("the partial clone cannot reach its remote; clone without `--filter`")
             }
+            Self::JobWithoutRepository => {
+                Some("the job has no Git history; install Git before the checkout")
+            }
             Self::GitFails(message) => Some(message),
             Self::OutsideGit | Self::SearchCut(_) => None,
         }
+    }
+
+    /// Whether Git should have answered. In contrast, a shallow clone lacks older commits on purpose.
+    pub(crate) fn is_fault_of_job(&self) -> bool {
+        matches!(self, Self::PartialClone | Self::JobWithoutRepository | Self::GitFails(_))
     }
 }
 
@@ -61,6 +71,8 @@ impl HistoryGap {
 #[derive(Clone, Debug)]
 pub struct ServiceHistory {
     pub commit: RunningCommit,
+    /// The commit of another branch that its image is named after, if only the specs of that are known to be in `HEAD`.
+    pub unmerged_commit: Option<CommitLabel>,
     /// Whether it also differs from that commit in values that Git does not store.
     pub differs_outside_git: bool,
     /// The API paths of the fields, except for the image, in which it differs from the commit that is most like it.
@@ -82,6 +94,7 @@ impl ServiceHistory {
     pub fn unknown(reason: HistoryGap) -> Self {
         Self {
             commit: RunningCommit::Unknown(reason),
+            unmerged_commit: None,
             differs_outside_git: false,
             uncommitted_fields: None,
             has_image: None,
@@ -129,6 +142,8 @@ pub struct EarlierVersion {
     pub spec: ServiceSpec,
     /// The settings that the running commits have changed since, except for those whose value one of them took back.
     pub updated: BTreeSet<String>,
+    /// The settings that each of those commits has changed.
+    pub updated_by_commit: Vec<BTreeSet<String>>,
     /// The settings in which `HEAD` differs from it. `None` if the files have uncommitted edits.
     pub differing_in_head: Option<BTreeSet<String>>,
 }

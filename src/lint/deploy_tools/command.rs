@@ -62,6 +62,17 @@ impl SwarmSelection {
         Self { host: Some(format!("ssh://{}", Self::SOME_HOST)), ..Self::default() }
     }
 
+    /// Whether it names a daemon that can be on another machine than the client.
+    pub fn may_be_remote(&self) -> bool {
+        self.remote_host().is_some() || self.context.as_ref().is_some_and(|it| it != "default")
+    }
+
+    /// Returns its host, unless that is the machine of the client.
+    pub fn remote_host(&self) -> Option<&str> {
+        let local = ["unix:", "npipe:", "localhost", "127.0.0.1"];
+        self.host.as_deref().filter(|host| !local.iter().any(|it| host.contains(it)))
+    }
+
     /// Whether the user has to fill in the host or the context.
     pub fn has_placeholder(&self) -> bool {
         let host = self.host.as_deref().map(|it| it.trim_start_matches("ssh://"));

@@ -52,7 +52,7 @@ pub static BUILT_IN: &[Rule] = &[
     entry!(references::called_service_removed),
     entry!(rollout::caller_restarts_without_database),
     entry!(security::certificates_unchecked),
-    entry!(rollout::change_effect_unknown),
+    folder!(rollout::change_effect_unknown),
     entry!(swarm::change_ignored),
     entry!(network::client_address_hidden),
     entry!(rollout::cluster_restarts_together),

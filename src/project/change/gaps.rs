@@ -8,7 +8,7 @@ use swarm_plan_lint::analysis::gaps::{Gap, GapKind, Gaps};
 use swarm_plan_lint::analysis::outcome::starts_tasks;
 use swarm_plan_lint::behavior::calls::ServiceCalls;
 use swarm_plan_lint::behavior::listening::may_set_port;
-use swarm_plan_lint::behavior::program_settings::ProgramSetting;
+use swarm_plan_lint::behavior::program_settings::{ProgramSetting, may_name_path};
 use swarm_plan_lint::behavior::running_commit::RunningCommit;
 use swarm_plan_lint::behavior::service_update::ServiceUpdate;
 use swarm_plan_lint::behavior::traefik::is_traefik;
@@ -112,13 +112,6 @@ pub fn hashed_settings(diff: &Diff, stack: &Stack, calls: &ServiceCalls) -> Vec<
         }
     }
     names
-}
-
-/// Whether the name of a variable suggests a directory, as `PGDATA` and `UPLOAD_DIR` do.
-fn may_name_path(name: &str) -> bool {
-    ["DATA", "DIR", "DIRECTORY", "FOLDER", "HOME", "PATH", "ROOT"]
-        .iter()
-        .any(|it| name.ends_with(it))
 }
 
 /// Whether `old` comes from stack files that Docker rejects. Such files do not show what is running.

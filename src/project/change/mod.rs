@@ -54,6 +54,7 @@ pub mod settings;
 mod stack_version;
 pub mod swarm_values;
 mod unfollowed_files;
+mod unread_base;
 mod unshown_edits;
 mod unused_inputs;
 pub mod withdrawn_assumptions;
@@ -147,6 +148,8 @@ pub struct RepositoryChange {
     paths: ChangedPaths,
     /// Empty if there is no base, or nothing to compare.
     bases: Vec<ChangeBase>,
+    /// Whether there is no base only because Git has failed to give it.
+    pub is_base_unreadable: bool,
     /// The relation to each of today's chosen stacks.
     pub relations: Vec<ChangeProximity>,
     /// Whether a bystander differs from its earlier version only in its neighbors.
@@ -255,6 +258,7 @@ impl RepositoryChange {
         Self {
             paths,
             bases: Vec::new(),
+            is_base_unreadable: false,
             relations: Vec::new(),
             only_neighbors_differ: false,
             gaps,

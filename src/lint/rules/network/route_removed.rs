@@ -58,9 +58,7 @@
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::value::namespace::Namespace;
 
-use crate::behavior::calls::route::Presence;
 use crate::behavior::message_format::backticked_short_list;
-use crate::behavior::revert::Reverts;
 use crate::behavior::subject::FindingSubject;
 use crate::behavior::traefik::route_change::{RouteChange, RouteEvent};
 use crate::rules::framework::diagnostic::Severity;
@@ -87,7 +85,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let stack = deployment.stack;
     // Each group has the lost addresses with one cause, and gets one finding.
     for mut routes in unexplained(&change.routes, |it| it == RouteEvent::Goes) {
-        routes.retain(|it| !came_with_last_deploy(it, diff, &change.running.reverts));
+        routes.retain(|it| !change.running.reverts.excuse(it, &change.routes, diff.name));
         let Some(&first) = routes.first() else { continue };
         let Some(span) = first.span(diff, stack) else { continue };
 
@@ -120,34 +118,6 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         finding.service = key.map(str::to_owned);
         finding.help(help);
     }
-}
-
-/// Whether a route only goes away because the deploy undoes the last one, as when that had mistyped its host name.
-fn came_with_last_deploy(change: &RouteChange, diff: &Diff, reverts: &Reverts) -> bool {
-    let Some(key) = change.key_in(diff.name) else { return false };
-    let Some(revert) = reverts.of(key) else { return false };
-    let route = &change.route;
-    let of_router = format!(".routers.{}.", route.router).to_ascii_lowercase();
-    let is_option = |path: &str, option: &str| {
-        path.to_ascii_lowercase().contains(&format!("{of_router}{option}"))
-    };
-
-    // The earlier address may lack the protection, and we cannot know that the last deploy was the bad one.
-    let is_protected = route.login != Presence::No || route.filter != Presence::No;
-    if is_protected && revert.restores(|path| is_option(path, "middlewares")) {
-        return false;
-    }
-
-    let is_proxy =
-        route.proxy.as_ref().is_some_and(|it| it.stack == diff.name && it.service == key);
-    let configures_proxy = |path: &str| {
-        [".Args", ".Command", ".Env[", ".Configs[", ".Ports["].iter().any(|it| path.contains(it))
-    };
-    revert.restores(|path| {
-        is_option(path, "")
-            || path == "Labels[traefik.enable]"
-            || (is_proxy && configures_proxy(path))
-    })
 }
 
 /// Returns the end of the message "… will no longer be reachable", which says how the route goes away, and the help.

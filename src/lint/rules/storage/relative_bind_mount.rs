@@ -63,8 +63,10 @@ use crate::behavior::services::may_be_global;
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
-use crate::rules::framework::finding::{FindingCause, Help};
-use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::framework::finding::{FindingCause, FindingFact, Help};
+use crate::rules::framework::rule::{
+    Absence, Check, Group, Rule, RuleContext, RuleImpact, RuleTag,
+};
 use crate::rules::shared::fixes::raise_version_hint;
 use crate::rules::shared::mount_as_config::{can_be_config, replace_with_config};
 
@@ -84,6 +86,7 @@ pub(crate) const RULE: Rule = Rule {
     covered_by: &[crate::rules::variables::home_not_set::RULE.id],
     absence: Absence::Common,
     can_be_info: true,
+    tags: &[RuleTag::CanKeepTasksFromStarting],
     ..Rule::DEFAULT
 };
 
@@ -104,6 +107,18 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     }
 }
 
+/// Returns the source of a bind mount, and how it is written, if it is relative and the nodes don't share it.
+pub(crate) fn relative_source<'a>(
+    mount: &'a Mount,
+    stack: &Stack,
+    context: &RuleContext,
+) -> Option<(&'a Text, String)> {
+    let source = mount.source.as_ref().filter(|_| mount.has_type(MountType::Bind))?;
+    let written = source_part(context.text(source.span()));
+    let is_shared = stack.context.inventory.shared_paths.contains_path(&source.value);
+    (is_relative(written, source, stack) && !is_shared).then(|| (source, written.to_owned()))
+}
+
 /// Reports a relative `source` in a stack that Docker gets as `-c <(…)`. There is no fix, because the `file` of a
 /// config would start in `/dev/fd` too.
 fn report_in_descriptors(source: &Text, written: &str, context: &mut RuleContext) {
@@ -116,6 +131,7 @@ fn report_in_descriptors(source: &Text, written: &str, context: &mut RuleContext
         resolved: source.value.clone(),
         is_off_nodes: true,
     });
+    finding.add_facts([FindingFact::TasksWillNotStart]);
     finding
         .note("Relative paths start in the directory of the first stack file, which the deploy passes as `<(…)`.")
         .help(
@@ -172,6 +188,7 @@ fn report(
         resolved: source.value.clone(),
         is_off_nodes: is_remote,
     });
+    finding.add_facts(is_remote.then_some(FindingFact::TasksWillNotStart));
     finding.note(if tool.is_some() {
         "The tool resolves the path in its own copy of the files, and Docker does not copy them to the node."
     } else if is_remote {

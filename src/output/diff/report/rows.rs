@@ -511,7 +511,8 @@ impl RowBuilder<'_> {
         add_text_edit(rows, edit, effect, self.writer.mask);
     }
 
-    /// Lists the routes that appear or move below the service that causes it. A finding reports a lost route.
+    /// Lists the routes that appear or move below the service that causes it. A finding reports a lost route, except in
+    /// a revert.
     fn add_routes(&self, rows: &mut [Row], routes: &[RouteChange]) {
         for route in routes {
             let Some(cause) = route.cause.as_ref().map(ServiceId::full_name) else { continue };
@@ -524,6 +525,9 @@ impl RowBuilder<'_> {
             match route.change {
                 RouteEvent::Appears if !is_in_edit => {
                     row.edits.push(EditLine::new(Mark::Added, "route", &route.address));
+                }
+                RouteEvent::Goes if self.reviewed.review.reverts_route(route) => {
+                    row.edits.push(EditLine::new(Mark::Removed, "route", &route.address));
                 }
                 RouteEvent::Moves => {
                     let text = describe_move(route);

@@ -98,6 +98,7 @@ impl BestMatch {
         let is_image_decided = found_image || (is_search_complete && !self.has_unknown_image);
         ServiceHistory {
             commit,
+            unmerged_commit: None,
             differs_outside_git: self.differs_outside_git,
             uncommitted_fields: differing_fields.filter(|_| found_fields || is_search_complete),
             has_image: is_image_decided.then_some(found_image),

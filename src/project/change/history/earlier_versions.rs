@@ -40,6 +40,10 @@ pub(super) fn before_recent_commits(
         EarlierVersion {
             spec: spec.clone(),
             updated: &changed_paths(spec, &specs[0]) - &taken_back(spec, older, newer),
+            updated_by_commit: specs[..=index]
+                .array_windows()
+                .map(|[after, before]| changed_paths(before, after))
+                .collect(),
             differing_in_head: of_head.as_ref().map(|it| changed_paths(spec, it)),
         }
     });

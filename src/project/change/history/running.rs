@@ -22,7 +22,7 @@ const RECENT_VERSIONS: usize = 4;
 
 impl RevisionHistory for DeployInputs {
     fn running_commits(&self, swarm: &Cluster, services: &[AskedService]) -> ServiceHistories {
-        running_commit::find(&self.deploy, swarm, services)
+        running_commit::find(&self.deploy, &self.environment, swarm, services)
     }
 
     fn source_of_image(&self, key: &str, image: &str, variables: &BTreeSet<String>) -> ImageSource {

@@ -10,6 +10,7 @@ use std::sync::Arc;
 
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::running::RunningService;
+use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_lint::analysis::history::AskedService;
 use swarm_plan_lint::behavior::manual_change::IMAGE_PATH;
 use swarm_plan_lint::behavior::running_commit::{
@@ -32,13 +33,20 @@ type Candidate = (RunningCommit, Arc<CommittedVersion>);
 
 /// Looks for the commits whose deploys gave these `services` or configs their state in `swarm`. `deploy` must have read
 /// that swarm, which says when each service was updated.
-pub fn find(deploy: &StackDeploy, swarm: &Cluster, services: &[AskedService]) -> ServiceHistories {
+pub fn find(
+    deploy: &StackDeploy,
+    variables: &Environment,
+    swarm: &Cluster,
+    services: &[AskedService],
+) -> ServiceHistories {
     // Most deploys only release new images, from the newest commit.
     let is_newest = || HeadCommit::of_deploy(deploy).is_some_and(|it| it.contains_all_commits());
     if services.iter().all(|it| it.is_plain_release) && is_newest() {
         return ServiceHistories::new();
     }
-    let Some(versions) = StackVersions::of(deploy) else { return by_dates_alone(deploy, services) };
+    let Some(versions) = StackVersions::of(deploy) else {
+        return by_dates_alone(deploy, variables, services);
+    };
 
     let stack = deploy.stack_name();
     let running = swarm.running.iter().flat_map(|it| it.services_of(&stack));
@@ -53,14 +61,25 @@ pub fn find(deploy: &StackDeploy, swarm: &Cluster, services: &[AskedService]) ->
 }
 
 /// Answers for a stack whose files have no history.
-fn by_dates_alone(deploy: &StackDeploy, services: &[AskedService]) -> ServiceHistories {
+fn by_dates_alone(
+    deploy: &StackDeploy,
+    variables: &Environment,
+    services: &[AskedService],
+) -> ServiceHistories {
     let head = HeadCommit::of_deploy(deploy);
+    // Someone who edits files without Git has the newest ones. A job can be that of any commit.
+    let is_job_without_repository =
+        head.is_none() && deploy.source.exported.is_none() && variables.contains_key("CI");
     let reason = head.as_ref().map_or(HistoryGap::OutsideGit, |it| it.why_no_versions());
     let histories = services.iter().map(|service| {
         let is_newer_by_date = !service.restored.is_empty()
             && UpdateDates::of(service.name, deploy, head.as_deref()).follows_head();
-        let history =
-            ServiceHistory { is_newer_by_date, ..ServiceHistory::unknown(reason.clone()) };
+        let reason = if is_job_without_repository && !service.restored.is_empty() {
+            HistoryGap::JobWithoutRepository
+        } else {
+            reason.clone()
+        };
+        let history = ServiceHistory { is_newer_by_date, ..ServiceHistory::unknown(reason) };
         (service.name.to_owned(), history)
     });
     histories.collect()
@@ -91,6 +110,14 @@ impl StackSearch<'_> {
         let found = found.unwrap_or_else(|| self.without_match(name, &best));
         let mut history = ServiceHistory { is_newer_by_date, ..best.into_history(found) };
 
+        // Equal specs say nothing about the code in an image.
+        if matches!(history.commit, RunningCommit::Ancestor(_)) {
+            let is_own =
+                |it: &&TaggedCommit| self.service(name).is_some_and(|own| it.is_tag_of(own));
+            let mut own = self.tagged.iter().filter(is_own);
+            history.unmerged_commit =
+                own.find_map(|it| it.if_unmerged(self.versions.root())).cloned();
+        }
         if service.may_revert_commit
             && let RunningCommit::Ancestor(commit) = &history.commit
             && let Some(now) = self.deploy.swarm.inventory.reported.read_at

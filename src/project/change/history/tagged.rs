@@ -1,15 +1,18 @@
 //! Finds the commits whose hashes are the tags of running images, as after a deploy with `TAG: ${{ github.sha }}`.
 
+use std::cell::OnceCell;
 use std::collections::BTreeSet;
+use std::path::Path;
 use std::sync::Arc;
 
 use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 use swarm_plan_lint::behavior::manual_change::tag_of;
-use swarm_plan_lint::behavior::running_commit::RunningCommit;
+use swarm_plan_lint::behavior::running_commit::{CommitLabel, RunningCommit};
 
 use crate::change::history::versions::{CommittedVersion, StackVersions};
 use crate::repository::disk::history::{commits_with_prefixes, is_referenced, shared_commits};
+use crate::repository::disk::merged::is_merged;
 
 /// The length to which Git abbreviates a hash.
 const SHORTEST_HASH: usize = 7;
@@ -21,6 +24,7 @@ pub(super) struct TaggedCommit {
     /// The last commit that it shares with `HEAD`.
     pub merge_base: String,
     hash: String,
+    is_merged: OnceCell<bool>,
 }
 
 impl TaggedCommit {
@@ -51,9 +55,17 @@ impl TaggedCommit {
                 // It was replaced, as by `--amend`, so the dates decide.
                 return None;
             };
-            Some(Self { commit, version, merge_base, hash })
+            Some(Self { commit, version, merge_base, hash, is_merged: OnceCell::new() })
         });
         tagged.collect()
+    }
+
+    /// Returns it if it is of another branch, whose changes `HEAD` of the repository at `root` might lack.
+    pub(super) fn if_unmerged(&self, root: &Path) -> Option<&CommitLabel> {
+        let RunningCommit::OtherBranch(commit) = &self.commit else { return None };
+        let is_merged =
+            self.is_merged.get_or_init(|| is_merged(root, &self.merge_base, &self.hash));
+        (!is_merged).then_some(commit)
     }
 
     /// Whether the image of this `service` is named after it.

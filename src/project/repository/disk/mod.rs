@@ -24,6 +24,7 @@ pub mod history;
 pub mod hook;
 mod ignores;
 mod listing;
+pub(crate) mod merged;
 mod metadata_cache;
 mod objects;
 mod overlay;

@@ -76,15 +76,11 @@ impl<'a> DockerCall<'a> {
     /// Whether the client runs on a machine outside the swarm: on a hosted runner that selects another daemon, or
     /// wherever it needs SSH to reach the manager. A TCP address or a context can also lead to the same machine.
     pub(super) fn is_outside_swarm(&self) -> bool {
-        let Some(SwarmSelection { host, context, .. }) = self.selection() else { return false };
-        let is_local = |host: &str| {
-            ["unix:", "npipe:", "localhost", "127.0.0.1"].iter().any(|it| host.contains(it))
-        };
-        let host = host.filter(|it| !is_local(it));
+        let Some(selection) = self.selection() else { return false };
         match self.state.run_state.runner {
-            Some(CiRunner::Hosted) => host.is_some() || context.is_some_and(|it| it != "default"),
+            Some(CiRunner::Hosted) => selection.may_be_remote(),
             Some(CiRunner::SelfHosted) => false,
-            None => host.is_some_and(|it| it.starts_with("ssh://")),
+            None => selection.remote_host().is_some_and(|it| it.starts_with("ssh://")),
         }
     }
 

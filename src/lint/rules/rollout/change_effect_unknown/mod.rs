@@ -51,12 +51,23 @@
 //! your shell overrides. With `--live`, it reports a changed service that uses a variable without a value, unless the
 //! deploy sets that variable or it is listed under `given`.
 //!
+//! It also reports these checks that could not be made:
+//!
+//! - With `--snapshot`, a changed variable names a data directory, or is read only at the first start. A snapshot has
+//!   only a hash of its old value.
+//! - A bind mount gets another relative path, and the deploy goes through a context or `DOCKER_HOST`. The nodes might
+//!   have the files only at the old path.
+//! - Git cannot read an earlier version, or a CI job without a repository returns to earlier settings.
+//!
 //! This rule compares your files with a Git revision, so it runs in `check --new`, the Git hook and `diff`. Its
 //! findings mark the report's summary with `?`. They don't make the command fail, unless you raise the rule's severity.
 //!
 //! ## Source
 //!
 //! The commands on the way to the deploy, and the mounts of the stack.
+
+mod hashed_values;
+mod moved_mounts;
 
 use std::collections::BTreeSet;
 
@@ -68,6 +79,7 @@ use swarm_plan_core::stack::{Stack, VariableUse};
 use crate::behavior::files::mention;
 use crate::behavior::message_format::{backticked, backticked_path, backticked_short_list};
 use crate::behavior::recreated_objects::refused_removals;
+use crate::behavior::running_commit::{RunningCommit, ServiceHistory};
 use crate::behavior::services::services_key_span;
 use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::change::{ChangeGap, ChangedFileGap, LostInput, ScriptError};
@@ -87,6 +99,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Info,
     impact: RuleImpact::Minor,
     check: Check::Change(check),
+    covered_by: &[crate::rules::storage::first_start_variable_changed::RULE.id],
     in_change: ChangeRole::UncheckedEdit,
     ..Rule::DEFAULT
 };
@@ -112,6 +125,22 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     check_unset_variables(diff, stack, context);
     check_unseen_objects(diff, top, context);
     check_image_defaults(context);
+    check_history(top, context);
+    hashed_values::check(diff, stack, context);
+    moved_mounts::check(diff, stack, context);
+}
+
+/// Reports that a deploy to a real swarm was judged without the history that it needs. "Not checked" has the reason.
+fn check_history(top: Span, context: &mut RuleContext) {
+    let histories = &context.change_facts().running.services;
+    let is_withheld = |history: &ServiceHistory| matches!(&history.commit, RunningCommit::Unknown(gap) if gap.is_fault_of_job());
+    if histories.values().any(is_withheld) {
+        context
+            .draft()
+            .of_every_restart_if(true)
+            .report_known_part(top, "without the Git history, it is not known whether the swarm is newer than these files")
+            .help("give the job a clone that Git can read");
+    }
 }
 
 /// Reports each variable whose default replaces a running image, if the history cannot tell whether the job has lost it.
@@ -415,5 +444,13 @@ pub fn of_file(unchecked: ChangedFileGap, error: Option<ScriptError>) -> Finding
     let mut finding = Finding::new(RULE.id, RULE.severity, Span::default(), message);
     finding.help(help);
     finding.set_cause(FindingCause::ChangeGap(doubt));
+    finding
+}
+
+/// Returns the finding for a stack whose earlier version Git has failed to give.
+pub fn of_unread_base(span: Span) -> Finding<Stated> {
+    let message = "the change was not checked, because Git cannot read the previous version";
+    let mut finding = Finding::new(RULE.id, RULE.severity, span, message.to_owned());
+    finding.help("run `git fsck`, or in a partial clone, make its remote reachable");
     finding
 }
