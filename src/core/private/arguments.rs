@@ -20,8 +20,11 @@ const HOST_DIRECTIVES: &str = "backend default_backend host hostname reverse_pro
 
 /// The directives whose further arguments are no passwords, whatever a path among them is called.
 const PATH_DIRECTIVES: &str = "access_log acl alias CustomLog error_log error_page handle handle_path http-request \
-    include location proxy_redirect redir Redirect respond return reverse_proxy rewrite RewriteCond RewriteRule root route try_files \
+    include location proxy_redirect redir Redirect respond reverse_proxy rewrite RewriteCond RewriteRule root route try_files \
     <Directory <Files <FilesMatch <Location <LocationMatch";
+
+/// The directives of nginx that take the name of a location, such as `@login`. Elsewhere, that is a variable.
+const NAMED_LOCATION_DIRECTIVES: &str = "error_page location try_files";
 
 /// The endings of host names with which the name of a setting doesn't end.
 const CERTAIN_DOMAINS: &str = "com lan localhost net org";
@@ -55,6 +58,10 @@ static MATCHER: LazyLock<Regex> = LazyLock::new(|| {
 /// A substitution of `sed`, which looks like a path: `/PASSWORD/s/old/new/`.
 static SUBSTITUTION: LazyLock<Regex> =
     LazyLock::new(|| Regex::new(r"/s[^A-Za-z0-9_.-]").expect("a valid pattern"));
+
+/// The start of a URL.
+static SCHEME: LazyLock<Regex> =
+    LazyLock::new(|| Regex::new(r"^[a-z][a-z0-9+]*://").expect("a valid pattern"));
 
 /// A word of a name that can only stand for a credential, unlike `auth`, `keycloak` and `passbolt`.
 static CREDENTIAL_WORD: LazyLock<Regex> = LazyLock::new(|| {
@@ -114,8 +121,20 @@ impl<'a> Argument<'a> {
             && is_plain_and_public(self.value)
     }
 
+    /// Whether it can be a regular expression that looks for a password, as in `if $1 ~ /password/i`.
+    fn may_be_pattern(&self) -> bool {
+        let parts = self.value.strip_prefix('/').and_then(|it| it.split_once('/'));
+        parts.is_some_and(|(pattern, rest)| {
+            let flags = rest.split('/').next().unwrap_or(rest);
+            let has_flags = flags.len() <= 3 && flags.bytes().all(|it| it.is_ascii_alphabetic());
+            SECRET_WORD.is_match(pattern) && (has_flags || pattern.contains(char::is_uppercase))
+        })
+    }
+
     fn is_url(&self) -> bool {
-        self.value.contains("://") && is_plain_and_public(self.value)
+        let scheme = SCHEME.find(self.value);
+        scheme.is_some_and(|it| !SECRET_WORD.is_match(it.as_str()))
+            && is_plain_and_public(self.value)
     }
 
     /// Whether it is a host by its form, and can't be the name of a setting, such as `app.secrets.dev`.
@@ -133,13 +152,17 @@ impl<'a> Argument<'a> {
             || SECRET_WORD.is_match(owner)
             || SECRET_WORD.is_match(domain)
             || name.split('$').next().is_some_and(|it| it.contains(char::is_uppercase));
-        is_name
-            && (is_listed(CERTAIN_DOMAINS, domain) || (has_form && !may_be_setting))
-            && is_plain_and_public(self.value)
+        let is_certain = is_listed(CERTAIN_DOMAINS, domain)
+            && !CREDENTIAL_WORD.is_match(owner)
+            && !(name.contains('$') && SECRET_WORD.is_match(name));
+        is_name && (is_certain || (has_form && !may_be_setting)) && is_plain_and_public(self.value)
     }
 
     fn is_address(&self) -> bool {
-        (self.is_path() && !PASSWORD_PATH.is_match(self.value)) || self.is_url() || self.is_host()
+        let names_setting = ["name=", "key=", "id="].iter().any(|it| self.text.starts_with(it));
+        let is_path =
+            self.is_path() && !PASSWORD_PATH.is_match(self.value) && !self.may_be_pattern();
+        !names_setting && (is_path || self.is_url() || self.is_host())
     }
 
     /// Whether it can be the name of a service, such as `keycloak`.
@@ -167,15 +190,27 @@ impl Statement<'_> {
         let Some(first) = self.words.first() else { return Vec::new() };
         let directive = first.text.trim_end_matches(':');
         let takes_hosts = is_listed(HOST_DIRECTIVES, directive);
-        let takes_paths = is_listed(PATH_DIRECTIVES, directive);
+        // In code, `return` has no status.
+        let has_status = self.words.get(1).is_some_and(|it| it.text.parse::<u16>().is_ok());
+        let takes_paths =
+            is_listed(PATH_DIRECTIVES, directive) || (directive == "return" && has_status);
+        let is_location = |word: &Argument| {
+            LOCATION.is_match(word.value)
+                && (!word.value.starts_with('@') || is_listed(NAMED_LOCATION_DIRECTIVES, directive))
+        };
+        // A section such as `[profile auth.users.dev]` or `server auth {` can have passwords.
+        let is_section = first.text.starts_with('[') || (directive == "server" && self.opens_block);
+        if is_section && self.words.len() > 1 && !first.is_address() {
+            return Vec::new();
+        }
 
         let mut addresses = Vec::new();
         let mut only_addresses_follow = true;
-        for word in self.words.iter().skip(1).rev() {
+        for (index, word) in self.words.iter().enumerate().skip(1).rev() {
             let is_address = word.is_address();
             let is_of_directive = (takes_hosts && (word.is_host() || word.is_url()))
-                || (takes_paths && (is_address || word.is_path() || LOCATION.is_match(word.value)));
-            let may_be_last = is_address || (takes_hosts && word.may_be_service());
+                || (takes_paths && (is_address || word.is_path() || is_location(word)));
+            let may_be_last = is_address || (takes_hosts && index == 1 && word.may_be_service());
             if is_of_directive || (may_be_last && only_addresses_follow) {
                 addresses.push(word.range());
             }
@@ -196,11 +231,11 @@ impl Statement<'_> {
     }
 }
 
-/// Whether a `host` that opens a block is a site, and no section such as `auth.local {`.
+/// Whether a `host` that opens a block is a site, and no section such as `auth.providers.local {`.
 fn is_site(host: &str) -> bool {
-    host.matches('.').count() > 1
-        || has_port(host)
-        || host.rsplit('.').next().is_some_and(|it| is_listed(CERTAIN_DOMAINS, it))
+    let domain = host.rsplit('.').next().unwrap_or(host);
+    let is_of_country = domain.len() == 2 && host.matches('.').count() > 1;
+    is_of_country || has_port(host) || is_listed(CERTAIN_DOMAINS, domain)
 }
 
 /// Splits the `code` of a line into statements. The sign of a comment or of a list's item before one is left out.
