@@ -235,7 +235,8 @@ impl<'a> OpenProjects<'a> {
     /// Returns the scripts and deploy commands under `folder` that the search for stacks did not follow.
     pub(super) fn given_up(&mut self, folder: &Path) -> Result<Gaps, Error> {
         let project = self.project_containing(folder, SearchDepth::Whole)?;
-        let below = project.given_up.iter().filter(|it| project.path(&it.path).starts_with(folder));
+        let all = project.given_up.iter().chain(&project.unread_deploys);
+        let below = all.filter(|it| project.path(&it.path).starts_with(folder));
         let shown = |it: &FileGap| FileGap {
             path: deploy::relativize_path(project.path(&it.path)).display().to_string(),
             ..*it

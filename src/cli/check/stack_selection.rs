@@ -125,8 +125,7 @@ pub(super) fn select(args: &Arguments, global: &GlobalArgs) -> Result<SelectedSt
         && (args.changed || change.has_base())
     {
         left_out.retain(|file| is_unchecked_edit(file, change, &stacks, args));
-        // The change might affect what is beyond a limit.
-        skipped = skipped.exceeded_limits();
+        skipped = skipped.of_edited_scripts(|it| change.edits(it));
         skipped.extend(&change.gaps);
     }
     skipped.extend(&left_out::gaps(&left_out));

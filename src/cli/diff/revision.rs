@@ -54,8 +54,10 @@ pub(super) fn pairs(
 
     let mut rest = UnattributedChange::default();
     if !is_named {
+        let unfollowed = projects.given_up(&directory)?;
+        rest.skipped = skipped_pairs(&change, &unfollowed, name, &workspace);
         rest.gaps = gaps_of_change(&change, &pairs, &directory, projects)?;
-        rest.skipped = skipped_pairs(&change, &rest.gaps, name, &workspace);
+        rest.gaps.extend(&unfollowed.of_edited_scripts(|it| change.edits(it)));
     }
     Ok((pairs, UnattributedChange { findings: change.loose, ..rest }))
 }
@@ -63,7 +65,7 @@ pub(super) fn pairs(
 /// Pairs the changed files that look like stack files, but belong to no stack, with their versions in the revision `name`.
 fn skipped_pairs(
     change: &RepositoryChange,
-    gaps: &Gaps,
+    unfollowed: &Gaps,
     name: &str,
     today: &Workspace,
 ) -> Vec<(StackPair, DeployLikelihood)> {
@@ -71,7 +73,8 @@ fn skipped_pairs(
     let files = change.gaps.each().filter(|(kind, _)| *kind == GapKind::ChangedFiles);
     let possible = files.map(|(_, file)| (&file.name, DeployLikelihood::Possible));
     // A command that could not be followed might deploy a local file too.
-    let has_unread_command = gaps.iter().any(|(kind, _)| kind == GapKind::UnreadParts);
+    let has_unread_command =
+        unfollowed.iter().chain(change.gaps.iter()).any(|(kind, _)| kind == GapKind::UnreadParts);
     let of_local =
         if has_unread_command { DeployLikelihood::Possible } else { DeployLikelihood::Unlikely };
     let local = change.local_files.iter().map(|file| (file, of_local));
@@ -211,7 +214,7 @@ fn judge_and_pair(
     pairs
 }
 
-/// Returns the edited files and the scripts below `directory` that none of the `pairs` covers.
+/// Returns the edited files below `directory` that none of the `pairs` covers.
 fn gaps_of_change(
     change: &RepositoryChange,
     pairs: &[StackPair],
@@ -231,7 +234,6 @@ fn gaps_of_change(
     let checked = || pairs.iter().flat_map(|it| &it.new).flat_map(|it| &it.source.files);
     gaps.remove_files(|file| checked().any(|it| it == file));
 
-    gaps.extend(&projects.given_up(directory)?);
     gaps.extend(&change.gaps);
     Ok(gaps)
 }

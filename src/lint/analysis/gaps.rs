@@ -221,6 +221,12 @@ impl FileGap {
         let reason = FileGapReason::Limit(limit);
         Self { path: path.to_owned(), line, reason, weight: GapWeight::Usual }
     }
+
+    /// Returns the deploy command in a line of the script at `path`, whose stack files were not found.
+    pub fn of_deploy(path: &str, line: usize) -> Self {
+        let reason = FileGapReason::Other(Gap::DEPLOYED_FILE_NOT_FOUND);
+        Self { path: path.to_owned(), line: Some(line), reason, weight: GapWeight::Usual }
+    }
 }
 
 impl From<FileGap> for Gap {
@@ -297,10 +303,10 @@ impl Gaps {
         self.0.retain(|kind, _| !kind.is_usual());
     }
 
-    /// Forgets the gaps that `earlier` has too.
+    /// Forgets the gaps that `earlier` has too. Those of limits stay, because a change can lie beyond one.
     pub fn subtract(&mut self, earlier: &Self) {
         self.0.retain(|kind, gaps| {
-            gaps.retain(|gap| earlier.0.get(kind).is_none_or(|it| !it.contains(gap)));
+            gaps.retain(|gap| gap.limit.is_some() || !earlier.has(*kind, gap));
             !gaps.is_empty()
         });
     }
@@ -337,6 +343,30 @@ impl Gaps {
             exceeded_limits.add(kind, [gap.clone()]);
         }
         exceeded_limits
+    }
+
+    /// Returns the deploy commands whose stack files were not found.
+    pub fn unfollowed_deploys(&self) -> Self {
+        let all = self.0.get(&GapKind::UnreadParts).into_iter().flatten();
+        let is_deploy = |gap: &&Gap| gap.cause.as_deref() == Some(Gap::DEPLOYED_FILE_NOT_FOUND);
+        let mut deploys = Self::default();
+        deploys.add(GapKind::UnreadParts, all.filter(is_deploy).cloned());
+        deploys
+    }
+
+    /// Narrows the unfollowed parts of scripts to those that a change can affect: what is beyond a limit, and the deploy
+    /// commands in a script for which `is_edited` holds. Such a command is only listed, so it counts as no stack.
+    pub fn of_edited_scripts(&self, is_edited: impl Fn(&Path) -> bool) -> Self {
+        let is_in_edited_script = |gap: &Gap| {
+            gap.name.rsplit_once(':').is_some_and(|(script, _)| is_edited(Path::new(script)))
+        };
+        let mut gaps = self.exceeded_limits();
+        for (kind, gap) in
+            self.each().filter(|(_, it)| it.limit.is_none() && is_in_edited_script(it))
+        {
+            gaps.add(kind, [Gap { weight: GapWeight::Usual, ..gap.clone() }]);
+        }
+        gaps
     }
 
     /// Whether a limit of ours has probably hidden whole stacks.

@@ -1,6 +1,9 @@
 """Laws about finding stacks and following their deploy."""
 from __future__ import annotations
 
+import json
+
+from support.deploy_commands import FOLLOWED, OPAQUE, PROGRAMS
 from support.faults import FAULTS
 from support.trial import Broken, Redraw, Trial, verdict_line
 from support.unknown_steps import draw_unread
@@ -42,7 +45,39 @@ def unread_step_is_unknown(trial: Trial) -> None:
     trial.expect(1, "check")
 
 
+def every_deploy_counts(trial: Trial) -> None:
+    """Bash really runs a script. Each call of Docker gives a stack with its files, or its line is listed as not checked."""
+    forms = FOLLOWED | OPAQUE
+    drawn = dict(zip(("shop", "blog", "wiki"), trial.rng.sample(sorted(forms), 3), strict=True))
+    script = "#!/bin/bash\ndocker stack deploy -c stack.yml base\n"
+    service = "services:\n  web:\n    image: example/web:1.4\n"
+    files, lines = {"stack.yml": service}, {}
+    for name, form in drawn.items():
+        script += forms[form].replace("NAME", name) + "\n"
+        lines[name] = script.count("\n")
+        files |= {f"{name}.yml": service, f"{name}.live.yml": "services:\n  web:\n    deploy: {replicas: 2}\n"}
+    trial.commit(World(others=files | {"deploy.sh": script}, traits=list(drawn.values())))
+
+    programs = trial.root.parent / "programs"
+    programs.mkdir(exist_ok=True)
+    for name, text in PROGRAMS.items():
+        (programs / name).write_text(text)
+        (programs / name).chmod(0o755)
+    calls = trial.run("bash", "deploy.sh", variables={"PATH": f"{programs}:{trial.env()['PATH']}"}).stdout.splitlines()
+    if len(calls) <= len(drawn):
+        raise Broken(f"Bash deploys only {calls}")
+
+    _, report = trial.report("check")
+    stacks = [[it["name"], *it["files"]] for it in report["stacks"]]
+    for call in (it.split() for it in calls[1:]):
+        name = call[0].removesuffix("-copy")
+        is_listed = f'"deploy.sh:{lines[name]} ' in json.dumps(report["not_checked"])
+        if call not in stacks and (drawn[name] in FOLLOWED or not is_listed):
+            raise Broken(f"`{drawn[name]}` deploys {call}, but `check` has {stacks}")
+
+
 LAWS = [
+    every_deploy_counts,
     lookalike_adds_nothing,
     unread_step_is_unknown,
 ]

@@ -231,7 +231,9 @@ impl<'a> DiffReport<'a> {
             closing.extend(undeployed::sentences(&mentioned, &main_stacks));
             closing.extend(untouched::rejections(change, policy));
             let exceeded_limits = change.all_gaps().exceeded_limits();
-            let hiding = stacks.iter().map(|it| &it.hiding_gaps).chain([&exceeded_limits]);
+            let commands = change.gaps.unfollowed_deploys();
+            let hiding =
+                stacks.iter().map(|it| &it.hiding_gaps).chain([&exceeded_limits, &commands]);
             closing.extend(gaps::sentence(&hiding.collect()));
         }
 

@@ -76,7 +76,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use rustc_hash::FxHashSet;
-use swarm_plan_lint::analysis::gaps::{FileGap, FileGapReason, Gap, GapWeight};
+use swarm_plan_core::limit::Limit;
+use swarm_plan_lint::analysis::gaps::{FileGap, GapWeight};
 use swarm_plan_lint::deploy_tools::{SourceCode, Tool};
 
 use crate::repository::discovery::assembling::reused_files;
@@ -91,7 +92,7 @@ use crate::repository::discovery::choosing::{
 };
 use crate::repository::discovery::completing::{
     forgotten_variables, hosted_variables, merge_conflicts, refused_commands, skipped,
-    stack_inputs, uncertain_deploys, unknown_inputs,
+    stack_inputs, uncertain_deploys, unknown_inputs, unread_deploys,
 };
 use crate::repository::discovery::interpreting::script_facts::{DeployCommand, ScriptFacts};
 use crate::repository::discovery::interpreting::{programs, result_cache};
@@ -133,6 +134,8 @@ struct Discovery {
     nodes: role::NodesByEnvironment,
     /// The scripts and deploy commands that are not followed.
     given_up: Vec<FileGap>,
+    /// The other deploy commands that give no stack.
+    unread_deploys: Vec<FileGap>,
     absent: Vec<AbsentFile>,
     named_files: reused_files::NamedFiles,
     overview: RepositoryOverview,
@@ -221,6 +224,16 @@ fn discover(
     };
     let possibly_deployed = results.possibly_deployed(&left_out);
     let with_swarm_keys = results.with_swarm_keys(&left_out);
+    let outcomes = unread_deploys::DeployOutcomes {
+        facts: &facts,
+        declarations,
+        stacks: [&stacks, entries],
+        left_out: &left_out,
+        unresolved: &unresolved,
+        gaps: &gaps,
+        given_up: &given_up,
+    };
+    let unread_deploys = outcomes.unread_lines();
 
     let nodes = role::NodesByEnvironment::new(&world, &all_scripts, &context);
     let scripts = script_texts(scripts.into_iter().chain(possible_callers)).collect();
@@ -241,6 +254,7 @@ fn discover(
         local_twins,
         nodes,
         given_up,
+        unread_deploys,
         absent,
         named_files: world.stack_files.into_iter().map(|(path, it)| (path, it.files)).collect(),
         overview,
@@ -275,8 +289,8 @@ fn with_callers<'a>(
     all: impl Iterator<Item = &'a ScriptFile>,
     is_wanted: fn(&str) -> bool,
 ) -> Vec<&'a ScriptFile> {
-    /// The longest chain of calls, in scripts.
-    const MAX_CHAIN: usize = 3;
+    /// The longest chain of calls, in scripts. A caller of its first script runs into the limit, which is then reported.
+    const MAX_CHAIN: usize = Limit::CallDepth.most() + 1;
 
     let (mut added, mut rest): (Vec<_>, Vec<_>) = all
         .filter(|it| matches!(it.kind, ScriptFormat::Shell | ScriptFormat::Make))
@@ -284,6 +298,9 @@ fn with_callers<'a>(
 
     let mut found = added.clone();
     for _ in 1..MAX_CHAIN {
+        if added.is_empty() {
+            break;
+        }
         let names = CommandNames::new(added.iter().map(|it| command_name(&it.path)));
         (added, rest) = rest.into_iter().partition(|it| names.are_called_in(&it.text));
         found.extend(&added);
@@ -361,8 +378,9 @@ fn resolve_deploys<'f>(
 
     for deploy in &facts.deploys {
         let resolved = resolve::resolve(world, facts, steps, deploy);
-        let is_unresolved =
-            deploy.evidence == DeployEvidence::Deployed && resolved.deployments.is_empty();
+        let is_unresolved = deploy.evidence == DeployEvidence::Deployed
+            && resolved.deployments.is_empty()
+            && !facts.helper_runs.contains(&deploy.run);
         if is_unresolved {
             unresolved.push(deploy);
         }
@@ -383,13 +401,10 @@ fn resolve_deploys<'f>(
         }
     }
 
-    let unresolved_lines: BTreeSet<_> = unresolved.iter().map(|it| (&it.path, it.line)).collect();
-    let lost = unresolved_lines.difference(&lines_with_file).map(|&(path, line)| FileGap {
-        weight: GapWeight::Usual,
-        path: path.clone(),
-        line: Some(line),
-        reason: FileGapReason::Other(Gap::DEPLOYED_FILE_NOT_FOUND),
-    });
+    let wanted = unresolved.iter().filter(|it| !unread_deploys::is_excluded(it, declarations));
+    let unresolved_lines: BTreeSet<_> = wanted.map(|it| (&it.path, it.line)).collect();
+    let lost = unresolved_lines.difference(&lines_with_file);
+    let lost = lost.map(|&(path, line)| FileGap::of_deploy(path, line));
     let mut given_up: Vec<_> =
         lost.chain(cut_lines).chain(facts.given_up.iter().cloned()).collect();
 

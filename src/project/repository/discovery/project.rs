@@ -63,6 +63,8 @@ pub struct Project {
     nodes: NodesByEnvironment,
     /// The scripts and deploy commands that are not followed.
     pub given_up: Vec<FileGap>,
+    /// The other deploy commands that give no stack. Reports list them, but draw no conclusion from them.
+    pub unread_deploys: Vec<FileGap>,
     /// The files that deploy commands name in vain.
     pub absent: Vec<AbsentFile>,
     pub overview: Arc<RepositoryOverview>,
@@ -146,6 +148,7 @@ impl Project {
             declarations,
             nodes: discovery.nodes,
             given_up: discovery.given_up,
+            unread_deploys: discovery.unread_deploys,
             absent: discovery.absent,
             overview: Arc::new(discovery.overview),
             settings,

@@ -22,5 +22,5 @@ for file in stacks/*.yml; do
 done
 END
 git add -A
-hook; exits 0; silent
+hook; exits 0; verdict ✓; says 'Not checked.*deploy.sh:4'; lacks 'pages'
 run check --format json; checked stacks/wiki.yml

@@ -35,7 +35,7 @@ pub(crate) fn decisions(tree: &Tree, project: &Project, facts: &[DeployFacts]) {
 
 /// Logs the deploy commands and scripts that discovery could not follow to a stack.
 fn deploy_gaps(tree: &Tree, project: &Project) {
-    for part in &project.given_up {
+    for part in project.given_up.iter().chain(&project.unread_deploys) {
         let line = part.line.map_or_default(|line| format!(":{line}"));
         let reason = Gap::from(part.clone()).reason().unwrap_or_default();
         debug!("discovery cannot follow {}{line}: {reason}", shown(tree, &part.path));

@@ -13,3 +13,4 @@ pub(crate) mod skipped;
 pub(crate) mod stack_inputs;
 pub(crate) mod uncertain_deploys;
 pub(crate) mod unknown_inputs;
+pub(crate) mod unread_deploys;

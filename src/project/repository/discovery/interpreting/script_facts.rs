@@ -35,6 +35,10 @@ const MIN_VERSIONS: usize = 16;
 #[derive(Debug, Default)]
 pub(crate) struct ScriptFacts {
     pub deploys: Vec<DeployCommand>,
+    pub(crate) fileless_deploys: Vec<FilelessDeploy>,
+    /// The runs of sourced files, and of their functions, that have deployed for another script. Interpreted by
+    /// themselves, they lack its variables and arguments.
+    pub(crate) helper_runs: FxHashSet<String>,
     /// The files that scripts generate, with their sources.
     pub made: Vec<GeneratedFile>,
     /// The names of the sources in `made`, for the script that is being read.
@@ -148,6 +152,18 @@ pub(crate) struct DeployCommand {
     /// What the run has done on its way here: its branches, its target, and the stacks that it removed.
     pub(crate) run_state: RunState,
     pub reached: Reached,
+}
+
+/// A deploy command whose arguments show no stack file, such as `docker stack deploy $OPTIONS shop`.
+#[derive(Clone, Debug)]
+pub(crate) struct FilelessDeploy {
+    pub path: String,
+    /// Starts at 1.
+    pub line: usize,
+    /// The name of the stack, if it is known.
+    pub name: Option<String>,
+    /// See [`DeployCommand::run`].
+    pub run: String,
 }
 
 /// How a run gets to a deploy command.
@@ -312,6 +328,14 @@ impl ScriptFacts {
         Self { budget, ..Self::default() }
     }
 
+    /// Whether a deploy after the first `count` names its files.
+    pub(crate) fn has_named_files_after(&self, count: usize) -> bool {
+        let names_files = |deploy: &DeployCommand| {
+            deploy.paths().all(|it| placeholder::settled(path::name(it)).is_some())
+        };
+        self.deploys.iter().skip(count).any(names_files)
+    }
+
     /// Keeps only the last of equal writes and starts, which each path through a script repeats.
     pub(crate) fn without_repetitions(mut self) -> Self {
         keep_last(&mut self.made);
@@ -332,6 +356,8 @@ impl ScriptFacts {
         let mut all = Self::default();
         for it in scripts {
             all.deploys.extend_from_slice(&it.deploys);
+            all.fileless_deploys.extend_from_slice(&it.fileless_deploys);
+            all.helper_runs.extend(it.helper_runs.iter().cloned());
             all.made.extend_from_slice(&it.made);
             all.started.extend_from_slice(&it.started);
             all.named_files.extend_from_slice(&it.named_files);

@@ -33,10 +33,27 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
             };
             // Nothing shows whether one execution reaches two commands.
             facts.begin_run(format!("{}:{}", script.path, index + 1));
+            let earlier_count = facts.fileless_deploys.len();
             ShellInterpreter::new(world, &place, facts).script(state.clone(), &place.text);
+            if !starts_program(lines[index]) {
+                facts.fileless_deploys.truncate(earlier_count);
+            }
         }
         index += lines_used.max(1);
     }
+}
+
+/// Whether a line has a list of arguments or a call that runs a command. Other strings may be messages, such as
+/// `"docker stack deploy failed"`.
+fn starts_program(line: &str) -> bool {
+    const CALLS: [&str; 9] =
+        ["exec", "popen", "run(", "sh ", "sh(", "spawn", "subprocess", "sudo(", "system"];
+
+    let before = line.split("stack").next().unwrap_or_default().to_ascii_lowercase();
+    let is_list = line.contains("\"stack\",") || line.contains("'stack',");
+    // The scripts of a `package.json` follow their names.
+    let is_named_script = before.trim_start().starts_with('"') && before.contains("\":");
+    is_list || is_named_script || CALLS.iter().any(|it| before.contains(it))
 }
 
 /// Returns the initial state with a variable for each simple assignment such as `NAME = 'value'`.

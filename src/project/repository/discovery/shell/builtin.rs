@@ -6,10 +6,11 @@ use crate::repository::discovery::base::path;
 use crate::repository::discovery::base::placeholder::{self, StringPart};
 use crate::repository::discovery::interpreting::programs::only_reads;
 use crate::repository::discovery::reading::file_matching::has_glob;
+use crate::repository::discovery::shell::docker::subcommand;
 use crate::repository::discovery::shell::environment::MAX_PATH;
 use crate::repository::discovery::shell::merge::distinct;
 use crate::repository::discovery::shell::output::ProgramOutput;
-use crate::repository::discovery::shell::run::{NESTING, ShellInterpreter};
+use crate::repository::discovery::shell::run::{NESTING, ShellInterpreter, argument_variables};
 use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
 
 const NAMES: [&str; 24] = [
@@ -42,7 +43,7 @@ impl ShellInterpreter<'_, '_> {
         let first_argument = words.first().map_or("", String::as_str);
         match name {
             "cd" | "pushd" => self.enter(&mut state, operand(words, 0)),
-            "set" => set(&mut state, words),
+            "set" => self.set(&mut state, words),
             "source" | "." => return Some(self.source_with_arguments(state, words)),
             "exit" => state.flow = ShellFlow::Ended,
             "return" => state.flow = ShellFlow::Returned,
@@ -58,6 +59,10 @@ impl ShellInterpreter<'_, '_> {
             "find" => {
                 let found = self.searched(&state, words);
                 if let Some(command) = exec_command(words) {
+                    // The files may exist only where the script runs.
+                    if found.is_empty() && subcommand(command, &["stack"], &["deploy"]).is_some() {
+                        self.record_fileless_deploy(None);
+                    }
                     return Some(self.for_each(&state, &found, command, "{}"));
                 }
                 print(&mut state, found.join("\n"));
@@ -70,6 +75,29 @@ impl ShellInterpreter<'_, '_> {
             }
         }
         Some(vec![state])
+    }
+
+    /// Interprets `set`. Its operands replace the positional arguments, which POSIX scripts use in place of an array, as
+    /// in `set -- "$@" -c prod.yml`.
+    fn set(&self, state: &mut ShellState, words: &[String]) {
+        let (options, operands) = split_set_arguments(words);
+        set_options(state, options);
+        let Some(operands) = operands else { return };
+
+        // `eval set -- "$(getopt …)"` only sorts the arguments, and `set -- "$@"` keeps them.
+        let unknown_list = placeholder::variable("@", None);
+        let is_sorted = self.evals > 0 && !operands.iter().any(|it| placeholder::is_known(it));
+        if (is_sorted && !operands.is_empty()) || operands == std::slice::from_ref(&unknown_list) {
+            return;
+        }
+
+        // An unknown list has any length, so the words from there on have no known position.
+        let mut arguments = argument_variables(operands);
+        let known_count = operands.iter().take_while(|it| **it != unknown_list).count();
+        for number in known_count + 1..=operands.len() {
+            arguments.remove(&number.to_string());
+        }
+        state.variables.copy_arguments_from(&arguments);
     }
 
     /// Returns the output of a command that only prints, or `None` if it is not one of those.
@@ -231,8 +259,26 @@ fn print(state: &mut ShellState, text: String) {
     state.output.add(ProgramOutput { text: Some(text), ..ProgramOutput::default() });
 }
 
+/// Splits the words after `set` into its options and the new positional arguments. Those are `None` if it keeps the
+/// old ones, as `set -eo pipefail` does.
+fn split_set_arguments(words: &[String]) -> (&[String], Option<&[String]>) {
+    let mut at = 0;
+    while let Some(word) = words.get(at) {
+        if word == "--" {
+            return (&words[..at], Some(&words[at + 1..]));
+        }
+        // An unknown word usually holds options, as in `set $TRACE`.
+        if !word.starts_with(['-', '+']) && placeholder::is_known(word) {
+            return (&words[..at], Some(&words[at..]));
+        }
+        let takes_name = word.ends_with('o');
+        at += 1 + usize::from(takes_name);
+    }
+    (words, None)
+}
+
 /// Interprets `set -a` and `set -o allexport`, and their `+` forms, which turn the option off.
-fn set(state: &mut ShellState, words: &[String]) {
+fn set_options(state: &mut ShellState, words: &[String]) {
     for (at, it) in words.iter().enumerate() {
         let is_option = |sign: char| it.starts_with(sign);
         let names = words.get(at + 1).is_some_and(|it| it == "allexport");

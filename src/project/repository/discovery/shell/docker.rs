@@ -144,8 +144,8 @@ impl ShellInterpreter<'_, '_> {
         self.facts.logins.push(DockerLogin { machine, ..DockerLogin::of_cloud(expiry) });
     }
 
-    /// Records a `docker stack deploy` with its files, stack name, flags and target. A command without files is
-    /// ignored.
+    /// Records a `docker stack deploy` with its files, stack name, flags and target. Of a command that shows no
+    /// file, only the place is recorded.
     ///
     /// `words` is the whole expanded command, including wrappers such as `sudo` or `ssh`, and the arguments of `deploy`
     /// start at the index `at`. A word can have unknown parts, as `"$1"` does. The state is returned unchanged.
@@ -170,6 +170,7 @@ impl ShellInterpreter<'_, '_> {
             paths = arguments.meant_files();
         }
         if paths.is_empty() {
+            self.record_if_deploy_without_files(command_words, &arguments);
             return state.clone();
         }
 
@@ -479,7 +480,7 @@ fn count_unknown<'w>(words: impl IntoIterator<Item = &'w str>) -> usize {
 }
 
 /// Whether a command that starts with `words` certainly passes its arguments to Docker.
-fn runs_docker(words: &[String]) -> bool {
+pub(super) fn runs_docker(words: &[String]) -> bool {
     let program = words.get(without_wrappers(words).start).map_or("", |it| path::name(it));
     matches!(ProgramAction::of(program), ProgramAction::Docker | ProgramAction::RunsRemotely)
 }

@@ -187,7 +187,8 @@ impl ShellInterpreter<'_, '_> {
     /// Returns the value of a variable. If the script never sets it, it is recorded as an input and
     /// a placeholder is returned.
     pub(super) fn read(&mut self, state: &ShellState, name: &str) -> String {
-        if let Some(value) = state.variables.get(name) {
+        // `$*` has the same words as `$@`.
+        if let Some(value) = state.variables.get(if name == "*" { "@" } else { name }) {
             let fits = self.facts.budget.spend(4 * value.len());
             return if fits { value.to_owned() } else { placeholder::unknown() };
         }

@@ -141,7 +141,15 @@ impl ShellInterpreter<'_, '_> {
 
         let outer_env_file =
             std::mem::replace(&mut self.env_file, is_env_file.then(|| file.path.clone()));
+        let earlier_deploys = self.facts.deploys.len();
+        let earlier_functions = self.functions.len();
         let (mut states, unfollowed_offset) = self.run_sourced(state, &parsed.commands);
+        if self.facts.has_named_files_after(earlier_deploys) {
+            self.facts.helper_runs.insert(file.path.clone());
+        }
+        if self.functions.len() > earlier_functions {
+            self.libraries.insert(file.path.clone());
+        }
         self.env_file = outer_env_file;
         if is_env_file && let Some(at) = unfollowed_offset {
             file.unread_line.get_or_insert_with(|| readable[..at].matches('\n').count() + 1);

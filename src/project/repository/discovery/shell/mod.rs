@@ -17,6 +17,7 @@ mod docker;
 mod environment;
 mod expand;
 mod exported;
+mod fileless_deploys;
 mod files;
 mod filter;
 mod find;

@@ -304,7 +304,13 @@ impl ShellInterpreter<'_, '_> {
         if let Some((words_before_script, script)) =
             self.inner_script(&state, program, words, command)
         {
-            return self.run_inline_script(state, words_before_script, &script);
+            let earlier_count = self.facts.fileless_deploys.len();
+            let states = self.run_inline_script(state, words_before_script, &script);
+            // An unknown program may just print the text, as `die "docker stack deploy failed"` does.
+            if !runs_scripts(program, command) {
+                self.facts.fileless_deploys.truncate(earlier_count);
+            }
+            return states;
         }
 
         // A deploy right after `docker stack rm` can fail, because the stack's networks take time to disappear. `wait`
@@ -393,8 +399,7 @@ impl ShellInterpreter<'_, '_> {
         command: &UnwrappedCommand,
     ) -> Option<(&'c [String], String)> {
         let is_remote = ProgramAction::of(program) == ProgramAction::RunsRemotely;
-        let runs =
-            is_remote || matches!(command.target, WrapperTarget::Script | WrapperTarget::Input);
+        let runs = runs_scripts(program, command);
         if runs && let Some(text) = state.input.text.as_ref().filter(|it| is_script(it)) {
             return Some((words, text.clone()));
         }
@@ -549,6 +554,12 @@ fn doubt_variables(
             state.dropped_by_sudo = dropped;
         }
     }
+}
+
+/// Whether a `command` with this `program` is known to run a script that it gets, as `ssh` and `sh -c` do.
+fn runs_scripts(program: &str, command: &UnwrappedCommand) -> bool {
+    ProgramAction::of(program) == ProgramAction::RunsRemotely
+        || matches!(command.target, WrapperTarget::Script | WrapperTarget::Input)
 }
 
 /// Returns whether a word looks like a script that runs Docker.

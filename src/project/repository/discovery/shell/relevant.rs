@@ -11,9 +11,9 @@ use crate::repository::discovery::interpreting::programs::renderers;
 use crate::repository::discovery::reading::marks::used;
 
 /// Substrings that mark a line whose variables are relevant.
-const MARKS: [&str; 16] = [
+const MARKS: [&str; 17] = [
     "stack", "docker", "compose", "deploy", "cd ", "pushd", "source ", ". ", "cp ", "mv ", "for ",
-    "case ", "eval", "find ", "sed -i", "> ",
+    "case ", "eval", "find ", "sed -i", "> ", "set ",
 ];
 
 /// The maximum number of assignments that are considered in one line.

@@ -42,6 +42,8 @@ pub(in crate::repository::discovery) struct ShellInterpreter<'w, 't> {
     pub(super) facts: &'w mut ScriptFacts,
     pub(super) functions: FxHashMap<String, Rc<Vec<ShellCommand>>>,
     called: FxHashSet<String>,
+    /// The paths of the sourced files that have defined functions.
+    pub(super) libraries: FxHashSet<String>,
     /// The outputs of process substitutions, `<(…)`, indexed by the number in their placeholder.
     pub(super) streams: Vec<ProgramOutput>,
     /// The byte offset of the current command in the outermost script.
@@ -81,6 +83,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
             facts,
             functions: FxHashMap::default(),
             called: FxHashSet::default(),
+            libraries: FxHashSet::default(),
             streams: Vec::new(),
             at: 0,
             inner: 0,
@@ -591,7 +594,13 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
 
         let is_first = !self.called.contains(name) && self.called.insert(name.to_owned());
         if !self.is_quiet_function(&body) {
-            return self.run_function(state, &body, arguments);
+            let earlier_deploys = self.facts.deploys.len();
+            let states = self.run_function(state, &body, arguments);
+            if self.facts.has_named_files_after(earlier_deploys) {
+                let runs = self.libraries.iter().map(|library| format!("{library} {name}"));
+                self.facts.helper_runs.extend(runs);
+            }
+            return states;
         }
 
         // One call shows which variables it expects from the environment.
@@ -696,7 +705,7 @@ fn share_removals(ends: &mut [Vec<ShellState>]) {
 }
 
 /// Returns `$1`, `$2`, … and `$@` for the arguments of a function.
-fn argument_variables(arguments: &[String]) -> VariableTable {
+pub(super) fn argument_variables(arguments: &[String]) -> VariableTable {
     let mut variables = VariableTable::default();
     for (argument, number) in arguments.iter().zip(1_usize..) {
         variables.insert(&number.to_string(), argument);
