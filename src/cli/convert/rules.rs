@@ -1,9 +1,11 @@
 //! Runs the rules of `check` on the result of a conversion.
 
 use swarm_plan_core::source::{Sources, Span};
+use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_lint::analysis::settings::Levels;
 use swarm_plan_lint::analysis::{self, Request};
+use swarm_plan_lint::behavior::traefik::{TraefikLabels, is_traefik, traefik_routing_table};
 use swarm_plan_lint::deploy_tools::convert::{DraftFinding, DraftFindingKind, DraftStackFile};
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
@@ -12,6 +14,9 @@ use swarm_plan_lint::rules::framework::rule::Group;
 
 /// The rule about a command that Compose runs once.
 const REPEATED_JOB: &str = "one-shot-repeated";
+
+/// The rule about a Traefik that reads the labels of containers.
+const CONTAINER_ROUTES: &str = "traefik-without-swarm-mode";
 
 /// The rules whose warnings, too, are about something that works only under Compose.
 const DIFFERENCES: [&str; 2] = ["healthcheck-misread", "service-labels-wrong-level"];
@@ -43,7 +48,7 @@ pub(super) fn check(draft: &DraftStackFile) -> Vec<DraftFinding> {
     let refused_spans = analysis.stack.problems.iter().filter(|it| it.refusal.is_some());
     let refused_spans: Vec<_> = refused_spans.map(|it| it.span).collect();
 
-    let mut findings = Vec::new();
+    let mut findings = container_routes(&analysis.stack);
     for finding in analysis.diagnostics.into_iter().filter(|it| it.severity >= Severity::Warning) {
         let Some(rule) = rules::lookup(finding.rule) else { continue };
         findings.push(DraftFinding {
@@ -57,6 +62,29 @@ pub(super) fn check(draft: &DraftStackFile) -> Vec<DraftFinding> {
         });
     }
     findings
+}
+
+/// Returns a finding for each service that Traefik finds by the labels of its containers. The rule reports them only if
+/// it knows the nodes, which a conversion does not.
+fn container_routes(stack: &Stack) -> Vec<DraftFinding> {
+    let Some(rule) = rules::lookup(CONTAINER_ROUTES) else { return Vec::new() };
+    let table = traefik_routing_table(stack);
+    let routed = stack.services.iter().filter(|it| {
+        !is_traefik(it)
+            && table.routes_containers_of(&it.name)
+            && TraefikLabels::of(it).router().is_none()
+    });
+    routed
+        .map(|service| DraftFinding {
+            kind: DraftFindingKind::ContainerRoutes,
+            is_error: false,
+            rule: rule.id,
+            summary: rule.summary,
+            help: None,
+            range: service.labels.first().map(|it| it.name.place.span.range()),
+            service: Some(service.name.value.clone()),
+        })
+        .collect()
 }
 
 /// Tells whether a finding comes from the move to Swarm. Docker refuses the spans in `refused`.
@@ -80,7 +108,7 @@ fn kind_of(finding: &Finding, group: Group, refused: &[Span]) -> DraftFindingKin
 
 #[test]
 fn the_named_rules_exist() {
-    for id in DIFFERENCES.into_iter().chain([REPEATED_JOB, UNSET_VARIABLE]) {
+    for id in DIFFERENCES.into_iter().chain([REPEATED_JOB, CONTAINER_ROUTES, UNSET_VARIABLE]) {
         assert_eq!(rules::lookup(id).map(|it| it.id), Some(id));
     }
 }

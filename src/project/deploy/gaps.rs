@@ -38,7 +38,7 @@ impl DeployInputs {
         );
         self.add_unread_images(stack, sources, &mut gaps);
         self.add_unread_files(stack, sources, &mut gaps);
-        self.add_unread_routing(stack, &mut gaps);
+        self.add_unread_routing(stack, knows_nodes, &mut gaps);
         self.add_unknown_variables(stack, &mut gaps);
         self.add_cuts(stack, sources, &mut gaps);
         gaps.add(GapKind::NewerEngine, engines::beyond_tables(stack).map(|it| it.to_string()));
@@ -164,7 +164,7 @@ impl DeployInputs {
     }
 
     /// Adds gaps for the traffic that we could not trace: Traefik routes, and calls from one service to another.
-    fn add_unread_routing(&self, stack: &Stack, gaps: &mut Gaps) {
+    fn add_unread_routing(&self, stack: &Stack, knows_nodes: bool, gaps: &mut Gaps) {
         // Traefik loads a configuration file that we do not have, so the routes in it are unknown.
         let proxies = stack.services.iter().filter_map(|service| traefik::proxy_of(service, stack));
         // A stack that was exported from the swarm has none of its files, even if the repository does.
@@ -187,8 +187,11 @@ impl DeployInputs {
         });
         let partly_checked_routes = routed.map(|service| {
             let subject = format!("Traefik's routes to the containers of {}", service.name.value);
-            let unchecked_parts =
-                "their node, network and port, and conflicts with other stacks are not checked";
+            let unchecked_parts = if knows_nodes {
+                "their network and port, and conflicts with other stacks are not checked"
+            } else {
+                "their node, network and port, and conflicts with other stacks are not checked"
+            };
             Gap::new(subject, unchecked_parts, None)
         });
         gaps.add(GapKind::UnreadParts, partly_checked_routes);

@@ -43,6 +43,12 @@
 //!
 //! In Traefik 2, use `--providers.docker.swarmMode=true` instead.
 //!
+//! ## Details
+//!
+//! Routes under a service's `labels` work with the Docker provider, but only on a node where Traefik runs. If your nodes
+//! are known, the rule warns about such a service if it can run on a node without a task of Traefik. If the provider's
+//! `endpoint` is a socket proxy in the same stack, the nodes of that proxy count instead.
+//!
 //! ## Source
 //!
 //! Traefik's manual, "Docker" and "Docker Swarm" providers.
@@ -57,6 +63,7 @@ use crate::behavior::traefik::{
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Absence, Check, Group, Rule, RuleContext, RuleImpact};
+use crate::rules::shared::traefik::other_nodes;
 
 pub(crate) const RULE: Rule = Rule {
     id: "traefik-without-swarm-mode",
@@ -64,7 +71,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Network,
     severity: Severity::Error,
     impact: RuleImpact::Breaks,
-    check: Check::Stack(check),
+    check: Check::Several(&[Check::Stack(check), Check::Placement(other_nodes::check)]),
     absence: Absence::Specific,
     ..Rule::DEFAULT
 };

@@ -9,9 +9,14 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::{self, Input, config_verdict};
 use swarm_plan_core::yaml::{self, Document, Node};
 
-use crate::deploy_tools::compose::convert::converter::ComposeConverter;
+use crate::deploy_tools::compose::convert::converter::{ComposeConverter, ConversionTopic};
 use crate::deploy_tools::compose::convert::{ConversionNoteKind, InvalidProject, NewFile};
 use crate::deploy_tools::tree;
+
+const ONE_NODE: ConversionTopic = (
+    "Traefik's Docker provider sees only the containers on its own node",
+    "before you add a node, move the labels to `deploy.labels`, and use the Swarm provider",
+);
 
 /// A stack file that is not written yet.
 pub struct DraftStackFile<'a> {
@@ -45,6 +50,8 @@ pub enum DraftFindingKind {
     RepeatedJob,
     /// The project works under Compose, and may not in a swarm.
     Difference,
+    /// Traefik finds the routes of a service only if both run on the same node.
+    ContainerRoutes,
     /// It is just as true under Compose.
     Unrelated,
 }
@@ -129,7 +136,7 @@ impl ComposeConverter<'_, '_> {
         self.jobs.len() + self.kept_mounts.len() > known
     }
 
-    /// Makes a decision of each difference that the rules have found.
+    /// Makes a note of each difference that the rules have found.
     pub(super) fn report(&mut self, findings: Vec<Located>) {
         for Located { finding, path, span } in findings {
             let path: Vec<&str> = path.iter().map(String::as_str).collect();
@@ -139,6 +146,9 @@ impl ComposeConverter<'_, '_> {
                 let help = finding.help.as_deref().unwrap_or("run `swarm-plan check` for details");
                 let key = path.get(2).copied().unwrap_or_default();
                 self.note(ConversionNoteKind::Decision, key, span, "", (&message, help));
+            } else if finding.kind == DraftFindingKind::ContainerRoutes {
+                self.enter(&path[..path.len().min(2)]);
+                self.remark("labels", span, ONE_NODE);
             }
         }
     }

@@ -2,6 +2,7 @@
 
 mod faults;
 mod newly_affected_routers;
+pub(crate) mod other_nodes;
 pub(crate) mod outage;
 pub(crate) mod unconfirmed;
 
