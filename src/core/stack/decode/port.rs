@@ -1,6 +1,8 @@
 //! Decodes a service's `ports`, in short and long syntax.
 
-use crate::source::{SourceMapping, Spanned, ValueLocation};
+use std::ops::Range;
+
+use crate::source::{SourceMapping, Span, Spanned, ValueLocation};
 use crate::stack::decode::fields::scalar_text;
 use crate::stack::decode::number::type_name;
 use crate::stack::decode::{FieldsToDecode, StackDecoder};
@@ -73,27 +75,45 @@ impl StackDecoder<'_> {
             if is_one_variable || placeholders.occur_in(protocol) { place } else { known_place };
         let protocol = placeholder::replace(protocol, "tcp").to_ascii_lowercase();
 
-        // A finding at an unknown value is discarded, so a known target gets a place of its own.
-        let mut target_number = number(target);
-        if !target_number.place.is_unset() {
-            let written = self.sources.get(place.span.source).text.get(place.span.range());
-            let end = &text[end_of_target - target.len()..];
-            let start = written
-                .and_then(|it| it.trim_end_matches(['"', '\'']).strip_suffix(end))
-                .map(str::len);
-            if let Some(start) = start {
-                target_number.place.span = place.span.part(start, start + target.len());
+        // A finding at an unknown value is discarded, so a known number gets a place of its own.
+        let located = |part: &str, end: usize| {
+            let mut number = number(part);
+            let range = end.checked_sub(part.len()).map(|start| start..end);
+            if !number.place.is_unset()
+                && let Some(span) = range.and_then(|it| self.written_part(text, it, place))
+            {
+                number.place.span = span;
             }
-        }
+            number
+        };
+        let target_number = located(target, end_of_target);
+        let published_number = match (end_of_target - target.len()).checked_sub(1) {
+            Some(colon) if text[..colon].ends_with(published) => located(published, colon),
+            _ => number(published),
+        };
 
         Port {
             place,
             mode: Some(Spanned::new("ingress".to_owned(), known_place)),
             target: Some(target_number),
-            published: Some(number(published)),
+            published: Some(published_number),
             protocol: Some(Spanned::new(protocol, protocol_place)),
             short: true,
         }
+    }
+
+    /// Returns where the `range` of a short port's `text` is written, if all that follows or precedes it is written as
+    /// it is in `text`.
+    fn written_part(&self, text: &str, range: Range<usize>, place: ValueLocation) -> Option<Span> {
+        const QUOTES: [char; 2] = ['"', '\''];
+
+        let written = self.sources.get(place.span.source).text.get(place.span.range())?;
+        let from_end = written.trim_end_matches(QUOTES).strip_suffix(&text[range.start..]);
+        let start = from_end.map(str::len).or_else(|| {
+            let after = written.trim_start_matches(QUOTES).strip_prefix(&text[..range.end])?;
+            Some(written.len() - after.len() - range.len())
+        })?;
+        Some(place.span.part(start, start + range.len()))
     }
 
     /// Reports the address of a short port with an unknown part, if the address itself is known.

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::source::{Named, SourceMapping, ValueLocation};
+use crate::source::{Named, SourceMapping, Spanned, ValueLocation};
 use crate::stack::fact::Other;
 use crate::stack::field::FieldValue;
 use crate::stack::model::{Port, text};
@@ -99,6 +99,72 @@ pub(crate) fn refusals(
             }
             same.push((service, port));
         }
+    }
+    found.extend(refusals_for_any_target(stack, &name_of));
+    found
+}
+
+/// A port whose published number, protocol and mode are known. Its target may be unknown.
+struct PublishedPort<'a> {
+    service: &'a Named<Service>,
+    number: &'a Spanned<u32>,
+    transport: &'static str,
+    is_ingress: bool,
+    has_unknown_target: bool,
+}
+
+impl<'a> PublishedPort<'a> {
+    fn of(service: &'a Named<Service>, port: &'a Port) -> Option<Self> {
+        let FieldValue::Known(number) = FieldValue::of(&port.published) else { return None };
+        let is_rest_known =
+            [&port.protocol, &port.mode].iter().all(|it| !FieldValue::of(*it).is_unknown());
+        (is_rest_known && number.value > 0).then(|| Self {
+            service,
+            number,
+            transport: port.transport(),
+            is_ingress: text(port.mode.as_ref()) != "host",
+            has_unknown_target: FieldValue::of(&port.target).is_unknown(),
+        })
+    }
+
+    /// Whether it conflicts with the port of another service, and the specs lack one of the two.
+    fn has_hidden_conflict_with(&self, other: &Self) -> bool {
+        self.service.name.value != other.service.name.value
+            && (self.is_ingress || other.is_ingress)
+            && (self.has_unknown_target || other.has_unknown_target)
+    }
+}
+
+/// Returns the refusals that involve a port such as `80:${PORT}`. The specs omit it too, but its target does not matter.
+fn refusals_for_any_target(
+    stack: &Stack,
+    name_of: impl Fn(&str) -> Option<String>,
+) -> Vec<PortRefusal<'_>> {
+    let ports = stack.services.iter().flat_map(|service| {
+        service.ports.iter().filter_map(move |it| PublishedPort::of(service, it))
+    });
+
+    let mut first_holders: BTreeMap<_, PublishedPort> = BTreeMap::new();
+    let mut found = Vec::new();
+    for port in ports {
+        let service = port.service.name.value.as_str();
+        let place = port.number.place;
+        let key = (port.number.value, port.transport);
+        let holder = first_holders.get(&key).filter(|it| it.has_hidden_conflict_with(&port));
+
+        let has_dnsrr = port.service.endpoint_mode().is(|it| it == "dnsrr");
+        if port.has_unknown_target && port.is_ingress && has_dnsrr {
+            let reason = Refused::MeshPortWithDnsrr;
+            found.push(PortRefusal { service, place, reason, other: None });
+        } else if let Some(holder) = holder
+            && let Some(by) = name_of(&holder.service.name.value)
+        {
+            let reason = Refused::PortTaken { port: key.0, by, is_mesh: holder.is_ingress };
+            let holder_key = Some(holder.service.name.value.clone());
+            let other = Some(Other { span: holder.number.place.span, service: holder_key });
+            found.push(PortRefusal { service, place, reason, other });
+        }
+        first_holders.entry(key).or_insert(port);
     }
     found
 }

@@ -111,7 +111,12 @@ impl RawOptions {
             return self.read_stray_word(word, at, after);
         };
         if let Some((name, value)) = flag.split_once('=') {
-            self.set(name, at, value, at);
+            // A fault in the name holds for any value, so an unknown one is no part of the name's location.
+            let mut name_at = at.clone();
+            if has_unknown_part(value) {
+                name_at.origin = TraefikOrigin::Flag(word[..word.len() - value.len() - 1].into());
+            }
+            self.set(name, &name_at, value, at);
             return 0;
         }
 

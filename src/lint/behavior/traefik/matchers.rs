@@ -191,7 +191,8 @@ pub(super) fn check(router: TraefikObject, proxy: Option<&TraefikProxy>) -> Opti
     // The options that we couldn't read (`is_open`) can make Traefik 3 use the syntax of version 2.
     let may_be_old = judge.syntax == Some(3) && proxy.is_some_and(|it| it.is_open);
     let is_doubtful = may_be_old && fault.certainty == FaultCertainty::ForThisProxy;
-    Some(fault.only_if(is_doubtful, FaultCertainty::Likely))
+    // A matcher has no fault in an unknown value.
+    Some(fault.only_if(is_doubtful, FaultCertainty::Likely).in_known_part())
 }
 
 struct Judge<'a> {
@@ -232,7 +233,6 @@ impl<'a> Judge<'a> {
         self.disables(format!("Traefik{version} has no matcher {}{scope}", backticked(name)))
             .help(format!("use one of {}", backticked_sorted_list(self.known_names())))
             .with_spelling_suggestion(name, closest_spelling(name, self.known_names()))
-            .in_known_part()
     }
 
     /// Returns the fault of one matcher in a rule.
@@ -292,9 +292,7 @@ impl<'a> Judge<'a> {
             let help = if most == 1 { help } else { "use one matcher for each name".to_owned() };
             let fault = self
                 .disables(format!("Traefik 3 does not accept {} values in `{name}`", values.len()));
-            return Some(
-                fault.help(help).cap_certainty(FaultCertainty::ForThisProxy).in_known_part(),
-            );
+            return Some(fault.help(help).cap_certainty(FaultCertainty::ForThisProxy));
         }
 
         // The first of two values is the name of a header or a parameter, and isn't checked. `Query` is the exception,

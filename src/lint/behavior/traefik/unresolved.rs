@@ -103,6 +103,7 @@ impl ReferenceChecker<'_> {
                 .with_spelling_suggestion(name, meant)
                 .help(help)
                 .cap_certainty(FaultCertainty::ForThisProxy)
+                .in_known_part()
         };
         items.iter().filter(|it| !exists(it)).map(fault).collect()
     }
@@ -142,6 +143,7 @@ impl ReferenceChecker<'_> {
                 &node.value_at,
                 message,
             )
+            .in_known_part()
         };
         if name.is_empty() {
             return Some(

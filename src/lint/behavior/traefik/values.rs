@@ -101,7 +101,7 @@ pub(super) fn check(root: &TraefikNode, effect: FaultEffect) -> Vec<TraefikFault
         }
         let meaning = node.meaning()?;
         let mut items = node.items().into_iter().filter(|it| !has_unknown_part(it));
-        items.find_map(|it| check_item(node, meaning, it, effect))
+        items.find_map(|it| check_item(node, meaning, it, effect)).map(TraefikFault::in_known_part)
     };
     root.all().into_iter().filter_map(first).collect()
 }

@@ -30,7 +30,6 @@
 //! Moby, `opts/hosts.go`: "invalid IP address in add-host".
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::swarm::node::{HOST_GATEWAY, is_address};
 use swarm_plan_core::value::extra_host::from_item;
@@ -50,16 +49,19 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    for written in known_items(&service.extra_hosts) {
+    for written in &service.extra_hosts {
         let Some(host) = from_item(&written.value) else { continue };
         let address = host.address.trim();
-        if is_address(address) {
+        // An unknown name might have the separator, and the start of an IPv6 address.
+        let may_be_address =
+            written.place.is_unset() && (address.contains(['$', ':']) || address.is_empty());
+        if is_address(address) || may_be_address {
             continue;
         }
 
         let message =
             format!("nodes will reject the task: {} is not an IP address", backticked(address));
-        context.report(written, message).help(format!(
+        context.report(context.known_part(written.place, address), message).help(format!(
             "write the IP address of {}, or `{HOST_GATEWAY}` for the node",
             backticked(&host.name)
         ));

@@ -90,10 +90,14 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         let patch = context.editable_entry_at(node.span()).and_then(|it| it.replace(&unquoted));
         let place = quoted(text).map_or(node.span(), |it| node.place.part(it.start, it.end));
         let message = format!("the quotes are part of the value of {}", backticked(name));
-        context
-            .report(ValueLocation { span: place, ..node.place }, message)
-            .help(help)
-            .fix(Patch::risky(patch, REMOVE));
+        let place = ValueLocation { span: place, ..node.place };
+        // Quotes around a variable stay whatever its value is, unlike those in its default.
+        let opening = text
+            .split_once('=')
+            .and_then(|(_, value)| value.get(..1))
+            .filter(|it| ["\"", "'"].contains(it));
+        let place = opening.map_or(place, |it| context.known_part(place, it));
+        context.report(place, message).help(help).fix(Patch::risky(patch, REMOVE));
     });
 }
 

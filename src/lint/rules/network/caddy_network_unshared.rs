@@ -193,7 +193,7 @@ fn report(
 
     let message = format!("Caddy cannot connect to {name}, because they do not share a network");
     context
-        .report(label, message)
+        .report(context.known_part(label.place, "upstreams"), message)
         .help(SuggestedAction::JoinNetwork { service, call: None, stack }.help_with_caveats(help));
 }
 

@@ -41,7 +41,6 @@
 //! Moby, `daemon/logger` and `volume/local/local_unix.go`: the daemon resolves the addresses. grafana/loki#6112.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::model::{Labels, Text};
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -94,7 +93,7 @@ fn report<'a>(
 ) -> &'a mut Finding<Stated> {
     context
         .report(
-            written,
+            context.known_part(written.place, name),
             format!("the node cannot resolve the service {} to {what}", backticked(name)),
         )
         .note("Only containers on the same network know the names of services.")
@@ -107,10 +106,7 @@ fn is_address(option: &str) -> bool {
 
 /// Returns the file server of a volume: the `addr=` option, or else the host in `device`.
 fn server(options: &Labels) -> Option<(&str, &Text)> {
-    let option = |name: &str| {
-        let entry = options.iter().find(|it| it.name.value == name)?;
-        known_items([&entry.value]).next()
-    };
+    let option = |name: &str| options.iter().find(|it| it.name.value == name).map(|it| &it.value);
 
     if let Some(words) = option("o")
         && let Some(name) = words.value.split(',').find_map(|it| it.strip_prefix("addr="))

@@ -61,7 +61,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         let addresses = [&attachment.ipv4_address, &attachment.ipv6_address];
         for address in addresses.into_iter().flatten().filter(|it| !it.value.is_empty()) {
             context
-                .report(
+                .report_known_part(
                     address,
                     format!("Docker ignores the address {}", backticked(&address.value)),
                 )

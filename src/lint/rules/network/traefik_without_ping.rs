@@ -99,7 +99,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let fails_with_404 =
         command.program() == Some("wget") && call.is_some_and(|it| it.port == Some(OWN_PORT));
     let is_certain = is_built_in || fails_with_404;
-    let place = command.place_of(if is_built_in { "healthcheck" } else { "/ping" });
+    let place = command.known_place_of(if is_built_in { "healthcheck" } else { "/ping" }, context);
     context
         .draft()
         .assuming_if(!is_certain || !proxy.is_known(), Assumption::Likely)

@@ -155,13 +155,25 @@ fn may_name_config(service: &Service, stack: &Stack) -> bool {
 /// Whether the command or a variable names the file or its directory.
 fn is_named(service: &Service, target: &str) -> bool {
     let folder = target.rsplit_once('/').map_or("", |(folder, _)| folder);
-    let words = service.command.iter().chain(&service.entrypoint).flatten();
-    let values = service.environment.iter().filter_map(|it| it.value.as_ref());
-    words.chain(values).any(|word| {
-        FieldValue::of(word).is_unknown()
-            || word.value.contains(target)
-            || (folder.len() > 1 && word.value.contains(folder))
-    })
+    let has_path = |word: &Text| {
+        word.value.contains(target) || (folder.len() > 1 && word.value.contains(folder))
+    };
+    let mut words = service.command.iter().chain(&service.entrypoint).flatten();
+    words.any(|it| FieldValue::of(it).is_unknown() || has_path(it))
+        || service.environment.iter().any(|variable| {
+            let value = FieldValue::of(&variable.value);
+            variable.value.as_ref().is_some_and(has_path)
+                || (value.is_unknown() && may_hold_path(&variable.name))
+        })
+}
+
+/// Whether a variable is named like one that leads a program to its configuration, unlike `TZ` or `DB_PASSWORD`.
+fn may_hold_path(name: &str) -> bool {
+    const WORDS: [&str; 10] =
+        ["ARG", "CFG", "CONF", "DIR", "FILE", "FLAG", "HOME", "OPT", "PATH", "SETTING"];
+
+    let name = name.to_ascii_uppercase();
+    WORDS.iter().any(|it| name.contains(it))
 }
 
 /// Whether another file of the service, which the program does read, can include the file.

@@ -83,7 +83,11 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
 
     let variables = service.environment.iter().filter(|it| it.env_file.is_none());
     for variable in variables {
-        let FieldValue::Known(value) = FieldValue::of(&variable.value) else { continue };
+        let Some(value) = &variable.value else { continue };
+        // An unknown word might be an option that sets another size.
+        if value.place.is_unset() && value.split_whitespace().any(|it| it.starts_with("${")) {
+            continue;
+        }
         // `GOMEMLIMIT` is just a size, in bytes if it has no unit. Other variables, such as `JAVA_OPTS`, can hold
         // options.
         let heap = if variable.name.value == "GOMEMLIMIT" {
@@ -98,9 +102,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for (index, word) in words.iter().enumerate().filter(|(_, word)| is_size_option(word)) {
         // The size can be a word of its own after the option.
         let next = words.get(index + 1).map_or("", |it| it.value.as_str());
-        if !FieldValue::of(word).is_unknown() {
-            report(word, in_words([word.as_str(), next].into_iter()), limit, context);
-        }
+        report(word, in_words([word.as_str(), next].into_iter()), limit, context);
     }
 }
 
@@ -117,7 +119,7 @@ fn report(at: &Text, size: Option<i64>, limit: &Spanned<i64>, context: &mut Rule
     };
 
     context
-        .report(at, message)
+        .report_known_part(at, message)
         .note("When the container reaches the limit, the kernel kills the process.")
         .related(limit.span(), "the limit")
         .help(

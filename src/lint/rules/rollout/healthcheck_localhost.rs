@@ -132,10 +132,11 @@ fn check_next_server(command: &HealthCommand, assumption: Assumption, context: &
 
     let may_use_ipv6 = matches!(host, "localhost" | "[::1]");
     let second_step = if may_use_ipv6 { "; use `127.0.0.1` in the health check" } else { "" };
+    let place = command.known_place_of(host, context);
     context
         .draft()
         .assuming(assumption)
-        .report(command.place_of(host), format!("the health check connects to `{host}`, but Next.js does not listen there"))
+        .report(place, format!("the health check connects to `{host}`, but Next.js does not listen there"))
         .note("Its standalone server listens on `HOSTNAME`, which Docker sets to the name of the container.")
         .help(format!("add `HOSTNAME: 0.0.0.0` under `environment`{second_step}"));
 }
@@ -183,8 +184,9 @@ fn check_ipv6(
 
     // A custom image can contain GNU wget, or a server that also accepts IPv6.
     let may_connect = base.is_some() || !image::has_role(image_name, Role::Ipv4Runtime);
+    let place = command.known_place_of("localhost", context);
     let finding = context.draft().assuming_if(may_connect, Assumption::Possible).report(
-        command.place_of("localhost"),
+        place,
         "`wget` connects to `localhost` over IPv6, but the server listens only on IPv4",
     );
     match address {

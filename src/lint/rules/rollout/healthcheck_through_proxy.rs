@@ -93,7 +93,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let message =
         format!("{subject} requests {}, the public name of this service", backticked(host));
     context
-        .report(command.place_of(host), message)
+        .report(command.known_place_of(host, context), message)
         .note(
             "The proxy sends no traffic to a task before it is healthy, so the first task will \
              fail.",

@@ -87,7 +87,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         if absent.contains(&"sh") && command.needs_shell() && !may_add(service, "/sh") {
             let message =
                 format!("the health check needs a shell, which is not in {}", backticked(image));
-            context.report(command.place_of(program), message).help(
+            context.report(command.known_place_of(program, context), message).help(
                 "run a program of the image without a shell: `test: [CMD, PROGRAM, ARGUMENT]`",
             );
         }
@@ -104,7 +104,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         // `app:${TAG}`.
         context.report_known_part(service_report_location(service), message)
     } else {
-        context.report(command.place_of(program), message)
+        context.report(command.known_place_of(program, context), message)
     };
     finding.help(if is_built {
         Help::from("install it in the last stage of the Dockerfile")

@@ -35,6 +35,7 @@
 
 use swarm_plan_core::image::Both;
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::known_start;
 use swarm_plan_core::stack::file_support::file_support;
 use swarm_plan_core::stack::model::Variable;
 use swarm_plan_core::stack::{Service, Stack};
@@ -70,7 +71,10 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
 /// Returns the variables that have a value. Entrypoint scripts treat an empty value as unset.
 fn set_variables(service: &Service) -> impl Iterator<Item = &Variable> {
     service.environment.iter().filter(|variable| {
-        variable.value.as_ref().is_some_and(|text| !text.value.is_empty() && !text.place.is_unset())
+        variable
+            .value
+            .as_ref()
+            .is_some_and(|text| !text.value.is_empty() && known_start(text) != Some(""))
     })
 }
 

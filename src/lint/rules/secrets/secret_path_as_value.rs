@@ -127,7 +127,7 @@ fn report_known_image(
     context
         .draft()
         .assuming(unmodified_image_assumption(service))
-        .report(value, message)
+        .report_known_part(value, message)
         .help(help)
         .fix(Patch::risky(patch, "rename the variable"));
 }
@@ -145,7 +145,7 @@ fn report_other_image(
     let message =
         format!("{} is set to a path, which most applications use as the {what}", backticked(name));
 
-    context.draft().assuming(doubt).report(value, message).help(
+    context.draft().assuming(doubt).report_known_part(value, message).help(
         with_secret_steps(format!("use {file} if the image supports it"), reader)
             .or("read the file in an entrypoint script"),
     );

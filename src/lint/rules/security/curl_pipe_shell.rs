@@ -54,16 +54,17 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
 
     for command in &line.commands {
         if matches!(command.program(), "curl" | "wget") {
-            downloads.insert(command.pipeline, command.words[0].item);
+            downloads.insert(command.pipeline, (command.words[0].item, command.program()));
         } else if runs_input(command)
-            && let Some(item) = downloads.get(&command.pipeline)
+            && let Some((item, program)) = downloads.get(&command.pipeline)
             && let Some(script) = command_line(service).nth(*item)
         {
             let message = format!(
                 "{} downloads a script and runs it at each start",
                 backticked_name(service)
             );
-            context.report(script, message).help("install the software in the image instead");
+            let place = context.known_part(script.place, program);
+            context.report(place, message).help("install the software in the image instead");
             return;
         }
     }

@@ -44,7 +44,7 @@
 //!
 //! ## Details
 //!
-//! The finding is a warning if the hostname is public. It is info-level in these cases:
+//! The finding is a warning if the hostname is public, or comes from an unknown variable. It is info-level in these cases:
 //!
 //! - The hostname is private, such as `metrics.lan`.
 //! - Traefik gets certificates through the DNS challenge, which is common on private networks.
@@ -59,6 +59,7 @@ use swarm_plan_core::image::is_open_page;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};
 
+use crate::behavior::calls::config::traefik::tree::has_unknown_part;
 use crate::behavior::message_format::{backticked, backticked_snippet};
 use crate::behavior::mounts::has_unknown_target;
 use crate::behavior::services::{has_unknown_option, has_unknown_variable, resolved_image_text};
@@ -144,14 +145,20 @@ fn check_router(
     view: &ProxyView,
     context: &mut RuleContext,
 ) {
-    let Some(rule) = router.object.node.child("rule").filter(|it| !it.is_unknown()) else { return };
+    let Some(rule) = router.object.node.child("rule") else { return };
+    // A variable that is more than the value of a matcher might filter by address.
+    if rule.is_unknown() && router.object.requests().is_empty() {
+        return;
+    }
     let Some(page) = page_without_login(router, service, view) else { return };
     if may_be_protected(router, view) {
         return;
     }
 
-    let finding = context
-        .report(rule.value_at.place, format!("anyone can use {page} without authentication"));
+    let finding = context.report_known_part(
+        rule.value_at.place,
+        format!("anyone can use {page} without authentication"),
+    );
     finding.service = Some(service.name.value.clone());
     let name = router.object.name();
     let label =
@@ -190,7 +197,7 @@ fn may_be_private(router: TraefikDefinition, view: &ProxyView) -> bool {
         })
 }
 
-/// Whether a host is a single word, a private address, or has a label such as `lan`.
+/// Whether a host is a single word, a private address, or has a label such as `lan`. A variable alone is no sign of that.
 fn is_private(host: &str) -> bool {
     if let Ok(address) = host.parse::<std::net::Ipv4Addr>() {
         return address.is_private() || address.is_loopback();
@@ -207,7 +214,7 @@ fn is_private(host: &str) -> bool {
             .map_or(true, |it| it.is_private() || it.is_loopback());
     }
 
-    !host.contains('.')
+    (!host.contains('.') && !has_unknown_part(host))
         || host.ends_with(".ts.net")
         || host.split('.').skip(1).any(|it| PRIVATE_LABELS.contains(&it))
 }

@@ -48,6 +48,11 @@ impl<'a> HealthCommand<'a> {
             .map_or_else(|| service_report_location(self.service), |it| it.place)
     }
 
+    /// Like [`Self::place_of`], for a finding that holds whatever the unknown parts of that word are.
+    pub(crate) fn known_place_of(&self, text: &str, context: &RuleContext) -> ValueLocation {
+        context.known_part(self.place_of(text), text)
+    }
+
     /// Returns the words of the command, without quotes and the operators of a shell.
     pub(crate) fn words(&self) -> impl Iterator<Item = &str> {
         self.parsed.words().map(|it| it.text.as_str())
@@ -87,14 +92,16 @@ impl<'a> HealthCommand<'a> {
     /// Returns whether the check may pass although one of its commands fails.
     pub(crate) fn has_fallback(&self) -> bool {
         let is_success = |it: &ProgramInvocation| {
-            it.program() == "exit" && it.words.get(1).is_some_and(|code| code.text == "0")
+            let may_be_zero = |code: &str| code == "0" || code.starts_with("${");
+            it.program() == "exit" && it.words.get(1).is_some_and(|code| may_be_zero(&code.text))
         };
         let fails = |it: &ProgramInvocation| {
             matches!(it.program(), "exit" | "false" | "kill") && !is_success(it)
         };
 
-        let always_passes =
-            |it: &ProgramInvocation| is_success(it) || matches!(it.program(), ":" | "true");
+        let always_passes = |it: &ProgramInvocation| {
+            is_success(it) || matches!(it.program(), ":" | "true") || it.program().starts_with("${")
+        };
         // A `case` runs only one of its branches.
         let has_case = self.line.split([' ', ';', '\n']).any(|it| it == "esac");
 

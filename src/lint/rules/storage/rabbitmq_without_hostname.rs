@@ -83,7 +83,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         backticked_name(service)
     );
     context
-        .report(mount.place, message)
+        .report_known_part(mount.place, message)
         .note(
             "RabbitMQ names its data directory after the host name, and each new container has a \
              new one.",

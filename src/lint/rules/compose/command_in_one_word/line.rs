@@ -1,7 +1,7 @@
 //! Lists with a whole command line as one item.
 
 use swarm_plan_core::source::{Named, Span};
-use swarm_plan_core::stack::field::{FieldValue, could_start_with};
+use swarm_plan_core::stack::field::could_start_with;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::shlex;
@@ -31,7 +31,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
             unwrap_only_item(word, site.as_written(), list.written(), context)
         });
         context
-            .report(
+            .report_known_part(
                 word,
                 format!("Docker reads the list item {} as one word", backticked(&word.value)),
             )
@@ -55,7 +55,7 @@ fn looks_like_command_line(word: &Text) -> bool {
     let is_name = |c: char| c.is_ascii_alphanumeric() || "._-/".contains(c);
     let begins = program.starts_with(|c: char| c.is_ascii_alphanumeric() || c == '/');
     let one_line = !word.value.contains('\n') && !rest.trim().is_empty();
-    begins && program.chars().all(is_name) && one_line && !FieldValue::of(word).is_unknown()
+    begins && program.chars().all(is_name) && one_line
 }
 
 /// Returns a patch that replaces a flow list, `["a b"]`, with its only item.

@@ -43,6 +43,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
                 );
         } else if let Some(word) = syntax_without_shell(entrypoint, words) {
             let sign = if word.value.contains("$(") { "$(…)" } else { word.value.as_str() };
+            let place = context.known_part(word.place, sign.trim_suffix("…)"));
             let message = format!(
                 "Docker passes {} to the application, because no shell reads the command",
                 backticked(sign)
@@ -50,7 +51,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
             context
                 .draft()
                 .with_failure_scope(FailureScope::Nothing)
-                .report(word, message)
+                .report(place, message)
                 .help(shell_help(service, sign));
         }
     }

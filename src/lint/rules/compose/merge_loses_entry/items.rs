@@ -51,7 +51,7 @@ fn report_overwritten_items(items: &[Node], context: &mut RuleContext) {
 
             context
                 .report(
-                    item.place,
+                    context.known_part(item.place, name),
                     format!("a later item replaces the value of {}", backticked(name)),
                 )
                 .related(winning_item.span(), "Docker uses this value")

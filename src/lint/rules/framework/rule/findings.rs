@@ -344,6 +344,17 @@ impl<'a> RuleContext<'a> {
         Search::default().place(value, part, at, self.whole_text(at.span))
     }
 
+    /// Narrows the `place` of a value with an unknown part to the known `evidence` for a finding, such as `localhost` in
+    /// `http://localhost:${PORT}`, so that [`Self::report`] keeps the finding.
+    ///
+    /// Returns `place` itself if the value is known, or if `evidence` is not written in its known part.
+    pub(crate) fn known_part(&self, place: ValueLocation, evidence: &str) -> ValueLocation {
+        let Some(unknown) = self.unknown.filter(|it| it.touches(place.span)) else { return place };
+        let found = self.text(place.span).match_indices(evidence).filter(|_| !evidence.is_empty());
+        let mut spans = found.map(|(at, _)| place.span.part(at, at + evidence.len()));
+        spans.find(|it| !unknown.touches(*it)).map_or(place, |span| ValueLocation { span, ..place })
+    }
+
     /// Returns the source text of a span, without interpolating variables.
     pub fn text(&self, span: Span) -> &'a str {
         self.sources.get(span.source).text.get(span.range()).unwrap_or_default()

@@ -1,8 +1,9 @@
 //! A placement constraint uses a key that Swarm does not know.
 
 use swarm_plan_core::source::Named;
+use swarm_plan_core::stack::field::known_start;
 use swarm_plan_core::stack::{Service, Stack};
-use swarm_plan_core::value::constraint::{KEYS, Key};
+use swarm_plan_core::value::constraint::{self, KEYS, Key};
 
 use crate::behavior::constraints::{ParsedConstraint, RESERVE, is_resource, parsed_constraints};
 use crate::behavior::message_format::{backticked, did_you_mean_help, spelling_fix_title};
@@ -16,6 +17,16 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
             report(&parsed, stack, context);
         }
     }
+
+    // A wrong key is wrong for any value, as in `node.lables.zone == ${ZONE}`.
+    for text in service.constraints() {
+        let Some(start) = known_start(text).filter(|it| it.contains('=')) else { continue };
+        if let Ok(constraint) = constraint::read(&format!("{start}x"))
+            && constraint.key == Key::Unknown
+        {
+            report(&ParsedConstraint { text, constraint: &constraint }, stack, context);
+        }
+    }
 }
 
 fn report(parsed: &ParsedConstraint, stack: &Stack, context: &mut RuleContext) {
@@ -23,10 +34,11 @@ fn report(parsed: &ParsedConstraint, stack: &Stack, context: &mut RuleContext) {
     let meant = meant(&key.text);
     let patch = meant.as_ref().and_then(|meant| Patch::part(parsed.text.place, &key.range, meant));
 
+    let place = context.known_part(parsed.part(key), &key.text);
     let finding = context
         .draft()
         .assuming(complete_tables_assumption(stack))
-        .report(parsed.part(key), format!("Swarm does not know {}", backticked(&key.text)));
+        .report(place, format!("Swarm does not know {}", backticked(&key.text)));
     finding.note("Swarm accepts the constraint, but no node ever matches it.");
     finding.fix(Patch::risky(patch, spelling_fix_title(meant.as_deref())));
     match meant {

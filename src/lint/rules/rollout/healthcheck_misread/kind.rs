@@ -1,7 +1,7 @@
 //! A health check is written so that it never runs.
 
 use swarm_plan_core::source::{Named, Span};
-use swarm_plan_core::stack::field::FieldValue;
+use swarm_plan_core::stack::field::could_start_with;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::behavior::message_format::backticked;
@@ -20,7 +20,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
     let Some(check) = service.healthcheck.as_ref().filter(|it| !it.test_is_shell) else { return };
     let Some(first) = check.test.first() else { return };
     let word = first.value.as_str();
-    if KINDS.contains(&word) || FieldValue::of(first).is_unknown() {
+    if KINDS.contains(&word) || KINDS.iter().any(|it| could_start_with(first, it)) {
         return;
     }
 
@@ -36,7 +36,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
     context
         .draft()
         .downgrade_to(Severity::Warning)
-        .report(
+        .report_known_part(
             first,
             format!("the health check of {} will never run", backticked(&service.name.value)),
         )

@@ -1,7 +1,7 @@
 //! Docker runs the test of a health check differently than the file suggests.
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::field::has_unknown;
+use swarm_plan_core::stack::field::{could_be_anything, known_start};
 use swarm_plan_core::stack::model::{Healthcheck, Text};
 use swarm_plan_core::stack::{Service, Stack};
 
@@ -40,7 +40,8 @@ impl<'a> TestCommand<'a> {
 
 pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(check) = &service.healthcheck else { return };
-    if has_unknown(&check.test) {
+    // An unknown word might be a shell, or a whole command line.
+    if check.test.iter().any(could_be_anything) {
         return;
     }
 
@@ -84,9 +85,14 @@ fn check_line(test: &Text, context: &mut RuleContext) {
     } else if let Some((kind, rest)) = line.split_once(' ')
         && is_kind(kind)
     {
-        let patch = context.editable_entry_at(test.span()).and_then(|it| it.replace(rest.trim()));
+        // An unknown part has lost the form in which it is written.
+        let entry = context.editable_entry_at(test.span()).filter(|_| !test.place.is_unset());
+        let patch = entry.and_then(|it| it.replace(rest.trim()));
         context
-            .report(test, format!("the shell tries to run {} as a command", backticked(kind)))
+            .report(
+                context.known_part(test.place, kind),
+                format!("the shell tries to run {} as a command", backticked(kind)),
+            )
             .help(format!("remove {}; a string always runs in a shell", backticked(kind)))
             .fix(Patch::risky(patch, format!("remove {}", backticked(kind))));
     } else if let Some(list) = line.strip_circumfix('[', ']')
@@ -98,7 +104,10 @@ fn check_line(test: &Text, context: &mut RuleContext) {
         let between_quotes = written.get(1..written.len().saturating_sub(1));
         let patch = (between_quotes == Some(line)).then(|| Patch::raw(test.span(), line));
         context
-            .report(test, "the quotes turn this list into a string, which the shell cannot run")
+            .report_known_part(
+                test,
+                "the quotes turn this list into a string, which the shell cannot run",
+            )
             .help("remove the quotes around the list")
             .fix(Patch::risky(patch, "remove the quotes"));
     }
@@ -108,7 +117,8 @@ fn check_line(test: &Text, context: &mut RuleContext) {
 fn check_script(kind: &Text, script: &Text, arguments: &[Text], context: &mut RuleContext) {
     // If the first item is a whole command line, the check works. The rest is usually just
     // `|| exit 1`.
-    if arguments.is_empty() || script.value.contains(char::is_whitespace) {
+    let may_be_line = script.value.contains(char::is_whitespace) || known_start(script).is_some();
+    if arguments.is_empty() || may_be_line {
         return;
     }
 
@@ -144,7 +154,7 @@ fn check_program(kind: &Text, program: &Text, arguments: &[Text], context: &mut 
             None
         };
         context
-            .report(
+            .report_known_part(
                 program,
                 "every health check will fail, because Docker reads the whole command as an \
                  executable name",
@@ -155,6 +165,10 @@ fn check_program(kind: &Text, program: &Text, arguments: &[Text], context: &mut 
     }
 
     let Some((word, sign)) = shell::sign(program, arguments) else { return };
+    if known_start(program).is_some() {
+        return;
+    }
+    let place = context.known_part(word.place, sign);
     // The fix writes a string, which runs in `/bin/sh`, and that may lack `/dev/tcp`.
     let needs_bash = arguments.iter().any(|it| it.value.contains(shell::SOCKETS));
     let fix = if needs_bash { None } else { shell::as_text(kind, program, arguments, context) };
@@ -165,7 +179,7 @@ fn check_program(kind: &Text, program: &Text, arguments: &[Text], context: &mut 
     context
         .draft()
         .assuming(Assumption::Likely)
-        .report(word, message)
+        .report(place, message)
         .help(if needs_bash {
             "write `[CMD, bash, -c, \"COMMAND\"]`; only bash supports `/dev/tcp`"
         } else {

@@ -153,7 +153,8 @@ impl TraefikLocation {
     pub(in crate::rules) fn narrowed(&self, context: &RuleContext) -> ValueLocation {
         match &self.origin {
             TraefikOrigin::Flag(word) => {
-                texts::word(&Spanned::new(word.to_string(), self.place), context)
+                let place = texts::word(&Spanned::new(word.to_string(), self.place), context);
+                context.known_part(place, word)
             }
             _ => self.place,
         }
