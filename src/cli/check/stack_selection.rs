@@ -125,7 +125,8 @@ pub(super) fn select(args: &Arguments, global: &GlobalArgs) -> Result<SelectedSt
         && (args.changed || change.has_base())
     {
         left_out.retain(|file| is_unchecked_edit(file, change, &stacks, args));
-        skipped = skipped.of_edited_scripts(|it| change.edits(it));
+        skipped =
+            skipped.of_edited_scripts(|it| change.edits(it) && !change.gaps.has_changed_file(it));
         skipped.extend(&change.gaps);
     }
     skipped.extend(&left_out::gaps(&left_out));

@@ -186,6 +186,11 @@ impl Gap {
         Self { weight, limit: Some(limit), ..Self::new(name, &limit.to_string(), None) }
     }
 
+    /// Returns the file of a gap whose name is `PATH:LINE`.
+    fn script(&self) -> Option<&Path> {
+        self.name.rsplit_once(':').map(|(path, _)| Path::new(path))
+    }
+
     /// Whether it is unlikely to hide a failure.
     pub fn is_minor(&self) -> bool {
         self.weight == GapWeight::Minor
@@ -331,6 +336,15 @@ impl Gaps {
         self.0.get(&kind).is_some_and(|gaps| gaps.contains(gap))
     }
 
+    /// Whether the effect of the change to a file is unknown.
+    pub fn has_changed_file(&self, file: &Path) -> bool {
+        self.0
+            .get(&GapKind::ChangedFiles)
+            .into_iter()
+            .flatten()
+            .any(|it| Path::new(&it.name) == file)
+    }
+
     /// Returns the gaps that are whole stacks, each with its kind.
     pub fn stacks(&self) -> impl Iterator<Item = (GapKind, &Gap)> {
         self.each().filter(|(_, it)| it.weight == GapWeight::Stack)
@@ -345,21 +359,23 @@ impl Gaps {
         exceeded_limits
     }
 
-    /// Returns the deploy commands whose stack files were not found.
+    /// Returns the deploy commands whose stack files were not found, unless their script is reported as unchecked.
     pub fn unfollowed_deploys(&self) -> Self {
         let all = self.0.get(&GapKind::UnreadParts).into_iter().flatten();
         let is_deploy = |gap: &&Gap| gap.cause.as_deref() == Some(Gap::DEPLOYED_FILE_NOT_FOUND);
+        let is_reported = |gap: &Gap| gap.script().is_some_and(|it| self.has_changed_file(it));
         let mut deploys = Self::default();
-        deploys.add(GapKind::UnreadParts, all.filter(is_deploy).cloned());
+        deploys.add(
+            GapKind::UnreadParts,
+            all.filter(is_deploy).filter(|it| !is_reported(it)).cloned(),
+        );
         deploys
     }
 
     /// Narrows the unfollowed parts of scripts to those that a change can affect: what is beyond a limit, and the deploy
     /// commands in a script for which `is_edited` holds. Such a command is only listed, so it counts as no stack.
     pub fn of_edited_scripts(&self, is_edited: impl Fn(&Path) -> bool) -> Self {
-        let is_in_edited_script = |gap: &Gap| {
-            gap.name.rsplit_once(':').is_some_and(|(script, _)| is_edited(Path::new(script)))
-        };
+        let is_in_edited_script = |gap: &Gap| gap.script().is_some_and(&is_edited);
         let mut gaps = self.exceeded_limits();
         for (kind, gap) in
             self.each().filter(|(_, it)| it.limit.is_none() && is_in_edited_script(it))

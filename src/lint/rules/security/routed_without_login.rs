@@ -46,7 +46,7 @@
 //!
 //! The finding is a warning if the hostname is public, or comes from an unknown variable. It is info-level in these cases:
 //!
-//! - The hostname is private, such as `metrics.lan`.
+//! - The hostname is private, such as `metrics.lan`, or its variable suggests that, such as `${LAN_DOMAIN}`.
 //! - Traefik gets certificates through the DNS challenge, which is common on private networks.
 //! - swarm-plan can't read one of Traefik's configuration files, which might add authentication.
 //!
@@ -155,6 +155,8 @@ fn check_router(
         return;
     }
 
+    let has_private_variable =
+        rule.is_unknown() && suggests_private_host(context.text(rule.value_at.place.span));
     let finding = context.report_known_part(
         rule.value_at.place,
         format!("anyone can use {page} without authentication"),
@@ -164,7 +166,7 @@ fn check_router(
     let label =
         format!("traefik.http.middlewares.{name}-login.basicauth.usersfile=/run/secrets/users");
     finding.help(Help::in_steps("put a login in front of the route", ["give Traefik a file from `htpasswd` as the Docker secret `users`".to_owned(), format!("add the label {}", backticked_snippet(&label)), format!("add {} to the router's `middlewares`; clients of this route will then need credentials", backticked(&format!("{name}-login")))]));
-    if !may_be_private(router, view) {
+    if !has_private_variable && !may_be_private(router, view) {
         finding.at_least(Severity::Warning);
     }
 }
@@ -195,6 +197,14 @@ fn may_be_private(router: TraefikDefinition, view: &ProxyView) -> bool {
             (proxy.is_open && proxy.provider().is_none())
                 || resolvers.iter().any(|it| it.has("acme.dnschallenge"))
         })
+}
+
+/// Whether the name or the default of a variable in a `written` rule suggests a private host, as `${LAN_DOMAIN}` and
+/// `${DOMAIN:-localhost}` do.
+fn suggests_private_host(written: &str) -> bool {
+    let variables = written.split("${").skip(1).filter_map(|it| it.split('}').next());
+    let mut words = variables.flat_map(|it| it.split(|c: char| !c.is_ascii_alphanumeric()));
+    words.any(|word| PRIVATE_LABELS.iter().any(|it| it.eq_ignore_ascii_case(word)))
 }
 
 /// Whether a host is a single word, a private address, or has a label such as `lan`. A variable alone is no sign of that.

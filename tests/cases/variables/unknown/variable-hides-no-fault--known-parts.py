@@ -52,5 +52,6 @@ for rule, keys, spare, needed in FAULTS:
         wrong.append((rule, spare, written, without_spare, without_needed))
 assert not wrong, wrong
 
-private = routed(rule="Host(`${NAME}.lan`)", service="api@internal")
-assert not findings_of("routed-without-login", f"services:\n  web:\n    {private}\n")
+for host in ("${NAME}.lan", "panel.${LAN_DOMAIN}"):
+    private = routed(rule=f"Host(`{host}`)", service="api@internal")
+    assert not findings_of("routed-without-login", f"services:\n  web:\n    {private}\n")

@@ -49,16 +49,20 @@ impl DeployOutcomes<'_> {
     fn lines_without_files(&self, names: &FxHashSet<&str>) -> impl Iterator<Item = (&str, usize)> {
         let ScriptFacts { deploys, fileless_deploys, helper_runs, .. } = self.facts;
         let of_scripts = deploys.iter().filter(|it| it.evidence == DeployEvidence::Deployed);
-        let with_files: FxHashSet<_> = of_scripts.map(|it| (it.path.as_str(), it.line)).collect();
+        // A helper such as `docker stack deploy "$@"` shows no file by itself, but does when a script calls it.
+        let mut with_files = FxHashSet::default();
+        for it in of_scripts {
+            with_files.extend([None, it.name.as_deref()].map(|name| (&it.path, it.line, name)));
+        }
 
         fileless_deploys
             .iter()
+            .filter(move |it| !with_files.contains(&(&it.path, it.line, it.name.as_deref())))
             .filter(|it| !helper_runs.contains(&it.run))
             .filter(|it| it.name.as_deref().is_none_or(|name| !names.contains(name)))
             .filter(|it| !self.declarations.are_complete_at(&it.path))
             .filter(|it| !self.declarations.exclude(&it.path))
             .map(|it| (it.path.as_str(), it.line))
-            .filter(move |it| !with_files.contains(it))
     }
 
     /// Returns the lines that deploy a stack with none of the known `names`, although they do lead to files. For
