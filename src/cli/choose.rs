@@ -13,6 +13,7 @@ use swarm_plan_project::repository::discovery::{
 use swarm_plan_project::repository::disk::{self, history};
 
 use crate::cli::args::StackArgs;
+use crate::cli::environments;
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::project::{OpenProjects, SearchDepth, indexes_below};
 use crate::review::text::join_at_most;
@@ -77,7 +78,7 @@ pub(super) fn all(
     for deploy in &mut deploys {
         with_options(deploy, args);
     }
-    Ok(deploys)
+    Ok(environments::on_connected_swarm(deploys, projects))
 }
 
 /// Returns the stacks of some files, names and directories. The stack of a file hides others of the same name.
@@ -325,14 +326,16 @@ pub(super) fn using_file(
 /// env files and flags apply.
 ///
 /// For example, if a script runs `docker stack deploy --prune -c stack.yml shop`, then `-c stack.yml` gets the name
-/// `shop` and `--prune`. If several stacks have these files, `-s` chooses among them, or else the first is used.
+/// `shop` and `--prune`. If several stacks have these files, `-s` and the running swarm choose among them, or else
+/// the first is used.
 pub(super) fn of_files(
     args: &StackArgs,
     projects: &mut OpenProjects,
 ) -> Result<StackDeploy, Error> {
     let given = with_quoted_commas(&args.files);
     let directory = deploy::directory_of(given.first().map(PathBuf::as_path))?;
-    let project = projects.project_containing(&directory, SearchDepth::Near)?;
+    let connection = projects.connection.clone();
+    let project = &*projects.project_containing(&directory, SearchDepth::Near)?;
     let root = project.root.clone();
 
     let mut files = Vec::new();
@@ -341,9 +344,16 @@ pub(super) fn of_files(
     }
 
     let with_same_files: Vec<_> = project.stacks.iter().filter(|it| it.files == files).collect();
-    let named = with_same_files.iter().find(|it| args.name.is_some() && it.name == args.name);
+    let is_connected = |stack: &StackDefinition| {
+        connection
+            .as_ref()
+            .is_some_and(|it| it.is_destination_of(&StackDeploy::found(project, stack, None)))
+    };
+    let best = with_same_files
+        .into_iter()
+        .min_by_key(|it| (args.name.is_none() || it.name != args.name, !is_connected(it)));
     // `-c` gives the files straight to Docker.
-    let known = named.or(with_same_files.first()).filter(|it| !project.is_compose_guessed(it));
+    let known = best.filter(|it| !project.is_compose_guessed(it));
     let known_index = known.and_then(|it| project.index_of(it));
     let mut deploy = match known_index {
         Some(index) => projects.deploy_at(&root, index)?,

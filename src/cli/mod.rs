@@ -17,6 +17,7 @@ mod config;
 mod convert;
 mod diff;
 mod dump;
+mod environments;
 mod error;
 mod explain;
 mod export;

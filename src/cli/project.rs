@@ -16,6 +16,7 @@ use swarm_plan_lint::analysis::settings::Mistake;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::framework::invisible;
+use swarm_plan_project::deploy::environments::Connection;
 use swarm_plan_project::deploy::{self, StackDeploy};
 use swarm_plan_project::repository::discovery::{
     self, DeployId, Failure, Inventories, Origin, Project, ProjectSettings, SettingsCache,
@@ -58,6 +59,8 @@ pub(super) struct OpenProjects<'a> {
     pub named_settings: Option<PathBuf>,
     /// The day on which the stacks are deployed, if it is in the past.
     pub deploy_day: Option<Day>,
+    /// The running swarm that the stacks are compared with, which decides among their environments.
+    pub connection: Option<Connection>,
     by_root: FxHashMap<OsString, Box<Project>>,
     disk: Remembered,
     /// The tree, with the stack files that were already read.
@@ -91,6 +94,7 @@ impl<'a> OpenProjects<'a> {
             current_dir: here,
             named_settings,
             deploy_day: None,
+            connection: None,
             by_root: FxHashMap::default(),
             texts: Arc::new(ReadAhead::new(checkout.clone())),
             disk: Remembered::new(checkout),
@@ -100,6 +104,11 @@ impl<'a> OpenProjects<'a> {
             unreadable: Vec::new(),
             is_muted: false,
         })
+    }
+
+    /// Whether the user has asked for no notes.
+    pub(super) fn is_quiet(&self) -> bool {
+        self.global.quiet
     }
 
     /// Stops printing the mistakes in settings. They still cause [`Error::Told`].

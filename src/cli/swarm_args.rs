@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use clap::Args;
 use swarm_plan_lint::deploy_tools::command::SwarmSelection;
+use swarm_plan_project::deploy::environments::Connection;
 use swarm_plan_project::remote::engine::{self, ClientOptions, Target};
 
 /// The options that select the Docker Engine.
@@ -25,6 +26,11 @@ impl EngineArgs {
     /// Resolves the address like the Docker CLI. Fails if the address or the context is invalid.
     pub(super) fn target(&self) -> Result<Target, engine::Error> {
         self.client.target(self.host.as_deref(), self.context.as_deref())
+    }
+
+    /// Returns the manager, or `None` if its address is invalid. Reading the swarm reports that.
+    pub(super) fn connection(&self) -> Option<Connection> {
+        Some(Connection::new(&self.target().ok()?, self.client.clone()))
     }
 
     /// Returns what a suggested command needs to reach the same swarm.
@@ -53,6 +59,11 @@ pub(super) struct LiveArgs {
 }
 
 impl LiveArgs {
+    /// Returns the manager of the running swarm, if it is read.
+    pub(super) fn connection(&self) -> Option<Connection> {
+        self.live.then(|| self.engine.connection()).flatten()
+    }
+
     /// Returns the selection of the running swarm, if it is read.
     pub(super) fn selection(&self) -> Option<Arc<SwarmSelection>> {
         self.live.then(|| self.engine.selection())

@@ -26,7 +26,7 @@ use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::error::path_for_display;
 use crate::cli::project::{OpenProjects, SearchDepth};
-use crate::cli::{live, running_stacks, terminal};
+use crate::cli::{environments, live, running_stacks, terminal};
 use crate::output::in_saved_form;
 use crate::review::about;
 use crate::review::about::StackDescription;
@@ -70,8 +70,10 @@ pub(super) fn select(args: &Arguments, global: &GlobalArgs) -> Result<SelectedSt
 
     let mut projects = OpenProjects::of(args.judged.checkout.clone(), global)?;
     let (words, options) = split_words(args, &mut projects)?;
-    let StackSelection { deploys: mut chosen, mut left_out, given_up, .. } =
+    projects.connection = args.live.connection();
+    let StackSelection { deploys, mut left_out, given_up, .. } =
         find_selected_stacks(args, &words, &options, global, &mut projects)?;
+    let mut chosen = environments::on_connected_swarm(deploys, &mut projects);
     // Unreadable paths have been reported, and make the command fail after it has checked the rest.
     let failed = !projects.unreadable.is_empty();
 

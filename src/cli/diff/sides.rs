@@ -49,6 +49,11 @@ pub(super) fn sides(
     global: &GlobalArgs,
 ) -> Result<Sides, Error> {
     let (old_file, words) = split_words(args)?;
+    let is_live =
+        old_file.is_none() && !args.has_old_tree() && args.snapshot.is_none() && args.git.is_none();
+    if is_live {
+        projects.connection = args.live.engine.connection();
+    }
     let workspace = Workspace::of(projects.texts.clone());
     let (old, mut deploys) = choose_stacks(old_file, words, args, projects, global)?;
     let secret_files = if args.shows_lines(global) {

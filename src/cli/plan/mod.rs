@@ -40,6 +40,7 @@ pub(super) fn run(
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let mut projects = OpenProjects::new(global)?;
+    projects.connection = args.live.connection();
     let chosen = choose_stacks(args, global, &mut projects)?;
     let others = projects.others(&chosen, args.stack.nodes.as_ref());
     let workspace = Workspace::of(projects.texts.clone());
@@ -144,6 +145,7 @@ fn from_what_runs(
             deploy.options.inherited_ignores = InheritedIgnore::all(&loaded.stack, &loaded.sources);
         }
         deploy.options.levels = files.options.levels.clone();
+        deploy.swarm.wrong_swarm.clone_from(&files.swarm.wrong_swarm);
         deploy.swarm.nodes.clone_from(&files.swarm.nodes);
     }
 

@@ -147,7 +147,9 @@ impl<'a> WatchedDeploy<'a> {
             nodes: None,
             show_secrets: false,
         };
-        match choose::one(&[], &stack, &mut OpenProjects::new(self.global)?) {
+        let mut projects = OpenProjects::new(self.global)?;
+        projects.connection = self.engine.connection();
+        match choose::one(&[], &stack, &mut projects) {
             Ok(stack) => Ok(Some(stack)),
             Err(Error::Usage(_)) if files.is_empty() => Ok(None),
             Err(error) => Err(error),

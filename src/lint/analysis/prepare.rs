@@ -36,6 +36,7 @@ use crate::behavior::stand_ins::add_written_names;
 use crate::behavior::traefik::polling::RunningProxies;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::deploy_tools::compose::mounted_file;
+use crate::deploy_tools::wrong_swarm::WrongSwarm;
 use crate::deploy_tools::{DeployFlags, DeployMethod};
 use crate::rules;
 use crate::rules::framework::collected::CollectedFindings;
@@ -60,6 +61,8 @@ pub struct DeployContext<'a> {
     pub can_reuse_simulation: bool,
     /// Whether the inventory says something that was not understood, so that no finding about its nodes is certain.
     pub is_inventory_half_read: bool,
+    /// Set if the running swarm is that of another environment.
+    pub wrong_swarm: Option<&'a WrongSwarm>,
     /// The file that describes the swarm, unless the running swarm was read.
     pub inventory_path: Option<&'a std::path::Path>,
     /// The signs of a second node in the repository.
@@ -409,6 +412,7 @@ impl<'a> DeployContext<'a> {
             in_swarm: None,
             can_reuse_simulation: false,
             is_inventory_half_read: request.inventory.iter().any(|it| it.kind.loses_value()),
+            wrong_swarm: None,
             node_signs: NodeSigns::default(),
             loaded: None,
             history: None,
@@ -488,6 +492,7 @@ impl PreparedDeploy<'_> {
         surroundings.method = method;
         surroundings.cluster = request.cluster;
         surroundings.is_inventory_half_read = self.context.is_inventory_half_read;
+        surroundings.wrong_swarm = self.context.wrong_swarm;
         surroundings.existing = request.existing;
         CheckedStack { stack: &self.stack, sources, calls: &self.calls, surroundings }
     }

@@ -126,6 +126,29 @@ impl ServiceHistory {
         }
     }
 
+    /// Whether it has a value that no commit is known to have.
+    pub fn may_be_changed_by_hand(&self) -> bool {
+        self.has_image == Some(false)
+            || self.uncommitted_fields.as_ref().is_none_or(|it| !it.is_empty())
+    }
+
+    /// Forgets the changes by hand that the history of the service in an `other` environment explains.
+    pub fn excuse(&mut self, other: &Self) {
+        match (&mut self.uncommitted_fields, &other.uncommitted_fields) {
+            (Some(own), Some(unexplained)) => own.retain(|it| unexplained.contains(it)),
+            (own @ None, Some(unexplained)) if unexplained.is_empty() => {
+                *own = Some(BTreeSet::new())
+            }
+            _ => {}
+        }
+        if other.has_image == Some(true) {
+            self.has_image = Some(true);
+        }
+        if self.commit == RunningCommit::NoCommit && other.commit != RunningCommit::NoCommit {
+            self.commit = RunningCommit::Unknown(HistoryGap::OutsideGit);
+        }
+    }
+
     /// Whether it runs a commit that `HEAD` doesn't contain.
     pub(crate) fn is_beyond_head(&self) -> bool {
         matches!(self.commit, RunningCommit::Descendant(_) | RunningCommit::OtherBranch(_))

@@ -27,6 +27,7 @@ pub mod template;
 pub(crate) mod template_blocks;
 mod tool_files;
 pub mod tree;
+pub mod wrong_swarm;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};

@@ -155,6 +155,7 @@ impl DeployInputs {
             // This says that the nodes are those for which `in_swarm` was made. It does not hold for other nodes.
             can_reuse_simulation: true,
             is_inventory_half_read: self.misses_details_in(self),
+            wrong_swarm: deploy.swarm.wrong_swarm.as_deref(),
             // With `--live`, the nodes come from the running swarm, and not from this file.
             inventory_path: deploy.swarm.nodes.as_deref().filter(|_| deploy.swarm.live.is_none()),
             node_signs: deploy.source.node_signs,

@@ -10,6 +10,7 @@
 //! Start with [`StackDeploy`] and its parts: `source`, `options` and `swarm_context`. From there:
 //!
 //! - `read`, `variables` and `lookups` read the inputs, and `inputs` passes them to the analysis.
+//! - `environments` decides which of the environments of a stack a running swarm has.
 //! - `neighbors`, `footprint` and `shared_simulation` link the stacks of one swarm.
 //! - `report` checks the stacks of a repository, and `judged_swarm` judges those of a swarm for `plan` and `ports`.
 //! - `export` goes the other way, from running services to a stack file.
@@ -18,6 +19,7 @@ mod derived;
 pub mod digests;
 pub mod drift;
 mod env_placeholders;
+pub mod environments;
 mod error;
 pub mod export;
 pub mod exposed_ports;

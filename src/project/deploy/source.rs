@@ -11,8 +11,8 @@ use swarm_plan_lint::deploy_tools::{DeployMethod, Tool};
 
 use crate::repository::discovery::base::path;
 use crate::repository::discovery::{
-    DeployEvidence, DeployId, DeployRoute, DeployedNames, Origin, Project, ProjectSettings,
-    Qualifier, RepositoryOverview, StackDefinition,
+    DeployEnvironment, DeployEvidence, DeployId, DeployRoute, DeployedNames, Origin, Project,
+    ProjectSettings, Qualifier, RepositoryOverview, StackDefinition,
 };
 use crate::repository::disk;
 
@@ -37,6 +37,8 @@ pub struct DeploySource {
     pub id: Option<DeployId>,
     /// What its label adds to its name, if another deploy of the repository has that name too.
     pub qualifier: Option<Qualifier>,
+    /// What its environment is called, and where it goes.
+    pub environment: DeployEnvironment,
     /// The absolute path of the repository, where the paths in `method` start.
     pub root: PathBuf,
     /// The place of the evidence for the stack; `None` if the user names it.
@@ -107,6 +109,7 @@ impl DeploySource {
             if is_from_settings { absolute(&facts.sourced) } else { absolute(&stack.env_files) };
         let mut source = Self {
             node_signs: project.node_signs(stack, &facts),
+            environment: DeployEnvironment::of(stack, &facts),
             files: absolute(&stack.files),
             parts: facts.parts.iter().map(|path| project.path(path)).collect(),
             name: stack.name.clone(),

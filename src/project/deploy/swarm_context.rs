@@ -8,10 +8,11 @@ use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::value::inventory_facts::InventoryFacts;
 use swarm_plan_lint::analysis::swarm::StackInSwarm;
 use swarm_plan_lint::deploy_tools::command::SwarmSelection;
+use swarm_plan_lint::deploy_tools::wrong_swarm::WrongSwarm;
 
-use crate::deploy::LiveSwarm;
 use crate::deploy::footprint::CreatedObjects;
 use crate::deploy::swarm::ReplacedInventory;
+use crate::deploy::{DeploySource, LiveSwarm};
 use crate::repository::discovery::SkippedInventory;
 
 /// The nodes of a stack, and the other stacks that run on them.
@@ -30,6 +31,10 @@ pub struct SwarmContext {
     pub skipped_nodes: Option<SkippedInventory>,
     /// The running swarm, which replaces the inventory.
     pub live: Option<Arc<LiveSwarm>>,
+    /// Set if the running swarm is that of another environment.
+    pub wrong_swarm: Option<Arc<WrongSwarm>>,
+    /// The other environments of the stack that the running swarm might have.
+    pub other_environments: Vec<Arc<DeploySource>>,
     /// What [`Self::without_nodes`] has removed. The version of the managers still decides how the files are read.
     pub omitted_nodes: Option<NodeSource>,
     /// The inventory that a live swarm or a snapshot replaces, if it has something that Docker does not know.

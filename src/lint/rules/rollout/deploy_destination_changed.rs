@@ -37,6 +37,9 @@
 //!
 //! This rule compares your files with a Git revision, so it runs in `check --new`, the Git hook and `diff`.
 //!
+//! With `--live`, it also warns if you select one environment, but connect to the swarm that your deploy command
+//! gives to another, as in `swarm-plan diff --live --context staging production`.
+//!
 //! ## Source
 //!
 //! Docker manual, "Docker contexts".
@@ -63,9 +66,13 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
+    let Some(span) = services_key_span(deployment.stack) else { return };
+    if let Some(wrong) = context.surroundings.wrong_swarm {
+        context.report(span, wrong.message()).help(wrong.help());
+    }
+
     let change = context.change_facts();
     let Some(moved) = change.destination() else { return };
-    let Some(span) = services_key_span(deployment.stack) else { return };
     if !moved.is_known {
         return;
     }

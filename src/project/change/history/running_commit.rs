@@ -33,7 +33,27 @@ type Candidate = (RunningCommit, Arc<CommittedVersion>);
 
 /// Looks for the commits whose deploys gave these `services` or configs their state in `swarm`. `deploy` must have read
 /// that swarm, which says when each service was updated.
+///
+/// If the swarm might have another environment of the stack, what that one explains is no change by hand.
 pub fn find(
+    deploy: &StackDeploy,
+    variables: &Environment,
+    swarm: &Cluster,
+    services: &[AskedService],
+) -> ServiceHistories {
+    let mut histories = find_in_environment(deploy, variables, swarm, services);
+    for other in deploy.other_environments() {
+        if !histories.values().any(ServiceHistory::may_be_changed_by_hand) {
+            break;
+        }
+        for (name, explanation) in find_in_environment(&other, variables, swarm, services) {
+            histories.entry(name).and_modify(|it| it.excuse(&explanation));
+        }
+    }
+    histories
+}
+
+fn find_in_environment(
     deploy: &StackDeploy,
     variables: &Environment,
     swarm: &Cluster,

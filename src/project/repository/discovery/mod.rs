@@ -56,7 +56,7 @@ pub use choosing::stack_declarations::StackDeclarations;
 pub use completing::overview::RepositoryOverview;
 pub use env_templates::env_files_in;
 pub use interpreting::replaced_marks::{looks_like_mark, suspected_marks};
-pub use label::{is_in_label, label};
+pub use label::{DeployEnvironment, Destination, is_in_label, label};
 pub use neighbors::{Home, NeighborCandidate, ingress_ports, related_stacks};
 pub use project::Project;
 pub use project::root_of;

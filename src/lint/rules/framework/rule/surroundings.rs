@@ -8,6 +8,7 @@ use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::swarm::convert::Existing;
 
 use crate::deploy_tools::DeployMethod;
+use crate::deploy_tools::wrong_swarm::WrongSwarm;
 
 /// The inputs of a deploy besides its stack files. A rule takes from them what only it needs, so that the stack needs no
 /// field for that.
@@ -21,6 +22,8 @@ pub struct Surroundings<'a> {
     pub(crate) cluster: Option<&'a Cluster>,
     /// Whether the inventory has a part that was not understood.
     pub(crate) is_inventory_half_read: bool,
+    /// Set if the running swarm is that of another environment.
+    pub(crate) wrong_swarm: Option<&'a WrongSwarm>,
     /// The networks, secrets and configs that the swarm has.
     pub(crate) existing: &'a Existing,
     /// Rules get only the names of its variables, so that no finding can quote a value that the stack does not use.
@@ -37,6 +40,7 @@ impl<'a> Surroundings<'a> {
             method: &DOCKER,
             cluster: None,
             is_inventory_half_read: false,
+            wrong_swarm: None,
             existing: &UNKNOWN,
             environment,
         }

@@ -75,6 +75,13 @@ pub(crate) fn spelled_out(word: &str) -> &str {
     SPELLINGS.iter().find(|(other, _)| *other == word).map_or(word, |(_, usual)| usual)
 }
 
+/// Returns a lowercase word in all its spellings, the given one first.
+pub(crate) fn spellings(word: &str) -> impl Iterator<Item = &str> {
+    let usual = spelled_out(word);
+    let others = SPELLINGS.iter().filter(move |(_, it)| *it == usual).map(|(other, _)| *other);
+    [word, usual].into_iter().chain(others)
+}
+
 /// Returns the words of some paths that can tell deploys apart, each once.
 pub(crate) fn telling_words<'a>(paths: impl IntoIterator<Item = &'a String>) -> Vec<String> {
     let all = paths.into_iter().flat_map(|it| split_lowercase_words(it));

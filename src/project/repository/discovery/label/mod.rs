@@ -2,9 +2,13 @@
 //!
 //! Start with `identify`. It chooses the keywords by which a command line selects a deploy. Then `qualifier`
 //! chooses the `production` in `shop (production)`, and `swarm_choice` marks the deploys whose swarm is ambiguous.
+//! `environment` collects the names and the destinations of one deploy.
 
+mod environment;
 mod qualifier;
 mod swarm_choice;
+
+pub use environment::{DeployEnvironment, Destination};
 
 use std::collections::BTreeMap;
 use std::path::Path;

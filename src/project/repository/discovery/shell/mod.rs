@@ -50,6 +50,7 @@ pub(super) use option_loops::{OptionLoops, run_with_all_options};
 pub(super) use output::{AddedText, ProgramOutput, ScriptPath, keeps_lines};
 pub(super) use processing::{FileEdit, OutputProcessing};
 pub(super) use run::ShellInterpreter;
+pub(super) use run_state::host_name;
 pub(super) use run_state::{CiRunner, RunState};
 pub(super) use script_cache::ParsedScripts;
 pub(super) use state::ShellState;

@@ -208,7 +208,7 @@ fn with_names(text: &str) -> String {
 }
 
 /// Reduces an address such as `ssh://deploy@Example.org:22` to the name of the machine.
-pub(super) fn host_name(address: &str) -> String {
+pub(in crate::repository::discovery) fn host_name(address: &str) -> String {
     let rest = address.split_once("://").map_or(address, |(_, rest)| rest);
     let rest = rest.rsplit_once('@').map_or(rest, |(_, host)| host).trim_end_matches('/');
     let rest =

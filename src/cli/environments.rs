@@ -1,0 +1,55 @@
+//! Narrows the chosen stacks to the environments that go to the connected swarm, and tells the user if that fails.
+
+use std::collections::BTreeSet;
+
+use swarm_plan_core::value::shell;
+use swarm_plan_project::deploy::StackDeploy;
+
+use crate::cli::project::OpenProjects;
+use crate::cli::terminal::complain;
+use crate::review::text::{join_abbreviated, join_abbreviated_with_or};
+
+/// Returns those of the `chosen` deploys that are compared with the running swarm. Without one, it returns them all.
+pub(super) fn on_connected_swarm(
+    chosen: Vec<StackDeploy>,
+    projects: &mut OpenProjects,
+) -> Vec<StackDeploy> {
+    let Some(connection) = projects.connection.clone() else { return chosen };
+    // Only a stack with a destination can be on the wrong swarm, and finding the others takes a whole search.
+    let has_destination = chosen.iter().any(|it| !it.source.environment.destinations.is_empty());
+    let others = if has_destination { projects.others(&chosen, None) } else { Vec::new() };
+    let narrowed = connection.narrow(chosen, &others);
+
+    if !projects.is_quiet() {
+        if let Some(wrong) = narrowed.iter().find_map(|it| it.swarm.wrong_swarm.as_ref()) {
+            complain(&format!("{}; {}", wrong.message(), wrong.help()));
+        }
+        if let Some(line) = how_to_choose(&narrowed) {
+            complain(&line);
+        }
+    }
+    narrowed
+}
+
+/// Names the arguments that select one environment, if several of a stack are compared with one swarm.
+fn how_to_choose(deploys: &[StackDeploy]) -> Option<String> {
+    let undecided = deploys.iter().filter(|it| it.swarm.wrong_swarm.is_none());
+    let undecided = undecided.filter(|it| !it.swarm.other_environments.is_empty());
+    let stacks: BTreeSet<_> = undecided.map(StackDeploy::stack_name).collect();
+
+    let environments = deploys.iter().filter(|it| it.environment_name().is_some());
+    let arguments: BTreeSet<_> =
+        environments.filter(|it| stacks.contains(&it.stack_name())).map(argument_for).collect();
+    (!stacks.is_empty()).then(|| {
+        format!(
+            "comparing all environments of {}; to choose one, pass {}",
+            join_abbreviated(&Vec::from_iter(stacks)),
+            join_abbreviated_with_or(&Vec::from_iter(arguments)),
+        )
+    })
+}
+
+fn argument_for(deploy: &StackDeploy) -> String {
+    let name = deploy.environment_name().filter(|it| it.chars().all(char::is_alphanumeric));
+    format!("`{}`", name.map_or_else(|| shell::word(&deploy.label()), str::to_owned))
+}

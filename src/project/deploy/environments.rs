@@ -1,0 +1,166 @@
+//! Decides which of the environments of a stack a running swarm has.
+//!
+//! The user chooses the manager. The deploy commands only say which environment is compared with it.
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use swarm_plan_lint::deploy_tools::wrong_swarm::WrongSwarm;
+
+use crate::deploy::{StackDeploy, full_path};
+use crate::remote::engine::{ClientOptions, Target};
+use crate::repository::discovery::Destination;
+
+/// The manager that a command is connected to.
+#[derive(Clone, Debug)]
+pub struct Connection {
+    /// `None` for the local Docker Engine, which matches no environment.
+    manager: Option<Destination>,
+    /// It finds the addresses of contexts.
+    client: ClientOptions,
+}
+
+impl Connection {
+    /// Describes the connection of a `client` to a `target`.
+    pub fn new(target: &Target, client: ClientOptions) -> Self {
+        Self { manager: Destination::of_address(&target.to_string()), client }
+    }
+
+    /// Whether a deploy is known to go to this manager.
+    pub fn is_destination_of(&self, deploy: &StackDeploy) -> bool {
+        self.matching_destination(deploy).is_some()
+    }
+
+    /// Leaves out the `chosen` deploys that go elsewhere, if another chosen environment of their stack goes to this
+    /// manager. If only one of the `others` does, the chosen deploy is marked as being on the wrong swarm.
+    pub fn narrow(&self, chosen: Vec<StackDeploy>, others: &[StackDeploy]) -> Vec<StackDeploy> {
+        let connected_chosen = ConnectedDeploys::among(&chosen, self);
+        let connected_others = ConnectedDeploys::among(others, self);
+
+        let mut kept = Vec::new();
+        for deploy in chosen.iter().filter(|it| connected_chosen.rival_of(it).is_none()) {
+            let mut deploy = deploy.clone();
+            if let Some(connected) = connected_others.rival_of(&deploy) {
+                deploy.swarm.wrong_swarm = wrong_swarm(&deploy, connected).map(Arc::new);
+                deploy.swarm.other_environments.push(Arc::clone(&connected.source));
+            }
+            kept.push(deploy);
+        }
+        self.link_undecided(&mut kept);
+        kept
+    }
+
+    /// Tells each environment that isn't known to go to this manager about the others with its stack name.
+    fn link_undecided(&self, deploys: &mut [StackDeploy]) {
+        let mut by_name: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+        for (index, deploy) in deploys.iter().enumerate() {
+            if deploy.environment_name().is_some() {
+                by_name.entry(deploy.stack_name()).or_default().push(index);
+            }
+        }
+
+        for namesakes in by_name.values() {
+            for &own in namesakes {
+                if !self.is_destination_of(&deploys[own]) {
+                    let others = namesakes.iter().filter(|it| **it != own);
+                    let others: Vec<_> =
+                        others.map(|it| Arc::clone(&deploys[*it].source)).collect();
+                    deploys[own].swarm.other_environments.extend(others);
+                }
+            }
+        }
+    }
+
+    fn matching_destination<'d>(&self, deploy: &'d StackDeploy) -> Option<&'d Destination> {
+        let mut destinations = deploy.source.environment.destinations.iter();
+        destinations.find(|it| self.manager.is_some() && self.host_of(it) == self.manager)
+    }
+
+    /// Returns the host behind a destination, unless it is a context that this machine lacks.
+    fn host_of(&self, destination: &Destination) -> Option<Destination> {
+        let Destination::Context(name) = destination else { return Some(destination.clone()) };
+        Destination::of_address(&self.client.target(None, Some(name)).ok()?.to_string())
+    }
+
+    /// Whether a deploy is known to go only to other swarms than this one, which a command names as `own`.
+    fn excludes(&self, deploy: &StackDeploy, own: &Destination) -> bool {
+        let destinations = &deploy.source.environment.destinations;
+        let is_other = |it: &Destination| match self.host_of(it) {
+            None => it.differs_from(own),
+            host => host != self.manager,
+        };
+        !destinations.is_empty() && destinations.iter().all(is_other)
+    }
+}
+
+/// What the environments of one stack have in common.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum StackIdentity {
+    Name(String),
+    /// It also joins `shop-staging` and `shop-production`.
+    FirstFile(PathBuf),
+}
+
+impl StackIdentity {
+    fn all_of(deploy: &StackDeploy) -> impl Iterator<Item = Self> {
+        let first_file = deploy.source.files.first().map(|it| Self::FirstFile(full_path(it)));
+        [Self::Name(deploy.stack_name())].into_iter().chain(first_file)
+    }
+}
+
+/// The deploys that go to the connected manager, each with the destination that says so.
+struct ConnectedDeploys<'a> {
+    connection: &'a Connection,
+    by_stack: BTreeMap<StackIdentity, (&'a StackDeploy, &'a Destination)>,
+}
+
+impl<'a> ConnectedDeploys<'a> {
+    fn among(deploys: &'a [StackDeploy], connection: &'a Connection) -> Self {
+        let mut by_stack = BTreeMap::new();
+        for deploy in deploys {
+            if let Some(destination) = connection.matching_destination(deploy) {
+                by_stack
+                    .extend(StackIdentity::all_of(deploy).map(|it| (it, (deploy, destination))));
+            }
+        }
+        Self { connection, by_stack }
+    }
+
+    /// Returns the environment of the same stack that the manager has instead of that of `deploy`.
+    fn rival_of(&self, deploy: &StackDeploy) -> Option<&'a StackDeploy> {
+        let (connected, destination) =
+            StackIdentity::all_of(deploy).find_map(|it| self.by_stack.get(&it))?;
+        self.connection.excludes(deploy, destination).then_some(*connected)
+    }
+}
+
+fn wrong_swarm(selected: &StackDeploy, connected: &StackDeploy) -> Option<WrongSwarm> {
+    let option = match selected.source.environment.destinations.first()? {
+        Destination::Context(name) => ("--context", name.clone()),
+        Destination::Host(host) => {
+            let of_client =
+                selected.source.method.swarm.as_ref().filter(|it| !it.has_placeholder());
+            let of_login = || selected.source.routes.iter().find_map(|it| it.ssh_address.clone());
+            let address = of_client.and_then(|it| it.host.clone()).or_else(of_login);
+            ("--host", address.unwrap_or_else(|| format!("ssh://{host}")))
+        }
+    };
+    Some(WrongSwarm { selected: selected.label(), connected: connected.label(), option })
+}
+
+impl StackDeploy {
+    /// Returns what tells it from the other environments of its stack, such as `staging`, if there are any.
+    pub fn environment_name(&self) -> Option<&str> {
+        self.source.qualifier.as_ref().filter(|it| !it.names_command).map(|it| it.text.as_str())
+    }
+
+    /// Returns the deploys of the other environments that its running swarm might have.
+    pub(crate) fn other_environments(&self) -> impl Iterator<Item = Self> {
+        self.swarm.other_environments.iter().map(|source| {
+            let mut other = Self { source: Arc::clone(source), ..self.clone() };
+            other.swarm.other_environments.clear();
+            other
+        })
+    }
+}
