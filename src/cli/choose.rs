@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::value::shell;
 use swarm_plan_lint::rules::near;
-use swarm_plan_project::deploy::{self, StackDeploy};
+use swarm_plan_project::deploy::{self, InventoryChoice, StackDeploy};
 use swarm_plan_project::repository::discovery::{
     Inventories, Origin, StackDefinition, is_in_label, name_of,
 };
@@ -397,6 +397,7 @@ pub(super) fn with_options(deploy: &mut StackDeploy, args: &StackArgs) {
     if args.nodes.is_some() {
         deploy.swarm.nodes.clone_from(&args.nodes);
         deploy.swarm.skipped_nodes = None;
+        deploy.swarm.inventory_choice = InventoryChoice::Deliberate;
     }
 }
 

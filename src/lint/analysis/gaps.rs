@@ -76,6 +76,8 @@ pub enum GapKind {
     HashedValues,
     /// Which commit runs, if the clone or Git is the obstacle. The names are stacks, each with the reason and its cure.
     RunningCommit,
+    /// Whether an inventory is right for each of the swarms that it is used for. The name is its path.
+    SharedInventory,
 }
 
 impl GapKind {
@@ -122,6 +124,7 @@ impl GapKind {
             Self::UnsetGiven => "listed under `given`, but not set here",
             Self::HashedValues => "the snapshot has only hashes of the old values; use --live",
             Self::RunningCommit => "give the job a clone with the whole history",
+            Self::SharedInventory => "give each environment its own, such as nodes.staging.yml",
             Self::NewerEngine => "update swarm-plan",
             Self::RequiredPorts => "describe each `firewall` in nodes.yml",
             Self::Ports => "set the values, or use --env-file",
@@ -138,7 +141,14 @@ impl GapKind {
 
     /// Whether nearly every report has this gap, so that a report about a change omits it.
     pub fn is_usual(self) -> bool {
-        matches!(self, Self::Images | Self::StackName | Self::AssumedNodes | Self::RequiredPorts)
+        matches!(
+            self,
+            Self::Images
+                | Self::StackName
+                | Self::AssumedNodes
+                | Self::RequiredPorts
+                | Self::SharedInventory
+        )
     }
 }
 

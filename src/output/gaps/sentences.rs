@@ -58,6 +58,7 @@ fn place(kind: GapKind) -> Place {
         | GapKind::RequiredPorts
         | GapKind::NodeSizes
         | GapKind::NodeLabels
+        | GapKind::SharedInventory
         | GapKind::UnsetGiven
         | GapKind::HashedValues
         | GapKind::RunningCommit

@@ -78,6 +78,7 @@ fn rank(kind: GapKind) -> u8 {
         | GapKind::ExternalSecrets
         | GapKind::ExternalConfigs
         | GapKind::HiddenObjects
+        | GapKind::SharedInventory
         | GapKind::PruneSwitch => 1,
         GapKind::Placement
         | GapKind::ImageLookups
@@ -283,6 +284,7 @@ impl GapTopic<'_> {
             GapKind::NewerEngine => {
                 format!("bugs and options of Docker {names} (known up to {})", engines::NEWEST)
             }
+            GapKind::SharedInventory => format!("whether {names} is right for all your swarms"),
             GapKind::NodeSizes => format!("reservations on {names}"),
             GapKind::NodeLabels => format!("constraints on {names}"),
             GapKind::RequiredPorts => "the required ports".to_owned(),

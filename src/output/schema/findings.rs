@@ -62,6 +62,7 @@ enum GapKindSchema {
     UnsetGiven,
     HashedValues,
     RunningCommit,
+    SharedInventory,
 }
 
 /// The evidence for a stack, from the weakest to the strongest.

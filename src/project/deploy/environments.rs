@@ -1,14 +1,14 @@
-//! Decides which of the environments of a stack a running swarm has.
+//! Decides which of the environments of a stack a running swarm has, and finds those that share an inventory.
 //!
 //! The user chooses the manager. The deploy commands only say which environment is compared with it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
 use swarm_plan_lint::deploy_tools::wrong_swarm::WrongSwarm;
 
-use crate::deploy::{StackDeploy, full_path};
+use crate::deploy::{InventoryChoice, StackDeploy, full_path};
 use crate::remote::engine::{ClientOptions, Target};
 use crate::repository::discovery::Destination;
 
@@ -147,6 +147,38 @@ fn wrong_swarm(selected: &StackDeploy, connected: &StackDeploy) -> Option<WrongS
         }
     };
     Some(WrongSwarm { selected: selected.label(), connected: connected.label(), option })
+}
+
+/// Marks the `chosen` deploys whose inventory is also the nearest for a deploy to another context or host.
+pub(super) fn mark_shared_inventories(chosen: &mut [StackDeploy], others: &[StackDeploy]) {
+    let nearest_inventory = |deploy: &StackDeploy| {
+        let is_nearest = deploy.swarm.inventory_choice == InventoryChoice::Nearest;
+        let has_destination = !deploy.source.environment.destinations.is_empty();
+        (is_nearest && has_destination && deploy.swarm.live.is_none())
+            .then(|| deploy.swarm.nodes.clone())?
+    };
+
+    let mut destinations: BTreeMap<PathBuf, BTreeSet<Destination>> = BTreeMap::new();
+    for deploy in chosen.iter().chain(others) {
+        if let Some(inventory) = nearest_inventory(deploy) {
+            destinations
+                .entry(inventory)
+                .or_default()
+                .extend(deploy.source.environment.destinations.iter().cloned());
+        }
+    }
+    // Destinations of one kind are sorted next to each other.
+    destinations.retain(|_, all| {
+        all.iter().zip(all.iter().skip(1)).any(|(one, next)| one.differs_from(next))
+    });
+
+    for deploy in chosen {
+        if let Some(inventory) =
+            nearest_inventory(deploy).filter(|it| destinations.contains_key(it))
+        {
+            deploy.swarm.inventory_choice = InventoryChoice::SharedBySwarms(inventory);
+        }
+    }
 }
 
 impl StackDeploy {

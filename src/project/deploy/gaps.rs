@@ -22,7 +22,7 @@ use swarm_plan_lint::rules::inventory::required_port_closed;
 use swarm_plan_lint::rules::shared::engines;
 
 use crate::deploy::lookups;
-use crate::deploy::{DeployInputs, relativize_path};
+use crate::deploy::{DeployInputs, InventoryChoice, relativize_path};
 use crate::repository::discovery::SkippedInventory;
 
 impl DeployInputs {
@@ -32,6 +32,7 @@ impl DeployInputs {
         let mut gaps = Gaps::default();
         self.add_external_objects(stack, &mut gaps);
         self.add_unknown_nodes(stack, knows_nodes, &mut gaps);
+        self.add_shared_inventory(stack, &mut gaps);
         gaps.add(
             GapKind::NodeSizes,
             self.cluster.iter().flat_map(|it| nodes_without_size(stack, it)),
@@ -86,6 +87,26 @@ impl DeployInputs {
             let skipped = self.deploy.swarm.skipped_nodes.as_ref();
             gaps.add(GapKind::UnreadParts, skipped.and_then(skipped_inventory));
         }
+    }
+
+    /// Adds an inventory that several swarms share, if the stack takes an external object or a label from it.
+    fn add_shared_inventory(&self, stack: &Stack, gaps: &mut Gaps) {
+        let InventoryChoice::SharedBySwarms(inventory) = &self.deploy.swarm.inventory_choice else {
+            return;
+        };
+
+        let has_external =
+            |objects: &[Named<FileObject>]| objects.iter().any(|it| is_true(&it.external));
+        let mut constraints = stack.services.iter().flat_map(parsed_constraints);
+        let relies_on_it = (self.existing.secrets.is_some() && has_external(&stack.secrets))
+            || (self.existing.configs.is_some() && has_external(&stack.configs))
+            || (self.existing.networks.is_some()
+                && stack.networks.iter().any(|it| is_true(&it.external)))
+            || constraints.any(|it| it.constraint.key_part.text.contains(".labels."));
+        gaps.add(
+            GapKind::SharedInventory,
+            relies_on_it.then(|| self.shown_path(inventory.clone())),
+        );
     }
 
     /// Adds the required ports if no firewall is described, although there is an inventory or the user asks for them.

@@ -59,7 +59,7 @@ pub use paths::{full_path, make_names_relative, relativize_path};
 pub use read::{SharedFileSource, Workspace, directory_of, is_stdin, read_mark, read_text};
 pub use source::DeploySource;
 pub use swarm::{LiveSwarm, ParsedNodes};
-pub use swarm_context::SwarmContext;
+pub use swarm_context::{InventoryChoice, SwarmContext};
 pub use variables::ChangedVariable;
 
 use std::path::{Path, PathBuf};
@@ -143,16 +143,28 @@ impl StackDeploy {
         Arc::make_mut(&mut self.source)
     }
 
-    /// Sets the absolute path of the inventory: the one in the settings, or else the nearest to `directory`.
+    /// Sets the absolute path of the inventory: the one in the settings, or else the nearest to `directory`. That can be
+    /// named after its environment.
     pub fn find_nodes(
         &mut self,
         directory: &Path,
         inventories: &mut Inventories,
         files: &dyn Files,
     ) {
-        let found = match &self.source.listed_nodes {
-            Some(listed) => listed.0.clone().map(Ok),
-            None => inventories.search(directory, self.options.settings.as_deref(), files),
+        let settings = self.options.settings.as_deref();
+        let has_setting = settings.is_some_and(|it| it.settings.nodes.is_some());
+        self.swarm.inventory_choice = InventoryChoice::Deliberate;
+        let found = if let Some(listed) = &self.source.listed_nodes {
+            listed.0.clone().map(Ok)
+        } else if has_setting {
+            inventories.search(directory, settings, files)
+        } else if let Some(own) =
+            inventories.of_environment(&self.source.environment, directory, files)
+        {
+            Some(Ok(own))
+        } else {
+            self.swarm.inventory_choice = InventoryChoice::Nearest;
+            inventories.search(directory, None, files)
         };
         (self.swarm.nodes, self.swarm.skipped_nodes) = match found.transpose() {
             Ok(nodes) => (nodes, None),

@@ -12,7 +12,7 @@ use swarm_plan_core::stack::neighbors::SameSwarmEvidence;
 use swarm_plan_lint::analysis::swarm::StackInSwarm;
 
 use crate::deploy::footprint::{CreatedObjects, Footprint, LoadPurpose, LoadedStack};
-use crate::deploy::{StackDeploy, Workspace, shared_simulation};
+use crate::deploy::{StackDeploy, Workspace, environments, shared_simulation};
 use crate::repository::discovery::Origin;
 use crate::repository::discovery::{DeploySite, Home, NeighborCandidate, related_stacks};
 use crate::repository::disk::{absolute, is_handed_over, path_for_display};
@@ -27,6 +27,7 @@ pub fn link(
     others: &[StackDeploy],
     workspace: &Workspace,
 ) -> BTreeMap<usize, LoadedStack> {
+    environments::mark_shared_inventories(chosen, others);
     if chosen.len() + others.len() < 2 {
         return BTreeMap::new();
     }
@@ -88,6 +89,7 @@ pub fn swarms(
     others: &[StackDeploy],
     workspace: &Workspace,
 ) -> Vec<Vec<usize>> {
+    environments::mark_shared_inventories(deploys, others);
     match deploys.len() + others.len() {
         count @ ..2 => vec![(0..count).collect()],
         _ => assign_neighbors(deploys, others, NeighborGoal::ListSwarms, workspace).swarms,

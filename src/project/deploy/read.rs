@@ -19,7 +19,7 @@ use swarm_plan_lint::masking::mask::stream;
 use crate::deploy::footprint::CreatedObjects;
 use crate::deploy::parse_cache::ParseCache;
 use crate::deploy::swarm::{ParsedNodes, ReplacedInventory};
-use crate::deploy::swarm_context::NodeSource;
+use crate::deploy::swarm_context::{InventoryChoice, NodeSource};
 use crate::deploy::working_directory::WorkingDirectory;
 use crate::deploy::{DeployInputs, InputError, StackDeploy, parser_limits, variables};
 use crate::remote::engine::may_hide_objects;
@@ -330,6 +330,7 @@ impl StackDeploy {
 
     /// Keeps what only the inventory knows, such as zones and `shared-paths`, before a live swarm or a snapshot replaces it.
     pub fn keep_inventory(&mut self, workspace: &Workspace) {
+        self.swarm.inventory_choice = InventoryChoice::Deliberate;
         // A stream can be read only once.
         let file =
             self.swarm.nodes.as_ref().filter(|it| !is_stdin(it) && !disk::is_handed_over(it));

@@ -27,6 +27,7 @@ use crate::repository::discovery::SkippedInventory;
 pub struct SwarmContext {
     /// The inventory, or a snapshot.
     pub nodes: Option<PathBuf>,
+    pub inventory_choice: InventoryChoice,
     /// The `nodes.yml` that was skipped, if the search found no inventory.
     pub skipped_nodes: Option<SkippedInventory>,
     /// The running swarm, which replaces the inventory.
@@ -53,6 +54,18 @@ pub struct SwarmContext {
     pub has_disputed_port: bool,
     /// In the base of a change, the image that each service has after it.
     pub later_images: BTreeMap<String, String>,
+}
+
+/// Why a stack has its inventory.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum InventoryChoice {
+    /// An option, a setting or the name of the file says that it is for this stack.
+    #[default]
+    Deliberate,
+    /// It is the nearest.
+    Nearest,
+    /// The inventory at this path is the nearest for deploys to different contexts or hosts, and can't describe them all.
+    SharedBySwarms(PathBuf),
 }
 
 /// Where the nodes of a swarm can be read.

@@ -1,5 +1,5 @@
 //! Finds the inventory for a directory: the one that the settings name, or else the nearest
-//! `nodes.yml` or `nodes.json`.
+//! `nodes.yml` or `nodes.json`. In each directory, that of an environment comes first, such as `nodes.staging.yml`.
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
@@ -9,6 +9,7 @@ use swarm_plan_core::cluster::{Cluster, Kind, Problem, inventory, snapshot};
 use swarm_plan_core::source::{FileKind, Files, SourceId, Unreadable, decode_lossy};
 use swarm_plan_lint::rules::near;
 
+use crate::repository::discovery::DeployEnvironment;
 use crate::repository::discovery::reading::settings::{SettingsFile, is_repository};
 use crate::repository::disk::{absolute, is_handed_over, is_yaml};
 
@@ -92,9 +93,13 @@ impl SkippedInventory {
 /// The nearest inventory, or else the nearest file that was skipped.
 type Nearest = Option<Result<PathBuf, SkippedInventory>>;
 
-/// A cache of the nearest inventory for each directory.
+/// A cache of the inventories of each directory.
 #[derive(Debug, Default)]
-pub struct Inventories(FxHashMap<OsString, Nearest>);
+pub struct Inventories {
+    nearest: FxHashMap<OsString, Nearest>,
+    /// The inventories in a directory that are named after an environment, each with that name.
+    of_environments: FxHashMap<OsString, Vec<(String, PathBuf)>>,
+}
 
 impl Inventories {
     /// Splits the arguments of a command into those for stacks, and the inventories. Drops a file that only has the name of one.
@@ -125,9 +130,38 @@ impl Inventories {
         }
     }
 
+    /// Returns the inventory that is named after an `environment`, unless a `nodes.yml` is nearer to `folder`.
+    pub fn of_environment(
+        &mut self,
+        environment: &DeployEnvironment,
+        folder: &Path,
+        files: &dyn Files,
+    ) -> Option<PathBuf> {
+        if environment.names.is_empty() {
+            return None;
+        }
+
+        let default =
+            self.nearest(folder, files).and_then(Result::ok).filter(|it| is_named_inventory(it));
+        for folder in folder.ancestors() {
+            let named = self
+                .of_environments
+                .entry(folder.into())
+                .or_insert_with(|| environment_inventories_in(folder, files));
+            let found =
+                environment.names.iter().find_map(|name| named.iter().find(|(it, _)| it == name));
+            let is_last = default.as_deref().and_then(Path::parent) == Some(folder)
+                || is_repository(folder, files);
+            if found.is_some() || is_last {
+                return found.map(|(_, path)| path.clone());
+            }
+        }
+        None
+    }
+
     /// Searches `folder` and its ancestors, up to the repository root.
     fn nearest(&mut self, folder: &Path, files: &dyn Files) -> Nearest {
-        if let Some(known) = self.0.get(folder.as_os_str()) {
+        if let Some(known) = self.nearest.get(folder.as_os_str()) {
             return known.clone();
         }
 
@@ -144,9 +178,23 @@ impl Inventories {
             });
         }
 
-        self.0.insert(folder.into(), found.clone());
+        self.nearest.insert(folder.into(), found.clone());
         found
     }
+}
+
+/// Returns the inventories such as `nodes.staging.yml`, `nodes-staging.yml` and `staging-nodes.yml` in a `folder`, each
+/// with the name of its environment.
+fn environment_inventories_in(folder: &Path, files: &dyn Files) -> Vec<(String, PathBuf)> {
+    let found = files.file_names(folder).into_iter().filter_map(|file| {
+        let stem = file.strip_suffix(".yml").or_else(|| file.strip_suffix(".yaml"))?;
+        let name = stem
+            .strip_prefix("nodes.")
+            .or_else(|| stem.strip_prefix("nodes-"))
+            .or_else(|| stem.strip_suffix("-nodes"))?;
+        Some((name.to_lowercase(), classify(folder.join(&file), files)?.ok()?))
+    });
+    found.collect()
 }
 
 /// Returns the `nodes.json` in `folder` if it contains the output of `docker node inspect`. Many
