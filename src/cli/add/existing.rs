@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use swarm_plan_project::repository::discovery::EnvironmentSet;
 use swarm_plan_project::repository::disk::Disk;
 
 use crate::cli::add::draft::Draft;
@@ -97,10 +98,12 @@ impl WantedStack<'_> {
                 .is_ok_and(|old| try_with(new, global).is_ok_and(|new| old.lacks_part_of(&new)))
     }
 
-    /// Returns a sentence for each of the `entries` with the name or the files of this stack, except that of the `draft`.
+    /// Returns a sentence for each of the `entries` with the name or the files of this stack, except that of the `draft`
+    /// and those of other environments.
     pub(super) fn remaining(&self, entries: &[SettingsEntry], draft: &Draft) -> Vec<String> {
         let others = entries.iter().filter(|it| it.index != draft.index);
         let related = others.filter(|it| it.name() == self.name || it.files() == self.files);
+        let related = related.filter(|it| !self.is_other_environment_than(**it, &draft.document));
         let sentence = |entry: &SettingsEntry| {
             let setting = entry.setting();
             let paths = setting.files.iter().chain(&setting.env_files);
@@ -113,6 +116,24 @@ impl WantedStack<'_> {
             )
         };
         related.map(sentence).collect()
+    }
+
+    /// Whether an `entry` of a `document` has other env files or another override, or names another environment.
+    fn is_other_environment_than(&self, entry: SettingsEntry, document: &SettingsDocument) -> bool {
+        let (files, env_files) = (entry.files(), entry.env_files());
+        let named_in = |name: &str, files: &[PathBuf], env_files: &[PathBuf]| {
+            let paths = files.iter().chain(env_files).map(|it| document.written_path(it));
+            EnvironmentSet::named_in(paths.chain([name.to_owned()]))
+        };
+        let has_other_override = files.len() > 1
+            && self.files.len() > 1
+            && files[0] == self.files[0]
+            && !files.iter().all(|it| self.files.contains(it));
+
+        has_other_override
+            || (!env_files.is_empty() && !self.env_files.is_empty() && env_files != self.env_files)
+            || named_in(entry.name(), &files, &env_files)
+                != named_in(self.name, &self.files, &self.env_files)
     }
 }
 

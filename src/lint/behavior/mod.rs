@@ -27,6 +27,7 @@ pub mod running_commit;
 pub(crate) mod scripted_networks;
 pub mod service_update;
 pub mod services;
+pub mod stack_labels;
 pub mod stand_ins;
 pub mod subject;
 pub mod traefik;

@@ -90,7 +90,7 @@ pub(crate) fn group_by_remedy(
         if can_share {
             // Also merge blocks with equal texts although their stacks differ, as when staging and production both
             // leave `shop_mailer` running.
-            let help = block.help.clone();
+            let help: Vec<_> = block.help.iter().map(Help::for_any_swarm).collect();
             let text = (block.is_existing, block.rule, block.severity, block.message.clone(), help);
             key = keys_by_text.entry(text).or_insert(key).clone();
         }
@@ -108,6 +108,12 @@ pub(crate) fn group_by_remedy(
         // Stacks that share a file have copies of its findings.
         let identity =
             |it: &FindingBlock| (it.locations.clone(), it.services.clone(), it.message.clone());
+        let copies: Vec<_> = rest.iter().filter(|it| it.message == first.message).collect();
+        for (index, help) in first.help.iter_mut().enumerate() {
+            let others: Vec<_> =
+                copies.iter().filter_map(|it| it.help.get(index).cloned()).collect();
+            help.add_commands_for_swarms_of(&others);
+        }
         let mut seen = FxHashSet::from_iter([identity(&first)]);
         rest.retain(|it| seen.insert(identity(it)));
         first.omitted_others += rest.iter().map(|it| it.omitted_others).sum::<usize>();

@@ -19,6 +19,7 @@ pub(super) use snippet::Snippet;
 
 use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plural::{format_count, plural};
+use swarm_plan_lint::behavior::stack_labels::join_labels;
 use swarm_plan_lint::rules::framework::acceptance;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::{Help, HelpAlternative, step_as_note};
@@ -162,7 +163,8 @@ impl FindingBlock {
             context += &list("service", &self.services);
         }
         if self.shows_stacks && !self.stacks.is_empty() {
-            context += &list("stack", &self.stacks);
+            let noun = plural(self.stacks.len(), "stack");
+            context = format!("{context} ({noun} {})", join_labels(&self.stacks, MAX_NAMES));
         }
         if self.is_existing {
             context += " (not new)";

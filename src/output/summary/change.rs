@@ -1,8 +1,9 @@
 //! The verdict of `check --new`: what a change adds, what already existed, and what it fixes.
 
 use indexmap::IndexSet;
-use swarm_plan_core::plural::format_count;
+use swarm_plan_core::plural::{NAMED, format_count};
 use swarm_plan_lint::analysis::gaps::{GapKind, Gaps};
+use swarm_plan_lint::behavior::stack_labels::join_labels;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::is_doubt;
 
@@ -123,16 +124,22 @@ fn stack_names(report: &CheckReport) -> Option<String> {
     };
     let names: IndexSet<_> =
         report.stacks.iter().filter(is_stack).map(ReportedStack::label).collect();
-    (!names.is_empty()).then(|| join_abbreviated(&Vec::from_iter(names)))
+    (!names.is_empty()).then(|| join_labels(&Vec::from_iter(names), NAMED))
 }
 
 /// Returns the verdict of a change that adds findings.
 fn added_findings(report: &CheckReport) -> Option<String> {
     let added = printed(report).filter(|it| !is_doubt(it.rule, it.severity));
-    let stacks: IndexSet<_> = added.clone().map(|it| it.stack.label()).collect();
+    let mut stacks = IndexSet::new();
+    for finding in added.clone() {
+        match &finding.unmasked().stage.listing.labels_where_added[..] {
+            [] => _ = stacks.insert(finding.stack.label()),
+            labels => stacks.extend(labels.iter().cloned()),
+        }
+    }
     let counts = finding_counts(added.map(|it| it.severity));
     (!stacks.is_empty()).then(|| {
-        format!("this change adds {counts} to {}", join_abbreviated(&Vec::from_iter(stacks)))
+        format!("this change adds {counts} to {}", join_labels(&Vec::from_iter(stacks), NAMED))
     })
 }
 

@@ -19,6 +19,7 @@ use rustc_hash::FxHashSet;
 use swarm_plan_core::plural::format_count;
 use swarm_plan_lint::analysis::gaps::{GapKind, GapWeight, Gaps};
 use swarm_plan_lint::analysis::verdict::{Effect, FailureReason, Objection, ProblemAssessment};
+use swarm_plan_lint::behavior::stack_labels::join_labels;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::is_doubt;
 
@@ -28,7 +29,7 @@ use crate::output::gaps::STACKS_BEYOND_LIMIT;
 use crate::output::paragraph::Paragraph;
 use crate::output::{CheckReport, CheckScope, ReportedStack, StatusSymbol, gaps};
 use crate::review::mask::masked;
-use crate::review::text::{join_abbreviated, join_at_most};
+use crate::review::text::join_abbreviated;
 
 /// The most rejected stacks that the verdict names. Beyond that, the reader has to go through the findings anyway.
 const MAX_REJECTED: usize = 30;
@@ -149,7 +150,7 @@ fn stacks_with(report: &CheckReport, is_wanted: impl Fn(&ListedFinding) -> bool)
     match (labels.len(), report.stacks.len()) {
         (0, _) => None,
         (_, 1) => Some("the stack".to_owned()),
-        _ => Some(join_at_most(&Vec::from_iter(labels), MAX_REJECTED, "and")),
+        _ => Some(join_labels(&Vec::from_iter(labels), MAX_REJECTED)),
     }
 }
 

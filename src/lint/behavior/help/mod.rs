@@ -1,6 +1,7 @@
 //! The help of a finding: a list of options, each with its own condition and costs.
 
 mod option;
+mod swarms;
 
 pub use option::{CostRole, HelpAlternative, with_clause};
 

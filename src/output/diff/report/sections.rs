@@ -2,7 +2,8 @@
 
 use indexmap::{IndexMap, IndexSet};
 use rustc_hash::FxHashMap;
-use swarm_plan_core::plural::{format_count, plural};
+use swarm_plan_core::plural::{NAMED, format_count, plural};
+use swarm_plan_lint::behavior::stack_labels::join_labels;
 
 use crate::output::diff::View;
 use crate::output::diff::report::alike::{self, AlikeStacks};
@@ -111,8 +112,8 @@ fn omitted_stacks(stacks: &[&ComparedStack]) -> Option<Section> {
 
 /// Names the stacks that share their rows, and their files. `all` has the other stacks too.
 ///
-/// The usual form is `shop (stack.yml)`. Many variants of one stack are only counted, as in
-/// `shop (12 deploys of stack.yml)`.
+/// The usual form is `shop (stack.yml)`. The environments of one stack are named, as in
+/// `shop (staging and production)`, and many are only counted, as in `shop (12 deploys of stack.yml)`.
 ///
 /// Stacks with the same files are named together, as in `shop and blog (stack.yml)`. A file that no known command
 /// deploys (`is_hypothetical`) appears without a stack name. `shows_all` turns the counting off.
@@ -132,6 +133,13 @@ fn heading(stacks: &[&ComparedStack], all: &[&ComparedStack], shows_all: bool) -
         common_file.filter(|_| are_variants && stacks.len() > MAX_HEADINGS && !shows_all)
     {
         return format!("{} ({} deploys of {file})", first.name, stacks.len());
+    }
+
+    let is_environment = |stack: &&ComparedStack| {
+        stack.qualifier.as_ref().is_some_and(|it| !it.names_command && !it.text.contains(' '))
+    };
+    if are_variants && (2..=NAMED).contains(&stacks.len()) && stacks.iter().all(is_environment) {
+        return join_labels(&stacks.iter().map(|it| &it.label).collect::<Vec<_>>(), NAMED);
     }
 
     let mut by_files: IndexMap<_, IndexSet<_>> = IndexMap::new();

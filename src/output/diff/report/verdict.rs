@@ -7,6 +7,7 @@ use swarm_plan_core::plural::format_count;
 use swarm_plan_lint::analysis::verdict::{
     Blame, DeployFailure, Effect, FailureReason, Objection, ProblemAssessment, Verdict,
 };
+use swarm_plan_lint::behavior::stack_labels::join_labels;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 
 use crate::output::change_gaps::ChangeGaps;
@@ -14,7 +15,7 @@ use crate::output::diff::report::counts;
 use crate::output::diff::report::stack::{ComparedStack, StackState};
 use crate::output::gaps::STACKS_BEYOND_LIMIT;
 use crate::output::summary::finding_counts;
-use crate::review::text::{join_at_most, join_with_and};
+use crate::review::text::join_with_and;
 
 /// The most stacks that the verdict names.
 const MAX_STACKS: usize = 2;
@@ -286,6 +287,6 @@ impl Counts<'_> {
         };
         let names: Vec<_> =
             labels.iter().map(AsRef::as_ref).map(|it| name_of(it).unwrap_or(it)).collect();
-        join_at_most(&names, MAX_STACKS, "and")
+        join_labels(&names, MAX_STACKS)
     }
 }

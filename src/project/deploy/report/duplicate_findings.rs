@@ -46,10 +46,26 @@ pub(super) fn list_once(stacks: &mut [StackReport]) -> Vec<(Position, Position)>
         let is_partial = is_about_one_file && group.len() < stacks_with_file;
         let mut labels: Vec<_> = group.iter().map(|it| stacks[it.stack].label.clone()).collect();
         labels.dedup();
-        let is_new = group.iter().any(|it| stacks[it.stack].findings[it.finding].is_new());
+        let added = group.iter().filter(|it| stacks[it.stack].findings[it.finding].is_new());
+        let is_new = added.clone().next().is_some();
+        let added = added.filter(|_| is_about_one_file);
+        let labels_where_added = added.map(|it| stacks[it.stack].label.clone()).collect();
+
+        if group.len() > 1 {
+            let copies = group.iter().map(|it| &stacks[it.stack].findings[it.finding]);
+            let helps: Vec<_> = copies.map(|it| it.typed_help().clone()).collect();
+            stacks[position.stack].findings[position.finding].cover_swarms_of(&helps);
+        }
 
         let listing = &mut stacks[position.stack].findings[position.finding].stage.listing;
-        *listing = Listing { labels, is_partial, is_new, is_copy: group.is_empty(), ..*listing };
+        *listing = Listing {
+            labels,
+            labels_where_added,
+            is_partial,
+            is_new,
+            is_copy: group.is_empty(),
+            ..*listing
+        };
     }
 
     let position_of = |index: usize| occurrences[index].position;

@@ -1,11 +1,12 @@
 //! The place of a finding in the report of a repository, where other stacks can have copies of it and a baseline can accept it.
 
-use swarm_plan_core::plural::join_abbreviated;
+use swarm_plan_core::plural::NAMED;
 use swarm_plan_core::source::Sources;
 
+use crate::behavior::stack_labels::join_labels;
 use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::duplicates::{CopyKeys, InFile};
-use crate::rules::framework::finding::{Finding, FindingCause};
+use crate::rules::framework::finding::{Finding, FindingCause, Help};
 
 /// How the report of a repository lists a finding.
 ///
@@ -17,6 +18,8 @@ pub struct Listing {
     pub labels: Vec<String>,
     /// Whether other stacks use its file without having it.
     pub is_partial: bool,
+    /// Those of them in which it is new, unless it is a conflict, which a change adds to only one side.
+    pub labels_where_added: Vec<String>,
     /// Whether it is new in one of these stacks.
     pub is_new: bool,
     /// Whether the same finding of another stack stands for it.
@@ -31,7 +34,7 @@ impl Finding {
     /// Returns the list of the stacks that have it, if other stacks use its file without having it.
     #[doc(hidden)]
     pub fn only_in(&self) -> Option<String> {
-        self.stage.listing.is_partial.then(|| join_abbreviated(&self.stage.listing.labels))
+        self.stage.listing.is_partial.then(|| join_labels(&self.stage.listing.labels, NAMED))
     }
 
     /// Adds a note with that list.
@@ -41,6 +44,14 @@ impl Finding {
             self.essential_note(format!("This applies to {stacks}."));
         }
         self
+    }
+
+    /// Makes its help cover the swarms of its `copies` too, given by their helps.
+    #[doc(hidden)]
+    pub fn cover_swarms_of(&mut self, copies: &[Help]) {
+        for help in self.helps_mut() {
+            help.add_commands_for_swarms_of(copies);
+        }
     }
 
     /// Lists it for the one stack with this label.

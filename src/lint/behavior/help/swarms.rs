@@ -1,0 +1,59 @@
+//! Joins helps that say the same about different swarms.
+
+use std::sync::LazyLock;
+
+use indexmap::IndexSet;
+use regex::Regex;
+use swarm_plan_core::plural::join_at_most;
+
+use crate::behavior::help::option::{HelpAction, HelpOption};
+use crate::behavior::help::{Help, with_clause};
+
+/// The most commands for other swarms that an option spells out.
+const MAX_SWARMS: usize = 4;
+
+/// The words that introduce those commands.
+const ELSEWHERE: &str = "do the same with";
+
+/// The options with which a suggested command selects its swarm.
+static SELECTION: LazyLock<Regex> = LazyLock::new(|| {
+    Regex::new(r" (?:(?:--context|--config|--host|-H) [^ `]+|--tls[^ `]*)")
+        .expect("a valid pattern")
+});
+
+impl Help {
+    /// Returns its text without the options that select a swarm, for comparing it with that of another environment.
+    pub fn for_any_swarm(&self) -> String {
+        SELECTION.replace_all(&self.to_string(), "").into_owned()
+    }
+
+    /// Adds to each option the commands with which the `others` do the same on their swarms.
+    pub fn add_commands_for_swarms_of(&mut self, others: &[Self]) {
+        for (index, option) in self.options.iter_mut().enumerate() {
+            let own = option.commands();
+            let is_twin = |command: &String| {
+                let general = SELECTION.replace_all(command, "");
+                !own.contains(command)
+                    && own.iter().any(|it| SELECTION.replace_all(it, "") == general)
+            };
+            let counterparts = others.iter().filter_map(|it| it.options.get(index));
+            let twins: IndexSet<_> =
+                counterparts.flat_map(HelpOption::commands).filter(is_twin).collect();
+
+            let (HelpAction::Words(end) | HelpAction::Run { rest: end, .. }) = &mut option.action;
+            let end = option.steps.last_mut().unwrap_or(end);
+            if twins.is_empty() || end.contains(ELSEWHERE) {
+                continue;
+            }
+            if option.snippets.is_empty() {
+                let quoted: Vec<_> = twins.iter().map(|it| format!("`{it}`")).collect();
+                *end = with_clause(
+                    end,
+                    &format!("{ELSEWHERE} {}", join_at_most(&quoted, MAX_SWARMS, "and")),
+                );
+            } else {
+                option.snippets.extend(twins);
+            }
+        }
+    }
+}
