@@ -190,6 +190,11 @@ impl<'a> DiffReview<'a> {
         &self.change.map_or(&NO_FACTS, |it| it.new.prepared.context.inventory_facts).shared_paths
     }
 
+    /// Returns the values that the user gives to variables on the old side.
+    pub(crate) fn earlier_values(&self) -> &BTreeMap<String, String> {
+        &self.inputs.deploy.options.earlier_values
+    }
+
     /// Returns how the stack file names its configs and secrets.
     pub(crate) fn object_names(&self) -> ObjectNames {
         self.change.map_or_default(|it| ObjectNames::of(&it.new.prepared.stack))
@@ -257,7 +262,7 @@ impl<'a> DiffReview<'a> {
         let change = self.change.filter(|it| has_effect(it) && it.old.stack().is_some());
         change.map_or_default(|JudgedChange { new, .. }| {
             let stack = &new.prepared.stack;
-            let outside = self.inputs.outside_values(stack);
+            let outside = self.inputs.assumed_values(stack);
             self.inputs.release_variables(stack, new.sources, |name| outside.contains(name))
         })
     }

@@ -39,6 +39,10 @@ pub(in crate::cli) struct Arguments {
     /// old revision, and unchanged services that are already down
     #[arg(long)]
     pub new: bool,
+    /// Give a variable its old value when comparing with a revision or a file, as in `--was
+    /// TAG=1.4.0`. Can be repeated
+    #[arg(long, value_name = "NAME=VALUE", conflicts_with_all = ["live", "snapshot", "last"])]
+    pub was: Vec<String>,
     /// Compare with a file saved by `swarm-plan snapshot`
     #[arg(long, value_name = "FILE", group = "old")]
     pub snapshot: Option<PathBuf>,
@@ -107,6 +111,7 @@ impl Arguments {
             last: None,
             changed: true,
             new: check.new_since.is_set(),
+            was: Vec::new(),
             snapshot: None,
             // The old side is the revision, which `diff` cannot combine with `--live`.
             live: LiveArgs { live: false, ..check.live },

@@ -111,7 +111,7 @@ impl<'a> Comparer<'a> {
         if impact.is_none()
             && matches!(old, OldSideSource::File(_) | OldSideSource::Revision { .. })
         {
-            let names = inputs.outside_values(&inputs.clone().load());
+            let names = inputs.assumed_values(&inputs.clone().load());
             assumed.add(GapKind::EarlierValues, names.iter().map(|it| shown_mark(it)));
         }
 
@@ -143,6 +143,11 @@ impl<'a> Comparer<'a> {
                 |name: &String| assumed.has(GapKind::EarlierValues, &shown_mark(name).into());
             let variables = inputs.release_variables(&loaded, &sources, is_assumed);
             stack.assumed_variables = variables.iter().map(|it| shown_mark(&it.name)).collect();
+            // A placeholder such as `__TAG__` is no variable.
+            let is_variable = |name: &String| loaded.variables.iter().any(|it| it.name == *name);
+            stack.can_give_old_values = self.args.is_for_people()
+                && self.args.last.is_none()
+                && variables.iter().any(|it| is_variable(&it.name));
         }
         Ok(stack)
     }

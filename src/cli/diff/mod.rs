@@ -7,6 +7,7 @@
 mod arguments;
 mod compare;
 mod drift;
+mod earlier_values;
 mod last;
 mod operands;
 mod pair;

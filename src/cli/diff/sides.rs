@@ -19,9 +19,9 @@ use swarm_plan_project::repository::phase::Phase;
 
 use crate::cli::args::GlobalArgs;
 use crate::cli::diff::arguments::{Arguments, PathSide};
-use crate::cli::diff::operands;
 use crate::cli::diff::pair::{OldSideSource, StackPair, UnattributedChange};
 use crate::cli::diff::revision;
+use crate::cli::diff::{earlier_values, operands};
 use crate::cli::error::Error;
 use crate::cli::project::OpenProjects;
 use crate::cli::{check, choose, live};
@@ -51,11 +51,17 @@ pub(super) fn sides(
     let (old_file, words) = split_words(args)?;
     let is_live =
         old_file.is_none() && !args.has_old_tree() && args.snapshot.is_none() && args.git.is_none();
+    if is_live && !args.was.is_empty() {
+        return Err(Error::usage(
+            "`--was` needs a revision or a file to compare with, as in `diff main`; a swarm has its own old values",
+        ));
+    }
     if is_live {
         projects.connection = args.live.engine.connection();
     }
     let workspace = Workspace::of(projects.texts.clone());
     let (old, mut deploys) = choose_stacks(old_file, words, args, projects, global)?;
+    earlier_values::apply(&args.was, &mut deploys, &workspace)?;
     let secret_files = if args.shows_lines(global) {
         let others = projects.others(&deploys, args.stack.nodes.as_ref());
         files_of_secrets(deploys.iter().cloned().chain(others), &workspace)
@@ -65,7 +71,12 @@ pub(super) fn sides(
     lookups::enable(&mut deploys, &workspace.files, args.deploy.images, None, global.quiet);
 
     // A single file is compared, so there is exactly one deploy.
-    if let Some(old) = old {
+    if let Some(mut old) = old {
+        if let (OldSideSource::Revision { deploy: Some(earlier), .. }, [new]) =
+            (&mut old, &deploys[..])
+        {
+            earlier.adopt_earlier_values(new);
+        }
         let pair = StackPair { workspace, ..StackPair::new(old, deploys.pop()) };
         return Ok(Sides {
             pairs: vec![pair],

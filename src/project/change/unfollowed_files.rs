@@ -169,7 +169,7 @@ impl ChangedDeploy<'_> {
         if diff.running.is_real_swarm() {
             return BTreeSet::new();
         }
-        let outside = self.outside_values(stack);
+        let outside = self.assumed_values(stack);
         let variables = self.release_variables(stack, &self.sources, |it| outside.contains(it));
         variables.into_iter().filter(|it| it.fresh.is_some()).map(|it| it.service).collect()
     }

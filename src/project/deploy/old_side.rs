@@ -29,6 +29,7 @@ impl StackDeploy {
             self = self.with_known_inputs();
             self.options.strict |= new.options.strict;
         }
+        self.adopt_earlier_values(new);
         self.options.is_named = new.options.is_named;
         self.options.is_unrelated_to_repository = new.options.is_unrelated_to_repository;
 
@@ -68,6 +69,7 @@ impl StackDeploy {
     /// Makes this deploy the old side of a comparison with `new`. Both sides then share the stack name, deploy-time
     /// variables, settings, nodes and neighbors, so that their findings differ only because of the files.
     pub fn before(mut self, new: &Self, stack_name: &str) -> Self {
+        self.adopt_earlier_values(new);
         let source = self.own_source();
         source.adopt_deploy_time_variables(&new.source);
         source.adopt_rendering_settings(&new.source);
@@ -86,6 +88,15 @@ impl StackDeploy {
         self.swarm.in_swarm.clone_from(&new.swarm.in_swarm);
         self.swarm.created_earlier.clone_from(&new.swarm.created_earlier);
         self.with_name(stack_name.to_owned())
+    }
+
+    /// Sets the variables to which the user has given values for the old side of `new`.
+    pub fn adopt_earlier_values(&mut self, new: &Self) {
+        let values = &new.options.earlier_values;
+        if !values.is_empty() {
+            self.own_source().shell_values.clone_from(values);
+            self.options.earlier_values = Arc::clone(values);
+        }
     }
 
     /// Whether this deploy, the old side of a comparison, runs like `new` if the files that they read
@@ -144,6 +155,7 @@ impl DeploySource {
         self.files == new.files
             && self.sourced_env_files == new.sourced_env_files
             && self.env_files == new.env_files
+            && self.shell_values == new.shell_values
             && self.deploy_time_variables == new.deploy_time_variables
             && self.method == new.method
             && self.rendering == new.rendering

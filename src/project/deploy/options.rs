@@ -33,6 +33,8 @@ pub struct RunOptions {
     pub is_deployed_elsewhere: bool,
     /// The env files whose values are shown even if Git ignores them, because the user has asked to print them.
     pub shown_env_files: Vec<PathBuf>,
+    /// The values that `diff --was` gives to variables on the old side.
+    pub earlier_values: Arc<BTreeMap<String, String>>,
     /// The day of the deploy, if it is in the past.
     pub day: Option<Day>,
     /// Whether it is for a running swarm, even if the deploy does not carry a copy of that.

@@ -174,6 +174,32 @@ impl DeployInputs {
             .collect()
     }
 
+    /// Returns those of the [`Self::outside_values`] that a comparison takes to be unchanged, for lack of an earlier value.
+    pub fn assumed_values(&self, stack: &Stack) -> BTreeSet<String> {
+        let mut names = self.outside_values(stack);
+        names.retain(|it| !self.deploy.options.earlier_values.contains_key(it));
+        names
+    }
+
+    /// Whether the `stack` uses a variable, by itself or through a line of an env file such as `URL=https://$HOST`.
+    pub fn uses_variable(&self, name: &str, stack: &Stack, workspace: &Workspace) -> bool {
+        let entries = stack.services.iter().flat_map(|it| &it.environment);
+        let bare =
+            entries.filter(|it| it.from_shell || it.value.is_none()).map(|it| &it.name.value);
+        let used: BTreeSet<_> = stack.variables.iter().map(|it| &it.name).chain(bare).collect();
+
+        let changes_used_value = || {
+            let mut deploy = self.deploy.without_nodes();
+            let other_value = format!("{}0", self.environment.get(name).map_or("", String::as_str));
+            deploy.own_source().shell_values.insert(name.to_owned(), other_value);
+            deploy.read_from(workspace).is_ok_and(|other| {
+                used.iter().any(|it| other.environment.get(*it) != self.environment.get(*it))
+            })
+        };
+        used.iter().any(|it| *it == name)
+            || (self.deploy.all_env_files().next().is_some() && changes_used_value())
+    }
+
     /// Returns the keys of the services that take a variable from the shell, from `--env-file` or from the deploy.
     pub fn services_with_outside_values<'a>(&self, stack: &'a Stack) -> BTreeSet<&'a str> {
         let given = self.outside_values(stack);

@@ -1,5 +1,6 @@
 //! Reads the files of a deploy: from the disk, from a revision, or from an editor.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::io;
 use std::path::{Path, PathBuf};
@@ -69,6 +70,16 @@ impl Workspace {
     /// Returns a workspace that reads the stack's files from another source, such as a revision.
     pub fn with_files(&self, files: SharedFileSource) -> Self {
         Self { files, ..self.clone() }
+    }
+
+    /// Returns a workspace whose shell has these `values`.
+    fn with_shell_values(&self, values: &BTreeMap<String, String>) -> Cow<'_, Self> {
+        if values.is_empty() {
+            return Cow::Borrowed(self);
+        }
+        let all = self.variables.iter().chain(values);
+        let variables = all.map(|(name, value)| (name.clone(), value.clone())).collect();
+        Cow::Owned(Self { variables, ..self.clone() })
     }
 
     /// Reads a text file. In an editor, an unreadable file gives `None` instead of an error.
@@ -174,6 +185,7 @@ impl StackDeploy {
     ///
     /// If a stack file, an env file or the inventory cannot be read. An editor skips such files instead.
     pub fn read_from(mut self, workspace: &Workspace) -> Result<DeployInputs, InputError> {
+        let workspace = &*workspace.with_shell_values(&self.source.shell_values);
         let working_dir = workspace.directory(&self)?;
         let name = self.source.name.clone().unwrap_or_else(|| self.default_name(&working_dir));
         let (environment, unread_env_lines) = variables::of_deploy(&self, &name, workspace)?;

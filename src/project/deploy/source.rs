@@ -1,5 +1,6 @@
 //! What the repository says about the deploy of one stack.
 
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -66,6 +67,8 @@ pub struct DeploySource {
     pub env_files: Vec<PathBuf>,
     /// Env files that a deploy script sources. Lines that only a shell understands are skipped.
     pub sourced_env_files: Vec<PathBuf>,
+    /// On the old side of a comparison, the values that replace those of the shell.
+    pub shell_values: BTreeMap<String, String>,
     /// Variables whose values only the deploy knows.
     pub deploy_time_variables: DeployTimeVariables,
     /// The inputs that cannot be seen from the repository.

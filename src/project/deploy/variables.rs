@@ -354,7 +354,7 @@ impl VariableOrigins for DeployInputs {
     }
 
     fn is_from_shell(&self, name: &str) -> bool {
-        of_process().contains_key(name)
+        of_process().contains_key(name) || self.deploy.source.shell_values.contains_key(name)
     }
 
     fn is_stored(&self, file: &str) -> bool {

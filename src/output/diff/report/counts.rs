@@ -102,6 +102,8 @@ fn no_changes(stacks: &[&ComparedStack]) -> String {
         1..=MAX_VARIABLES => Some(format!("{} has changed", join_abbreviated_with_or(&names))),
         many => Some(format!("one of {many} variables has changed")),
     };
+    let option = if stacks.iter().any(|it| it.can_give_old_values) { " (see --was)" } else { "" };
+    let variables = variables.map(|it| it + option);
     let images = unedited::rebuilt_services(stacks.iter().copied()).map(|(services, count)| {
         if count == 1 {
             format!("the image of {services} is rebuilt")

@@ -1,6 +1,6 @@
 //! Chooses the edits below the row of an object. The files say what was edited, and the specs add what they don't show.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::plan::diff::{self, Change, FieldNote, Object, Outcome};
 use swarm_plan_core::plan::effect::Unit;
@@ -36,6 +36,8 @@ pub(super) struct EditWriter<'a> {
     /// The files of the new version.
     pub sources: &'a Sources,
     pub mask: &'a Mask,
+    /// The variables to which `--was` gives old values.
+    pub earlier_values: &'a BTreeMap<String, String>,
     /// Whether each edit names its line.
     pub shows_locations: bool,
 }
@@ -288,8 +290,13 @@ impl<'a> EditWriter<'a> {
             let is_declared = self.versions.new.as_ref()?.keys().any(|(section, _)| section == key);
             is_declared.then(|| format!("from the top-level `{key}`"))
         } else {
-            (!variables.is_empty())
-                .then(|| format!("from {}", join_with_and(&Vec::from_iter(variables))))
+            // Both values can be masked, so say in words that they differ.
+            let is_given = variables.iter().all(|it| self.earlier_values.contains_key(&it[..]));
+            match Vec::from_iter(variables).as_slice() {
+                [] => None,
+                [name] if is_given => Some(format!("{name} has changed")),
+                names => Some(format!("from {}", join_with_and(names))),
+            }
         }
     }
 }

@@ -97,8 +97,13 @@ pub(super) fn of_comparison(
 ) -> Vec<Row> {
     let review = reviewed.review;
     let shows_locations = options.view.shows_all();
-    let writer =
-        EditWriter { versions: review.written(), sources: reviewed.sources, mask, shows_locations };
+    let writer = EditWriter {
+        versions: review.written(),
+        sources: reviewed.sources,
+        mask,
+        earlier_values: review.earlier_values(),
+        shows_locations,
+    };
     let can_compare_specs = match review.old_specs() {
         OldSpecs::Exact => true,
         // After a syntax error, even the parts that look valid are unreliable.

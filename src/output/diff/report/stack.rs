@@ -88,6 +88,8 @@ pub(crate) struct ComparedStack {
     pub all_gaps: Gaps,
     /// The variables that are taken to have the same values as before.
     pub assumed_variables: BTreeSet<String>,
+    /// Whether `--was` can set one of them.
+    pub can_give_old_values: bool,
     /// The variables whose new value would restart a service that has no such row.
     pub possible_releases: Vec<ReleaseVariable>,
     /// The services that have no restart in their rows, although the change edits the source of their images.
@@ -223,7 +225,13 @@ impl ComparedStack {
     ) -> io::Result<Self> {
         let RejectedComparison { written, sources, mask, .. } = rejected;
         let shows_locations = options.view.shows_all();
-        let writer = EditWriter { versions: written, sources, mask, shows_locations };
+        let writer = EditWriter {
+            versions: written,
+            sources,
+            mask,
+            earlier_values: &BTreeMap::new(),
+            shows_locations,
+        };
 
         let mut problems: Vec<_> = rejected.findings.iter().cloned().map(Problem::of).collect();
         problems.extend(rejected.unexplained.iter().map(|(weight, error)| {

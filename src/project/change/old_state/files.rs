@@ -94,7 +94,11 @@ impl OldFiles {
         };
         let mut prepared = analysis::prepare(&mut sources, context);
 
-        let secrets_to_mask = secrets(inputs, &sources, &prepared.stack, depth);
+        let mut secrets_to_mask = secrets(inputs, &sources, &prepared.stack, depth);
+        // Usually both sides have the same values from the shell, and the new side masks them.
+        if depth == PreparationDepth::Secrets && !inputs.deploy.source.shell_values.is_empty() {
+            secrets_to_mask.private = prepared.private_text(&sources, None);
+        }
         let routing = prepared.stack.context.routing.clone();
         // A network with an invalid subnet never existed, so fixing the subnet must not look like an update.
         remove_uncreatable_objects(&mut prepared.specs, &prepared.stack);

@@ -7,8 +7,8 @@ printf 'export TAG=$(git rev-parse HEAD)\ndocker stack deploy -c stack.yml shop\
 commit
 echo 'print(1)' > app.py; git add app.py
 try_commit; exits 0; silent
-run diff HEAD~ --exit-code; exits 0; says '^✓ no changes, unless TAG has changed $'
-run diff HEAD~ shop; says '^✓ no changes, unless TAG has changed $'
+run diff HEAD~ --exit-code; exits 0; says '^✓ no changes, unless TAG has changed \(see --was\) $'
+run diff HEAD~ shop; says '^✓ no changes, unless TAG has changed \(see --was\) $'
 run diff HEAD~ wiki; lacks TAG
 
 mkdir "$HOME/reports"
