@@ -150,7 +150,7 @@ impl FixApplier {
         let _phase = Phase::start("fixing");
 
         // Two options need a comparison with the base before any file is edited: `--new`, to leave the old findings
-        // alone, and `--unsafe-fixes`, to fix the findings about the change itself.
+        // alone, and both it and `--unsafe-fixes`, to fix the findings about the change itself.
         let mut unfixed_report = RepositoryReport::default();
         let mut old_findings_by_stack = BTreeMap::new();
         if (args.new_since.is_set() || args.unsafe_fixes)
@@ -163,9 +163,7 @@ impl FixApplier {
                 old_findings_by_stack
                     .extend(unfixed_report.stacks.iter().map(|it| (it.index, old_findings(it))));
             }
-            if args.unsafe_fixes {
-                change.add_consequences(stacks, &mut unfixed_report, &difference.facts);
-            }
+            change.add_consequences(stacks, &mut unfixed_report, &difference.facts);
         } else {
             // Conflicts between stacks need their links, which `report_of` makes in the other branch.
             neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);
@@ -181,9 +179,7 @@ impl FixApplier {
                 continue;
             }
 
-            // `--new` alone fills `unfixed_report` too, but findings about the change are only fixed with
-            // `--unsafe-fixes`.
-            let compared = unfixed_report.stack(index).filter(|_| args.unsafe_fixes);
+            let compared = unfixed_report.stack(index);
             match self.fix_stack(
                 index,
                 deploy.clone(),
@@ -212,7 +208,7 @@ impl FixApplier {
     /// Fixes one stack, and returns a report of the findings that remain, which gets this `index`. Fails if a file cannot
     /// be read or written.
     ///
-    /// With `--new`, `old_findings` has the findings of the base, which are left alone. With `--unsafe-fixes`,
+    /// With `--new`, `old_findings` has the findings of the base, which are left alone.
     /// `compared` has the findings about the change itself, such as a config that was edited without being renamed.
     fn fix_stack(
         &mut self,

@@ -2,6 +2,8 @@
 
 use swarm_plan_core::source::Span;
 use swarm_plan_lint::analysis::verdict::FailureReason;
+use swarm_plan_lint::rules::RuleTopic;
+use swarm_plan_lint::rules::framework::assumption::Assumption;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::{Finding, Note, NoteRole};
 use swarm_plan_lint::rules::framework::rule::FailureScope;
@@ -11,6 +13,8 @@ use crate::output::finding::{FindingBlock, IgnoreHint};
 use crate::review::finding_names::OwnNames;
 use crate::review::location::FindingLocation;
 use crate::review::outline::Outlines;
+
+const DOUBTED_REJECTION: &str = "Docker would reject the stack as it is written.";
 
 impl ListedFinding<'_> {
     /// Converts the finding to a printable block, and decides by the role of each note whether and where it appears.
@@ -30,7 +34,7 @@ impl ListedFinding<'_> {
         // else. The usual notes say what Docker will do, so a more careful one replaces them.
         let is_doubted_rejection = self.is_doubted_rejection();
         if is_doubted_rejection {
-            block.notes.push("Docker would reject the stack as it is written.".to_owned());
+            block.notes.push(DOUBTED_REJECTION.to_owned());
         }
 
         for Note { text, role } in finding.notes() {
@@ -53,6 +57,12 @@ impl ListedFinding<'_> {
         }
         // If `diff` counts this finding as an error, warn that CI will fail.
         block.pinned_notes.extend(note_about_diff(finding).map(str::to_owned));
+        if is_doubted_rejection
+            && finding.stage.is_error_in_diff
+            && RuleTopic::of(finding.rule) == RuleTopic::ChangedContent
+        {
+            join_notes_on_rejection(&mut block, finding);
+        }
         block
     }
 
@@ -101,6 +111,18 @@ impl ListedFinding<'_> {
         self.unmasked().removed_service().is_some()
             && FindingLocation::of(sources, self.unmasked().span).column == 1
     }
+}
+
+/// Replaces the three notes that say when and where a changed config is rejected with one.
+fn join_notes_on_rejection(block: &mut FindingBlock, finding: &Finding) {
+    let condition = Assumption::BaseRuns.note(FailureScope::Deploy);
+    let Some(at) = block.pinned_notes.iter().position(|it| Some(it) == condition.as_ref()) else {
+        return;
+    };
+    "If the previous version is deployed, Docker will reject this one, and so will CI."
+        .clone_into(&mut block.pinned_notes[at]);
+    block.notes.retain(|it| it != DOUBTED_REJECTION);
+    block.pinned_notes.retain(|it| Some(it.as_str()) != note_about_diff(finding));
 }
 
 /// Warns that a commit which passes the hook will not pass the later checks.

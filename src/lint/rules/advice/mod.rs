@@ -10,6 +10,7 @@
 pub mod dependents;
 mod loss;
 mod needs;
+mod next_name;
 mod nodes;
 mod remedies;
 mod rename;
@@ -17,6 +18,7 @@ mod routes;
 mod workload;
 
 pub use loss::ActionCost;
+pub(crate) use next_name::{ContentHashes, next_name};
 pub use nodes::{Drain, NodeChange, label_command, misspelled_label};
 pub use remedies::{RemedyWriter, known_as};
 pub use rename::{ObjectNames, ObjectRename, new_name};

@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use regex::Regex;
-use swarm_plan_core::plan::diff::{Change, Diff};
+use swarm_plan_core::cluster::running::Content;
+use swarm_plan_core::plan::diff::{self, Change, Diff};
 use swarm_plan_core::stack::{Object, Stack};
 use swarm_plan_core::value::interpolation::{self, VariableUse};
 use swarm_plan_core::value::namespace::Namespace;
@@ -12,7 +13,7 @@ use swarm_plan_core::yaml::Node;
 use crate::behavior::message_format::{backticked, backticked_snippet};
 use crate::behavior::mounts::{bind_source, path_contains};
 use crate::behavior::services::recognized_image;
-use crate::rules::advice::ActionCost;
+use crate::rules::advice::{ActionCost, ContentHashes, next_name};
 
 /// The words that mark a variable as a version, as in `SITE_REV`.
 const VERSION_WORDS: [&str; 6] = ["REV", "REVISION", "SERIAL", "V", "VER", "VERSION"];
@@ -20,7 +21,7 @@ const VERSION_WORDS: [&str; 6] = ["REV", "REVISION", "SERIAL", "V", "VER", "VERS
 /// How the files of a stack name its configs and secrets.
 #[derive(Clone, Debug, Default)]
 pub struct ObjectNames {
-    /// Whether other stacks may use one of the stack files.
+    /// Whether stacks with other names may use one of the stack files.
     shares_files: bool,
     /// Each `name` with its variables, by the kind of its object, such as `config`, and its key.
     written: BTreeMap<(&'static str, String), String>,
@@ -54,8 +55,16 @@ impl ObjectNames {
         };
         let settings = stack.variables.iter().filter(|it| is_setting(&it.path));
         let settings = settings.map(|it| it.name.clone()).collect();
-        Self { shares_files: stack.may_share_files(), written, settings }
+        Self { shares_files: shares_files_with_other_stacks(stack), written, settings }
     }
+}
+
+/// Whether a stack with another name may use one of the files. Its own environments are on other swarms.
+fn shares_files_with_other_stacks(stack: &Stack) -> bool {
+    let unknown = &stack.unknown;
+    let knows_all_users =
+        unknown.is_named && !unknown.is_name_inferred && unknown.candidates.is_none();
+    stack.may_share_files() && (unknown.is_reused || !knows_all_users)
 }
 
 /// A `name` with variables, such as `site-${V:-0}`.
@@ -115,7 +124,9 @@ impl<'a> VariableName<'a> {
         let last = self.uses.last();
         let (head, tail) = self.written.split_at(last.map_or(0, |it| it.range.end));
         let resolved_head = self.resolved.strip_suffix(tail).unwrap_or(self.resolved);
-        let suffix = next_name(tail, &|it| exists(&format!("{resolved_head}{it}"), diff));
+        let suffix = next_name(tail, ContentHashes::default(), &|it| {
+            exists(&format!("{resolved_head}{it}"), diff)
+        });
         match last {
             // `$ENV_v2` would be another variable.
             Some(used) if !used.braced && tail.is_empty() => {
@@ -140,22 +151,37 @@ fn exists(name: &str, diff: &Diff) -> bool {
 pub enum ObjectRename {
     /// Set its `name` to this.
     Name(String),
+    /// Replace the hash of the old content in its `name`, which gives this. The user has decided on that scheme.
+    Hash(String),
     /// Change its key to this.
     Key(String),
 }
 
 impl ObjectRename {
-    /// If the stack `shares_files`, a `name` there would give its object to all stacks, so the key has to change.
-    pub fn of(change: &Change, diff: &Diff, shares_files: bool) -> Self {
-        let name = next_name(&change.name, &|it| exists(it, diff));
+    /// If the stack shares its files, a `name` there would give its object to all stacks, so the key has to change.
+    pub fn of(change: &Change, diff: &Diff, names: &ObjectNames) -> Self {
+        let is_config = change.object == diff::Object::Config;
+        let sent = diff.specs.configs.iter().find(|it| is_config && it.name == change.name);
+        let sent = sent.map(|it| Content::of(&it.data));
+        let running =
+            diff.running.configs.get(&change.name).filter(|_| is_config).map(|it| &it.content);
+        let hashes =
+            ContentHashes { old: running.and_then(hash), new: sent.as_ref().and_then(hash) };
+
+        let name = next_name(&change.name, hashes, &|it| exists(it, diff));
         let namespace = Namespace(diff.name);
         let is_key = namespace.key_of(&change.name) == change.key.as_deref();
 
         match namespace.key_of(&name) {
-            Some(key) if shares_files && is_key => Self::Key(key.to_owned()),
+            Some(key) if names.shares_files && is_key => Self::Key(key.to_owned()),
+            _ if hashes.explain(&change.name) && hashes.new.is_some() => Self::Hash(name),
             _ => Self::Name(name),
         }
     }
+}
+
+fn hash(content: &Content) -> Option<&str> {
+    if let Content::Hash(hash, _) = content { Some(hash) } else { None }
 }
 
 /// Says how to give a changed object a new name. The variables in its name stay.
@@ -169,7 +195,7 @@ pub fn new_name(change: &Change, diff: &Diff, names: &ObjectNames) -> String {
 
     let rename = match variable_name {
         Some(name) => ObjectRename::Name(name.with_suffix(diff)),
-        None => ObjectRename::of(change, diff, names.shares_files),
+        None => ObjectRename::of(change, diff, names),
     };
     match rename {
         ObjectRename::Key(key) => {
@@ -178,7 +204,7 @@ pub fn new_name(change: &Change, diff: &Diff, names: &ObjectNames) -> String {
                 backticked_snippet(&key)
             )
         }
-        ObjectRename::Name(name) => {
+        ObjectRename::Name(name) | ObjectRename::Hash(name) => {
             format!(
                 "give the {word} a new name, such as {}",
                 backticked_snippet(&format!("name: {name}"))
@@ -202,38 +228,4 @@ fn is_fixed_config(path: &str, stack: &Stack) -> bool {
         config.value.name.as_ref().is_none_or(|name| !name.place.is_interpolated())
     });
     fixed.filter_map(|it| it.file.as_ref()).any(|it| it.value == path)
-}
-
-/// Returns the next unused versioned name: `site_v2` after `site`, `site_v3` after `site_v2`.
-fn next_name(name: &str, exists: &dyn Fn(&str) -> bool) -> String {
-    let stem = name.trim_end_matches(|it: char| it.is_ascii_digit());
-    let (stem, mut number) = match name[stem.len()..].parse::<u32>() {
-        Ok(number) if stem.trim_end_matches('v').ends_with(['_', '-', '.']) => {
-            (stem.to_owned(), number)
-        }
-        _ => (format!("{name}_v"), 1),
-    };
-
-    loop {
-        number = number.saturating_add(1);
-        let next = format!("{stem}{number}");
-        if !exists(&next) || number == u32::MAX {
-            return next;
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::next_name;
-
-    #[test]
-    fn suggested_name_is_unused() {
-        let exists = |name: &str| name == "shop_site_v2";
-        assert_eq!(next_name("shop_site", &exists), "shop_site_v3");
-        assert_eq!(next_name("site-7", &exists), "site-8");
-        assert_eq!(next_name("shop_site_v1", &exists), "shop_site_v3");
-        assert_eq!(next_name("ipv4", &|_| false), "ipv4_v2");
-        assert_eq!(next_name("tls1", &|_| false), "tls1_v2");
-    }
 }

@@ -53,6 +53,7 @@ use swarm_plan_core::stack::config_facts::DIGITS;
 use swarm_plan_core::stack::model::{FileObject, Text, is_true, text};
 
 use crate::behavior::message_format::{backticked, backticked_snippet};
+use crate::rules::advice::{ContentHashes, next_name};
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::rule::{Check, Group, Preset, Rule, RuleContext, RuleImpact};
@@ -107,34 +108,38 @@ fn check_name(
         Some(_) => return,
     };
 
-    let patch = hash.and_then(|hash| add_hash(object, hash, stack, context));
+    let old = name.and_then(|it| it.value.rsplit('.').next());
+    let hashes = ContentHashes { old, new: hash };
+    let next = name.map(|it| next_name(&it.value, hashes, &|_| false));
+    let example = next.clone().unwrap_or_else(|| format!("{}-${{VERSION}}", object.name.value));
+    let new = next.or_else(|| versioned(&object.name.value, hash?));
+    let patch = new.and_then(|it| set_name(object, &it, stack, context));
     context
         .report(at, message)
         .note("Swarm cannot change the content of a config or secret.")
         .help(format!(
             "use a new name whenever the content changes, such as {}",
-            backticked_snippet(&format!("name: {}-${{VERSION}}", object.name.value))
+            backticked_snippet(&format!("name: {example}"))
         ))
         .fix(Patch::risky(patch, "add a hash of the content to the name"));
 }
 
-/// Returns a patch that gives a config a `name` that ends in `hash`.
-fn add_hash(
+/// Returns a patch that gives a config a `new` name.
+fn set_name(
     config: &Named<FileObject>,
-    hash: &str,
+    new: &str,
     stack: &Stack,
     context: &RuleContext,
 ) -> Option<Patch> {
-    let new = versioned(&config.name.value, hash)?;
     if is_credential_spec(stack, &config.name.value) {
         return None;
     }
 
     let site = context.editable_entry_at(config.name.place.span)?;
     if text(config.value.name.as_ref()).is_empty() {
-        site.insert(&["name"], YamlFragment::text(&new))
+        site.insert(&["name"], YamlFragment::text(new))
     } else {
-        site.child("name")?.replace(&new)
+        site.child("name")?.replace(new)
     }
 }
 

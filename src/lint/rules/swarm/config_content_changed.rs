@@ -57,7 +57,8 @@
 //! because they still refer to the config as `site`. The old config stays in the swarm, so you can roll back.
 //!
 //! If you would rather not number versions by hand, `config-not-versioned` can name each config after a hash of its
-//! contents.
+//! contents. After each edit, `swarm-plan check --new --fix` then writes the new hash. That needs `--unsafe-fixes` if
+//! another stack uses the name, or if your environments give the config different contents.
 //!
 //! ## Details
 //!

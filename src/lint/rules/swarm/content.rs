@@ -5,6 +5,7 @@ use swarm_plan_core::plan::diff::{Diff, Field, FieldNote, Object, Outcome};
 use crate::behavior::message_format::backticked;
 use crate::rules::advice::{ObjectNames, new_name};
 use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::finding::FindingFact;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::swarm::rename_fix;
 
@@ -39,6 +40,7 @@ pub(super) fn report(
             .assuming_if(wrapper.is_some(), Assumption::Likely)
             .with_caveat(caveat)
             .report(span, format!("the content of {kind} {name} changed, but its name did not"));
+        finding.add_facts([FindingFact::RenamedObject(change.name.clone())]);
         finding.help(new_name(change, diff, &ObjectNames::of(deployment.stack))).fix(fix);
         if let Some(error) = change.message() {
             context.quote_docker(error);

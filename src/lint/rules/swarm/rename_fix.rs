@@ -5,7 +5,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::yaml::Node;
 
 use crate::behavior::message_format::backticked;
-use crate::rules::advice::ObjectRename;
+use crate::rules::advice::{ObjectNames, ObjectRename};
 use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment, to_yaml_scalar};
 use crate::rules::framework::rule::RuleContext;
@@ -23,13 +23,17 @@ pub(super) fn rename(
     let root = context.top(change.span?.source)?;
     let declaration = root.child(&section)?.child(key)?;
 
-    let (patch, new) = match ObjectRename::of(change, diff, stack.may_share_files()) {
+    let title = |new: &str| format!("rename the {kind} to {}", backticked(new));
+    let (patch, new) = match ObjectRename::of(change, diff, &ObjectNames::of(stack)) {
+        ObjectRename::Hash(name) => {
+            return Patch::safe(set_name(&declaration, &change.name, &name), title(&name));
+        }
         ObjectRename::Name(name) => (set_name(&declaration, &change.name, &name), name),
         // The override files of the other stacks might refer to the old key.
         ObjectRename::Key(_) if stack.files.len() > 1 => return None,
         ObjectRename::Key(new) => (rename_key(&root, &section, key, &new), new),
     };
-    Patch::risky(patch, format!("rename the {kind} to {}", backticked(&new)))
+    Patch::risky(patch, title(&new))
 }
 
 fn set_name(declaration: &YamlCursor, old: &str, new: &str) -> Option<Patch> {

@@ -11,6 +11,7 @@
 mod health;
 mod other_readers;
 mod passwords;
+mod renamed_config;
 mod review;
 mod safety;
 mod secret_swarm;
@@ -197,12 +198,13 @@ impl<'a> RepositoryFixer<'a> {
 
         let mut steps = StepsOfFixes::default();
         let (fixed, refusals) = match choice.further {
-            None => apply_given(given, &before, choice.files, &mut review),
+            None => apply_given(given, Safety::Unsafe, &before, choice.files, &mut review),
             Some(further) if given.is_empty() => {
                 self.apply_further(further, &before, choice.files, &mut review, &mut steps)
             }
             Some(further) => {
-                let (first, _) = apply_given(given, &before, choice.files, &mut review);
+                let (first, _) =
+                    apply_given(given, further.max_safety, &before, choice.files, &mut review);
                 let mut texts = before.clone();
                 for &file in choice.files {
                     texts.replace(file, first.sources.get(file).text.as_str());
@@ -262,6 +264,7 @@ impl<'a> RepositoryFixer<'a> {
 /// Applies only the fixes of the `given` findings, which are located in `texts`.
 fn apply_given(
     given: &[Finding],
+    max_safety: Safety,
     texts: &Sources,
     files: &[SourceId],
     review: &mut Review,
@@ -280,7 +283,7 @@ fn apply_given(
         analysis.diagnostics.append(&mut pending);
         analysis
     };
-    fix::fix_reviewed(texts, files, Safety::Unsafe, &mut analyze, review)
+    fix::fix_reviewed(texts, files, max_safety, &mut analyze, review)
 }
 
 /// The steps that remain after a fix, by its rule and its title.

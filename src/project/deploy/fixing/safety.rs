@@ -50,6 +50,27 @@ impl<'a> FixSafetyGuard<'a> {
         stack: &Stack,
         findings: &mut [Finding],
     ) {
+        // A new name is meant to change the specs, so it has a test of its own.
+        let mut renames = Vec::new();
+        for (index, finding) in findings.iter_mut().enumerate() {
+            if has_safe_fix(finding) && finding.renamed_object().is_some() {
+                self.mark_unsafe_rename(inputs, finding);
+                renames.push((index, finding.fix.take()));
+            }
+        }
+        self.compare_specs(inputs, texts, stack, findings);
+        for (index, fix) in renames {
+            findings[index].fix = fix;
+        }
+    }
+
+    fn compare_specs(
+        &self,
+        inputs: &DeployInputs,
+        texts: &Sources,
+        stack: &Stack,
+        findings: &mut [Finding],
+    ) {
         if !findings.iter().any(has_safe_fix) {
             return;
         }

@@ -22,6 +22,8 @@ pub(crate) enum FindingFact {
     LeavesNoNode,
     /// It says that the tasks of its service will not start, although its rule fails no deploy.
     TasksWillNotStart,
+    /// The name in the swarm of the config or secret that its fix renames, because Docker rejects the new content.
+    RenamedObject(String),
 }
 
 /// A variable whose value a service stores in its volume when it first starts, such as `POSTGRES_USER`.
@@ -103,6 +105,14 @@ impl<S> Finding<S> {
     #[doc(hidden)]
     pub fn says_tasks_will_not_start(&self) -> bool {
         self.facts.iter().any(|it| matches!(it, FindingFact::TasksWillNotStart))
+    }
+
+    /// Returns the name of the config or secret that its fix renames.
+    #[doc(hidden)]
+    pub fn renamed_object(&self) -> Option<&str> {
+        self.facts.iter().find_map(|it| {
+            if let FindingFact::RenamedObject(name) = it { Some(name.as_str()) } else { None }
+        })
     }
 
     /// Whether it has a partial release that is not yet a part of its help.
