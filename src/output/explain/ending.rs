@@ -6,6 +6,7 @@ use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 
 use crate::output::explain::context::is_start;
 use crate::output::explain::pattern::{self, MessagePattern};
+use crate::output::explain::schema_error::SchemaError;
 use crate::output::explain::{ENTRIES, Entry, ExplanationMatch};
 
 /// The number of lines that are searched.
@@ -18,10 +19,20 @@ const MIN_WORDS: usize = 7;
 pub(super) fn matches(swarm: &SwarmSelection, text: &str) -> Vec<ExplanationMatch> {
     let mut lines =
         text.lines().take(MAX_LINES).map(|it| it.split_whitespace().collect::<Vec<_>>().join(" "));
-    lines
-        .find_map(|it| by_template(swarm, &it).or_else(|| by_example(swarm, &it)))
-        .into_iter()
-        .collect()
+    lines.find_map(|it| explain_line(swarm, &it)).unwrap_or_default()
+}
+
+fn explain_line(swarm: &SwarmSelection, line: &str) -> Option<Vec<ExplanationMatch>> {
+    let wordings = SchemaError::without_start(line).map_or_default(|it| it.table_wordings());
+    let mut found: Vec<_> = wordings.iter().filter_map(|it| by_template(swarm, it)).collect();
+    for it in &mut found {
+        line.clone_into(&mut it.explanation.text);
+    }
+
+    if found.is_empty() {
+        found.push(by_template(swarm, line).or_else(|| by_example(swarm, line))?);
+    }
+    Some(found)
 }
 
 fn entries() -> impl Iterator<Item = &'static Entry> {

@@ -8,6 +8,7 @@ mod context;
 mod cut;
 mod ending;
 mod pattern;
+mod schema_error;
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -18,6 +19,7 @@ use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 
 use crate::output::explain::context::{Context, NormalizedInput};
 use crate::output::explain::pattern::{Captures, MessagePattern};
+use crate::output::explain::schema_error::SchemaError;
 
 /// The tables of known messages, with more specific messages first.
 const FILES: [&str; 10] = [
@@ -342,11 +344,37 @@ pub(crate) fn matches(swarm: &SwarmSelection, text: &str) -> Vec<ExplanationMatc
 
 fn whole_messages(swarm: &SwarmSelection, text: &str) -> Vec<ExplanationMatch> {
     let input = NormalizedInput::new(text);
-    let mut found: Vec<Located> = Vec::new();
-    for entry in ENTRIES.iter() {
-        entry.locate(swarm, &input, &mut found);
-    }
+    let mut found = schema_errors(swarm, &input);
+    locate_entries(swarm, &input, &mut found);
 
     found.sort_by_key(|it| it.position);
     found.into_iter().map(|it| it.explained).collect()
+}
+
+fn locate_entries(swarm: &SwarmSelection, input: &NormalizedInput, found: &mut Vec<Located>) {
+    for entry in ENTRIES.iter() {
+        entry.locate(swarm, input, found);
+    }
+}
+
+/// Explains the errors about the schema that the tables have in another wording.
+fn schema_errors(swarm: &SwarmSelection, input: &NormalizedInput) -> Vec<Located> {
+    let mut found = Vec::new();
+    for error in SchemaError::all(input) {
+        for wording in error.table_wordings() {
+            let mut of_wording = Vec::new();
+            locate_entries(swarm, &NormalizedInput::new(&wording), &mut of_wording);
+            let Some(Located { mut explained, .. }) = of_wording.into_iter().next() else {
+                continue;
+            };
+
+            input.text[error.range.clone()].clone_into(&mut explained.explanation.text);
+            found.push(Located {
+                range: error.range.clone(),
+                position: error.range.start,
+                explained,
+            });
+        }
+    }
+    found
 }

@@ -14,7 +14,7 @@ const MULTI_WORD_PLACEHOLDERS: [&str; 11] = [
 
 /// The expression for `{place}`, a path in a stack file. Other programs word their errors like Docker's
 /// schema, but about other paths.
-const PLACE: &str =
+pub(super) const PLACE: &str =
     r"(\(root\)|\b(?:services|networks|volumes|secrets|configs|version)(?:\.\S*?)??)";
 
 /// The maximum number of characters of a captured value that an explanation repeats.
