@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::value::shell::{argument, is_shell};
 use swarm_plan_project::deploy::relativize_path;
-use swarm_plan_project::repository::disk::hook::{CommitHook, HookFolder, is_on_path};
+use swarm_plan_project::repository::disk::hook::{CommitHook, HookFolder, PathEntry};
 
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::init::hook_manager::HookManager;
@@ -19,11 +19,8 @@ pub(super) fn install(directory: &Path, out: &mut dyn Write) -> Result<Outcome, 
     let manager = HookManager::of(&hook);
     let is_found_by_manager = manager.as_ref().is_some_and(|it| it.finds_npm_programs)
         && hook.has_npm_program("swarm-plan");
-    if !is_on_path("swarm-plan") && !is_found_by_manager {
-        return Err(refusal(
-            "`swarm-plan` is not on PATH, so the hook would block every commit; add its directory to PATH, \
-             or install it globally if you run it with npx",
-        ));
+    if !is_found_by_manager && let Some(reason) = why_hook_misses_program() {
+        return Err(refusal(reason));
     }
 
     let path = shown(hook.path.clone());
@@ -61,6 +58,21 @@ pub(super) fn install(directory: &Path, out: &mut dyn Write) -> Result<Outcome, 
     };
     writeln!(out, "The hook was not installed, because {reason}.\n{steps}")?;
     Ok(Outcome::Findings)
+}
+
+/// Returns the reason and the remedy if a later commit would not find swarm-plan on `PATH`.
+fn why_hook_misses_program() -> Option<&'static str> {
+    match PathEntry::of("swarm-plan") {
+        Some(PathEntry::Lasting) => None,
+        Some(PathEntry::PythonEnvironment) => Some(
+            "only `uvx` or a Python environment puts `swarm-plan` on PATH, so the hook would block every commit \
+             outside it; install its package with `uv tool install` or `pipx install`",
+        ),
+        Some(PathEntry::Npm) | None => Some(
+            "`swarm-plan` is not on PATH, so the hook would block every commit; add its directory to PATH, \
+             or install it globally if you run it with npx",
+        ),
+    }
 }
 
 fn script() -> String {

@@ -95,14 +95,41 @@ impl CommitHook {
     }
 }
 
-/// Whether a hook can start a `program` by its name. Git runs hooks in the root, so a relative entry does not count.
-/// Nor does the entry that npx adds for the duration of one command.
-pub fn is_on_path(program: &str) -> bool {
-    let name = format!("{program}{}", env::consts::EXE_SUFFIX);
-    let path = env::var_os("PATH").unwrap_or_default();
-    let mut lasting =
-        env::split_paths(&path).filter(|it| it.is_absolute() && !it.ends_with(NPM_PROGRAMS));
-    lasting.any(|it| is_executable(&it.join(&name)))
+/// How a hook would find a program by its name.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum PathEntry {
+    /// In a directory that stays on `PATH`.
+    Lasting,
+    /// In a Python environment, which is on `PATH` only while it is activated, or while `uvx` or `pipx run` runs.
+    PythonEnvironment,
+    /// In the folder that npx adds for the duration of one command.
+    Npm,
+}
+
+impl PathEntry {
+    /// Returns the most lasting entry of `PATH` that has a `program`. Git runs hooks in the root, so a relative entry
+    /// does not count.
+    pub fn of(program: &str) -> Option<Self> {
+        let name = format!("{program}{}", env::consts::EXE_SUFFIX);
+        let path = env::var_os("PATH").unwrap_or_default();
+        let entries =
+            env::split_paths(&path).filter(|it| it.is_absolute() && is_executable(&it.join(&name)));
+        entries.map(|it| Self::of_directory(&it)).min()
+    }
+
+    /// Links are not followed, because `uv tool install` and pipx link from a lasting directory into an environment.
+    fn of_directory(directory: &Path) -> Self {
+        let prefix = directory.parent().unwrap_or(directory);
+        // Conda's base environment has `condabin`, and is active in every shell.
+        let is_of_conda = prefix.join("conda-meta").is_dir() && !prefix.join("condabin").is_dir();
+        if directory.ends_with(NPM_PROGRAMS) {
+            Self::Npm
+        } else if prefix.join("pyvenv.cfg").is_file() || is_of_conda {
+            Self::PythonEnvironment
+        } else {
+            Self::Lasting
+        }
+    }
 }
 
 /// Follows links, because some teams make `.git/hooks` a link to a committed folder.
