@@ -35,8 +35,10 @@ pub(super) fn between(old: &StackDeploy, new: &StackDeploy) -> Option<NewDestina
 
 /// Returns the first route of the deploy `own` whose target the `other` lacks.
 fn exclusive_route<'a>(own: &'a StackDeploy, other: &StackDeploy) -> Option<&'a DeployRoute> {
-    own.source.routes.iter().find(|DeployRoute { target, .. }| {
-        let mut others = other.source.routes.iter().map(|route| &route.target);
-        others.all(|it| it.name() != target.name() || it.differs_from(target))
-    })
+    let has_same_target = |one: &DeployRoute, other: &DeployRoute| {
+        let is_same_name = one.target.name() == other.target.name();
+        (is_same_name && !one.target.differs_from(&other.target)) || one.keeps_host_of(other)
+    };
+    let others = &other.source.routes;
+    own.source.routes.iter().find(|route| !others.iter().any(|it| has_same_target(route, it)))
 }

@@ -10,6 +10,7 @@ pub(crate) mod file_log;
 pub(crate) mod name_words;
 pub(crate) mod path;
 pub(crate) mod placeholder;
+pub(crate) mod play_hosts;
 pub(crate) mod purpose;
 pub(crate) mod regex_cache;
 pub(crate) mod route;

@@ -5,6 +5,7 @@ use std::path::Path;
 
 use crate::repository::discovery::base::name_words::EnvironmentSet;
 use crate::repository::discovery::base::placeholder;
+use crate::repository::discovery::base::play_hosts::{HostCondition, TaskHosts};
 
 /// One way in which a repository reaches the deploy of a stack. It has nothing to do with Traefik's routes.
 ///
@@ -31,6 +32,8 @@ pub struct DeployRoute {
     pub(crate) hosted_step: Option<usize>,
     /// The address of the machine on which the client runs, such as `ssh://deploy@example.org`, if `ssh` starts it.
     pub(crate) ssh_address: Option<String>,
+    /// The hosts of its play to which a task of Ansible is limited.
+    pub(crate) host_condition: Option<HostCondition>,
     /// The directory of the repository in which the command runs, if that is certain.
     pub directory: Option<String>,
 }
@@ -99,6 +102,15 @@ impl DeployRoute {
     pub fn destination(&self) -> Option<String> {
         let names = [&self.environment, &self.target.context, &self.target.host];
         names.into_iter().flatten().find(|it| !it.contains("${")).cloned()
+    }
+
+    /// Whether both deploy from the same machine, although their plays of Ansible name other hosts.
+    pub(crate) fn keeps_host_of(&self, other: &Self) -> bool {
+        let [own_hosts, other_hosts] = [self, other].map(|route| TaskHosts {
+            pattern: route.target.host.as_deref(),
+            condition: route.host_condition.as_ref(),
+        });
+        self.target.context == other.target.context && own_hosts.keeps_host_of(other_hosts)
     }
 
     /// Returns the values of arguments and matrices that lead to the deploy, each once.

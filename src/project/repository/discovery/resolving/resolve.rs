@@ -1007,6 +1007,7 @@ impl Resolver<'_, '_> {
             has_remote_client: self.deploy.has_remote_client,
             ssh_address: trail.docker_host(&reading.values),
             branches: trail.branches.iter().map(|it| (**it).clone()).collect(),
+            host_condition: trail.host_condition.clone(),
             directory: self.directory(reading),
         }
     }

@@ -6,6 +6,7 @@ use swarm_plan_core::limit::Limit;
 use swarm_plan_core::yaml::{Entry, Map, Node, Value};
 use swarm_plan_lint::deploy_tools::loaded_env_files::EnvFileSyntax;
 
+use crate::repository::discovery::base::play_hosts::HostCondition;
 use crate::repository::discovery::base::yaml_nodes::entries;
 use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::interpreting::programs::only_reads;
@@ -66,6 +67,12 @@ impl CommandScope {
                     map,
                 );
             }
+            // A delegated task runs on its own host, whichever member of the play starts it.
+            if entry.key.text == "delegate_to" {
+                self.state.run_state.host_condition = None;
+            } else if entry.key.text == "when" && map.get("delegate_to").is_none() {
+                self.record_host_condition(&entry.node);
+            }
             // In a Taskfile, `dotenv` lists env files to load. In a CI pipeline, it can be GitLab's
             // `artifacts:reports:dotenv`, which a job writes and does not load. `has_final_values` tells them apart,
             // because it holds only in Taskfiles and playbooks.
@@ -107,6 +114,16 @@ impl CommandScope {
                 }
             }
             _ => {}
+        }
+    }
+
+    /// Applies the `when` of an Ansible task, which is one condition, or a list of conditions that must all hold.
+    fn record_host_condition(&mut self, when: &Node) {
+        let conditions = when.as_list().unwrap_or(std::slice::from_ref(when));
+        if let Some(found) =
+            conditions.iter().filter_map(Node::as_text).find_map(HostCondition::read)
+        {
+            self.state.run_state.host_condition = Some(found);
         }
     }
 

@@ -7,6 +7,7 @@ use swarm_plan_core::yaml::Node;
 use swarm_plan_lint::deploy_tools::StackRemoval;
 
 use crate::repository::discovery::base::placeholder::{self, StringPart};
+use crate::repository::discovery::base::play_hosts::HostCondition;
 use crate::repository::discovery::base::route::{ConditionBranch, DeployTarget};
 use crate::repository::discovery::shell::ssh_address;
 
@@ -21,6 +22,8 @@ pub(crate) struct RunState {
     pub(in crate::repository::discovery) environment: Option<String>,
     /// The machine on which the commands run, or the server of a tool. `None` for the local machine.
     pub(in crate::repository::discovery) host: Option<String>,
+    /// The hosts of its play to which a task of Ansible is limited.
+    pub(in crate::repository::discovery) host_condition: Option<HostCondition>,
     /// The login and the port with which `ssh` reaches `host`, as in `deploy@example.org:2222`.
     pub(in crate::repository::discovery) ssh_address: Option<String>,
     /// The kind of machine that runs the CI job, if that is known.

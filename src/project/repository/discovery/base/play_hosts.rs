@@ -1,0 +1,84 @@
+//! The machines on which a task of Ansible runs: the `hosts` of its play, narrowed by its `when`.
+
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
+
+use regex::Regex;
+
+/// A condition that limits a task to some hosts of its play.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum HostCondition {
+    /// One machine, as in `inventory_hostname == groups['managers'][0]`. Holds its name or that of its group.
+    One(String),
+    /// The members of a group, as in `'managers' in group_names`.
+    Group(String),
+}
+
+impl HostCondition {
+    /// Reads the text of a `when`. Returns `None` if it doesn't certainly limit the hosts.
+    pub(crate) fn read(condition: &str) -> Option<Self> {
+        static FORMS: LazyLock<Option<[Regex; 2]>> = LazyLock::new(|| {
+            let host = "(?:inventory_hostname|ansible_hostname)";
+            let name = r#"['"]([\w.-]+)['"]"#;
+            let group = format!(r"groups(?:\[{name}\]|\.(\w+))");
+            let one = format!(r"\(?(?:{group}(?:\[0\]|\.0| *\| *first)|{name})\)?");
+            Some([
+                Regex::new(&format!("{host} *== *{one}|{one} *== *{host}")).ok()?,
+                Regex::new(&format!("{host} +in +{group}|{name} +in +group_names")).ok()?,
+            ])
+        });
+
+        let names_hosts = condition.contains("_hostname") || condition.contains("group_names");
+        if !names_hosts || condition.split([' ', '(', '\n']).any(|it| matches!(it, "not" | "or")) {
+            return None;
+        }
+        let name_in = |form: &Regex| {
+            let name = form.captures(condition)?.iter().skip(1).flatten().next()?;
+            Some(name.as_str().to_lowercase())
+        };
+        let [one, group] = FORMS.as_ref()?;
+        name_in(one).map(Self::One).or_else(|| name_in(group).map(Self::Group))
+    }
+
+    fn name(&self) -> &str {
+        let (Self::One(name) | Self::Group(name)) = self;
+        name
+    }
+}
+
+/// Where a task runs.
+#[derive(Clone, Copy)]
+pub(crate) struct TaskHosts<'a> {
+    /// The `hosts` of its play, such as `managers,workers`, if they are known.
+    pub pattern: Option<&'a str>,
+    pub condition: Option<&'a HostCondition>,
+}
+
+impl TaskHosts<'_> {
+    /// Whether both versions of a task run on the same machine, although their plays name other hosts.
+    pub(crate) fn keeps_host_of(self, other: Self) -> bool {
+        if self.pattern == other.pattern {
+            return false;
+        }
+
+        // The same group can exist in several swarms, as `managers` does in `staging` and in `production`.
+        let is_same_machine = matches!(self.condition, Some(HostCondition::One(_)))
+            && self.condition == other.condition;
+        is_same_machine || self.widens(other) || other.widens(self)
+    }
+
+    /// Whether this play only adds hosts to the `other`, or limits its task to those of the other.
+    fn widens(self, other: Self) -> bool {
+        let earlier = other.groups();
+        let is_limited_to_earlier = self.condition.is_some_and(|it| earlier.contains(it.name()));
+        !earlier.is_empty() && (earlier.is_subset(&self.groups()) || is_limited_to_earlier)
+    }
+
+    fn groups(&self) -> BTreeSet<&str> {
+        let Some(pattern) = self.pattern else { return BTreeSet::new() };
+        let groups: BTreeSet<_> = pattern.split([',', ':']).map(str::trim).collect();
+        // A colon also precedes the port of an address.
+        let is_address = groups.iter().any(|it| it.bytes().all(|byte| byte.is_ascii_digit()));
+        if is_address { BTreeSet::from([pattern]) } else { groups }
+    }
+}
