@@ -69,8 +69,9 @@ mod what_if;
 
 pub use crate::scheduler::PendingCause;
 pub use crate::swarm::local_data::{
-    data_mounts, host_directory, is_data_directory, is_scratch, is_system_path, is_transient,
-    local_volumes, moved_directory, network_file_system, node_local_storage, path_contains,
+    covers_data_directory, data_mounts, host_directory, is_data_directory, is_data_file,
+    is_scratch, is_system_path, is_transient, local_volumes, moved_directory, network_file_system,
+    node_local_storage, path_contains,
 };
 pub use address::AddressUsage;
 pub use address::{Addresses, INGRESS};

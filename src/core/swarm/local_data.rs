@@ -52,11 +52,7 @@ pub fn data_mounts(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
 }
 
 fn is_bound_data(mount: &Mount, spec: &ServiceSpec) -> bool {
-    let known = image::recognize_image(&spec.task_template.container_spec.image);
-    let usual = known.iter().flat_map(|it| it.product.data).map(|(_, path)| *path);
-    let paths: Vec<&str> =
-        usual.chain(known.as_ref().and_then(|it| moved_directory(spec, it))).collect();
-    if is_data_directory(&mount.target, &paths) {
+    if is_data_directory(&mount.target, &data_paths(spec)) {
         return true;
     }
     if is_system_path(&mount.source) || is_scratch(&mount.target) {
@@ -65,7 +61,7 @@ fn is_bound_data(mount: &Mount, spec: &ServiceSpec) -> bool {
 
     let target = mount.target.trim_end_matches('/');
     if has_extension(target) {
-        return DATA_FILES.iter().any(|it| target.ends_with(it));
+        return is_data_file(target);
     }
     // A program's own directory has its data, as in `/pulsar/data/bookkeeper`. `/data/movies` is often a shared library.
     let is_below_own_data = target.split('/').skip(2).any(|it| it == "data");
@@ -74,6 +70,27 @@ fn is_bound_data(mount: &Mount, spec: &ServiceSpec) -> bool {
         || path_contains("/var/lib", target)
         || target == "/config"
         || is_data_directory(&mount.source, &[])
+}
+
+/// Returns the directories in which the program of a service can keep its data.
+fn data_paths(spec: &ServiceSpec) -> Vec<&str> {
+    let known = image::recognize_image(&spec.task_template.container_spec.image);
+    let usual = known.iter().flat_map(|it| it.product.data).map(|(_, path)| *path);
+    usual.chain(known.as_ref().and_then(|it| moved_directory(spec, it))).collect()
+}
+
+/// Whether a mount at `target` has the whole data directory of a known program, and not just a folder in it.
+pub fn covers_data_directory(target: &str, spec: &ServiceSpec) -> bool {
+    let target = target.trim_end_matches('/');
+    // An image with another name can be built from a known one.
+    let of_base = image::keeping(target).into_iter().flat_map(|it| it.product.data);
+    let mut paths = data_paths(spec).into_iter().chain(of_base.map(|(_, path)| *path));
+    paths.any(|path| path_contains(target, path))
+}
+
+/// Whether the name of a file says that a program writes its data there, as `app.db` does.
+pub fn is_data_file(path: &str) -> bool {
+    DATA_FILES.iter().any(|it| path.ends_with(it))
 }
 
 /// Returns the directory that a variable such as `PGDATA` names, or else the command.

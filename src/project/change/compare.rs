@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use swarm_plan_core::plan::diff::{self, Diff};
-use swarm_plan_core::source::Sources;
+use swarm_plan_core::source::{Files, Sources};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_lint::analysis::contents::running;
 use swarm_plan_lint::analysis::merge_by_cause::join_routes;
@@ -27,7 +27,7 @@ use crate::change::history::FixedRejection;
 use crate::change::history::assumed_base::AssumedBase;
 use crate::change::old_state::OldState;
 use crate::change::stack_version::TrialDeploy;
-use crate::change::{age, debug_log, repair};
+use crate::change::{age, debug_log, moved_directories, repair};
 use crate::deploy::DeployInputs;
 use crate::deploy::footprint::LoadedStack;
 use crate::deploy::rejected_files::RejectedFiles;
@@ -311,11 +311,13 @@ fn collect_change_facts(
 
     // A running swarm and a new stack have no old files.
     let old_inputs = old.stack().and_then(|it| it.inputs.as_ref());
+    let old_tree = old_inputs.map(|it| -> &dyn Files { it.tree() });
     let new = ChangedDeploy { inputs, context: old.change_context() };
     for_change_review(ChangeFacts {
         routes,
         stale_calls: stale::of_deploy(diff, stack, old.specs().facts.stack.as_deref()),
         deploy: compared.map(|it| it.deploy.clone()),
+        moved_directories: moved_directories::find(inputs, old_tree, diff),
         files: old_inputs.map(|it| file_edits(new, it, stack, diff, if_accepted)),
         ..ChangeFacts::default()
     })

@@ -39,6 +39,7 @@ mod indirect_inputs;
 mod local_files;
 mod loose_findings;
 pub mod lost_inputs;
+mod moved_directories;
 pub mod old_state;
 pub mod old_values;
 mod outside_git;

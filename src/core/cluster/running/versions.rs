@@ -10,6 +10,7 @@ use crate::cluster::running::expectation::{TaskExpectation, always_restarts};
 use crate::cluster::running::task::TaskPosition;
 use crate::cluster::running::{RunningService, RunningTask};
 use crate::image::{self, Kind};
+use crate::rollout::reaper::history_limit;
 use crate::swarm::lifetime::Lifetime;
 use crate::swarm::local_data::local_volumes;
 use crate::swarm::spec::{ContainerSpec, Mode, Mount, ServiceSpec, TaskSpec};
@@ -225,9 +226,19 @@ impl<'a> ServiceVersions<'a> {
         last.map(|it| it.node.as_str()).collect()
     }
 
-    /// Returns the oldest task that has served in each slot, as far as Swarm remembers.
-    pub fn first_served(self) -> impl Iterator<Item = &'a RunningTask> {
-        self.by_slot(self.served()).into_values().filter_map(|it| it.first().copied())
+    /// Returns the oldest task that has served in each slot, if its node can be taken for the one where the data began.
+    ///
+    /// Once the history of a slot is full, Swarm may have forgotten an earlier stay on today's node, to which the service
+    /// has returned. Such a slot counts only if it has just moved, so that its last task is the first on its node.
+    pub fn original_tasks(self) -> impl Iterator<Item = &'a RunningTask> {
+        let limit = history_limit(&self.service.spec.task_template);
+        self.by_slot(self.tasks).into_values().filter_map(move |tasks| {
+            let mut served = tasks.iter().copied().filter(|it| it.serves() || it.was_stopped());
+            let last = served.clone().max_by_key(|it| it.serves())?;
+            let first_on_node = tasks.iter().find(|it| it.node == last.node && it.has_started());
+            let has_just_moved = first_on_node.is_none_or(|it| std::ptr::eq(*it, last));
+            served.next().filter(|_| tasks.len() < limit || has_just_moved)
+        })
     }
 
     /// Returns the task that failed last, whatever its version.

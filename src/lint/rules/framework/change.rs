@@ -24,6 +24,8 @@ pub struct ChangeFacts {
     pub stale_calls: Vec<StaleCall>,
     /// The name of a stack in a real swarm that this new one seems to replace, although no compared commit shows that.
     pub abandoned_stack: Option<String>,
+    /// The new source of each bind mount whose committed files have moved there, by its old source.
+    pub moved_directories: BTreeMap<String, String>,
     /// `None` unless two revisions of the repository were compared.
     pub deploy: Option<DeployEdits>,
     /// `None` unless the old side has files.

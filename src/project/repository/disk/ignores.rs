@@ -11,6 +11,7 @@ use ignore::Match;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use rustc_hash::FxHashMap;
 use swarm_plan_core::memo::Memo;
+use swarm_plan_core::source::Files;
 
 use crate::repository::disk::{absolute, git, normalize_path, read_regular};
 
@@ -41,6 +42,38 @@ pub(super) fn is_ignored_by(path: &Path, content: &dyn Fn(&Path) -> Option<Vec<u
         }
     }
     false
+}
+
+/// Whether a list above an absolute `directory` ignores it, or names something in it, as `state/*.db` does. A pattern
+/// for all directories, such as `*.log`, doesn't count. `tree` has the `.gitignore` files.
+pub(crate) fn has_ignore_rule_for(directory: &Path, tree: &dyn Files) -> bool {
+    let Some(root) = directory.parent().and_then(git::root_of) else { return false };
+    let parents = directory.ancestors().skip(1).take_while(|it| it.starts_with(root));
+    let lists = parents.map(|it| (it, tree.read_hint(&it.join(".gitignore")).ok()));
+    let excluded = git::folder(root).map(|it| (root, read_regular(&exclude_file(&it)).ok()));
+
+    lists.chain(excluded).any(|(parent, content)| {
+        let named = content.as_deref().map(|it| named_directories(&String::from_utf8_lossy(it)));
+        compile(parent, content).matched_path_or_any_parents(directory, true).is_ignore()
+            || compile(parent, named.map(String::into_bytes)).matched(directory, true).is_ignore()
+    })
+}
+
+/// Returns a list with a pattern for each directory in the patterns of a `list`: `/ops` and `/ops/db` for `ops/db/*.log`.
+fn named_directories(list: &str) -> String {
+    /// The most directories of one pattern.
+    const MAX_DEPTH: usize = 32;
+
+    let mut named = String::new();
+    for line in list.lines().filter(|it| !it.starts_with(['#', '!'])) {
+        let pattern = line.trim_end().trim_matches('/');
+        let directories =
+            pattern.match_indices('/').take(MAX_DEPTH).map(|(end, _)| &pattern[..end]);
+        for directory in directories.filter(|it| *it != "**") {
+            named.extend(["/", directory, "\n"]);
+        }
+    }
+    named
 }
 
 /// Keeps the files for which [`is_ignored`] holds, and reads each list only once. The paths are relative to

@@ -51,6 +51,7 @@ pub use git::{
     regular_files, run as run_git,
 };
 pub use head::Head;
+pub(crate) use ignores::has_ignore_rule_for;
 pub use ignores::remove_hidden;
 pub use metadata_cache::Remembered;
 pub use overlay::DirectoryOverlay;

@@ -96,7 +96,7 @@ impl<'a> DataHomes<'a> {
     /// Reports a service that already runs elsewhere, because it can no longer run where it did at first.
     fn check_past_move(&self, context: &mut RuleContext) {
         let versions = self.running.versions();
-        let Some(task) = versions.first_served().find(|it| self.is_closed(&it.node)) else {
+        let Some(task) = versions.original_tasks().find(|it| self.is_closed(&it.node)) else {
             return;
         };
         let earlier = self.running.made_from(versions.version_of(task));

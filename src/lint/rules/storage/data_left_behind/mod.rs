@@ -47,13 +47,18 @@
 //! leaves its mount. `diff --live` reports a new stack with the same services and volumes as a running one that your
 //! repository no longer deploys, unless a variable gives its name.
 //!
+//! Moving a mounted directory of committed files with `git mv`, such as Grafana's dashboards, leaves nothing behind. The
+//! rule still warns if the target is the image's data directory itself, if an ignore rule points into the directory, or
+//! if Git has a database file there, or only a placeholder such as `.gitkeep`.
+//!
 //! Even a restart can move a service to another node, if its constraints match several. Swarm still counts the old task
 //! when it places the new one, so the other nodes look less busy.
 //!
 //! With `--live`, the rule checks whether the service can still run on the node where it last ran. That also finds a
 //! constraint that you change while this node is down, and a node label that someone has moved. If the service has
 //! already left its data, the warning doesn't count as new, so it doesn't stop a deploy job. It remains until you
-//! add the suggested ignore comment, or Swarm forgets the old task.
+//! add the suggested ignore comment, or Swarm's list of tasks no longer shows where the data began. Swarm keeps five
+//! tasks, so with a full list, the rule warns only if the running task is the first on its node.
 //!
 //! If you are reverting a change like the one above, don't copy anything, because the earlier volume still has its
 //! data. With `--live`, the finding is info-level if your change undoes the last deployment.

@@ -1,7 +1,10 @@
 //! Finds data that a service no longer looks for where it is.
 
+use std::borrow::Cow;
+
 use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::image;
+use swarm_plan_core::plan::covers_data_directory;
 use swarm_plan_core::plan::diff::{Change, Diff};
 use swarm_plan_core::source::{Named, Span};
 use swarm_plan_core::stack::field::has_unknown;
@@ -15,6 +18,7 @@ use crate::behavior::message_format::{backticked, backticked_path};
 use crate::behavior::mounts::path_contains;
 use crate::behavior::service_update::ServiceUpdate;
 use crate::behavior::unmounted_paths::UnmountedPath;
+use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
@@ -49,6 +53,7 @@ pub(super) fn check(
     diff: &Diff,
     context: &mut RuleContext,
 ) {
+    let old = &*without_moved_files(old, new, &context.change_facts());
     let has_unknown_mount = may_hold_data_in_unknown_mount(old, new, service);
     let mut losses = replaced_mounts(old, new);
     // A mount that seems to be gone may just be missing from the spec, because a variable decides its type.
@@ -98,6 +103,26 @@ pub(super) fn check(
         finding.service = Some(service.name.value.clone());
         finding.help(help);
     }
+}
+
+/// Gives the mounts of the `old` spec the sources to which Git has moved all their files, since those lose nothing.
+fn without_moved_files<'a>(
+    old: &'a ServiceSpec,
+    new: &ServiceSpec,
+    facts: &ChangeFacts,
+) -> Cow<'a, ServiceSpec> {
+    let new_mounts = &new.task_template.container_spec.mounts;
+    let mut spec = Cow::Borrowed(old);
+    for (index, mount) in old.task_template.container_spec.mounts.iter().enumerate() {
+        // A program adds its own files to its data directory, whatever Git has there.
+        if let Some(source) = facts.moved_directories.get(&mount.source)
+            && new_mounts.iter().any(|it| it.source == *source)
+            && !covers_data_directory(&mount.target, old)
+        {
+            spec.to_mut().task_template.container_spec.mounts[index].source.clone_from(source);
+        }
+    }
+    spec
 }
 
 /// Returns the earlier change that a loss reverts, if any.

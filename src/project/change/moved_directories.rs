@@ -1,0 +1,146 @@
+//! Finds the mounted directories that a change moves within the repository, as `git mv dashboards grafana/` does.
+//!
+//! If Git has all of their files, the new path has them too, and no data stays behind.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::plan::{data_mounts, is_data_file};
+use swarm_plan_core::source::Files;
+use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
+use swarm_plan_core::value::keyword::MountType;
+
+use crate::change::read::OrLog;
+use crate::deploy::DeployInputs;
+use crate::repository::disk::revision::Revision;
+use crate::repository::disk::{git, has_ignore_rule_for};
+
+/// The most pairs of an old and a new source that are compared.
+const MAX_PAIRS: usize = 100;
+
+/// Returns the new source of each bind mount whose committed files have moved there, by its old source.
+///
+/// `old_tree` has the files before the change. A running swarm has none, so Git's history is asked instead.
+pub(super) fn find(
+    inputs: &DeployInputs,
+    old_tree: Option<&dyn Files>,
+    diff: &Diff,
+) -> BTreeMap<String, String> {
+    let trees = Trees { root: &inputs.deploy.source.root, old: old_tree, new: inputs.tree() };
+    let pairs = replaced_sources(diff).into_iter().take(MAX_PAIRS);
+    let moved = pairs.filter(|(old, new)| trees.has_moved(Path::new(old), Path::new(new)));
+    moved.map(|(old, new)| (old.to_owned(), new.to_owned())).collect()
+}
+
+/// Returns each source of a bind mount that may have data and is no longer mounted, with each that may replace it.
+fn replaced_sources<'a>(diff: &Diff<'a>) -> BTreeSet<(&'a str, &'a str)> {
+    fn binds(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
+        spec.task_template.container_spec.mounts.iter().filter(|it| it.has_type(MountType::Bind))
+    }
+
+    let mut pairs = BTreeSet::new();
+    for new in diff.specs.services.values().filter(|it| binds(it).next().is_some()) {
+        // A service with a new name can continue any other, but then it keeps the target.
+        let namesake = diff.running.service(&new.name).map(|it| &it.spec);
+        let others = diff.running.services.values().take_while(|_| namesake.is_none());
+        for old in namesake.into_iter().chain(others.map(|it| &it.spec)) {
+            for before in binds(old).filter(|old| binds(new).all(|it| it.source != old.source)) {
+                let successors = binds(new)
+                    .filter(|after| namesake.is_some() || after.target == before.target)
+                    .filter(|_| data_mounts(old).any(|it| it == before));
+                pairs.extend(successors.map(|it| (before.source.as_str(), it.source.as_str())));
+            }
+        }
+    }
+    pairs
+}
+
+/// The files of a repository before and after a change.
+struct Trees<'a> {
+    root: &'a Path,
+    old: Option<&'a dyn Files>,
+    new: &'a dyn Files,
+}
+
+impl Trees<'_> {
+    /// Whether the sources of two mounts are the old and the new path of a directory of committed files.
+    fn has_moved(&self, old_source: &Path, new_source: &Path) -> bool {
+        // The sources can be in another checkout, such as `/srv/shop` on a node. Any common parent can be its root.
+        old_source.ancestors().skip(1).any(|checkout| {
+            let paths =
+                old_source.strip_prefix(checkout).ok().zip(new_source.strip_prefix(checkout).ok());
+            paths.is_some_and(|(from, to)| {
+                from.is_relative() && self.has_moved_in_repository(from, to)
+            })
+        })
+    }
+
+    /// Like [`Self::has_moved`], for paths from the root.
+    fn has_moved_in_repository(&self, from: &Path, to: &Path) -> bool {
+        let [before, after] = [from, to].map(|it| self.root.join(it));
+        // A directory can move into one of its own, as `boards` does to `boards/sales`.
+        let is_left_over = |name: &String| {
+            !name.starts_with('.') && !after.starts_with(before.join(name.trim_end_matches('/')))
+        };
+        if self.new.file_names(&after).is_empty()
+            || self.new.file_names(&before).iter().any(is_left_over)
+        {
+            return false;
+        }
+
+        match self.old {
+            Some(old) => self.has_all_files(old, &before, &after),
+            None => self
+                .before_removal(from)
+                .is_some_and(|old| self.has_all_files(&old, &before, &after)),
+        }
+    }
+
+    /// Returns the last commit before files were removed from a `directory`.
+    fn before_removal(&self, directory: &Path) -> Option<Revision> {
+        let pattern = format!(":(literal)./{}", directory.display());
+        let question =
+            ["log", "-1", "--format=%H", "--no-renames", "--diff-filter=D", "--", &pattern];
+        let removal = git::answer(self.root, &question)?;
+        // Without such a commit, the move is not committed yet.
+        let name = if removal.is_empty() { "HEAD".to_owned() } else { format!("{removal}^") };
+        Revision::open(self.root, &name).or_log("a moved directory counts as data")?
+    }
+
+    /// Whether the files that the tree `old` has in `before` are now in `after`, and nothing shows that a service has
+    /// written others.
+    fn has_all_files(&self, old: &dyn Files, before: &Path, after: &Path) -> bool {
+        let committed = old.committed(before);
+        let (placeholders, content): (Vec<&PathBuf>, Vec<_>) =
+            committed.iter().partition(|it| is_placeholder(it, old));
+
+        // The same commit can edit, add or remove some of the files.
+        let has_arrived = |file: &&PathBuf| {
+            file.strip_prefix(before).is_ok_and(|name| self.new.size(&after.join(name)).is_ok())
+        };
+        let keeps_empty_directory = |file: &&PathBuf| {
+            let is_alone = |directory: &Path| !content.iter().any(|it| it.starts_with(directory));
+            file_name(file).starts_with('.') && file.parent().is_some_and(is_alone)
+        };
+        content.iter().any(has_arrived)
+            && !placeholders.iter().any(keeps_empty_directory)
+            && !committed
+                .iter()
+                .any(|it| is_data_file(&file_name(it)) || it.ends_with(".gitignore"))
+            && !has_ignore_rule_for(before, old)
+            && !has_ignore_rule_for(after, self.new)
+    }
+}
+
+/// Whether a file is only there so that Git has its directory.
+fn is_placeholder(path: &Path, tree: &dyn Files) -> bool {
+    let name = file_name(path).to_ascii_lowercase();
+    let stem = name.split('.').next().unwrap_or_default();
+    matches!(stem, "" | "empty" | "gitkeep" | "keep" | "placeholder" | "readme")
+        || tree.size(path).is_ok_and(|size| size == 0)
+}
+
+fn file_name(path: &Path) -> String {
+    path.file_name().unwrap_or_default().to_string_lossy().into_owned()
+}
