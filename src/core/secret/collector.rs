@@ -38,6 +38,8 @@ fn is_doubtful(written: &InterpolatedText, leak: &RawLeak) -> bool {
 pub(super) struct LeakCollector {
     /// Maps the start of each range to its end and its leak, or `None` if the range is harmless.
     taken: BTreeMap<usize, (usize, Option<Leak>)>,
+    /// Whether new leaks are [lookalikes](Leak::is_lookalike).
+    adds_lookalikes: bool,
 }
 
 impl LeakCollector {
@@ -76,9 +78,17 @@ impl LeakCollector {
             certainty,
             in_default,
             length: value.chars().count(),
+            is_lookalike: self.adds_lookalikes,
             range: range.clone(),
         };
         self.take(range, Some(leak));
+    }
+
+    /// Runs a `search`. If it `is_in_code`, what it finds is only a [lookalike](Leak::is_lookalike).
+    pub(super) fn as_lookalikes_if(&mut self, is_in_code: bool, search: impl FnOnce(&mut Self)) {
+        self.adds_lookalikes = is_in_code;
+        search(self);
+        self.adds_lookalikes = false;
     }
 
     /// Marks a range as harmless, so that later checks do not report it.

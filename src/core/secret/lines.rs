@@ -10,6 +10,7 @@ use crate::secret::formats;
 use crate::secret::json;
 use crate::secret::name::{NameSensitivity, name_sensitivity};
 use crate::secret::named;
+use crate::secret::script::ScriptTexts;
 use crate::secret::strength::looks_random;
 use crate::secret::text::Context;
 use crate::secret::value::describes_test;
@@ -20,8 +21,13 @@ use std::ops::Range;
 /// The maximum length of a line to check, in bytes. Longer lines are data, not settings.
 const LONGEST: usize = 8192;
 
-/// Finds named credentials in a whole text.
-pub(super) fn find(context: Context, written: &InterpolatedText, found: &mut LeakCollector) {
+/// Finds named credentials in a whole text. `script` is `None` unless that is a shell script.
+pub(super) fn find(
+    context: Context,
+    written: &InterpolatedText,
+    script: Option<&ScriptTexts>,
+    found: &mut LeakCollector,
+) {
     let text: &str = &written.text;
     if context == Context::Config && json::find(&(0..text.len()), written, found) {
         return;
@@ -30,7 +36,48 @@ pub(super) fn find(context: Context, written: &InterpolatedText, found: &mut Lea
         command::find(&(0..text.len()), written, found);
     }
 
-    find_by_line(context, written, found);
+    for range in script.iter().flat_map(|it| &it.written) {
+        find_in_output(
+            written.offset_of(range.start)..written.offset_of(range.end),
+            written,
+            found,
+        );
+    }
+
+    find_by_line(Reader::new(context, written, script), found);
+}
+
+/// Searches the text that a script writes to a file or a client, as in `echo "requirepass hunter2" >> redis.conf`.
+fn find_in_output(range: Range<usize>, written: &InterpolatedText, found: &mut LeakCollector) {
+    let text: &str = &written.text;
+    let Some(output) = text.get(range.clone()).filter(|it| it.len() <= LONGEST) else { return };
+
+    let lines = output.split_inclusive('\n').flat_map(|it| it.split_inclusive("\\n"));
+    let mut start = range.start;
+    for with_break in lines {
+        let line = trimmed(text, start..start + with_break.trim_suffix("\\n").len(), &[]);
+        start += with_break.len();
+
+        // The output differs from the source if it has an escape, or a format of `printf`.
+        let content = &text[line.clone()];
+        let is_literal = !content.contains('\\') && !content.contains("%s");
+        if !is_literal || is_comment(content) || is_tagged_message(content) {
+            continue;
+        }
+
+        formats::find(line.clone(), written, found);
+        // Scripts also write messages such as `password changed`.
+        let is_word = |value: &Range<usize>| text[value.clone()].chars().all(char::is_alphabetic);
+        if let Some((name, value)) = directive(text, &line).filter(|(_, value)| !is_word(value)) {
+            named::find(name, value, Context::Config, written, found);
+        }
+    }
+}
+
+/// Whether a line starts with a tag such as `[INFO]`, and not with a host such as `[smtp.example.org]`.
+fn is_tagged_message(line: &str) -> bool {
+    let tag = line.strip_prefix('[').and_then(|it| it.split(']').next());
+    tag.is_some_and(|it| it.contains(' ') || !it.contains('.'))
 }
 
 /// Searches a config or env file of any format for credentials, line by line. Skips comments and overlong
@@ -38,11 +85,11 @@ pub(super) fn find(context: Context, written: &InterpolatedText, found: &mut Lea
 ///
 /// `reader` checks each line, and remembers in `named` a line such as `name: DB_PASSWORD`, whose value may follow
 /// on the next. Skipping lines that were harmless before is only for speed.
-fn find_by_line(context: Context, written: &InterpolatedText, found: &mut LeakCollector) {
+fn find_by_line(mut reader: Reader, found: &mut LeakCollector) {
     const USUAL_LINE_LENGTH: usize = 32;
 
+    let Reader { context, written, .. } = reader;
     let text: &str = &written.text;
-    let mut reader = Reader::new(context, written);
     let mut start = 0;
     let mut end_of_comment = 0;
     // Lines already known to have no credential. Services in one file often repeat lines.
@@ -88,6 +135,8 @@ fn find_by_line(context: Context, written: &InterpolatedText, found: &mut LeakCo
 struct Reader<'a> {
     context: Context,
     written: &'a InterpolatedText<'a>,
+    /// `None` unless the text is a shell script.
+    script: Option<&'a ScriptTexts>,
     is_program: bool,
     /// Whether it is Kafka's JAAS configuration, which lists passwords as `user_NAME="password"`.
     has_users: bool,
@@ -96,11 +145,16 @@ struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    fn new(context: Context, written: &'a InterpolatedText<'a>) -> Self {
+    fn new(
+        context: Context,
+        written: &'a InterpolatedText<'a>,
+        script: Option<&'a ScriptTexts>,
+    ) -> Self {
         let text: &str = &written.text;
         Self {
             context,
             written,
+            script,
             is_program: context == Context::Config && !written.is_script && is_program(text),
             has_users: text.contains("PlainLoginModule ") || text.contains("DigestLoginModule "),
             named: None,
@@ -110,27 +164,57 @@ impl<'a> Reader<'a> {
     /// Finds the credentials in the settings of the line at `range`.
     fn line(&mut self, range: Range<usize>, found: &mut LeakCollector) {
         let text: &'a str = &self.written.text;
+        let range = trimmed(text, range, &[]);
+        let is_shell_code =
+            self.script.is_some_and(|it| it.is_code(self.written.range(&range).start));
         if self.context == Context::Config {
-            formats::find(trimmed(text, range.clone(), &[]), self.written, found);
+            found.as_lookalikes_if(is_shell_code, |found| {
+                formats::find(range.clone(), self.written, found);
+            });
         }
 
-        for (name, value) in settings(text, range, self.context) {
-            if self.only_looks_like_setting(name, &value) {
-                continue;
+        let range = range.end - without_prefix(&text[range.clone()]).len()..range.end;
+        if let Some(settings) = settings(text, range.clone(), self.context) {
+            for (name, value) in settings {
+                let is_argument = self.is_in_argument(name, &value, is_shell_code);
+                found.as_lookalikes_if(is_argument, |found| self.setting(name, value, found));
             }
+        } else if let Some((name, value)) = directive(text, &range) {
+            // In a script, `name value` is a command with its argument, unless it continues one with an option.
+            let is_command = is_shell_code && !name.starts_with('-');
+            found.as_lookalikes_if(is_command, |found| self.setting(name, value, found));
+        }
+    }
 
-            // In `name: DB_PASSWORD` followed by `value: …`, the first setting names the second.
-            let name = match name {
-                "value" => self.named.take().unwrap_or(name),
-                _ if self.has_users && name.starts_with("user_") => "password",
-                _ => name,
-            };
-            self.named = (name == "name").then(|| &text[value.clone()]);
+    /// Whether an apparent setting is a pattern in a script, or a command's argument as in `read_secret shop/db:v2`.
+    fn is_in_argument(&self, name: &str, value: &Range<usize>, starts_in_code: bool) -> bool {
+        let Some(script) = self.script else { return false };
+        let at = self.written.range(value).start;
+        let is_assigned =
+            self.written.text[..value.start].trim_end_matches([' ', '"', '\'']).ends_with('=');
+        // A script can print a login.
+        let is_call = name.split_once(' ').is_some_and(|(it, _)| !matches!(it, "echo" | "printf"));
+        script.is_code(at) && (script.is_pattern(at) || (starts_in_code && is_call && !is_assigned))
+    }
 
-            let is_quoted = text[..value.start].ends_with(['"', '\'', '`']);
-            if is_quoted || !self.is_code(&text[value.clone()]) {
-                named::find(name, value, self.context, self.written, found);
-            }
+    /// Finds the credentials in the `value` of one setting.
+    fn setting(&mut self, name: &'a str, value: Range<usize>, found: &mut LeakCollector) {
+        let text: &'a str = &self.written.text;
+        if self.only_looks_like_setting(name, &value) {
+            return;
+        }
+
+        // In `name: DB_PASSWORD` followed by `value: …`, the first setting names the second.
+        let name = match name {
+            "value" => self.named.take().unwrap_or(name),
+            _ if self.has_users && name.starts_with("user_") => "password",
+            _ => name,
+        };
+        self.named = (name == "name").then(|| &text[value.clone()]);
+
+        let is_quoted = text[..value.start].ends_with(['"', '\'', '`']);
+        if is_quoted || !self.is_code(&text[value.clone()]) {
+            named::find(name, value, self.context, self.written, found);
         }
     }
 
@@ -193,29 +277,28 @@ pub(super) fn is_comment(line: &str) -> bool {
         || line.starts_with("<!--")
 }
 
-/// Returns the name and the value's byte range of each setting in one line.
-fn settings(text: &str, range: Range<usize>, context: Context) -> Vec<(&str, Range<usize>)> {
-    let range = trimmed(text, range, &[]);
-    let line = without_prefix(&text[range.clone()]);
-    let range = range.end - line.len()..range.end;
-
+/// Returns the name and the value's byte range of each setting in one line, which has no prefix. Returns `None` if the
+/// line has no syntax for settings, so that it can only be a [`directive`].
+fn settings(
+    text: &str,
+    range: Range<usize>,
+    context: Context,
+) -> Option<Vec<(&str, Range<usize>)>> {
+    let line = &text[range.clone()];
     if context == Context::EnvFile {
-        return setting(text, range, &['=']).into_iter().collect();
+        return Some(setting(text, range, &['=']).into_iter().collect());
     }
     if let Some(only) = definition(text, &range).or_else(|| element(text, &range)) {
-        return vec![only];
+        return Some(vec![only]);
     }
     if line.starts_with('<') {
         let found = elements(text, &range);
-        return if found.is_empty() { attributes(text, &range) } else { found };
+        return Some(if found.is_empty() { attributes(text, &range) } else { found });
     }
     if has_inline_map(line) {
-        return braced(text, &range);
+        return Some(braced(text, &range));
     }
-    setting(text, range.clone(), &[':', '='])
-        .or_else(|| directive(text, &range))
-        .into_iter()
-        .collect()
+    setting(text, range, &[':', '=']).map(|only| vec![only])
 }
 
 /// Removes what precedes the name of a setting, such as `export `.
@@ -424,7 +507,7 @@ mod tests {
 
     fn values(text: &str, context: Context) -> Vec<String> {
         let mut found = LeakCollector::default();
-        find(context, &InterpolatedText::plain(text), &mut found);
+        find(context, &InterpolatedText::plain(text), None, &mut found);
         found.leaks().into_iter().map(|it| text[it.range].to_owned()).collect()
     }
 

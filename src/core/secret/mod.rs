@@ -6,7 +6,8 @@
 //! leaks wins.
 //!
 //! - `token`, `url`, `webhook`, `header` and `sql` recognize credentials in any text.
-//! - `named` checks a variable or label, `command` a command line, and `lines` a whole file.
+//! - `named` checks a variable or label, `command` a command line, and `lines` a whole file. In a shell script,
+//!   `script` tells it which lines are code.
 //! - The detectors ask `name` whether a name suggests a credential, and `value` whether the value really is
 //!   one, and not a `placeholder`, `path` or `reference`.
 //! - `caution`, `login`, `directives` and `repeated` find further text that output must mask, although it causes no
@@ -41,6 +42,7 @@ mod published;
 mod purpose;
 mod reference;
 pub(crate) mod repeated;
+mod script;
 mod segments;
 mod shell;
 mod sql;
@@ -82,13 +84,25 @@ pub use text::{Context, Text};
 use std::collections::BTreeMap;
 
 use collector::LeakCollector;
+use script::ScriptTexts;
 use written::InterpolatedText;
 
 /// The minimum length, in bytes, of a text whose format alone can reveal a credential.
 const SHORTEST: usize = 8;
 
 /// Returns the credentials in a text, in source order and without overlaps.
+///
+/// To mask a text, use all of them. To report one, leave out those that are only [lookalikes](Leak::is_lookalike).
 pub fn find(text: &Text) -> Vec<Leak> {
+    find_in(text, command::is_shell_script(text.value))
+}
+
+/// Like [`find`], for a file whose name says that it is a shell script. It needs no `#!` line.
+pub(crate) fn find_in_script(script: &str) -> Vec<Leak> {
+    find_in(&Text { name: None, value: script, context: Context::Config }, true)
+}
+
+fn find_in(text: &Text, is_script: bool) -> Vec<Leak> {
     if text.context == Context::Other && text.value.len() < SHORTEST {
         return Vec::new();
     }
@@ -98,13 +112,15 @@ pub fn find(text: &Text) -> Vec<Leak> {
     find_shapes(text, &written, &mut found);
 
     let whole = 0..written.text.len();
+    let script = is_script.then(|| ScriptTexts::of(text.value));
     match text.context {
-        Context::Config | Context::EnvFile => lines::find(text.context, &written, &mut found),
+        Context::Config => lines::find(Context::Config, &written, script.as_ref(), &mut found),
+        Context::EnvFile => lines::find(Context::EnvFile, &written, None, &mut found),
         Context::Command | Context::Healthcheck => command::find(&whole, &written, &mut found),
         Context::Other => {}
         context => {
             if written.text.contains('\n') {
-                lines::find(Context::Config, &written, &mut found);
+                lines::find(Context::Config, &written, script.as_ref(), &mut found);
             }
             named::find(text.name.unwrap_or_default(), whole, context, &written, &mut found);
         }

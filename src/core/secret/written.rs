@@ -114,6 +114,18 @@ impl<'a> InterpolatedText<'a> {
         start..end.max(start)
     }
 
+    /// Maps an offset in the source to the interpolated text. One in a variable maps to the end of its replacement.
+    pub(super) fn offset_of(&self, raw: usize) -> usize {
+        let next = self.pieces.partition_point(|it| it.raw <= raw);
+        let end = self.pieces.get(next).map_or(self.text.len(), |it| it.at);
+        let offset = match self.pieces.get(next.wrapping_sub(1)) {
+            Some(piece) if piece.stands_for > 0 && raw > piece.raw => end,
+            Some(piece) => piece.at + (raw - piece.raw),
+            None => raw,
+        };
+        self.text.floor_char_boundary(offset.min(end))
+    }
+
     /// Whether a range begins in the default of a variable.
     pub(super) fn in_default(&self, range: &Range<usize>) -> bool {
         self.piece(range.start).in_default

@@ -12,6 +12,7 @@ use crate::shell::deploy::CommandRefusal;
 use crate::source::Span;
 use crate::stack::config_facts::ConfigFacts;
 use crate::stack::derived::DerivedCache;
+use crate::stack::exposure::script_readers::ScriptReader;
 use crate::stack::neighborhood::Neighborhood;
 use crate::stack::nodes::SwarmNodes;
 use crate::stack::running_text::RunningTexts;
@@ -82,6 +83,8 @@ pub struct SecretSearch {
     pub outside_git: IndexSet<String>,
     /// The absolute paths of the mounted files that a config can replace, each with the `mode` that it then needs.
     pub possible_configs: BTreeMap<String, Option<u32>>,
+    /// The lines of the deploy's scripts that read a password of an env file, by the span of that password.
+    pub script_readers: BTreeMap<Span, Vec<ScriptReader>>,
     /// The first marker of an unfinished merge in each input that has one.
     pub conflicts: Vec<Span>,
     /// The strings in which a real swarm differs from the files.

@@ -40,6 +40,8 @@ pub struct DeployScript {
     pub path: PathBuf,
     /// The absolute path of its repository.
     pub root: PathBuf,
+    /// The absolute paths of the other files of its runs: the scripts that call it, and those that it calls or loads.
+    pub other_files: Vec<PathBuf>,
 }
 
 /// Variables that are set only at deploy time, by a script, a pipeline or an uncommitted file.

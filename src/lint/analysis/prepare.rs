@@ -198,6 +198,7 @@ fn find_secrets(stack: &mut Stack, sources: &mut Sources, context: &DeployContex
 
     SecretSearch {
         outside_git: files_outside_git(stack, sources, disk).into_iter().collect(),
+        script_readers: exposure::script_readers::find(stack, sources, disk),
         conflicts: super::conflicts::find(stack, context, &paths, sources),
         possible_configs: mounted_file::possible_configs(stack, disk),
         ..SecretSearch::default()

@@ -96,6 +96,7 @@ pub(super) fn shared_block<'a>(
         it.is_at_place_of(quoted) || others[..named].iter().any(|other| it.is_at_place_of(*other))
     });
     merge_notes(&mut block, &all);
+    name_scripts(&mut block, &others[..named]);
     if quoted.facts.file_variable.is_some()
         && others.iter().any(|it| it.facts.file_variable.is_none())
     {
@@ -126,6 +127,15 @@ fn merge_notes(block: &mut FindingBlock, all: &[ListedPassword]) {
         block.notes.retain(|it| it != text);
         block.pinned_notes.retain(|it| it != text);
         block.pinned_notes.push(format!("For {}: {text}", name_some(owners, all)));
+    }
+}
+
+/// Names the scripts that read the `others`, whose own helps the block doesn't show.
+fn name_scripts(block: &mut FindingBlock, others: &[ListedPassword]) {
+    for password in others {
+        if let Some(step) = &password.facts.script_step {
+            block.pinned_notes.push(format!("Also {}.", password.masked(step)));
+        }
     }
 }
 

@@ -77,14 +77,27 @@ pub(super) fn of_deploy(
     let environment =
         deploy.source.method.environment(misread, environment, &deploy.source.root, stack_name);
     let root = &deploy.source.root;
-    let script = deploy.script().map(|it| DeployScript { path: root.join(it), root: root.clone() });
     let joined_texts = deploy.source.method.joined_files.among(|part| {
         let part = full_path(&root.join(part));
         deploy.source.files.iter().position(|it| full_path(it) == part)
     });
-    let environment = environment.with_script(script).with_joined_texts(joined_texts);
+    let environment =
+        environment.with_script(deploy_script(deploy)).with_joined_texts(joined_texts);
     let environment = with_env_placeholders(environment, deploy, workspace)?;
     Ok((without_replaced_bytes(environment), unread_lines))
+}
+
+/// Returns the script that deploys a stack, with the other files of its runs.
+fn deploy_script(deploy: &StackDeploy) -> Option<DeployScript> {
+    let script = deploy.script()?;
+    let source = &deploy.source;
+    let of_runs = source.routes.iter().flat_map(|it| source.overview.script_reads.of_run(&it.run));
+    let others: BTreeSet<_> = of_runs.filter(|it| *it != script).collect();
+    Some(DeployScript {
+        path: source.root.join(script),
+        root: source.root.clone(),
+        other_files: others.into_iter().map(|it| source.root.join(it)).collect(),
+    })
 }
 
 /// Makes the variables unknown whose values are not valid UTF-8, such as `CITY=Köln` in Windows-1252.

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use rustc_hash::FxHashSet;
 
+use super::script_readers::first_read;
 use super::{Exposure, Section, has_shape, in_file};
 use crate::secret::{LeakSeverity, is_sample};
 use crate::source::{FileKind, Files, Sources, decode_lossy, has_replaced_bytes};
@@ -85,7 +86,7 @@ fn search(
         let variable = variable_at(&text, exposure.span.start());
         let secret = &text[exposure.span.range()];
         let is_used = || {
-            (of_stack.contains(variable) || expands(&script, variable))
+            (of_stack.contains(variable) || first_read(&script, variable).is_some())
                 && !only_names_objects(variable, stack)
         };
         // An `assumed` variable comes from a `.env` file that the deploy is not known to read.
@@ -184,17 +185,6 @@ fn script_text(stack: &Stack, disk: &dyn Files) -> Option<String> {
     Some(decode_lossy(&disk.read(&stack.script.as_ref()?.path).ok()?))
 }
 
-/// Whether a script has `$NAME`, `${NAME…}` or Make's `$(NAME)` outside its comment lines.
-fn expands(script: &str, name: &str) -> bool {
-    let lines = script.lines().filter(|it| !it.trim_start().starts_with('#'));
-    lines.flat_map(|it| it.split('$').skip(1)).any(|rest| {
-        let mut words = rest
-            .trim_start_matches(['{', '('])
-            .split(|it: char| !it.is_alphanumeric() && it != '_');
-        !name.is_empty() && words.next() == Some(name)
-    })
-}
-
 /// Returns the variables of the deploy that any part of a stack takes.
 fn variables_of_stack(stack: &Stack) -> FxHashSet<&str> {
     let of_services = stack.services.iter().flat_map(|it| &it.environment);
@@ -204,7 +194,7 @@ fn variables_of_stack(stack: &Stack) -> FxHashSet<&str> {
 }
 
 /// Returns the name that an env file sets in the line of a byte offset.
-fn variable_at(text: &str, offset: usize) -> &str {
+pub(super) fn variable_at(text: &str, offset: usize) -> &str {
     let line = text[..offset].rsplit('\n').next().unwrap_or_default();
     let name = line.split('=').next().unwrap_or_default().trim();
     name.trim_prefix("export ").trim_start()

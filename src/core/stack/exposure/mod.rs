@@ -3,12 +3,13 @@
 //!
 //! Start with [`find`], which passes each text to the detectors in `crate::secret`. `replaced` and
 //! `references` then remove false alarms, and `samples` lowers some. `deploy_env_files` searches the env files of the
-//! deploy, and `secret_file` the files of Docker secrets.
+//! deploy, and `secret_file` the files of Docker secrets. `script_readers` finds the scripts that need a password.
 
 mod deploy_env_files;
 mod references;
 mod replaced;
 mod samples;
+pub mod script_readers;
 pub mod secret_file;
 
 use std::collections::BTreeSet;
@@ -164,8 +165,8 @@ fn search_configs(
             sed_scripts.push(text.clone());
         }
 
-        // Search with a dummy source ID, because only a file with a secret is added to `sources`.
-        let mut leaks = in_file(SourceId::default(), &text, Section::Config);
+        // Only a file with a secret is added to `sources`.
+        let mut leaks = in_config(path, &text);
         if !leaks.is_empty() {
             let source = sources.add(file, text);
             for leak in &mut leaks {
@@ -225,7 +226,23 @@ pub fn in_file(source: SourceId, text: &str, section: Section) -> Vec<Exposure> 
         Section::Config => FOUND[1].of(text.as_bytes(), search),
         _ => search(),
     };
+    exposures(leaks, source, section)
+}
 
+/// Like [`in_file`], for a configuration file or a script whose `path` is known. The spans have a dummy source ID.
+pub fn in_config(path: &Path, text: &str) -> Vec<Exposure> {
+    static FOUND: Memo<Vec<Leak>> = Memo::of_files();
+
+    // The `#!` line decides if there is one.
+    let has_shell_ending = path.extension().is_some_and(|it| it == "sh" || it == "bash");
+    if !has_shell_ending || text.starts_with("#!") {
+        return in_file(SourceId::default(), text, Section::Config);
+    }
+    let leaks = FOUND.of(text.as_bytes(), || secret::find_in_script(text));
+    exposures(leaks, SourceId::default(), Section::Config)
+}
+
+fn exposures(leaks: Vec<Leak>, source: SourceId, section: Section) -> Vec<Exposure> {
     let exposure = |leak: Leak| Exposure {
         section,
         service: None,

@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use swarm_plan_core::secret::{LeakSeverity, is_secret_name};
-use swarm_plan_core::source::{Files, SourceId};
+use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::stack::exposure::{self, Section};
+use swarm_plan_core::stack::exposure;
 use swarm_plan_core::stack::model::{is_true, text};
 use swarm_plan_core::value::keyword::MountType;
 
@@ -33,13 +33,11 @@ impl DistributableFile {
         }
 
         let content = disk.read_hint(path).ok()?;
-        let leaks = exposure::in_file(
-            SourceId::default(),
-            &String::from_utf8_lossy(&content),
-            Section::Config,
-        );
+        let leaks = exposure::in_config(path, &String::from_utf8_lossy(&content));
         // A mere placeholder for a password doesn't make the file a secret.
-        let has_secret = leaks.iter().any(|it| it.leak.gravity > LeakSeverity::Placeholder);
+        let has_secret = leaks
+            .iter()
+            .any(|it| it.leak.gravity > LeakSeverity::Placeholder && !it.leak.is_lookalike);
         Some(Self { has_secret, mode })
     }
 }

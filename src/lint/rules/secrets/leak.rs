@@ -17,6 +17,7 @@ use crate::rules::secrets::names::{PasswordNames, has_escaped_dollar};
 use crate::rules::secrets::receivers::is_in_file_of_deploy;
 use crate::rules::secrets::rotation::with_rotation;
 use crate::rules::secrets::token_words::token_type;
+use crate::rules::secrets::variable_help::script_step;
 
 /// Returns a help that moves a value into the Docker secret with this `name`. The `steps` follow its creation.
 pub(super) fn use_secret(name: &str, steps: impl IntoIterator<Item = String>) -> Help {
@@ -35,7 +36,7 @@ const READERS_OF_FILE: &str = "Anyone who can read the file can read it.";
 const SOPS_VALUE: &str = "ENC[AES256_GCM,";
 
 /// Reports a secret in plain text, such as `DB_PASSWORD: hunter2`, with a `help` that says where it belongs. Returns
-/// the finding, or `None` if the rule's `allow` option has the secret's name.
+/// the finding, or `None` if it is only shell code, or the rule's `allow` option has the secret's name.
 ///
 /// The severity is lower if the value might not be a real secret, or is a default that the deploy can replace.
 pub(super) fn report<'f>(
@@ -45,7 +46,7 @@ pub(super) fn report<'f>(
     context: &'f mut RuleContext,
 ) -> Option<&'f mut Finding<Stated>> {
     let leak = &exposure.leak;
-    if leak.name.as_ref().is_some_and(|it| context.allows(it)) {
+    if leak.is_lookalike || leak.name.as_ref().is_some_and(|it| context.allows(it)) {
         return None;
     }
 
@@ -78,6 +79,8 @@ pub(super) fn report<'f>(
         has_general_help: help.starts_with_kind(READ_BY_APPLICATION),
         strength: strength(exposure),
         was_placeholder: was_stand_in(leak.name.as_deref(), context.text(exposure.span)),
+        script_step: script_step(exposure, stack)
+            .filter(|_| !is_encrypted && !is_only_for_script(exposure, stack, context)),
         can_leave_git: exposure.section == Section::EnvFile
             && !is_encrypted
             && !is_outside_git(exposure, stack, context),

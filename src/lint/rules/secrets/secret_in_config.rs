@@ -38,6 +38,12 @@
 //!     external: true
 //! ```
 //!
+//! ## Details
+//!
+//! A config with a shell's `#!` line, or with a name that ends in `.sh`, is read as a script. In its code, the rule looks
+//! at URLs, known tokens, assignments and options. Lines such as `requirepass VALUE` or those of `.pgpass` count only in
+//! here-documents, and in text that the script writes to a file or a client.
+//!
 //! ## Source
 //!
 //! [Store configuration data using Docker Configs](https://docs.docker.com/engine/swarm/configs/).

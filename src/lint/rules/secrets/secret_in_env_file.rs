@@ -46,7 +46,8 @@
 //!
 //! The rule also checks a committed `.env`, and any other committed env file that your deploy script loads, for the
 //! variables that the stack or the script uses. Before you remove a variable from such a file, remove its uses from the
-//! stack, because Docker rejects `${NAME:?}` without a value.
+//! stack, because Docker rejects `${NAME:?}` without a value. If a script of the deploy reads the variable too, the help
+//! names that line.
 //!
 //! ## Source
 //!

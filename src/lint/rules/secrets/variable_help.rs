@@ -160,7 +160,8 @@ fn exact_edit(
     Some(steps)
 }
 
-/// Returns the steps for all else that needs a password: health checks, commands, and the other services that get it.
+/// Returns the steps for all else that needs a password: health checks, commands, the other services that get it, and
+/// the scripts of the deploy.
 fn further_steps(exposure: &Exposure, names: &PasswordNames, stack: &Stack) -> Vec<String> {
     let mut steps = Vec::new();
     for receiver in names.receivers.iter().take(MOST_READERS) {
@@ -192,7 +193,18 @@ fn further_steps(exposure: &Exposure, names: &PasswordNames, stack: &Stack) -> V
         let sharing = if is_of_deploy { "uses this variable" } else { "shares this line" };
         steps.push(format!("give the secret to each service that {sharing}"));
     }
+    steps.extend(script_step(exposure, stack));
     steps
+}
+
+/// Returns the step for the scripts that read a password from its env file, and would fail without it.
+pub(super) fn script_step(exposure: &Exposure, stack: &Stack) -> Option<String> {
+    let readers = stack.context.secret_search.as_ref()?.script_readers.get(&exposure.span)?;
+    let variable = backticked(&readers.first()?.variable);
+    let places: Vec<_> = readers.iter().map(|it| format!("{}:{}", it.path, it.line)).collect();
+    let verb = if places.len() == 1 { "reads" } else { "read" };
+    let places = backticked_short_list(places.iter().map(String::as_str));
+    Some(format!("change {places}, which still {verb} {variable}"))
 }
 
 /// The number of services that are searched for readers of a password. An anchor can give it to thousands.

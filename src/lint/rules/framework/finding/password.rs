@@ -17,6 +17,8 @@ pub struct ExposedPassword {
     pub was_placeholder: bool,
     /// Whether its help offers to keep its env file out of Git.
     pub can_leave_git: bool,
+    /// The step of its help that names the scripts which still read it.
+    pub script_step: Option<String>,
 }
 
 /// How much a password gives away, with the most urgent first.
