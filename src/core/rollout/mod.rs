@@ -28,7 +28,7 @@ mod global;
 mod job;
 mod observe;
 mod queues;
-pub(crate) mod reaper;
+mod reaper;
 mod replicated;
 mod restart;
 mod run;

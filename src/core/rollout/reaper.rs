@@ -4,23 +4,14 @@
 
 use crate::cluster::TaskState;
 use crate::rollout::clock::Timer;
-use crate::rollout::restart::attempt_limit;
 use crate::rollout::run::RolloutRun;
 use crate::rollout::task::RolloutTask;
 use crate::rollout::timeline::SlotOrNode;
-use crate::swarm::spec::TaskSpec;
+use crate::swarm::task_history::history_limit;
 use std::collections::BTreeSet;
 
-/// The number of tasks kept per slot, which is Swarm's default task history limit.
-const HISTORY_LIMIT: usize = 5;
 /// How long the reaper waits for further events before it runs, in milliseconds.
 const DEBOUNCE: u64 = 250;
-
-/// Returns how many tasks Swarm keeps in each slot of a service. It keeps enough to count the attempts to restart one.
-pub(crate) fn history_limit(template: &TaskSpec) -> usize {
-    let attempts = template.restart_policy.as_ref().and_then(attempt_limit);
-    attempts.map_or(HISTORY_LIMIT, |it| it.saturating_add(1))
-}
 
 /// The slots and tasks that the next run of the reaper has to examine.
 #[derive(Debug, Default)]

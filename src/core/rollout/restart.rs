@@ -10,6 +10,7 @@ use crate::rollout::state::Notification;
 use crate::rollout::task::RolloutTask;
 use crate::rollout::timeline::SlotOrNode;
 use crate::swarm::spec::RestartPolicy;
+use crate::swarm::task_history::attempt_limit;
 use rustc_hash::FxHashMap;
 use std::collections::BTreeMap;
 
@@ -44,11 +45,6 @@ pub(super) struct Delay {
     is_old_stopped: bool,
     /// Whether the task ended before it was started, so that it must itself be restarted.
     is_over: bool,
-}
-
-/// Returns the `max_attempts` of a policy, or `None` if restarts are unlimited.
-pub(super) fn attempt_limit(policy: &RestartPolicy) -> Option<usize> {
-    policy.max_attempts.filter(|it| *it > 0).map(|it| usize::try_from(it).unwrap_or(usize::MAX))
 }
 
 impl RolloutRun<'_> {

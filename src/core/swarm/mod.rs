@@ -5,8 +5,8 @@
 //! those of the node that starts the task. `manager` runs the former for a whole stack, and `location` traces
 //! each refusal back to the stack file.
 //!
-//! `unknown`, `images` and `facts` handle what the files or the specs can't express. `lifetime` and
-//! `local_data` interpret a spec, and `newer` lists the fields that older Engines ignore.
+//! `unknown`, `images` and `facts` handle what the files or the specs can't express. `lifetime`,
+//! `local_data` and `task_history` interpret a spec, and `newer` lists the fields that older Engines ignore.
 
 pub mod convert;
 pub mod env_files;
@@ -19,5 +19,6 @@ pub mod manager;
 pub mod newer;
 pub mod node;
 pub mod spec;
+pub(crate) mod task_history;
 pub mod unknown;
 pub mod validate;

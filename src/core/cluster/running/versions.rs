@@ -10,10 +10,10 @@ use crate::cluster::running::expectation::{TaskExpectation, always_restarts};
 use crate::cluster::running::task::TaskPosition;
 use crate::cluster::running::{RunningService, RunningTask};
 use crate::image::{self, Kind};
-use crate::rollout::reaper::history_limit;
 use crate::swarm::lifetime::Lifetime;
 use crate::swarm::local_data::local_volumes;
 use crate::swarm::spec::{ContainerSpec, Mode, Mount, ServiceSpec, TaskSpec};
+use crate::swarm::task_history::history_limit;
 
 /// What the tasks of one version, or of one slot, show.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
