@@ -49,7 +49,7 @@
 //!
 //! Moving a mounted directory of committed files with `git mv`, such as Grafana's dashboards, leaves nothing behind. The
 //! rule still warns if the target is the image's data directory itself, if an ignore rule points into the directory, or
-//! if Git has a database file there, or only a placeholder such as `.gitkeep`.
+//! if Git has a database file there, or only a placeholder such as `.gitkeep`. Plain `check --live` warns in any case.
 //!
 //! Even a restart can move a service to another node, if its constraints match several. Swarm still counts the old task
 //! when it places the new one, so the other nodes look less busy.
