@@ -11,7 +11,7 @@ ARG TARGETARCH
 COPY --from=build /source/target/release/swarm-plan /$TARGETARCH/swarm-plan
 COPY LICENSE-* /$TARGETARCH/
 
-FROM alpine:3.22 AS shell
+FROM alpine:3.25 AS shell
 # The mounted repository belongs to another user, so Git has to be told to trust it. It is only read.
 RUN apk add --no-cache git && git config --system --add safe.directory '*'
 ARG TARGETARCH

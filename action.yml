@@ -46,7 +46,7 @@ runs:
         echo "hash=$hash" >> "$GITHUB_OUTPUT"
     - name: Restore the compiled program
       if: inputs.install == 'source'
-      uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      uses: actions/cache/restore@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         path: ${{ runner.temp }}/swarm-plan
         key: swarm-plan-${{ runner.os }}-${{ runner.arch }}-${{ steps.revision.outputs.hash }}
@@ -83,7 +83,7 @@ runs:
     - name: Save the compiled program
       # Before the check, so that a job with findings saves it too.
       if: steps.install.outputs.compiled == 'true'
-      uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      uses: actions/cache/save@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         path: ${{ runner.temp }}/swarm-plan
         key: swarm-plan-${{ runner.os }}-${{ runner.arch }}-${{ steps.revision.outputs.hash }}

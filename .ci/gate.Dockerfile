@@ -8,7 +8,7 @@ COPY --from=node:26-bookworm /usr/local/ /usr/local/
 COPY --from=docker:28.2.2-cli /usr/local/bin/docker /usr/local/bin/
 COPY --from=docker:28.2.2-cli /usr/local/libexec/docker/cli-plugins/docker-buildx /usr/local/libexec/docker/cli-plugins/
 COPY --from=mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
-COPY --from=hashicorp/terraform:1.13 /bin/terraform /usr/local/bin/
+COPY --from=hashicorp/terraform:1.17 /bin/terraform /usr/local/bin/
 
 RUN apt-get update -qq \
     && apt-get install -y -qq --no-install-recommends gettext-base jq procps python3-venv python3-yaml \

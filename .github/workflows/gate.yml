@@ -20,7 +20,7 @@ jobs:
       - uses: actions/checkout@v7
         with: {persist-credentials: false, fetch-depth: 0}
       # Both kinds of runs use the same image, so that a pull request can start with what main has compiled.
-      - uses: actions/cache/restore@v5
+      - uses: actions/cache/restore@v6
         id: cache
         with:
           path: |
@@ -42,7 +42,7 @@ jobs:
             --volume "$PWD:/swarm-plan" --volume ~/.cargo/registry:/usr/local/cargo/registry \
             --volume /var/run/docker.sock:/var/run/docker.sock --volume /tmp:/tmp \
             gate .ci/run "$STEPS"
-      - uses: actions/cache/save@v5
+      - uses: actions/cache/save@v6
         if: ${{ !cancelled() && steps.gate.outcome != 'skipped' && steps.cache.outputs.cache-hit != 'true' }}
         with:
           path: |

@@ -80,7 +80,7 @@ jobs:
         run: npm run package -- ../../dist/npm-swarm-plan-{linux,darwin,win32}-*.tgz
       - uses: actions/upload-artifact@v7
         with: {name: vscode, path: editors/vscode/*.vsix, if-no-files-found: error}
-      - uses: docker/setup-qemu-action@96fe6ef7f33517b61c61be40b68a1882f3264fb8 # v4.2.0
+      - uses: docker/setup-qemu-action@99012661954931238ded8c8b007157a8430204e1 # v4.4.0
       - name: The image
         run: |
           mkdir -p programs/amd64 programs/arm64
@@ -161,7 +161,7 @@ jobs:
       # Each marketplace is tried even if an earlier step of publishing failed.
       - name: Sign in to Microsoft Entra ID
         if: ${{ !cancelled() && steps.package.outcome == 'success' }}
-        uses: azure/login@v2
+        uses: azure/login@v3
         with:
           client-id: ${{ vars.AZURE_CLIENT_ID }}
           tenant-id: ${{ vars.AZURE_TENANT_ID }}
@@ -186,7 +186,7 @@ jobs:
       - uses: actions/checkout@v7
         with: {persist-credentials: false}
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --no-self-update
-      - uses: rust-lang/crates-io-auth-action@c6f97d42243bad5fab37ca0427f495c86d5b1a18 # v1.0.5
+      - uses: rust-lang/crates-io-auth-action@3268eb413133e2960fa4ae0e963ca76380c54cd9 # v1.0.6
         id: registry
       - run: |
           python3 .ci/readme.py > "$RUNNER_TEMP/README.md"
@@ -210,7 +210,7 @@ jobs:
         with: {persist-credentials: false}
       - uses: actions/download-artifact@v8
         with: {path: dist, merge-multiple: true}
-      - uses: docker/setup-qemu-action@96fe6ef7f33517b61c61be40b68a1882f3264fb8 # v4.2.0
+      - uses: docker/setup-qemu-action@99012661954931238ded8c8b007157a8430204e1 # v4.4.0
       - name: Build the image from the compiled programs
         run: |
           mkdir -p programs/amd64 programs/arm64
