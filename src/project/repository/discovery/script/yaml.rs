@@ -691,7 +691,9 @@ impl<'r, 't> Reader<'r, 't> {
 
         let name = input(inputs, &NAMES);
         let first_new = self.facts.deploys.len();
-        self.record_deploy(inputs, &action_scope(inputs, scope), name.as_deref(), &files, &method);
+        let mut inner = action_scope(inputs, scope);
+        inner.state.others |= action.has_unknown_input(Some(inputs));
+        self.record_deploy(inputs, &inner, name.as_deref(), &files, &method);
         // These actions run the client on the runner, and only connect it to the server.
         for deploy in &mut self.facts.deploys[first_new..] {
             deploy.has_remote_client = scope.is_in_hosted_job;

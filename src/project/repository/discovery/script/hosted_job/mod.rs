@@ -129,11 +129,15 @@ fn read_action(uses: &str, inputs: Option<&Node>, commands: &mut JobCommands) ->
         return (is_known && !has_other_repository).then_some(());
     };
 
+    if action.has_unknown_input(inputs) {
+        return None;
+    }
+
     commands.names.mention(action.own_variables);
     for input in entries(inputs) {
-        let key = input.key.text.as_str();
+        let key = input.key.text.to_lowercase();
         let value = input.node.as_text().unwrap_or_default();
-        if action.env_file_input == Some(key) {
+        if action.env_file_input == Some(key.as_str()) {
             commands.load_file(value);
         } else if key.contains("env") || key.contains("variable") {
             // The input has the lines of an env file, or the name of a variable that the action sets.
