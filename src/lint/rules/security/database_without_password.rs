@@ -96,6 +96,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     // image runs without a login, given these options and variable names.
     if may_have_password
         || is_in_protected_mode(service, &known)
+        || restricts_default_user(service, &known)
         || !is_open(&image.value, command, variables)
     {
         return;
@@ -138,6 +139,22 @@ fn is_in_protected_mode(service: &Service, known: &RecognizedImage) -> bool {
         known.tag.is_some_and(|tag| parse_tag_version(tag).first().is_some_and(|it| *it < 7));
     setting.is_some_and(|it| it[1].eq_ignore_ascii_case("yes"))
         && !(is_before_7 && words.contains(&"--bind"))
+}
+
+/// Whether `--user default …` makes Redis ask for a password. That option starts from a user who is off and has no
+/// valid password, so only `on` with `nopass` opens the server again. Other users leave the default one open.
+fn restricts_default_user(service: &Service, known: &RecognizedImage) -> bool {
+    let line = commands(service);
+    let words: Vec<_> = line.words().flat_map(|it| it.text.split_whitespace()).collect();
+    let start = words.windows(2).position(|it| it == ["--user", "default"]);
+    let Some(start) = start.filter(|_| known.product.speaks == "Redis") else { return false };
+
+    // A later rule replaces an earlier one. `>` adds a password, and `#` the hash of one.
+    let rules: Vec<_> =
+        words[start + 2..].iter().copied().take_while(|it| !it.starts_with("--")).collect();
+    let switch = rules.iter().rfind(|it| matches!(**it, "on" | "off"));
+    let login = rules.iter().rfind(|it| **it == "nopass" || it.starts_with(['>', '#']));
+    (switch, login) != (Some(&"on"), Some(&"nopass"))
 }
 
 /// Says how to give a database a password. Redis ignores variables such as `REDIS_PASSWORD`, which people try first.
