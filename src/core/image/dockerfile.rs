@@ -23,6 +23,8 @@ struct Stage {
     variables: DockerfileVariables,
     /// Whether its health check is that of an earlier stage.
     inherits_check: bool,
+    /// Whether it has a `CMD` of its own so far.
+    has_own_command: bool,
 }
 
 /// Returns the settings of the stage `target`, or of the last stage. `arguments` are the build arguments. Returns
@@ -84,7 +86,7 @@ impl Stage {
         let is_base = |it: &&Self| !base.is_empty() && it.name.eq_ignore_ascii_case(&base);
         if let Some(stage) = earlier.iter().find(is_base) {
             let inherits_check = stage.config.healthcheck.is_some();
-            return Self { name, inherits_check, ..stage.clone() };
+            return Self { name, inherits_check, has_own_command: false, ..stage.clone() };
         }
 
         let config = ImageConfig {
@@ -114,8 +116,17 @@ impl Stage {
                 let directory = expand(arguments.trim_matches('"'), &self.variables);
                 self.config.layout.change_directory(directory.as_deref());
             }
-            "CMD" => self.config.command = command_items(arguments),
-            "ENTRYPOINT" => self.config.entrypoint = command_items(arguments),
+            "CMD" => {
+                self.config.command = command_items(arguments);
+                self.has_own_command = true;
+            }
+            "ENTRYPOINT" => {
+                self.config.entrypoint = command_items(arguments);
+                // The `CMD` of the base was written for another entrypoint, so Docker drops it.
+                if !self.has_own_command {
+                    self.config.command.clear();
+                }
+            }
             "ENV" => self.set_variables(arguments),
             "HEALTHCHECK" => self.config.healthcheck = health_check(arguments),
             "USER" => self.config.user = self.values(arguments).pop().unwrap_or_default(),

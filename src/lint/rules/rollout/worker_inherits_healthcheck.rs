@@ -41,6 +41,7 @@
 //! The rule knows the workers of Celery, Laravel, Symfony, Sidekiq, Resque, Delayed Job, RQ, Dramatiq, Huey, Django Q and
 //! arq. It reads the stage of the Dockerfile that `build` or a script builds, and skips a service that has a
 //! `healthcheck` key. It also skips an entrypoint that it can't read, or that might start a server beside the worker.
+//! Dramatiq can answer a check on the port of its metrics.
 //!
 //! The worker can also be the `CMD` of its own stage, as after `FROM web AS worker`. If the same stage has the
 //! `HEALTHCHECK`, the rule assumes that the check was written for the worker.
@@ -91,9 +92,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if service.healthcheck.is_some() || known_replica_count(service) == Some(0) {
         return;
     }
-    if !BuiltStart::of(service, stack).is_some_and(|it| replaces_server_with_worker(&it)) {
+    let Some(start) = BuiltStart::of(service, stack).filter(replaces_server_with_worker) else {
         return;
-    }
+    };
+    let has_metrics = start.mentions(&["dramatiq"]);
 
     let is_decisive =
         HealthCommand::for_service(service, stack).is_some_and(|it| !it.has_alternative());
@@ -101,6 +103,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(request) = request.filter(|_| is_decisive && !may_answer_probes(service)) else {
         return;
     };
+
+    if has_metrics && may_be_dramatiq_port(request.port, service) {
+        return;
+    }
 
     let port = request.port.map_or_else(|| "a port".to_owned(), |it| format!("port {it}"));
     let message = format!(
@@ -125,6 +131,13 @@ fn replaces_server_with_worker(start: &BuiltStart) -> bool {
         && !is_check_for_worker
         && !start.has_background_command()
         && !start.mentions(&DAEMONS)
+}
+
+/// Whether Dramatiq might serve its metrics on a `port`, where it answers any path.
+fn may_be_dramatiq_port(port: Option<u16>, service: &Service) -> bool {
+    const DEFAULT_PORT: u16 = 9191;
+    port == Some(DEFAULT_PORT)
+        || service.environment.iter().any(|it| it.name.value == "dramatiq_prom_port")
 }
 
 /// Whether a variable such as `HEALTH_PORT` suggests that the worker has a server for its health check.

@@ -57,3 +57,15 @@ assert not is_reported(dockerfile=DOCKERFILE.replace(" || exit 1", "; true"))
 own_stage = DOCKERFILE.replace('["apache2-foreground"]', WORKER)
 for text in (own_stage, own_stage.replace(f"CMD {WORKER}", f"ENTRYPOINT {WORKER}"), own_stage.replace("AS web", "AS jobs") + "FROM jobs AS web"):
     assert not is_reported(f"    command: {WORKER}\n", "", dockerfile=text), text
+
+# Dramatiq answers any path on the port of its metrics.
+assert is_reported(WORKER, "dramatiq shop")
+assert not is_reported(WORKER, "dramatiq shop", dockerfile=DOCKERFILE.replace("localhost", "localhost:9191"))
+assert not is_reported(WORKER, "dramatiq shop\n    environment: {dramatiq_prom_port: 80}")
+
+# An `ENTRYPOINT` drops the `CMD` of an earlier stage, but not that of its own.
+put("start.sh", '#!/bin/sh\nexec "$@"\n')
+of_worker = DOCKERFILE.replace("AS web", "AS base") + f"FROM base AS web\nCMD {WORKER}\n"
+entrypoint = 'ENTRYPOINT ["./start.sh"]\n'
+assert is_reported(f"    command: {WORKER}\n", "", dockerfile=of_worker + entrypoint)
+assert not is_reported(f"    command: {WORKER}\n", "", dockerfile=of_worker.replace("AS web", "AS jobs") + "FROM jobs AS web\n" + entrypoint)
