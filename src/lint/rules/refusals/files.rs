@@ -36,6 +36,16 @@ pub(super) fn env_file(
         return words("the path of the env file is empty", "write a path, or remove the entry");
     }
 
+    // The limit is ours, and Docker might accept the file.
+    if matches!(reason, Unreadable::TooLarge) {
+        let name = word::backticked_path(path);
+        let message = format!(
+            "env file {name} is too large for swarm-plan, so its variables were not checked"
+        );
+        let help = "check the path, or remove the lines that the service does not need";
+        return FindingWording { is_own_limit: true, ..words(message, help) };
+    }
+
     let message = format!("env file {} {}", word::backticked_path(path), unreadable(reason));
     if let Some((help, fix)) = spelling_correction(span, path, context) {
         return words(message, help).spelling_fix(fix);

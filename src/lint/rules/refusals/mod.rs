@@ -51,7 +51,7 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::Group::{Compose, References, Swarm, Variables, Yaml};
-use crate::rules::framework::rule::{Group, Rule, RuleContext, RulePageSource};
+use crate::rules::framework::rule::{FailureScope, Group, Rule, RuleContext, RulePageSource};
 
 use crate::rules;
 use crate::rules::refusals::foreign_file::ForeignFile;
@@ -154,6 +154,11 @@ impl ProblemReporter<'_, '_, '_> {
             .downgrade_if(words.is_accepted, Severity::Warning)
             .with_caveat(words.caveat)
             .of_typo_if(words.is_typo);
+        let draft = if words.is_own_limit {
+            draft.with_failure_scope(FailureScope::Nothing)
+        } else {
+            draft
+        };
         let finding = match words.at {
             Some(span) => draft.report(span, words.message),
             None => draft.report(self.problem, words.message),
@@ -197,6 +202,8 @@ struct FindingWording {
     doubt: Option<Assumption>,
     /// Whether the deploy's Docker client accepts what newer ones refuse.
     is_accepted: bool,
+    /// Whether only swarm-plan refuses the input, so that the deploy does not fail.
+    is_own_limit: bool,
     /// A note that limits what the finding claims.
     caveat: Option<String>,
 }
@@ -215,6 +222,7 @@ fn words(message: impl Into<Sentence>, help: impl Into<Help>) -> FindingWording 
         is_typo: false,
         doubt: None,
         is_accepted: false,
+        is_own_limit: false,
         caveat: None,
     }
 }
