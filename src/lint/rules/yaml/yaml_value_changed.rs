@@ -4,7 +4,7 @@
 //!
 //! Labels, environment variables and options are strings, but YAML parses some unquoted values as numbers or dates.
 //! Docker converts them back to strings in its own format, so `1.10` becomes `1.1`, `0027` becomes `23`, and
-//! `2024-11-20` becomes `2024-11-20 00:00:00 +0000 UTC`.
+//! `2024-11-20` becomes `2024-11-20 00:00:00 +0000 UTC`. Since version 29.8, the client rejects such a date instead.
 //!
 //! ## Example
 //!
@@ -30,7 +30,8 @@
 //!
 //! ## Source
 //!
-//! Docker CLI 28.2.2: `docker stack config` prints what is sent. Reported in greenbone/docs#549.
+//! Docker CLI 28.2.2: `docker stack config` prints what is sent. Reported in greenbone/docs#549. For 29.8,
+//! `cli/compose/schema/schema.go` of docker/cli was read, but not run.
 
 use swarm_plan_core::secret::in_variable;
 use swarm_plan_core::source::Named;
@@ -84,8 +85,10 @@ fn check_value(name: &str, text: &Text, context: &mut RuleContext) {
     } else {
         format!("Docker changes the value of {}, because it is not in quotes", backticked(name))
     };
-    context
-        .report(text, message)
-        .help("put the value in quotes")
-        .fix(Patch::risky(quoted, "put the value in quotes"));
+    let finding = context.report(text, message);
+    finding.help("put the value in quotes").fix(Patch::risky(quoted, "put the value in quotes"));
+    // Of all such values, only a date has a time. We don't know the minor version of the client.
+    if text.value.contains(':') {
+        finding.note("Since version 29.8, the Docker client rejects a date without quotes.");
+    }
 }
