@@ -97,12 +97,12 @@ fn completes_values_from_the_context() {
         (format!("{anchor}<<: [‸]\n    image: nginx:1.27\n"), &["*common"]),
         (
             "services:\n  web:\n    image: ‸\n".to_owned(),
-            &["registry.example.com/shop/api:1.4", "postgres:18", "nginx"],
+            &["registry.example.com/shop/api:1.4", "postgres:19", "nginx"],
         ),
-        ("services:\n  web:\n    image: post‸\n".to_owned(), &["postgres:18"]),
+        ("services:\n  web:\n    image: post‸\n".to_owned(), &["postgres:19"]),
         (
             "services:\n  web:\n    image: postgres:‸\n".to_owned(),
-            &["postgres:18", "postgres:17", "postgres:16"],
+            &["postgres:19", "postgres:18", "postgres:17", "postgres:16"],
         ),
         (
             format!("{web}deploy:\n      labels:\n        - traefik.‸\n"),

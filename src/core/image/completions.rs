@@ -16,7 +16,7 @@ pub fn names() -> Vec<&'static str> {
     found
 }
 
-/// Returns the versions of an image that are supported on `today`, newest first.
+/// Returns the versions of an image that are supported on `today`, the one with the longest support first.
 pub fn versions(name: &str, today: Option<Day>) -> Vec<String> {
     let known = end_of_life::supported(name, today);
     if known.is_empty() {
@@ -38,7 +38,8 @@ mod tests {
     #[test]
     fn tables_are_read() {
         assert!(names().contains(&"postgres") && names().contains(&"traefik"));
-        assert_eq!(versions("postgres", None).first().map(String::as_str), Some("18"));
+        assert_eq!(versions("postgres", None).first().map(String::as_str), Some("19"));
+        assert_eq!(versions("redis", None).first().map(String::as_str), Some("8.2"));
         assert_eq!(versions("traefik", None), ["3"]);
         assert!(variables("docker.io/library/rabbitmq:4").any(|it| it == "RABBITMQ_DEFAULT_USER"));
         assert_eq!(variables("me/rabbitmq").count(), 0);

@@ -57,17 +57,16 @@ pub fn ended_by(image: &str, today: Option<Day>) -> Option<&'static str> {
     (*day < *today.unwrap_or(table().checked).to_string()).then_some(day)
 }
 
-/// Returns the versions of an image that are still supported on `today`, newest first. Empty if the
-/// image is not in the table.
+/// Returns the versions of an image that are still supported on `today`, the one with the longest support first.
+/// Empty if the image is not in the table.
 pub(super) fn supported(name: &str, today: Option<Day>) -> Vec<&'static str> {
     let product =
         table().product.iter().find(|product| product.images.iter().any(|known| known == name));
     let today = today.unwrap_or(table().checked).to_string();
     let rows = product.into_iter().flat_map(|it| &it.ends);
-    let mut found: Vec<_> =
-        rows.filter(|(_, end)| **end >= today).map(|(release, _)| release.as_str()).collect();
-    found.sort_by_key(|it| std::cmp::Reverse(parse_tag_version(it)));
-    found
+    let mut found: Vec<_> = rows.filter(|(_, end)| **end >= today).collect();
+    found.sort_by_key(|&(release, end)| std::cmp::Reverse((end, parse_tag_version(release))));
+    found.into_iter().map(|(release, _)| release.as_str()).collect()
 }
 
 /// Returns the major number of each version of an image. Empty if the image is not in the table.
@@ -99,7 +98,7 @@ mod tests {
             ("postgres:11.22-alpine", "2023-11-09"),
             ("postgres:14", "2026-11-12"),
             ("docker.io/library/ubuntu:18.04", "2023-05-31"),
-            ("python:3.10-slim", "2026-10-31"),
+            ("python:3.10-slim", "2026-10-01"),
             ("debian:11", "2026-08-31"),
             ("mariadb:10.6", "2026-07-06"),
             ("node:20-alpine", "2026-04-30"),

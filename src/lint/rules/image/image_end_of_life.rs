@@ -25,7 +25,7 @@
 //!
 //! ## Source
 //!
-//! <https://endoflife.date>, as it was on 2026-08-22. Versions that came later are not known.
+//! <https://endoflife.date>, as it was on 2027-01-02. Versions that came later are not known.
 
 use swarm_plan_core::image::ended_by;
 use swarm_plan_core::source::Named;
