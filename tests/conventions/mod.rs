@@ -1,5 +1,6 @@
 //! Checks the conventions of the project. A failure says how to fix it.
 
+mod known_releases;
 mod plain_code;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -401,7 +402,10 @@ fn tables_about_images_have_a_date() {
         "completions.rs",
         "traefik.rs",
         "upgrade.rs",
+        "releases.rs",
     ]);
+    // These are about releases, so they end at a `LastRead` in place of a date.
+    let others = others.chain(["dump.rs", "traefik_keys.txt"]);
     let others: Vec<_> = others.map(|it| root().join("src/core/image").join(it)).collect();
     let half_a_year = Duration::from_hours(4320);
     let oldest = Day::at(SystemTime::UNIX_EPOCH.elapsed().unwrap().saturating_sub(half_a_year));

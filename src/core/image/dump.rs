@@ -1,10 +1,11 @@
 //! Which releases of Redis and Valkey can read each other's dumps. These are RDB files, which have a numbered format.
 //!
-//! Checked on 2027-01-05 against `src/rdb.h` and `src/rdb.c` of both programs.
+//! The formats are in `programs.toml`, from `src/rdb.h` and `src/rdb.c` of both programs.
 
 use serde::Deserialize;
 
-use crate::image::parse_tag_version;
+use crate::image::RecognizedImage;
+use crate::image::releases::{LastRead, ReleaseRange};
 
 /// The formats that the releases of a program write, the oldest first.
 #[derive(Debug, Default, Deserialize)]
@@ -24,19 +25,39 @@ struct DumpFormat {
 pub enum DumpFailure {
     /// Every release that the two tags can mean fails.
     Certain,
-    /// The newest releases with these tags fail, but the dump may be from an older one.
-    OfNewest,
+    /// Some of them fail, or the dump is from a release whose format is not known.
+    Possible,
+}
+
+/// Says whether the `reader` fails on a dump that the `writer` has made.
+pub fn failure(reader: &RecognizedImage, writer: &RecognizedImage) -> Option<DumpFailure> {
+    let formats = &reader.program().dump_formats;
+    let own = formats.numbers_for(reader.releases());
+    // A tag that moves can have written the dump long ago.
+    let of_writer = match writer.releases() {
+        ReleaseRange::Onward(_) => ReleaseRange::Any,
+        releases => releases,
+    };
+    let written = writer.program().dump_formats.numbers_for(of_writer);
+    if formats.reads(*own.last()?, *written.last()?) {
+        let is_step_back = reader.releases().newest()[..2] < writer.releases().oldest()[..2];
+        return (is_step_back && is_beyond_table(writer)).then_some(DumpFailure::Possible);
+    }
+
+    let may_read = own.iter().any(|own| written.iter().any(|it| formats.reads(*own, *it)));
+    Some(if may_read { DumpFailure::Possible } else { DumpFailure::Certain })
+}
+
+/// Whether an image is certainly of a series that came after the table. The patches of a series write one format.
+pub fn is_beyond_table(image: &RecognizedImage) -> bool {
+    let oldest = image.releases().oldest();
+    image.program().last_read.is_some_and(|LastRead(last)| last[..2] < oldest[..2])
 }
 
 impl DumpFormats {
-    /// Says whether the release with this `tag` fails on a dump that the `writer` has made under `writer_tag`.
-    pub fn failure(&self, tag: &str, writer: &Self, writer_tag: &str) -> Option<DumpFailure> {
-        let (own, written) = (self.numbers_for(tag), writer.numbers_for(writer_tag));
-        if self.reads(*own.last()?, *written.last()?) {
-            return None;
-        }
-        let may_read = own.iter().any(|own| written.iter().any(|it| self.reads(*own, *it)));
-        Some(if may_read { DumpFailure::OfNewest } else { DumpFailure::Certain })
+    /// Whether the program has no dumps.
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
     }
 
     /// Whether the release that writes the format `own` reads the format `written`. Valkey has jumped from 11 to 80,
@@ -47,47 +68,43 @@ impl DumpFormats {
     }
 
     /// Returns the formats of the releases that a tag can mean, the oldest first. `7` can be 7.0, 7.2 or 7.4.
-    fn numbers_for(&self, tag: &str) -> Vec<u32> {
-        let (oldest, newest) = match parse_tag_version(tag)[..] {
-            [] => ([0, 0], [u32::MAX; 2]),
-            [major] => ([major, 0], [major, u32::MAX]),
-            [major, minor, ..] => ([major, minor], [major, minor]),
-        };
-        let first = self.0.iter().rposition(|it| it.since <= oldest).unwrap_or(0);
-        self.0[first..].iter().take_while(|it| it.since <= newest).map(|it| it.number).collect()
+    fn numbers_for(&self, releases: ReleaseRange) -> Vec<u32> {
+        let (oldest, newest) = (releases.oldest(), releases.newest());
+        let first = self.0.iter().rposition(|it| it.since[..] <= oldest[..2]).unwrap_or(0);
+        let formats = self.0[first..].iter().take_while(|it| it.since[..] <= newest[..2]);
+        formats.map(|it| it.number).collect()
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::DumpFailure::{Certain, OfNewest};
-    use crate::image::{program_for_image, tag};
+    use super::DumpFailure::{Certain, Possible};
+    use super::failure;
+    use crate::image::recognize_image;
 
     #[test]
     fn a_dump_is_unreadable_only_for_the_releases_that_the_tags_mean() {
-        let formats = |image| program_for_image(image).map(|it| &it.dump_formats);
         for (old, new, expected) in [
             ("redis:7.2.11", "valkey/valkey:9.1", None),
             ("redis:6", "valkey/valkey:8", None),
             ("redis:7.4-alpine", "valkey/valkey:9", Some(Certain)),
-            ("redis:7", "valkey/valkey:8.1", Some(OfNewest)),
+            ("redis:7", "valkey/valkey:8.1", Some(Possible)),
             ("redis:8", "valkey/valkey:latest", Some(Certain)),
             ("redis:8.8", "redis:8.6", Some(Certain)),
             ("redis:8.8", "redis:8", None),
             ("redis:8.4", "redis:7.4", None),
-            ("redis:8", "redis:7.4", Some(OfNewest)),
+            ("redis:8", "redis:7.4", Some(Possible)),
             ("redis:7", "redis:6.2", Some(Certain)),
             ("redis:6.2", "redis:5", None),
-            ("redis:alpine", "redis:7.2", Some(OfNewest)),
+            ("redis:alpine", "redis:7.2", Some(Possible)),
             ("valkey/valkey:8.1", "redis:7.2", None),
             ("valkey/valkey:9.0", "redis:8.8", Some(Certain)),
             ("valkey/valkey:9.1", "valkey/valkey:9.0", None),
             ("valkey/valkey:9", "valkey/valkey:8", Some(Certain)),
         ] {
-            let tags = tag(new).zip(tag(old));
-            let failure = formats(new).zip(formats(old)).zip(tags);
-            let failure = failure.map(|((own, writer), (new, old))| own.failure(new, writer, old));
-            assert_eq!(failure, Some(expected), "{old} to {new}");
+            let images = recognize_image(new).zip(recognize_image(old));
+            let found = images.map(|(reader, writer)| failure(&reader, &writer));
+            assert_eq!(found, Some(expected), "{old} to {new}");
         }
     }
 }

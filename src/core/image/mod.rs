@@ -2,8 +2,8 @@
 //! Nothing is assumed about images that are not listed.
 //!
 //! Start with `product`, which looks an image up. The facts are in `programs.toml`: `table` reads it, and
-//! `program` describes a row. `mirror` and `version` interpret an image's name and tag, and files such as
-//! `end_of_life` and `file_variable` each answer one question.
+//! `program` describes a row. `mirror`, `version` and `releases` interpret an image's name and tag, and files
+//! such as `end_of_life` and `file_variable` each answer one question.
 //!
 //! `facts`, `dockerfile`, `layout` and `build` are about the images of a particular deploy instead, as a registry or
 //! the repository describes them.
@@ -24,6 +24,7 @@ mod official;
 mod product;
 pub mod program;
 pub mod quirks;
+pub mod releases;
 mod settings;
 mod table;
 pub mod traefik;

@@ -6,6 +6,7 @@ use rustc_hash::FxHashMap;
 
 use crate::image::mirror::{is_release, possible_originals};
 use crate::image::program::{Program, Role, Start, is_before};
+use crate::image::releases::{LastRead, ReleaseRange};
 use crate::image::table::{self, ImageRow, ImageVariants};
 use crate::image::{parse_tag_version, tag, upstream};
 use crate::value::day::Day;
@@ -139,7 +140,7 @@ fn look_up(image: &str) -> Option<RecognizedImage<'static>> {
     // The tag selects a variant, such as `alpine`. A digest alone, or a tag with a variable, does not show which.
     // `open_variants` then has all of them.
     let is_variant_unknown = tag.map_or(has_digest, |it| it.contains('$'));
-    let newest = newest.map(|it| it.major);
+    let newest = newest.and_then(|_| program.newest_major_on(None));
     let open_variants = is_variant_unknown.then_some(rows);
     Some(RecognizedImage { product, program, tag: None, newest, name, is_copy, open_variants })
 }
@@ -240,8 +241,26 @@ impl<'a> RecognizedImage<'a> {
     /// Returns the image that a pull got on a past `day`. In December 2023, `postgres:latest` was version 16.
     #[must_use]
     pub fn as_of(self, day: Option<Day>) -> Self {
-        let (Some(day), Some(_)) = (day, self.newest) else { return self };
-        Self { newest: self.program.newest.as_ref().and_then(|it| it.major_on(day)), ..self }
+        Self { newest: self.newest.and_then(|_| self.program.newest_major_on(day)), ..self }
+    }
+
+    /// Returns the releases that its tag can mean.
+    pub fn releases(&self) -> ReleaseRange {
+        match (self.newest, self.program.last_read) {
+            (Some(major), Some(LastRead(last))) if major == last[0] => ReleaseRange::Onward(last),
+            // It is the tag of a past day, and we know what came later.
+            (Some(major), _) => ReleaseRange::starting_with(&[major]),
+            (None, _) => ReleaseRange::starting_with(&self.tag.map_or_default(parse_tag_version)),
+        }
+    }
+
+    /// Returns where the table about its program ended on a `day`, or `None` if its history starts later.
+    pub fn last_read_on(&self, day: Option<Day>) -> Option<LastRead> {
+        // Only the row of the original image has the history.
+        let (_, original) = table::named(self.program.origin())?;
+        let major = original.usual.program.newest_major_on(day)?;
+        let last_read = self.program.last_read.filter(|it| it.0[0] == major);
+        Some(last_read.unwrap_or(LastRead([major, 0, 0])))
     }
 
     /// Returns the newest major version, if the tag follows it.
@@ -412,9 +431,19 @@ mod tests {
     }
 
     #[test]
+    fn a_row_about_releases_names_the_last_one_that_was_read() {
+        for program in table::all().map(|it| it.program) {
+            let is_about_releases = program.upgrade.is_some()
+                || program.newest.is_some()
+                || !program.dump_formats.is_empty();
+            assert!(!is_about_releases || program.last_read.is_some(), "{:?}", program.names);
+        }
+    }
+
+    #[test]
     fn tags_without_a_version_are_the_newest() {
         for image in ["postgres", "docker.io/library/postgres:latest", "postgres:alpine"] {
-            assert_eq!(newest(image), Some(18), "{image}");
+            assert_eq!(newest(image), Some(19), "{image}");
         }
         let digest = format!("postgres:latest@sha256:{}", "0".repeat(64));
         for image in ["postgres:17", "postgres:alpine3.20", "me/postgres", "nginx", &digest] {

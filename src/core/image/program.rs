@@ -7,6 +7,7 @@ use serde::Deserialize;
 use crate::image::dump::DumpFormats;
 use crate::image::parse_tag_version;
 use crate::image::product::{Kind, Tool};
+use crate::image::releases::LastRead;
 use crate::image::upgrade::Upgrade;
 use crate::value::day::Day;
 
@@ -95,6 +96,8 @@ pub struct Program {
     pub needs_password: Option<NeededPassword>,
     /// Set if it has no login by default. Holds the settings that may add one.
     pub open: Option<Login>,
+    /// The last release that was read for `upgrade`, `dump-formats` and `newest`. A row with one of them needs it.
+    pub last_read: Option<LastRead>,
     /// How its data gets from one version to another.
     pub upgrade: Option<Upgrade>,
     /// The formats of its dumps, if it is Redis or a fork.
@@ -157,7 +160,7 @@ pub struct Program {
     /// The variables that name a file which it reads with its final newline. `*` stands for any text.
     #[serde(default)]
     pub keeps_newline: Vec<String>,
-    /// The release that `latest` points to.
+    /// Set if `latest` follows its releases, and so is `last-read` or a later one.
     pub newest: Option<Newest>,
     /// The names that get no more updates, each with its successor.
     #[serde(default)]
@@ -312,27 +315,16 @@ pub struct Sqlite {
     pub unless: Option<String>,
 }
 
-/// The newest release of the first image of a row.
+/// The tags that follow the newest release of the first image of a row.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Newest {
-    pub major: u32,
     /// The tags other than `latest` that follow it.
     #[serde(default)]
     pub tags: Vec<String>,
-    /// The major versions up to this one, oldest first, each with the day on which it became the newest.
+    /// The major versions up to that of `last-read`, oldest first, each with the day on which it became the newest.
     #[serde(default)]
     history: Vec<(u32, Day)>,
-}
-
-impl Newest {
-    /// Returns the major version that was the newest on a day, or `None` if its history starts later.
-    pub(super) fn major_on(&self, day: Day) -> Option<u32> {
-        if self.history.is_empty() {
-            return Some(self.major);
-        }
-        self.history.iter().rfind(|(_, since)| *since <= day).map(|(major, _)| *major)
-    }
 }
 
 /// A port inside the container.
@@ -488,6 +480,16 @@ impl Program {
     pub(super) fn release<'a>(&'a self, name: &str, tag: Option<&'a str>) -> Option<&'a str> {
         let last = self.last_release.get(name).filter(|last| !is_before(tag, last));
         last.map(String::as_str).or(tag)
+    }
+
+    /// Returns the major version that was the newest on a `day`, or `None` if its history starts later. Without a day,
+    /// it is the newest that we know.
+    pub(super) fn newest_major_on(&self, day: Option<Day>) -> Option<u32> {
+        let history = self.newest.as_ref().map_or_default(|it| it.history.as_slice());
+        match day.filter(|_| !history.is_empty()) {
+            Some(day) => history.iter().rfind(|(_, since)| *since <= day).map(|(major, _)| *major),
+            None => self.last_read.map(|LastRead([major, ..])| major),
+        }
     }
 
     /// Whether it has a role.

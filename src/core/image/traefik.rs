@@ -4,11 +4,11 @@
 use std::iter::Peekable;
 use std::sync::LazyLock;
 
-/// The major, minor and patch number of a release. `u32::MAX` stands for the newest.
-pub type TraefikRelease = [u32; 3];
+use crate::image::releases::{ANY_LATER, LastRead, ReleaseNumber, ReleaseRange, release_number};
 
 /// The last release in the table of each series that still gets patches, which can add keys. The newest is last.
-pub const CHECKED: [TraefikRelease; 3] = [[2, 11, 53], [3, 6, 24], [3, 7, 9]];
+pub const LAST_READ: [LastRead; 3] =
+    [LastRead([2, 11, 67]), LastRead([3, 7, 23]), LastRead([3, 8, 3])];
 
 /// The type of a key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -76,7 +76,7 @@ pub struct TraefikKey {
     pub meaning: Option<TraefikValueKind>,
     pub scope: TraefikKeyScope,
     /// The first and last release of each range that has it. Empty if all releases have it.
-    pub releases: Vec<[TraefikRelease; 2]>,
+    pub releases: Vec<[ReleaseNumber; 2]>,
     /// `~`: it may have come later than its range starts.
     pub is_start_vague: bool,
     /// `open`: it has more keys than the table lists.
@@ -114,11 +114,6 @@ fn read_keys(
         keys.push(key);
     }
     keys
-}
-
-/// Completes the numbers of a release with `missing`.
-pub fn release(numbers: &[u32], missing: u32) -> TraefikRelease {
-    std::array::from_fn(|at| numbers.get(at).copied().unwrap_or(missing))
 }
 
 impl TraefikValueKind {
@@ -173,6 +168,14 @@ impl TraefikKey {
         )
     }
 
+    /// Whether none of the `releases` has it.
+    pub fn is_missing_in(&self, releases: ReleaseRange) -> bool {
+        let is_outside = |&[first, last]: &[ReleaseNumber; 2]| {
+            releases.is_before(first) || last < releases.oldest()
+        };
+        !self.releases.is_empty() && self.releases.iter().all(is_outside)
+    }
+
     fn is_for_files(&self) -> bool {
         matches!(self.scope, TraefikKeyScope::Files | TraefikKeyScope::NotLabels)
     }
@@ -208,9 +211,9 @@ impl TraefikKey {
         self.is_start_vague = word.starts_with("@~");
 
         let ranges = word.trim_start_matches(['@', '~']).split(',');
-        let read = |text, missing| release(&super::parse_tag_version(text), missing);
+        let read = |text, missing| release_number(&super::parse_tag_version(text), missing);
         let ends = ranges.filter_map(|it| it.split_once('-'));
-        self.releases = ends.map(|(first, last)| [read(first, 0), read(last, u32::MAX)]).collect();
+        self.releases = ends.map(|(first, last)| [read(first, 0), read(last, ANY_LATER)]).collect();
     }
 
     /// Returns the paths of the wanted keys below this one, without those that only files have.
@@ -241,7 +244,8 @@ pub fn options() -> impl Iterator<Item = String> {
 
 #[cfg(test)]
 mod tests {
-    use super::TraefikKey;
+    use super::{LAST_READ, TraefikKey};
+    use crate::image::program_for_image;
 
     fn first_unknown_word(path: &str) -> Option<&str> {
         let child = |key: &'static TraefikKey, word| key.child(word).ok_or(word);
@@ -261,6 +265,21 @@ mod tests {
         ] {
             assert!(TraefikKey::routes().find(path).is_some(), "{path}");
         }
+    }
+
+    /// A help recommends the release that added a key.
+    #[test]
+    fn no_key_is_from_a_release_that_was_not_read() {
+        let mut keys = vec![TraefikKey::options(), TraefikKey::routes()];
+        while let Some(key) = keys.pop() {
+            for [first, _] in &key.releases {
+                let of_series = LAST_READ.iter().find(|it| it.0[..2] >= first[..2]);
+                assert!(of_series.is_some_and(|it| *first <= it.0), "{}", key.name);
+            }
+            keys.extend(&key.children);
+        }
+        let of_image = program_for_image("traefik").and_then(|it| it.last_read);
+        assert_eq!(of_image.as_ref(), LAST_READ.last());
     }
 
     #[test]

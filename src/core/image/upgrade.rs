@@ -5,6 +5,7 @@ use std::fmt;
 use serde::Deserialize;
 
 use crate::image::parse_tag_version;
+use crate::image::releases::{ANY_LATER, LastRead, ReleaseRange};
 
 /// The upgrades that a program supports.
 #[derive(Debug, Deserialize)]
@@ -43,6 +44,15 @@ pub struct VersionJump {
     pub skipped: Option<Series>,
 }
 
+/// A change of the tag that the data does not survive with some of the releases that the tags can mean.
+#[derive(Debug)]
+pub enum PossibleJump {
+    /// The new tag has no version, and a later release can be too far ahead.
+    LaterReader { from: Series },
+    /// The data can be from a series that the new one does not read.
+    OtherWriter { from: Series, to: Series },
+}
+
 impl Upgrade {
     /// Returns why version `new` certainly does not start with the data of version `old`. Both are the numbers of tags.
     pub fn jump(&self, old: &[u32], new: &[u32]) -> Option<VersionJump> {
@@ -60,6 +70,44 @@ impl Upgrade {
         let steps = self.listed().chain(is_step.then_some(next_major));
         let skipped = steps.filter(|it| latest_old < *it && *it < to).min()?;
         Some(VersionJump { from, to, skipped: Some(skipped) })
+    }
+
+    /// Returns why some release of `new` might not start with the data of `old`. Ask [`Self::jump`] first.
+    ///
+    /// An old tag without a version counts as `last_read`, so that pinning it to that series passes.
+    pub fn possible_jump(
+        &self,
+        old: ReleaseRange,
+        new: ReleaseRange,
+        last_read: LastRead,
+    ) -> Option<PossibleJump> {
+        let [newest_known, ..] = last_read.0;
+        let (written, read) = match (shared_numbers(old), shared_numbers(new)) {
+            // Both tags move, so the change adds no risk.
+            (None, None) => return None,
+            (Some(written), None) => {
+                let from = self.series_of(&written)?;
+                // This is the first version that no program reaches in one step.
+                let later = from.major.max(newest_known).saturating_add(2);
+                return self.jump(&written, &[later]).map(|_| PossibleJump::LaterReader { from });
+            }
+            (written, Some(read)) => (written.unwrap_or_else(|| vec![newest_known]), read),
+        };
+
+        // The tag `8` can have written the data of its last series.
+        let from = self.last_of(self.series_of(&written)?);
+        let to = self.last_of(self.series_of(&read)?);
+        if to < from || self.jump(&written, &read).is_some() {
+            return Some(PossibleJump::OtherWriter { from, to });
+        }
+
+        // Beyond the table, any minor version can have a new format. With dumps, the second number is the patch.
+        let minor_series = |numbers: &[u32]| Some([*numbers.first()?, *numbers.get(1)?]);
+        let (from, to) = (minor_series(&written)?, minor_series(&read)?);
+        let is_unknown_step_back =
+            self.by != Method::Dump && to < from && last_read.0[..2] < from[..];
+        let [from, to] = [from, to].map(|[major, minor]| Series { major, minor: Some(minor) });
+        is_unknown_step_back.then_some(PossibleJump::OtherWriter { from, to })
     }
 
     fn listed(&self) -> impl Iterator<Item = Series> {
@@ -85,6 +133,12 @@ impl Upgrade {
         let same = self.listed().filter(|it| series.minor.is_none() && it.major == series.major);
         same.max().unwrap_or(series)
     }
+}
+
+/// Returns the numbers with which all `releases` start, or `None` if they can have any major version.
+fn shared_numbers(releases: ReleaseRange) -> Option<Vec<u32>> {
+    let numbers: Vec<_> = releases.newest().into_iter().take_while(|it| *it != ANY_LATER).collect();
+    (!numbers.is_empty()).then_some(numbers)
 }
 
 impl fmt::Display for Series {

@@ -47,6 +47,16 @@ pub fn edit_distance_within(one: &str, other: &str, limit: usize) -> Option<usiz
     may_be_near.then(|| strsim::damerau_levenshtein(one, other)).filter(|it| *it <= limit)
 }
 
+/// Whether an unknown `word` is one wrong letter away from a `known` name, as `max_size` is from `max-size`. A later
+/// release of a program would not add such a name.
+pub fn is_slip_of_any<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> bool {
+    let plain = |it: &str| it.to_lowercase().replace('-', "_");
+    let written = plain(word);
+    known.into_iter().any(|it| {
+        it.len().abs_diff(word.len()) < 2 && edit_distance_within(&written, &plain(it), 1).is_some()
+    })
+}
+
 /// Whether two names differ in one letter. Names that differ in a digit are usually both meant.
 pub fn is_misspelling(one: &str, other: &str) -> bool {
     let letters = |name: &str| name.replace(|character: char| character.is_ascii_digit(), "");

@@ -1,15 +1,18 @@
 //! Checks a tree against the table of keys, as Traefik does when it decodes options, labels or a file.
 
-use swarm_plan_core::image::traefik::{TraefikKey, TraefikKeyScope, TraefikKeyType};
+use swarm_plan_core::image::releases::{ReleaseRange, TableCoverage};
+use swarm_plan_core::image::traefik::{LAST_READ, TraefikKey, TraefikKeyScope, TraefikKeyType};
 
 use crate::behavior::calls::config::traefik::tree::{
     TraefikNode, TraefikValue, boolean, has_unknown_part, nanoseconds,
 };
-use crate::behavior::message_format::{backticked, backticked_sorted_list, closest_spelling};
+use crate::behavior::message_format::{
+    backticked, backticked_sorted_list, closest_spelling, is_slip_of_any,
+};
 use crate::behavior::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::behavior::traefik::form::OptionsSyntax;
 use crate::behavior::traefik::placeholder;
-use crate::behavior::traefik::version::{ReleaseRange, shown};
+use crate::behavior::traefik::version::{last_known, shown};
 
 /// What a tree holds.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -135,7 +138,9 @@ impl Decoder {
             }
 
             match key.child(&child.name).filter(|it| self.has(it) && !child.name.is_empty()) {
-                Some(own) if !self.version.lacks(own) => return self.decode_node(child, own),
+                Some(own) if !own.is_missing_in(self.version) => {
+                    return self.decode_node(child, own);
+                }
                 Some(own) => self.faults.push(self.other_release_fault(child, own)),
                 None if key.is_open => {}
                 None => self.faults.push(self.unknown_key_fault(child, key)),
@@ -324,7 +329,8 @@ impl Decoder {
 
     /// Returns the names of the keys below `parent` that this version reads from this input.
     fn valid_names(&self, parent: &TraefikKey) -> Vec<&'static str> {
-        let valid = parent.children.iter().filter(|it| self.has(it) && !self.version.lacks(it));
+        let valid =
+            parent.children.iter().filter(|it| self.has(it) && !it.is_missing_in(self.version));
         let valid = valid.filter(|it| {
             self.input != TraefikTreeKind::Labels || it.scope != TraefikKeyScope::Files
         });
@@ -334,8 +340,8 @@ impl Decoder {
     /// Returns the fault of a node that is no key of `parent` in any known release.
     ///
     /// The key is either a typo, such as `entrypoint` for `entrypoints`, or an option of a release that is newer than
-    /// our table of keys. The fault is certain for a typo, if the table covers the proxy's minor version. In the other
-    /// cases, `allow_for_later_releases` lowers its certainty.
+    /// our table of keys. The further the proxy can be beyond the table, the more evidence a typo needs. Without
+    /// it, `allow_for_later_releases` lowers its certainty.
     fn unknown_key_fault(&self, node: &TraefikNode, parent: &TraefikKey) -> TraefikFault {
         let path = self.path_to(node);
         // A valid key with the wrong separator, as in `- "traefik.enable: true"`.
@@ -369,15 +375,21 @@ impl Decoder {
         let fault = self.refusal(node, format!("Traefik has no option {path}"));
         let fault = fault.help(help).with_spelling_suggestion(&node.name, meant.as_deref());
 
-        // There are two grades of evidence for a typo. `is_misspelled` is the strong one: we can say what is wrong with
-        // the key. `looks_like_typo` also accepts a word that is a key elsewhere, or starts like a valid one.
-        let is_misspelled = meant.is_some() || is_rest_of_name || takes_no_keys;
-        let looks_like_typo = is_misspelled || resembles_a_key(node, &names);
-        // The weak evidence is usually enough. But if the image's tag names a patch release that is newer than the
-        // table, that release may have added a similar key, so the strong evidence is needed.
-        let is_certain_typo =
-            if self.version.is_newer_patch() { is_misspelled } else { looks_like_typo };
-        if self.version.is_known() && is_certain_typo {
+        // A slip is one wrong letter, or one missing section as in `loadbalancer.port`. No release adds such a key.
+        let is_slip = is_slip_of_any(&node.name, names.iter().copied())
+            || meant.as_ref().is_some_and(|it| it.contains('.'));
+        // Patches have added options with the names of keys of routes, such as `minVersion`, but no such labels.
+        let is_key_elsewhere =
+            self.input != TraefikTreeKind::Options && has_word(TraefikKey::routes(), node);
+        let is_misplaced = is_rest_of_name || takes_no_keys || is_key_elsewhere;
+        let looks_like_typo =
+            is_slip || is_misplaced || meant.is_some() || resembles_a_key(node, &names);
+        let is_certain_typo = match self.version.coverage(&LAST_READ) {
+            TableCoverage::Complete => looks_like_typo,
+            TableCoverage::LaterPatch => is_slip || is_misplaced,
+            TableCoverage::LaterSeries => is_slip,
+        };
+        if is_certain_typo {
             return fault;
         }
         self.allow_for_later_releases(fault, node, looks_like_typo)
@@ -388,17 +400,20 @@ impl Decoder {
         &self,
         mut fault: TraefikFault,
         node: &TraefikNode,
-        is_slip: bool,
+        looks_like_typo: bool,
     ) -> TraefikFault {
-        if self.version.is_fully_known() {
+        let coverage = self.version.coverage(&LAST_READ);
+        if coverage == TableCoverage::Complete {
             return fault.cap_certainty(FaultCertainty::ForThisProxy);
         }
-        let may_be_newer = !self.version.is_known() || self.version.is_newer_patch();
-        if is_slip || !may_be_newer {
+        // Few patches add a key, and a tag such as `v3.7` doesn't show that its user waits for one.
+        let follows_patches =
+            coverage == TableCoverage::LaterPatch && !matches!(self.version, ReleaseRange::One(_));
+        if looks_like_typo || follows_patches {
             return fault.unless_added_in(self.version, FaultCertainty::Likely);
         }
 
-        let checked = shown(self.version.last_checked());
+        let checked = shown(last_known(self.version));
         fault.message = format!("Traefik {checked} has no option {}", backticked(&node.name));
         fault.effect = FaultEffect::Other(
             "If Traefik does not know a key, it rejects all the keys that come with it.",

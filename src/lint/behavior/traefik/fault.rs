@@ -1,6 +1,6 @@
 //! What goes wrong in one of Traefik's steps, and how sure that is.
 
-use swarm_plan_core::image::traefik::TraefikRelease;
+use swarm_plan_core::image::releases::{ReleaseNumber, ReleaseRange};
 use swarm_plan_core::source::Span;
 
 use crate::behavior::calls::config::traefik::tree::TraefikLocation;
@@ -8,7 +8,7 @@ use crate::behavior::calls::route::RouteFault;
 use crate::behavior::help::Help;
 use crate::behavior::message_format::did_you_mean_help;
 use crate::behavior::subject::{FindingSubject, step};
-use crate::behavior::traefik::version::ReleaseRange;
+use crate::behavior::traefik::version::last_known;
 
 /// Says which rule reports a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -83,7 +83,7 @@ pub(crate) struct TraefikFault {
     /// Whether the finding of an earlier fault stands for it.
     pub is_repeat: bool,
     /// The last release whose keys are known, if the fault is uncertain because the proxy can be newer.
-    pub known_up_to: Option<TraefikRelease>,
+    pub known_up_to: Option<ReleaseNumber>,
     pub help: Help,
     /// A word as it is written, and as it was probably meant.
     pub spelling: Option<(String, String)>,
@@ -130,7 +130,7 @@ impl TraefikFault {
 
     /// Makes it at most this certain, because `version` can have keys that the table lacks.
     pub(crate) fn unless_added_in(self, version: ReleaseRange, certainty: FaultCertainty) -> Self {
-        let known_up_to = (version != ReleaseRange::default()).then(|| version.last_checked());
+        let known_up_to = (version != ReleaseRange::Any).then(|| last_known(version));
         Self { known_up_to, ..self.cap_certainty(certainty) }
     }
 

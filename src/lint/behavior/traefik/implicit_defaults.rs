@@ -1,5 +1,6 @@
 //! What Traefik adds to the labels of a service, and what it cannot add: ports, services of routers, and rules.
 
+use swarm_plan_core::image::releases::ReleaseRange;
 use swarm_plan_core::stack::Stack;
 
 use crate::behavior::calls::config::traefik::tree::{TraefikNode, has_unknown_part};
@@ -13,7 +14,6 @@ use crate::behavior::traefik::labels::{
     TraefikLabels, TraefikObject, TraefikProtocol, TraefikSection,
 };
 use crate::behavior::traefik::select::ProviderSelection;
-use crate::behavior::traefik::version::ReleaseRange;
 use crate::behavior::traefik::view::{ProviderEntry, ProxyView, TraefikDefinition};
 
 /// Returns the fault of a service that Traefik drops for lack of a port.

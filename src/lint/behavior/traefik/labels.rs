@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use rustc_hash::FxHashMap;
-use swarm_plan_core::image::traefik::{TraefikKey, TraefikRelease};
+use swarm_plan_core::image::releases::{ReleaseNumber, ReleaseRange};
+use swarm_plan_core::image::traefik::TraefikKey;
 use swarm_plan_core::private::{StoredHash, pieces};
 use swarm_plan_core::source::{Named, Spanned, ValueLocation};
 use swarm_plan_core::stack::Service;
@@ -19,7 +20,6 @@ use crate::behavior::message_format::{backticked, closest_spelling};
 use crate::behavior::traefik::decode::{TraefikTreeKind, decode, only_in_files};
 use crate::behavior::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::behavior::traefik::proxy::TRAEFIK;
-use crate::behavior::traefik::version::ReleaseRange;
 
 const PREFIX: &str = "traefik.";
 
@@ -27,7 +27,7 @@ const PREFIX: &str = "traefik.";
 const SELECTED: [&str; 6] = ["http", "enable", "tcp", "udp", "docker.", "tls.stores.default"];
 
 /// The first release that reads `traefik.swarm.`.
-const SWARM_LABELS: TraefikRelease = [3, 2, 2];
+const SWARM_LABELS: ReleaseNumber = [3, 2, 2];
 
 /// The sections that only Traefik 1 reads.
 const OF_VERSION_1: [&str; 5] = ["backend", "frontend", "port", "protocol", "weight"];

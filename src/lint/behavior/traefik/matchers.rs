@@ -2,17 +2,19 @@
 
 use std::net::IpAddr;
 
+use swarm_plan_core::image::releases::{ReleaseRange, TableCoverage};
+use swarm_plan_core::image::traefik::LAST_READ;
+
 use crate::behavior::calls::config::traefik::tree::{TraefikLocation, has_unknown_part};
 pub use crate::behavior::calls::route::RequestPattern;
 use crate::behavior::message_format::{
-    backticked, backticked_snippet, backticked_sorted_list, closest_spelling,
+    backticked, backticked_snippet, backticked_sorted_list, closest_spelling, is_slip_of_any,
 };
 use crate::behavior::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::behavior::traefik::labels::{TraefikObject, TraefikProtocol};
 use crate::behavior::traefik::proxy::TraefikProxy;
 use crate::behavior::traefik::rule::{MatcherCall, RuleExpression, RuleParseError, parse};
 use crate::behavior::traefik::values::{is_range, regex_problem};
-use crate::behavior::traefik::version::ReleaseRange;
 
 /// The number of alternatives of a rule that are told apart.
 const MAX_ALTERNATIVES: usize = 256;
@@ -251,7 +253,12 @@ impl<'a> Judge<'a> {
             }
             // Only the other syntax has it.
             Some(_) => Some(self.no_such_matcher(name).cap_certainty(FaultCertainty::ForThisProxy)),
-            None if self.version.is_known() => Some(self.no_such_matcher(name)),
+            // Only a new minor version adds a matcher.
+            None if self.version.coverage(&LAST_READ) != TableCoverage::LaterSeries
+                || is_slip_of_any(name, self.known_names()) =>
+            {
+                Some(self.no_such_matcher(name))
+            }
             None => Some(
                 self.no_such_matcher(name).unless_added_in(self.version, FaultCertainty::Likely),
             ),

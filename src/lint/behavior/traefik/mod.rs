@@ -62,5 +62,4 @@ pub use tables::{
     effective_startup_options, files, labels_of, proxy_of, read, read_running,
     traefik_routing_table, unread_parts,
 };
-pub use version::ReleaseRange;
 pub use view::{ProxyView, TraefikDefinition};

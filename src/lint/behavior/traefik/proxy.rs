@@ -2,6 +2,7 @@
 
 use swarm_plan_core::image::build::Builds;
 use swarm_plan_core::image::program::Role;
+use swarm_plan_core::image::releases::ReleaseRange;
 use swarm_plan_core::image::traefik::TraefikKey;
 use swarm_plan_core::source::{Files, Named};
 use swarm_plan_core::stack::model::text;
@@ -18,7 +19,7 @@ use crate::behavior::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, T
 use crate::behavior::traefik::flags::RawOptions;
 use crate::behavior::traefik::form::OptionsSyntax;
 use crate::behavior::traefik::startup;
-use crate::behavior::traefik::version::ReleaseRange;
+use crate::behavior::traefik::version::releases_of;
 
 /// The name of the image, and of the entry point that Traefik creates for its own pages.
 pub(super) const TRAEFIK: &str = "traefik";
@@ -109,7 +110,7 @@ impl TraefikProxy {
         let is_built = stack.images.is_built(service) || builds.of(image).next().is_some();
         let is_stock = recognized_image(service).is_some_and(|it| !it.is_copy()) && !is_built;
 
-        let version = ReleaseRange::of(image, stack.today);
+        let version = releases_of(image, stack.today);
         let is_default_tag = version.major().is_some()
             && service.image.iter().any(|it| !is_certain(it.place, stack));
         let is_on_named_default = service.networks.is_empty()
@@ -303,7 +304,7 @@ impl TraefikProxy {
             TraefikKey::options()
                 .children
                 .iter()
-                .any(|it| name.starts_with(it.name) && self.version.lacks(it))
+                .any(|it| name.starts_with(it.name) && it.is_missing_in(self.version))
         };
         tree.children.retain(|it| is_refused(it) || !is_lacking(it));
     }

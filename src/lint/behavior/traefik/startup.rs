@@ -1,13 +1,13 @@
 //! The entry points that Traefik opens, and the faults of options that it can decode.
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::image::releases::ReleaseRange;
 
 use crate::behavior::calls::config::traefik::tree::TraefikNode;
 use crate::behavior::message_format::backticked;
 use crate::behavior::traefik::decode::{TraefikTreeKind, decode};
 use crate::behavior::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::behavior::traefik::proxy::{TRAEFIK, TraefikProxy};
-use crate::behavior::traefik::version::ReleaseRange;
 use crate::behavior::traefik::{select, values};
 
 /// The options for which version 3 searches its command, even if it reads a file.

@@ -6,6 +6,7 @@
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
+use swarm_plan_core::image::releases::ReleaseRange;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::neighborhood::{IndexedService, NeighborKey};
@@ -22,7 +23,6 @@ use crate::behavior::traefik::labels::{
 use crate::behavior::traefik::proxy::TraefikProxy;
 use crate::behavior::traefik::resolve::references;
 use crate::behavior::traefik::select::ProviderSelection;
-use crate::behavior::traefik::version::ReleaseRange;
 
 /// The number of services of other stacks that are taken for one name or host.
 const MAX_HOLDERS: usize = 4;

@@ -40,8 +40,8 @@
 //!
 //! ## Source
 //!
-//! moby/moby, `ValidateLogOpt` of each driver in `daemon/logger`, from Docker 20.10 to 29.7, and the release
-//! notes up to 29.9. For a newer Docker, an unknown option or value is a warning.
+//! moby/moby, `ValidateLogOpt` of each driver in `daemon/logger`, from Docker 20.10 to 29.10. For a newer
+//! Docker, an unknown option or keyword is a warning, unless it is one letter away from a known one.
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::FieldValue;
@@ -215,9 +215,12 @@ fn check_driver(name: &Text, options: &[Named<Text>], stack: &Stack, context: &m
     // Every driver accepts the options that start with `cache-`.
     for option in options.iter().filter(|it| !it.name.value.starts_with("cache-")) {
         if !driver.all_options().any(|it| it == option.name.value) {
-            report_unknown(option, driver, complete_tables_assumption(stack), context);
+            let doubt = complete_tables_assumption(&option.name.value, driver.all_options(), stack);
+            report_unknown(option, driver, doubt, context);
             has_unknown_option = true;
-        } else if let Some(expected) = expected_value(&option.name.value, &option.value, driver) {
+        } else if let Some((valid, expected)) =
+            expected_value(&option.name.value, &option.value, driver)
+        {
             let message = format!(
                 "the `{}` driver rejects the value of {}",
                 driver.name,
@@ -225,7 +228,7 @@ fn check_driver(name: &Text, options: &[Named<Text>], stack: &Stack, context: &m
             );
             context
                 .draft()
-                .assuming(complete_tables_assumption(stack))
+                .assuming(valid.assumption(&option.value.value, stack))
                 .report(&option.value, message)
                 .help(format!("use {expected}"));
         }
@@ -342,58 +345,89 @@ fn report_unknown(
         .fix(Patch::risky(patch, spelling_fix_title(near)));
 }
 
-/// Checks the `value` of a logging `option`, such as `10m` for `max-size`. If Docker would reject it, returns a
-/// description of the valid values, which completes the help "use …".
+/// The values that an option takes. Lists are separated by spaces.
+#[derive(Clone, Copy)]
+enum ValidValues {
+    /// A size, a number or a boolean. Holds whether the value is one.
+    Format(bool),
+    Keywords(&'static str),
+    /// An address with one of these schemes.
+    Schemes(&'static str),
+}
+
+impl ValidValues {
+    fn include(self, value: &str) -> bool {
+        match self {
+            Self::Format(is_valid) => is_valid,
+            _ if value.is_empty() => true,
+            Self::Keywords(words) => words.split(' ').any(|it| it == value),
+            Self::Schemes(schemes) => value.split_once("://").is_some_and(|(scheme, _)| {
+                schemes.split(' ').any(|it| it.eq_ignore_ascii_case(scheme))
+            }),
+        }
+    }
+
+    /// Returns what the finding about another `value` assumes. A newer Docker can add a keyword or a scheme.
+    fn assumption(self, value: &str, stack: &Stack) -> Option<Assumption> {
+        let (name, known) = match self {
+            Self::Format(_) => return None,
+            Self::Keywords(words) => (value, words),
+            Self::Schemes(schemes) => (value.split_once("://")?.0, schemes),
+        };
+        complete_tables_assumption(name, known.split(' '), stack)
+    }
+}
+
+/// Checks the `value` of a logging `option`, such as `10m` for `max-size`. If Docker would reject it, returns the
+/// valid values and their description, which completes the help "use …".
 ///
 /// Returns `None` if the value is valid or unknown, or if the values of this option aren't checked.
-fn expected_value(option: &str, value: &Text, driver: &Driver) -> Option<&'static str> {
+fn expected_value(
+    option: &str,
+    value: &Text,
+    driver: &Driver,
+) -> Option<(ValidValues, &'static str)> {
+    use ValidValues::{Format, Keywords, Schemes};
+
     if FieldValue::of(value).is_unknown() {
         return None;
     }
 
     let value = value.value.as_str();
-    // An empty value passes these two checks.
-    let is_one_of = |words: &str| value.is_empty() || words.split(' ').any(|it| it == value);
-    let has_scheme = |schemes: &str| {
-        let scheme = value.split_once("://").map(|(scheme, _)| scheme.to_ascii_lowercase());
-        value.is_empty() || scheme.is_some_and(|scheme| schemes.split(' ').any(|it| it == scheme))
-    };
-
-    let (is_valid, expected) = match option {
+    let (valid, expected) = match option {
         // `json-file` also rejects a size of 0, which has no digit from 1 to 9.
-        "max-size" if driver.name == JSON_FILE.name && is_size(value) => {
-            (value.contains(|it| matches!(it, '1'..='9')), "a size above 0, or remove the option")
-        }
-        // A facility can also be given by its number, from 0 to 23.
-        "syslog-facility" => (
-            is_one_of(FACILITIES) || value.parse::<u8>().is_ok_and(|it| it <= 23),
-            "a facility such as `daemon` or `local0`",
+        "max-size" if driver.name == JSON_FILE.name && is_size(value) => (
+            Format(value.contains(|it| matches!(it, '1'..='9'))),
+            "a size above 0, or remove the option",
         ),
-        "max-size" | "max-buffer-size" => (is_size(value), "a size such as `10m`"),
+        // A facility can also be given by its number, from 0 to 23.
+        "syslog-facility" if value.parse::<u8>().is_ok_and(|it| it <= 23) => return None,
+        "syslog-facility" => (Keywords(FACILITIES), "a facility such as `daemon` or `local0`"),
+        "max-size" | "max-buffer-size" => (Format(is_size(value)), "a size such as `10m`"),
         // `json-file` needs at least 1 file, whereas `local` also accepts 0.
         "max-file" => {
             let least = i64::from(driver.name == JSON_FILE.name);
-            (value.parse::<i64>().is_ok_and(|it| it >= least), "a number of files, such as `\"3\"`")
+            let is_valid = value.parse::<i64>().is_ok_and(|it| it >= least);
+            (Format(is_valid), "a number of files, such as `\"3\"`")
         }
         "compress" | "fluentd-async" | "awslogs-create-group" | "awslogs-create-stream" => {
-            (is_one_of("1 t T true True TRUE 0 f F false False FALSE"), "`\"true\"` or `\"false\"`")
+            let booleans = Keywords("1 t T true True TRUE 0 f F false False FALSE");
+            (Format(booleans.include(value)), "`\"true\"` or `\"false\"`")
         }
-        "mode" => (is_one_of("blocking non-blocking"), "`blocking` or `non-blocking`"),
-        "gelf-address" => {
-            (has_scheme("tcp udp"), "an address that starts with `udp://` or `tcp://`")
-        }
-        "gelf-compression-type" => (is_one_of("gzip none zlib"), "`gzip`, `zlib` or `none`"),
-        "splunk-format" => (is_one_of("inline json raw"), "`inline`, `json` or `raw`"),
+        "mode" => (Keywords("blocking non-blocking"), "`blocking` or `non-blocking`"),
+        "gelf-address" => (Schemes("tcp udp"), "an address that starts with `udp://` or `tcp://`"),
+        "gelf-compression-type" => (Keywords("gzip none zlib"), "`gzip`, `zlib` or `none`"),
+        "splunk-format" => (Keywords("inline json raw"), "`inline`, `json` or `raw`"),
         "syslog-address" => (
-            has_scheme("tcp tcp+tls udp unix unixgram"),
+            Schemes("tcp tcp+tls udp unix unixgram"),
             "an address that starts with `udp://`, `tcp://`, `tcp+tls://` or `unix://`",
         ),
         "syslog-format" => {
-            (is_one_of("rfc3164 rfc5424 rfc5424micro"), "`rfc3164`, `rfc5424` or `rfc5424micro`")
+            (Keywords("rfc3164 rfc5424 rfc5424micro"), "`rfc3164`, `rfc5424` or `rfc5424micro`")
         }
         _ => return None,
     };
-    (!is_valid).then_some(expected)
+    (!valid.include(value)).then_some((valid, expected))
 }
 
 /// Whether Docker reads a value as a size, such as `10m`, `1.5 GB` or `64KiB`.

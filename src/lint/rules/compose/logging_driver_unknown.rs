@@ -91,7 +91,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let patch = context.editable_entry_at(driver.span()).and_then(|it| it.replace(near));
     context
         .draft()
-        .assuming(complete_tables_assumption(stack))
+        .assuming(complete_tables_assumption(&driver.value, KNOWN.iter().copied(), stack))
         .of_typo_if(patch.is_some())
         .report(driver, format!("unknown logging driver {}", backticked(&driver.value)))
         .help(did_you_mean_help(near))

@@ -36,8 +36,9 @@
 //!
 //! ## Details
 //!
-//! swarm-plan knows the options up to Traefik 3.7. If your version is newer or can't be determined, an unknown
-//! option is info-level, unless it closely resembles a known one.
+//! swarm-plan knows the options up to Traefik 3.8. A label that is one letter away from a known one is an error with any
+//! version. Another unknown label is a warning or info-level if your tag can mean a
+//! [later release](../limits.md#known-releases), or if the version can't be determined.
 //!
 //! ## Source
 //!

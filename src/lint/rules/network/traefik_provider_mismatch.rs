@@ -33,8 +33,8 @@
 //! The rule reports misspelled options as well as options from other releases. It checks command-line flags,
 //! `TRAEFIK_` variables and `traefik.yml`.
 //!
-//! swarm-plan knows the options up to Traefik 3.7. If your image might be newer than that, an unknown option could be
-//! valid, so the finding has a lower severity.
+//! swarm-plan knows the options up to Traefik 3.8. If your image might be newer than that, an unknown option could be
+//! valid, so the finding has a lower severity, unless the option is one letter away from a known one.
 //!
 //! ## Source
 //!

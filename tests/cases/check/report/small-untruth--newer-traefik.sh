@@ -1,6 +1,6 @@
 # A finding says so if it is milder because Traefik is newer than the known releases.
 . "$LIB/lib.sh"
-for label in 'rule=Hots(`a.example.org`)' 'entrypoint=web'; do
+for label in 'rule=Domain(`a.example.org`)' 'entrypointlist=web'; do
     put stack.yml <<END
 services:
   proxy:

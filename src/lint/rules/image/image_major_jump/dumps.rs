@@ -1,6 +1,6 @@
 //! A release of Redis or Valkey gets a dump in a format that it cannot read.
 
-use swarm_plan_core::image::dump::DumpFailure;
+use swarm_plan_core::image::dump::{self, DumpFailure};
 use swarm_plan_core::image::layout::absolute;
 use swarm_plan_core::image::{self, RecognizedImage};
 use swarm_plan_core::plan::diff::{Change, Diff};
@@ -65,11 +65,13 @@ pub(super) fn check(
         && !has_unknown(command_line(service))
         && [&reader, &writer].iter().all(|it| it.is_fully_known && it.has_tasks);
     let verb = if is_certain { "will" } else { "might" };
-    let message = format!(
-        "{} {verb} not start, because it cannot read the dump of {}",
-        reader.name(),
-        writer.name()
-    );
+    let reason = if dump::is_beyond_table(&writer.image) && !is_certain {
+        " if it cannot"
+    } else {
+        ", because it cannot"
+    };
+    let message =
+        format!("{} {verb} not start{reason} read the dump of {}", reader.name(), writer.name());
     context
         .draft()
         .with_acceptance_keys([format!("{}-to-{}", writer.release(), reader.release())])
@@ -154,12 +156,7 @@ impl<'a> Server<'a> {
             return None;
         }
 
-        let [own, written] = [self, writer].map(|it| &it.image.program().dump_formats);
-        own.failure(
-            self.image.tag.unwrap_or_default(),
-            written,
-            writer.image.tag.unwrap_or_default(),
-        )
+        dump::failure(&self.image, &writer.image)
     }
 
     /// Returns the first argument of a setting, which is empty if it has none. The server ignores the case of names.

@@ -55,11 +55,17 @@
 //! - MongoDB and Elasticsearch also read data from the previous major version.
 //! - Nextcloud can't skip a major version.
 //! - MySQL can't skip 5.7, 8.0, 8.4 or 9.7.
-//! - Redis and Valkey can't read a dump in a newer format, which came with Redis 7.0, 7.2, 7.4, 8.6 and 8.8, and with
-//!   Valkey 9. Valkey reads the dumps of Redis up to 7.2, and Redis those of Valkey up to 8. If a tag such as `7` can
-//!   also mean a release that works, or if the service has no replicas, this is a warning. A server isn't reported if
-//!   its persistence is turned off, or if its dump doesn't reach the next task, as in a `tmpfs` volume.
+//! - Redis and Valkey can't read a dump in a newer format, which came with Redis 7.0, 7.2, 7.4, 8.6, 8.8, 8.10 and
+//!   8.12, and with Valkey 9.0 and 9.2. Valkey reads the dumps of Redis up to 7.2, and Redis those of Valkey up to 8.
+//!   If a tag such as `7` can also mean a release that works, or if the service has no replicas, this is a warning. A
+//!   server isn't reported if its persistence is turned off, or if its dump doesn't reach the next task, as in a
+//!   `tmpfs` volume.
 //! - MinIO and its fork can't read a single drive in the format from before October 2022.
+//!
+//! A tag without a version, such as `latest` or `alpine`, can mean the newest release that swarm-plan knows, or any later
+//! one. It is a warning if only some of those can't read the data, as from `postgres:19` to `postgres:latest`, or from
+//! `postgres:latest` to `postgres:18`. Pinning such a tag to the newest known series passes. A step back from a series that
+//! is newer than the [known ones](../limits.md#known-releases) is a warning too.
 //!
 //! This rule needs an earlier version to compare with. It runs in `diff`, the hook and the editor, and in `check`
 //! with `--new`, `--live` or a snapshot.
@@ -75,6 +81,7 @@
 //! to 8.8 and Valkey 9.
 
 mod dumps;
+mod moving_tags;
 
 use swarm_plan_core::image;
 use swarm_plan_core::image::upgrade::VersionJump;
@@ -197,21 +204,25 @@ fn check_change(
         && has_unknown(&data.source)
         && !change.fields.iter().any(|it| it.path.contains(&path));
     // A version that can't start with its mounts has written no data.
-    let mut writers = predecessors
+    let old_images: Vec<_> = predecessors
         .into_iter()
         .filter(|old| keeps_unknown_mount || gets_same_data(old, new))
-        .filter(|old| can_start(old));
+        .filter(|old| can_start(old))
+        .map(|old| old.task_template.container_spec.image.as_str())
+        .collect();
 
     let day = deployment.stack.today;
-    if let Some(jump) =
-        writers.find_map(|old| major_jump(&old.task_template.container_spec.image, image, day))
-    {
-        let span = image_change.and_then(|it| it.span).unwrap_or(image.span());
+    let span = image_change.and_then(|it| it.span).unwrap_or(image.span());
+    if let Some(jump) = old_images.iter().find_map(|old| major_jump(old, image, day)) {
         // A downgrade from a version that has never worked may just undo a failed upgrade, whose earlier spec Swarm has
         // forgotten. The data would then fit, so the finding is less certain.
         let may_be_return =
             jump.to < jump.from && running.is_some_and(|it| it.versions().has_never_worked());
         report(span, &known, &jump, may_be_return, context).service.clone_from(&change.key);
+    } else if let Some(jump) =
+        old_images.iter().find_map(|old| moving_tags::possible_jump(old, image, day))
+    {
+        moving_tags::report(span, &known, &jump, context).service.clone_from(&change.key);
     }
 }
 

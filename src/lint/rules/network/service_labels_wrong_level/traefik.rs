@@ -1,5 +1,6 @@
 //! Reports Traefik labels that are set on containers instead of the service.
 
+use swarm_plan_core::image::releases::ReleaseRange;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::model::Text;
 use swarm_plan_core::stack::{Service, Stack};
@@ -7,7 +8,7 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::behavior::calls::route::RouteFault;
 use crate::behavior::services::known_replica_count;
 use crate::behavior::traefik::{
-    ReleaseRange, TraefikLabels, TraefikNode, TraefikProxy, arguments, is_label, is_traefik,
+    TraefikLabels, TraefikNode, TraefikProxy, arguments, is_label, is_traefik,
     traefik_routing_table,
 };
 use crate::rules::framework::assumption::Assumption;

@@ -37,7 +37,7 @@ fn report(parsed: &ParsedConstraint, stack: &Stack, context: &mut RuleContext) {
     let place = context.known_part(parsed.part(key), &key.text);
     let finding = context
         .draft()
-        .assuming(complete_tables_assumption(stack))
+        .assuming(complete_tables_assumption(&key.text, meant.as_deref(), stack))
         .report(place, format!("Swarm does not know {}", backticked(&key.text)));
     finding.note("Swarm accepts the constraint, but no node ever matches it.");
     finding.fix(Patch::risky(patch, spelling_fix_title(meant.as_deref())));

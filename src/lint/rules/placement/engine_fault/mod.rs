@@ -41,7 +41,7 @@
 //! ## Details
 //!
 //! swarm-plan gets the nodes' versions from your inventory or from `--live`. It knows about the following bugs. The
-//! list dates from 2026-12-26 and covers Docker up to 29.9.
+//! list covers Docker up to 29.10.
 //!
 //! - Versions 25.0.13, 25.0.14, 28.2.2 and 29.0.0 to 29.2.0 can't exchange traffic with other versions on an encrypted
 //!   network.

@@ -1,5 +1,5 @@
-//! The known faults of Docker Engine. Checked on 2026-12-26 against the tags of moby/moby up to 29.7.2, and
-//! against the release notes up to 29.9.0. Later repairs are from CVE records and the notes of 29.10.
+//! The known faults of Docker Engine, up to `NEWEST` in `shared/engines.rs`. They are from the tags of moby/moby, and
+//! after 29.7.2 from its release notes and from CVE records.
 
 use std::ops::RangeInclusive;
 

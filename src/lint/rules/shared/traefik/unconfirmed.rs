@@ -4,6 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use swarm_plan_core::image::releases::ReleaseRange;
 use swarm_plan_core::image::traefik::TraefikValueKind;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::Stack;
@@ -13,7 +14,6 @@ use swarm_plan_core::value::namespace::Namespace;
 
 use crate::behavior::calls::config::traefik::tree::{TraefikNode, has_unknown_part};
 use crate::behavior::message_format::{backticked, closest_spelling, is_misspelling};
-use crate::behavior::traefik::ReleaseRange;
 use crate::behavior::traefik::fault::{FaultCertainty, FaultEffect, FaultTopic, TraefikFault};
 use crate::behavior::traefik::labels::{TraefikLabels, TraefikProtocol, TraefikSection};
 use crate::behavior::traefik::tables::{faults, traefik_routing_table};

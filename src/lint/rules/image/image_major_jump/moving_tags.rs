@@ -1,0 +1,58 @@
+//! A tag such as `latest` can mean a version that cannot read the data, or can have written data that is too new.
+
+use swarm_plan_core::image::releases::ReleaseRange;
+use swarm_plan_core::image::upgrade::PossibleJump;
+use swarm_plan_core::image::{self, RecognizedImage};
+use swarm_plan_core::source::Span;
+use swarm_plan_core::value::day::Day;
+
+use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::finding::{Finding, Help, Stated};
+use crate::rules::framework::rule::RuleContext;
+
+/// Returns why the image `new` might not start with the data of the image `old`, in a deploy on `day`.
+pub(super) fn possible_jump(old: &str, new: &str, day: Option<Day>) -> Option<PossibleJump> {
+    let was = image::recognize_image(old)?.as_of(day);
+    let is = image::recognize_image(new)?.as_of(day);
+    if was.program().origin() != is.program().origin() {
+        return None;
+    }
+
+    let upgrade = is.program().upgrade.as_ref()?;
+    upgrade.possible_jump(releases(old, &was)?, releases(new, &is)?, is.last_read_on(day)?)
+}
+
+/// Returns the releases of an image, unless a variable or a bare digest hides its tag.
+fn releases(image: &str, known: &RecognizedImage) -> Option<ReleaseRange> {
+    let is_hidden = known.tag.map_or(image.contains('@'), |it| it.contains('$'));
+    (!is_hidden).then(|| known.releases())
+}
+
+pub(super) fn report<'f>(
+    span: Span,
+    known: &RecognizedImage,
+    jump: &PossibleJump,
+    context: &'f mut RuleContext,
+) -> &'f mut Finding<Stated> {
+    const DUMP: &str = "dump the data with the old version, then restore it into a new volume";
+
+    let product = known.title();
+    let (message, help, key) = match jump {
+        PossibleJump::LaterReader { from } => (
+            format!(
+                "this tag can mean a later {product}, which might not start with data from {product} {from}"
+            ),
+            Help::from(format!("keep version {from} in the tag")),
+            format!("{from}-to-latest"),
+        ),
+        PossibleJump::OtherWriter { from, to } => (
+            format!(
+                "{product} {to} might not start, because its data can be from {product} {from}"
+            ),
+            Help::from("use the version that wrote the data").or(DUMP),
+            format!("{from}-to-{to}"),
+        ),
+    };
+    let draft = context.draft().with_acceptance_keys([key]).assuming(Assumption::Likely);
+    draft.report(span, message).help(help)
+}
