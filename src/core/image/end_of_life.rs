@@ -106,7 +106,7 @@ mod tests {
             ("php:8.1-fpm", "2025-12-31"),
             ("redis:7.0", "2024-07-29"),
             ("alpine:3.19.1", "2025-11-01"),
-            ("rabbitmq:3-management", "2024-09-17"),
+            ("rabbitmq:3-management", "2024-09-30"),
         ] {
             assert_eq!(on(image, today), Some(day), "{image}");
         }
