@@ -26,7 +26,9 @@ use crate::change::history::tagged::TaggedCommit;
 use crate::change::history::update_dates::UpdateDates;
 use crate::change::history::versions::{CommittedVersion, StackVersions};
 use crate::deploy::StackDeploy;
+use crate::repository::discovery::{is_repository, root_of};
 use crate::repository::disk::history::CommitRange;
+use crate::repository::disk::{Disk, absolute};
 
 /// A commit that a service might run, and the stack as it deploys it.
 type Candidate = (RunningCommit, Arc<CommittedVersion>);
@@ -88,8 +90,12 @@ fn by_dates_alone(
 ) -> ServiceHistories {
     let head = HeadCommit::of_deploy(deploy);
     // Someone who edits files without Git has the newest ones. A job can be that of any commit.
+    let is_job = ["CI", "GITHUB_WORKSPACE"].iter().any(|it| variables.contains_key(*it));
+    // A job that runs in a repository has written any files outside it.
+    let runs_in_repository =
+        || absolute(".".as_ref()).is_ok_and(|it| is_repository(&root_of(&it, &Disk), &Disk));
     let is_job_without_repository =
-        head.is_none() && deploy.source.exported.is_none() && variables.contains_key("CI");
+        is_job && head.is_none() && deploy.source.exported.is_none() && !runs_in_repository();
     let reason = head.as_ref().map_or(HistoryGap::OutsideGit, |it| it.why_no_versions());
     let histories = services.iter().map(|service| {
         let is_newer_by_date = !service.restored.is_empty()
