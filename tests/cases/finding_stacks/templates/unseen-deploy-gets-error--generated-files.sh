@@ -6,6 +6,7 @@ commit
 run check; exits 0; says pages; says 'cannot follow the deploy in `deploy.sh`'
 sed -i s/3.1/3.2/ stacks/wiki.yml
 run diff HEAD; exits 0; says 'wiki will restart'
-run diff HEAD --show all; says 'deploy.sh:2'
+run diff HEAD --show all; says 'cannot follow the deploy in `deploy.sh`'; lacks 'deploy.sh:2'
+run check --show all; says 'deploy.sh:2'
 echo 'docker stack deploy -c "$1" "$2"' > deploy.sh
 run check; exits 1; says pages
