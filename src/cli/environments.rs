@@ -18,7 +18,7 @@ pub(super) fn on_connected_swarm(
     // Only a stack with a destination can be on the wrong swarm, and finding the others takes a whole search.
     let has_destination = chosen.iter().any(|it| !it.source.environment.destinations.is_empty());
     let others = if has_destination { projects.others(&chosen, None) } else { Vec::new() };
-    let narrowed = connection.narrow(chosen, &others);
+    let narrowed = connection.narrow(&chosen, &others);
 
     if !projects.is_quiet() {
         if let Some(wrong) = narrowed.iter().find_map(|it| it.swarm.wrong_swarm.as_ref()) {

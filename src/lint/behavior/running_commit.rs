@@ -137,7 +137,7 @@ impl ServiceHistory {
         match (&mut self.uncommitted_fields, &other.uncommitted_fields) {
             (Some(own), Some(unexplained)) => own.retain(|it| unexplained.contains(it)),
             (own @ None, Some(unexplained)) if unexplained.is_empty() => {
-                *own = Some(BTreeSet::new())
+                *own = Some(BTreeSet::new());
             }
             _ => {}
         }

@@ -34,8 +34,8 @@ impl Connection {
 
     /// Leaves out the `chosen` deploys that go elsewhere, if another chosen environment of their stack goes to this
     /// manager. If only one of the `others` does, the chosen deploy is marked as being on the wrong swarm.
-    pub fn narrow(&self, chosen: Vec<StackDeploy>, others: &[StackDeploy]) -> Vec<StackDeploy> {
-        let connected_chosen = ConnectedDeploys::among(&chosen, self);
+    pub fn narrow(&self, chosen: &[StackDeploy], others: &[StackDeploy]) -> Vec<StackDeploy> {
+        let connected_chosen = ConnectedDeploys::among(chosen, self);
         let connected_others = ConnectedDeploys::among(others, self);
 
         let mut kept = Vec::new();
