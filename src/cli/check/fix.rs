@@ -474,7 +474,7 @@ fn checked_again(
         for finding in &mut stack.findings {
             match tried.get(&(finding.rule, finding.span, &finding.service)).copied() {
                 Some(tried) if tried.message == finding.message => {
-                    take_result_of_trial(finding, tried)
+                    take_result_of_trial(finding, tried);
                 }
                 _ => finding.fix = None,
             }

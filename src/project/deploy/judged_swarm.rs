@@ -6,7 +6,7 @@
 use std::sync::{Arc, Mutex};
 
 use swarm_plan_core::cluster::{Cluster, Node};
-use swarm_plan_core::plan::diff::Object as DiffObject;
+use swarm_plan_core::plan::diff::{Diff, Object as DiffObject};
 use swarm_plan_core::source::{Named, SourceId, Sources, Span, Spanned, ValueLocation};
 use swarm_plan_core::stack::{Object, Problem, Stack, StackProblemDetails};
 use swarm_plan_lint::analysis::outcome::{self, DeployStatus, StatusFinding};
@@ -293,7 +293,7 @@ fn status_findings<'a>(judgment: &'a DeployAnalysis) -> Vec<StatusFinding<'a>> {
     let mut status_findings = judgment.status_findings();
     // Tasks that a deploy keeps have started already.
     let keeps_tasks = |finding: &Finding| {
-        let mut changes = judgment.diff.iter().flat_map(|it| it.changes());
+        let mut changes = judgment.diff.iter().flat_map(Diff::changes);
         changes.any(|it| {
             it.object == DiffObject::Service
                 && it.key == finding.service

@@ -11,13 +11,16 @@ use crate::behavior::message_format::backticked_path;
 use crate::behavior::service_update::ServiceUpdate;
 use crate::behavior::services::backticked_name;
 use crate::behavior::subject::FindingSubject;
+use crate::deploy_tools::command::SwarmSelection;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::storage::relative_bind_mount::relative_source;
 
 pub(super) fn check(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
     let selection = context.surroundings.method.swarm.as_deref();
     // If the client is certainly outside the swarm, `relative-bind-mount` has a new warning.
-    if !selection.is_some_and(|it| it.may_be_remote()) || stack.context.builds.has_remote_client {
+    if !selection.is_some_and(SwarmSelection::may_be_remote)
+        || stack.context.builds.has_remote_client
+    {
         return;
     }
 
