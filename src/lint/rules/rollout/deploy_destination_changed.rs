@@ -40,8 +40,8 @@
 //! With `--live`, it also warns if you select one environment, but connect to the swarm that your deploy command
 //! gives to another, as in `swarm-plan diff --live --context staging production`.
 //!
-//! For Ansible, the destination is the `hosts` of the play. It stays the same if the play only gains or loses groups,
-//! or if the task's `when` still selects the same machine, such as `groups['managers'][0]`.
+//! For Ansible, the destination is the `hosts` of the play. It stays the same if the task still selects the same
+//! machine, with `run_once` or with a `when` such as `inventory_hostname == groups['managers'][0]`.
 //!
 //! ## Source
 //!

@@ -1,4 +1,4 @@
-# The destination stays if a play only gains or loses hosts, or if its task still selects the same ones.
+# The destination stays if a play gains or loses hosts, but its task still selects the same ones.
 . "$LIB/lib.sh"
 echo 'services: {notes: {image: "example/notes:1.4"}}' > stack.yml
 # play HOSTS CONDITION
@@ -17,6 +17,10 @@ stays nodes "$first" cluster "$first"
 stays 'managers[0]' "$once" cluster 'when: [is_ready, inventory_hostname == groups.managers | first]'
 stays managers "$once" cluster "when: \"'managers' in group_names\""
 
+moves staging 'become: true' staging,live 'become: true'
+moves staging "$once" live,staging "$once"
+moves 'managers:&staging' "$first" 'managers:&live' "$first"
+moves managers "$once" 'managers:!alder' "$once"
 moves staging,workers "$once" live,workers "$once"
 moves 'managers:&staging' "$once" 'managers:&live' "$once"
 moves staging "when: \"'managers' in group_names\"" live "when: \"'managers' in group_names\""

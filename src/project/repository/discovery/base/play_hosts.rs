@@ -1,6 +1,5 @@
 //! The machines on which a task of Ansible runs: the `hosts` of its play, narrowed by its `when`.
 
-use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use regex::Regex;
@@ -12,6 +11,8 @@ pub(crate) enum HostCondition {
     One(String),
     /// The members of a group, as in `'managers' in group_names`.
     Group(String),
+    /// The first host of the play, because of `run_once`.
+    First,
 }
 
 impl HostCondition {
@@ -40,9 +41,11 @@ impl HostCondition {
         name_in(one).map(Self::One).or_else(|| name_in(group).map(Self::Group))
     }
 
-    fn name(&self) -> &str {
-        let (Self::One(name) | Self::Group(name)) = self;
-        name
+    fn name(&self) -> Option<&str> {
+        match self {
+            Self::One(name) | Self::Group(name) => Some(name),
+            Self::First => None,
+        }
     }
 }
 
@@ -57,7 +60,7 @@ pub(crate) struct TaskHosts<'a> {
 impl TaskHosts<'_> {
     /// Whether both versions of a task run on the same machine, although their plays name other hosts.
     pub(crate) fn keeps_host_of(self, other: Self) -> bool {
-        if self.pattern == other.pattern {
+        if self.pattern == other.pattern || !self.filters().eq(other.filters()) {
             return false;
         }
 
@@ -67,18 +70,27 @@ impl TaskHosts<'_> {
         is_same_machine || self.widens(other) || other.widens(self)
     }
 
-    /// Whether this play only adds hosts to the `other`, or limits its task to those of the other.
+    /// Whether this play limits its task to the hosts of the `other`, or to the same first host. Without such a limit, a
+    /// further group can be another swarm.
     fn widens(self, other: Self) -> bool {
         let earlier = other.groups();
-        let is_limited_to_earlier = self.condition.is_some_and(|it| earlier.contains(it.name()));
-        !earlier.is_empty() && (earlier.is_subset(&self.groups()) || is_limited_to_earlier)
+        let is_limited_to_earlier =
+            self.condition.and_then(HostCondition::name).is_some_and(|it| earlier.contains(&it));
+        let has_same_first =
+            self.condition == Some(&HostCondition::First) && self.groups().starts_with(&earlier);
+        !earlier.is_empty() && (has_same_first || is_limited_to_earlier)
     }
 
-    fn groups(&self) -> BTreeSet<&str> {
-        let Some(pattern) = self.pattern else { return BTreeSet::new() };
-        let groups: BTreeSet<_> = pattern.split([',', ':']).map(str::trim).collect();
+    /// Returns the parts of the pattern that narrow it, such as `&staging` and `!workers`.
+    fn filters(&self) -> impl Iterator<Item = &str> {
+        self.groups().into_iter().filter(|it| it.starts_with(['&', '!']))
+    }
+
+    fn groups(&self) -> Vec<&str> {
+        let Some(pattern) = self.pattern else { return Vec::new() };
+        let groups: Vec<_> = pattern.split([',', ':']).map(str::trim).collect();
         // A colon also precedes the port of an address.
         let is_address = groups.iter().any(|it| it.bytes().all(|byte| byte.is_ascii_digit()));
-        if is_address { BTreeSet::from([pattern]) } else { groups }
+        if is_address { vec![pattern] } else { groups }
     }
 }
