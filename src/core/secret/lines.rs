@@ -67,7 +67,10 @@ fn find_in_output(range: Range<usize>, written: &InterpolatedText, found: &mut L
 
         formats::find(line.clone(), written, found);
         // Scripts also write messages such as `password changed`.
-        let is_word = |value: &Range<usize>| text[value.clone()].chars().all(char::is_alphabetic);
+        let is_word = |value: &Range<usize>| {
+            let word = text[value.clone()].trim_end_matches(['.', '!', '?', ',', ':']);
+            word.chars().all(|it| it.is_alphabetic() || it == '-')
+        };
         if let Some((name, value)) = directive(text, &line).filter(|(_, value)| !is_word(value)) {
             named::find(name, value, Context::Config, written, found);
         }

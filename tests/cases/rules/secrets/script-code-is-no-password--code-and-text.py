@@ -20,6 +20,8 @@ CODE = [
     'cat > /run.sh <<END\n#!/bin/sh\nget_password shop_db_2024\nEND',
     'cat > /a <<END\nport 1\nEND\nget_password shop_db_2024',
     'echo "password changed" >> /tmp/state',
+    'echo "Password changed." | mail -s backup root',
+    'echo "password reset-done!" >> /tmp/state',
     'echo "[start] waiting:db5432" >> /tmp/state',
     'echo "requirepass $PASSWORD" >> /tmp/redis.conf',
 ]
