@@ -14,7 +14,7 @@ use swarm_plan_core::value::keyword::MountType;
 use crate::change::read::OrLog;
 use crate::deploy::DeployInputs;
 use crate::repository::disk::revision::Revision;
-use crate::repository::disk::{git, has_ignore_rule_for};
+use crate::repository::disk::{Disk, git, has_ignore_rule_for};
 
 /// The most pairs of an old and a new source that are compared.
 const MAX_PAIRS: usize = 100;
@@ -128,6 +128,8 @@ impl Trees<'_> {
             && !committed
                 .iter()
                 .any(|it| is_data_file(&file_name(it)) || it.ends_with(".gitignore"))
+            // A pattern for all directories, such as `*.db`, keeps a database out of Git.
+            && !Disk.file_names(after).iter().any(|it| is_data_file(it))
             && !has_ignore_rule_for(before, old)
             && !has_ignore_rule_for(after, self.new)
     }

@@ -69,7 +69,7 @@ fn named_directories(list: &str) -> String {
         let pattern = line.trim_end().trim_matches('/');
         let directories =
             pattern.match_indices('/').take(MAX_DEPTH).map(|(end, _)| &pattern[..end]);
-        for directory in directories.filter(|it| *it != "**") {
+        for directory in directories.filter(|it| !matches!(*it, "*" | "**")) {
             named.extend(["/", directory, "\n"]);
         }
     }

@@ -18,7 +18,9 @@ hook; lacks 'without its data'
 starts /srv/shop/boards $folder; moves; passes
 starts ./boards $folder; printf '*.log\nops/notes.txt\n**/cache\n' > .gitignore; : > boards/.gitkeep; moves; passes
 starts ./boards $folder; moves; git rm -qf ops/boards/stock.json; echo '{}' > ops/boards/sales.json; passes
+starts ./boards $folder; echo '*/node_modules' > .gitignore; moves; passes
 
+starts ./boards $folder; echo '*.db' > .gitignore; echo rows > boards/charts.db; moves; warns
 starts ./boards /var/lib; moves; warns
 starts ./boards $folder; echo '**/boards/drafts/' > .gitignore; moves; warns
 starts ./boards $folder; echo '*.tmp' > boards/.gitignore; moves; warns
