@@ -350,6 +350,8 @@ impl<'a> RowBuilder<'_, 'a> {
             Some(change) if change.fields.is_empty() => {
                 Some(if assumed.is_some() { "might change" } else { "unchanged" })
             }
+            // A global service that loses all its nodes stops.
+            Some(_) if self.service.spec.mode.is_per_node() && self.task_count() == Some(0) => None,
             Some(_) => Some("no task restarts"),
         }
     }

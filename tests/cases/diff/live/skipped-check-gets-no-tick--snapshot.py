@@ -9,6 +9,8 @@ STACK = """services:
       POSTGRES_USER: shop
       PGDATA: /var/lib/postgresql/data/one
       HBA_PATH: /etc/one.conf
+      BASE_PATH: /api
+      ENABLE_METADATA: "true"
       TZ: UTC
     volumes: [data:/var/lib/postgresql/data]
     deploy: {placement: {constraints: [node.hostname == alder]}}
@@ -26,6 +28,8 @@ for old, new, symbol, words in (
     ("      POSTGRES_USER: shop\n", "", "?", "might keep the old value"),
     ("USER: shop", "USER: ann", "!", "1 warning; 1 service will restart with downtime$"),
     ("one.conf", "two.conf", "✓", "db will restart"),
+    ("/api", "/api/v2", "✓", "db will restart"),
+    ('      ENABLE_METADATA: "true"\n', "", "✓", "db will restart"),
     ("UTC", "CET", "✓", "db will restart"),
 ):
     put("stack.yml", STACK.replace(old, new))

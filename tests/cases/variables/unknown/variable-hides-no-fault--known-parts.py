@@ -31,8 +31,8 @@ FAULTS = [
     ("secret-path-as-value", "image: postgres:17\n    environment: {POSTGRES_PASSWORD: '/run/secrets/login'}", "login", "/run/secrets"),
     ("env-and-file-both-set", "image: postgres:17\n    environment: {POSTGRES_USER: 'owner', POSTGRES_USER_FILE: '/etc/login'}",
      "login", "owner"),
-    ("heap-exceeds-limit", "image: redis:7\n    command: redis-server --maxmemory 2gb --port 6380\n"
-     "    deploy: {resources: {limits: {memory: 1G}}}", "6380", "2gb"),
+    ("heap-exceeds-limit", ("image: redis:7\n    command: redis-server --maxmemory 2gb --port 6380\n"
+     "    deploy: {resources: {limits: {memory: 1G}}}"), "6380", "2gb"),
     ("extra-host-invalid", f"{APP}\n    extra_hosts: ['printer:office.example.org']", "printer", "office.example.org"),
     ("service-name-unresolvable", f"{APP}\n    logging: {{driver: gelf, options: {{gelf-address: 'udp://other:12201'}}}}", "12201", "other"),
     ("constraint-unsatisfiable", f"{APP}\n    deploy: {{placement: {{constraints: ['node.lables.zone == north']}}}}", "north", "lables"),

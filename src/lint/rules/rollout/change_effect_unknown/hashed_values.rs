@@ -51,11 +51,18 @@ fn may_locate_data(name: &str, service: &Service, stack: &Stack) -> bool {
     }
 
     let settings = ProgramSetting::all(service);
-    let Some(new) = settings.iter().find(|it| it.name == name) else { return may_name_path(name) };
+    let Some(new) = settings.iter().find(|it| it.name == name) else { return may_name_data(name) };
     let is_on_data_mount = innermost_mount(service, &new.value).is_some_and(|it| {
         !is_read_only(it, stack) && file_extension(text(it.target.as_ref())).is_none()
     });
     // The new directory can also be outside the volume that has the old one.
-    let names_directory = may_name_path(name) && file_extension(&new.value).is_none();
+    let names_directory = may_name_data(name) && file_extension(&new.value).is_none();
     new.is_path() && (is_on_data_mount || names_directory)
+}
+
+/// Whether the name of a variable suggests a directory with data, unlike `BASE_PATH` and `ENABLE_METADATA`.
+fn may_name_data(name: &str) -> bool {
+    let name = name.replace("METADATA", "");
+    let words = ["DATA", "DB", "DIR", "FILES", "FOLDER", "HOME", "MEDIA", "STOR", "UPLOAD"];
+    may_name_path(&name) && words.iter().any(|it| name.contains(it))
 }
