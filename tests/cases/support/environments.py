@@ -1,4 +1,6 @@
 """A repository that deploys one stack to staging and to production, and mock swarms for it."""
+from __future__ import annotations
+
 import hashlib
 import json
 from pathlib import Path
