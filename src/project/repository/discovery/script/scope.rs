@@ -72,6 +72,10 @@ impl CommandScope {
                 self.state.run_state.host_condition = None;
             } else if entry.key.text == "when" && map.get("delegate_to").is_none() {
                 self.record_host_condition(&entry.node);
+            } else if entry.key.text == "run_once"
+                && matches!(entry.node.as_text(), Some("true" | "True" | "yes"))
+            {
+                self.state.run_state.host_condition.get_or_insert(HostCondition::First);
             }
             // In a Taskfile, `dotenv` lists env files to load. In a CI pipeline, it can be GitLab's
             // `artifacts:reports:dotenv`, which a job writes and does not load. `has_final_values` tells them apart,
