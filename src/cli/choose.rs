@@ -16,6 +16,7 @@ use crate::cli::args::StackArgs;
 use crate::cli::environments;
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::project::{OpenProjects, SearchDepth, indexes_below};
+use crate::cli::terminal::complain;
 use crate::review::text::join_at_most;
 
 /// The most stacks that a message names.
@@ -349,9 +350,21 @@ pub(super) fn of_files(
             .as_ref()
             .is_some_and(|it| it.is_destination_of(&StackDeploy::found(project, stack, None)))
     };
-    let best = with_same_files
-        .into_iter()
-        .min_by_key(|it| (args.name.is_none() || it.name != args.name, !is_connected(it)));
+    let has_given_env_file = |stack: &StackDefinition| {
+        let mut given = args.env_files.iter().map(|it| project.relative(&deploy::full_path(it)));
+        connection.is_some() && given.any(|it| stack.env_files.contains(&it))
+    };
+    let best = with_same_files.iter().copied().min_by_key(|it| {
+        (args.name.is_none() || it.name != args.name, !has_given_env_file(it), !is_connected(it))
+    });
+    let undecided =
+        best.filter(|it| connection.is_some() && !is_connected(it) && args.env_files.is_empty());
+    let namesakes = with_same_files.iter().filter(|it| {
+        undecided.is_some_and(|best| best.name == it.name && !std::ptr::eq(best, **it))
+    });
+    let namesakes = namesakes.map(|it| StackDeploy::found(project, it, None));
+    let other_environments =
+        namesakes.filter(|it| it.environment_name().is_some()).map(|it| it.source).collect();
     // `-c` gives the files straight to Docker.
     let known = best.filter(|it| !project.is_compose_guessed(it));
     let known_index = known.and_then(|it| project.index_of(it));
@@ -360,6 +373,16 @@ pub(super) fn of_files(
         None => projects.deploy(&root, &StackDefinition { files, ..StackDefinition::default() })?,
     };
 
+    deploy.swarm.other_environments = other_environments;
+    if !projects.is_quiet()
+        && projects.can_select_environment
+        && !deploy.swarm.other_environments.is_empty()
+    {
+        complain(&format!(
+            "using the values of {}; for another environment, pass its name instead of `-c`",
+            deploy.label()
+        ));
+    }
     // `plan` and `ports` then do not assume that the stacks of the repository share its nodes.
     deploy.options.is_unrelated_to_repository = known_index.is_none();
     Ok(deploy.with_given_files(given))

@@ -24,7 +24,9 @@ pub(super) fn on_connected_swarm(
         if let Some(wrong) = narrowed.iter().find_map(|it| it.swarm.wrong_swarm.as_ref()) {
             complain(&format!("{}; {}", wrong.message(), wrong.help()));
         }
-        if let Some(line) = how_to_choose(&narrowed) {
+        if projects.can_select_environment
+            && let Some(line) = how_to_choose(&narrowed)
+        {
             complain(&line);
         }
     }
@@ -33,16 +35,16 @@ pub(super) fn on_connected_swarm(
 
 /// Names the arguments that select one environment, if several of a stack are compared with one swarm.
 fn how_to_choose(deploys: &[StackDeploy]) -> Option<String> {
-    let undecided = deploys.iter().filter(|it| it.swarm.wrong_swarm.is_none());
+    let environments = deploys.iter().filter(|it| it.environment_name().is_some());
+    let undecided = environments.clone().filter(|it| it.swarm.wrong_swarm.is_none());
     let undecided = undecided.filter(|it| !it.swarm.other_environments.is_empty());
     let stacks: BTreeSet<_> = undecided.map(StackDeploy::stack_name).collect();
 
-    let environments = deploys.iter().filter(|it| it.environment_name().is_some());
     let arguments: BTreeSet<_> =
         environments.filter(|it| stacks.contains(&it.stack_name())).map(argument_for).collect();
     (!stacks.is_empty()).then(|| {
         format!(
-            "comparing all environments of {}; to choose one, pass {}",
+            "comparing several environments of {}; to choose one, pass {}",
             join_abbreviated(&Vec::from_iter(stacks)),
             join_abbreviated_with_or(&Vec::from_iter(arguments)),
         )

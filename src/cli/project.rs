@@ -61,6 +61,8 @@ pub(super) struct OpenProjects<'a> {
     pub deploy_day: Option<Day>,
     /// The running swarm that the stacks are compared with, which decides among their environments.
     pub connection: Option<Connection>,
+    /// Whether the command takes the name of an environment as an argument.
+    pub can_select_environment: bool,
     by_root: FxHashMap<OsString, Box<Project>>,
     disk: Remembered,
     /// The tree, with the stack files that were already read.
@@ -95,6 +97,7 @@ impl<'a> OpenProjects<'a> {
             named_settings,
             deploy_day: None,
             connection: None,
+            can_select_environment: true,
             by_root: FxHashMap::default(),
             texts: Arc::new(ReadAhead::new(checkout.clone())),
             disk: Remembered::new(checkout),

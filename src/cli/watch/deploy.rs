@@ -149,7 +149,11 @@ impl<'a> WatchedDeploy<'a> {
         };
         let mut projects = OpenProjects::new(self.global)?;
         projects.connection = self.engine.connection();
+        projects.can_select_environment = false;
         match choose::one(&[], &stack, &mut projects) {
+            Ok(stack) if !stack.swarm.other_environments.is_empty() => {
+                Ok(Some(stack.for_any_environment()))
+            }
             Ok(stack) => Ok(Some(stack)),
             Err(Error::Usage(_)) if files.is_empty() => Ok(None),
             Err(error) => Err(error),

@@ -143,6 +143,7 @@ pub mod id {
     pub(crate) const COMPOSE_ONLY_KEY: &str = refusals::COMPOSE_ONLY_KEY.id;
     pub const LOCAL_VOLUME_UNPINNED: &str = storage::local_volume_unpinned::RULE.id;
     pub const RELATIVE_BIND_MOUNT: &str = storage::relative_bind_mount::RULE.id;
+    pub const DEPLOY_DESTINATION_CHANGED: &str = rollout::deploy_destination_changed::RULE.id;
     pub(crate) const COMPOSE_OUTPUT_REFUSED: &str = compose::compose_output_refused::RULE.id;
     pub(crate) const DATA_LEFT_BEHIND: &str = storage::data_left_behind::RULE.id;
     pub const DEPLOY_OVER_PENDING_TASK: &str = rollout::deploy_over_pending_task::RULE.id;

@@ -146,7 +146,12 @@ fn wrong_swarm(selected: &StackDeploy, connected: &StackDeploy) -> Option<WrongS
             ("--host", address.unwrap_or_else(|| format!("ssh://{host}")))
         }
     };
-    Some(WrongSwarm { selected: selected.label(), connected: connected.label(), option })
+    // With `-c`, the label is only the name, which both have.
+    let label = match selected.source.files.last() {
+        Some(file) if selected.label() == connected.stack_name() => file.display().to_string(),
+        _ => selected.label(),
+    };
+    Some(WrongSwarm { selected: label, connected: connected.label(), option })
 }
 
 /// Marks the `chosen` deploys whose inventory is also the nearest for a deploy to another context or host.
@@ -185,6 +190,16 @@ impl StackDeploy {
     /// Returns what tells it from the other environments of its stack, such as `staging`, if there are any.
     pub fn environment_name(&self) -> Option<&str> {
         self.source.qualifier.as_ref().filter(|it| !it.names_command).map(|it| it.text.as_str())
+    }
+
+    /// Forgets the values of its environment, for a comparison with a swarm that might have another.
+    pub fn for_any_environment(mut self) -> Self {
+        let source = self.own_source();
+        source.sourced_env_files.clear();
+        source.method.loaded_env_files = Arc::default();
+        source.method.absent_env_files.clear();
+        source.method.variables.clear();
+        self.with_unknown_variables()
     }
 
     /// Returns the deploys of the other environments that its running swarm might have.

@@ -7,4 +7,4 @@ production = swarm("production")
 repository(staging=f"-H {staging.host}")
 
 for host in (staging.host, production.host):
-    run(f"diff --live --exit-code --images=false --host {host}").exits(0).verdict("✓").lacks("all environments")
+    run(f"diff --live --exit-code --images=false --host {host}").exits(0).verdict("✓").lacks("several environments")

@@ -6,4 +6,4 @@ repository()
 swarm("production", copies=5, has_context=False)
 
 run("diff --live --images=false shop").says("5 to 3").says("5 to 1").says("manual-change-overwritten|scale-overwritten")
-run("diff --live --images=false production").says("5 to 3").lacks("5 to 1|all environments")
+run("diff --live --images=false production").says("5 to 3").lacks("5 to 1|several environments")

@@ -6,7 +6,7 @@ repository()
 swarm("staging")
 swarm("production")
 
-for command in ("diff --images=false", "check", "plan"):
+for command in ("diff --images=false", "check", "check --ignore placement,rollout", "plan"):
     answer = run(f"{command} --live --context staging production")
     answer.says(r"the swarm of `shop \(staging\)`").says("--context production").lacks("✓ |by hand")
 run("diff --live --new --fail-on warning --images=false --context staging production").exits(1)
