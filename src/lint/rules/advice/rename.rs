@@ -120,13 +120,11 @@ impl<'a> VariableName<'a> {
     }
 
     /// Returns the written name with the next unused suffix, such as `site-${ENV}_v2`.
-    fn with_suffix(&self, diff: &Diff) -> String {
+    fn with_suffix(&self, hashes: ContentHashes, diff: &Diff) -> String {
         let last = self.uses.last();
         let (head, tail) = self.written.split_at(last.map_or(0, |it| it.range.end));
         let resolved_head = self.resolved.strip_suffix(tail).unwrap_or(self.resolved);
-        let suffix = next_name(tail, ContentHashes::default(), &|it| {
-            exists(&format!("{resolved_head}{it}"), diff)
-        });
+        let suffix = next_name(tail, hashes, &|it| exists(&format!("{resolved_head}{it}"), diff));
         match last {
             // `$ENV_v2` would be another variable.
             Some(used) if !used.braced && tail.is_empty() => {
@@ -160,14 +158,8 @@ pub enum ObjectRename {
 impl ObjectRename {
     /// If the stack shares its files, a `name` there would give its object to all stacks, so the key has to change.
     pub fn of(change: &Change, diff: &Diff, names: &ObjectNames) -> Self {
-        let is_config = change.object == diff::Object::Config;
-        let sent = diff.specs.configs.iter().find(|it| is_config && it.name == change.name);
-        let sent = sent.map(|it| Content::of(&it.data));
-        let running =
-            diff.running.configs.get(&change.name).filter(|_| is_config).map(|it| &it.content);
-        let hashes =
-            ContentHashes { old: running.and_then(hash), new: sent.as_ref().and_then(hash) };
-
+        let contents = ConfigContents::of(change, diff);
+        let hashes = contents.hashes();
         let name = next_name(&change.name, hashes, &|it| exists(it, diff));
         let namespace = Namespace(diff.name);
         let is_key = namespace.key_of(&change.name) == change.key.as_deref();
@@ -180,8 +172,30 @@ impl ObjectRename {
     }
 }
 
-fn hash(content: &Content) -> Option<&str> {
-    if let Content::Hash(hash, _) = content { Some(hash) } else { None }
+/// The content of a config in the swarm and in the deploy. Both are unknown for a secret.
+#[derive(Default)]
+struct ConfigContents {
+    running: Content,
+    sent: Content,
+}
+
+impl ConfigContents {
+    fn of(change: &Change, diff: &Diff) -> Self {
+        if change.object != diff::Object::Config {
+            return Self::default();
+        }
+        let sent = diff.specs.configs.iter().find(|it| it.name == change.name);
+        Self {
+            running: diff.running.configs.get(&change.name).map_or_default(|it| it.content.clone()),
+            sent: sent.map_or_default(|it| Content::of(&it.data)),
+        }
+    }
+
+    fn hashes(&self) -> ContentHashes<'_> {
+        let [old, new] = [&self.running, &self.sent]
+            .map(|it| if let Content::Hash(hash, _) = it { Some(hash.as_str()) } else { None });
+        ContentHashes { old, new }
+    }
 }
 
 /// Says how to give a changed object a new name. The variables in its name stay.
@@ -194,7 +208,9 @@ pub fn new_name(change: &Change, diff: &Diff, names: &ObjectNames) -> String {
     }
 
     let rename = match variable_name {
-        Some(name) => ObjectRename::Name(name.with_suffix(diff)),
+        Some(name) => {
+            ObjectRename::Name(name.with_suffix(ConfigContents::of(change, diff).hashes(), diff))
+        }
         None => ObjectRename::of(change, diff, names),
     };
     match rename {

@@ -2,7 +2,6 @@
 
 use swarm_plan_core::cluster::running::Content;
 use swarm_plan_lint::analysis::{ContentLoading, DeployContext, PreparationDepth, prepare};
-use swarm_plan_lint::behavior::message_format::backticked;
 use swarm_plan_lint::rules::framework::diagnostic::Safety;
 use swarm_plan_lint::rules::framework::finding::Finding;
 
@@ -18,10 +17,12 @@ impl FixSafetyGuard<'_> {
         let own = &inputs.deploy.source;
         let content = content_of(name, inputs);
 
+        // A variable can supply the name.
         let mentions_name = |deploy: &StackDeploy| {
-            let mut texts =
-                deploy.source.files.iter().flat_map(|it| self.workspace.files.read(&full_path(it)));
+            let files = deploy.source.files.iter().chain(deploy.all_env_files());
+            let mut texts = files.flat_map(|it| self.workspace.files.read(&full_path(it)));
             texts.any(|it| memchr::memmem::find(&it, name.as_bytes()).is_some())
+                || deploy.source.method.variables.values().any(|it| it == name)
         };
         let is_like_own = |deploy: &StackDeploy| {
             let shares_files = deploy.source.files.first() == own.files.first();
@@ -32,19 +33,13 @@ impl FixSafetyGuard<'_> {
                     .read_from(&self.workspace)
                     .is_ok_and(|it| content_of(name, &it) == content)
         };
-        let others =
+        let mut others =
             self.deploys.iter().filter(|it| it.source.id != own.id || it.source.files != own.files);
-        let Some(user) = others.copied().find(|it| mentions_name(it) && !is_like_own(it)) else {
-            return;
-        };
-
-        if let Some(fix) = &mut finding.fix {
+        if others.any(|it| mentions_name(it) && !is_like_own(it))
+            && let Some(fix) = &mut finding.fix
+        {
             fix.safety = Safety::Unsafe;
         }
-        let user = backticked(&user.label());
-        finding.note(format!(
-            "The automatic fix needs `--unsafe-fixes`, because {user} uses this name too."
-        ));
     }
 }
 

@@ -49,3 +49,18 @@ services: {pages: {image: "example/pages:2", configs: [app]}}
 configs: {app: {external: true, name: $(name)}}
 END
 stays_unfixed
+
+echo "set -a; . ./blog.env; docker --context production stack deploy -c blog.yml blog" >> deploy.sh
+put blog.env <<< "APP=$(name)"
+put blog.yml <<'END'
+services: {pages: {image: "example/pages:2", configs: [app]}}
+configs: {app: {external: true, name: "${APP}"}}
+END
+stays_unfixed
+
+# The variable stays, and the hash follows the content.
+# shellcheck disable=SC2016
+sed -i 's/name: app/name: ${STAGE:-live}_app/' stack.yml
+commit
+put app.toml <<< "size = 90"
+hook; says "_$(name)"; lacks _v2
