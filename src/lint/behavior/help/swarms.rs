@@ -31,10 +31,10 @@ impl Help {
     pub fn add_commands_for_swarms_of(&mut self, others: &[Self]) {
         for (index, option) in self.options.iter_mut().enumerate() {
             let own = option.commands();
+            // The arguments can differ too, as the names of nodes do.
             let is_twin = |command: &String| {
-                let general = SELECTION.replace_all(command, "");
-                !own.contains(command)
-                    && own.iter().any(|it| SELECTION.replace_all(it, "") == general)
+                own.iter().any(|it| action(it) == action(command))
+                    && own.iter().all(|it| selection(it) != selection(command))
             };
             let counterparts = others.iter().filter_map(|it| it.options.get(index));
             let twins: IndexSet<_> =
@@ -56,4 +56,13 @@ impl Help {
             }
         }
     }
+}
+
+/// Returns the first words of a command, such as `docker node update`.
+fn action(command: &str) -> Vec<String> {
+    SELECTION.replace_all(command, "").split(' ').take(3).map(str::to_owned).collect()
+}
+
+fn selection(command: &str) -> Vec<&str> {
+    SELECTION.find_iter(command).map(|it| it.as_str()).collect()
 }

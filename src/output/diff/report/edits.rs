@@ -291,7 +291,8 @@ impl<'a> EditWriter<'a> {
             is_declared.then(|| format!("from the top-level `{key}`"))
         } else {
             // Both values can be masked, so say in words that they differ.
-            let is_given = variables.iter().all(|it| self.earlier_values.contains_key(&it[..]));
+            let is_given = !DECLARED.contains(&key)
+                && variables.iter().all(|it| self.earlier_values.contains_key(&it[..]));
             match Vec::from_iter(variables).as_slice() {
                 [] => None,
                 [name] if is_given => Some(format!("{name} has changed")),

@@ -24,3 +24,9 @@ for command in check "check --new --changed" "diff HEAD"; do
 done
 run check --format json
 holds "[(len(it['stacks']), it['help'].count('secret create')) for it in report['findings'] if it['severity'] == 'error'] == [(2, 2)]"
+
+# Each swarm has its own nodes.
+git checkout -q stack.yml
+put nodes.staging.yml <<< "{nodes: {tryout: {role: manager}}}"
+sed -i 's/^    secrets: .*/    deploy: {placement: {constraints: [node.labels.disk == ssd]}}/' stack.yml
+run check; says 'context staging node update[^`]* tryout'; says 'context production node update[^`]* alder'
