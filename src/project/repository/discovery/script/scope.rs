@@ -73,7 +73,7 @@ impl CommandScope {
             } else if entry.key.text == "when" && map.get("delegate_to").is_none() {
                 self.record_host_condition(&entry.node);
             } else if entry.key.text == "run_once"
-                && matches!(entry.node.as_text(), Some("true" | "True" | "yes"))
+                && (entry.node.as_bool() == Some(true) || entry.node.as_text() == Some("yes"))
             {
                 self.state.run_state.host_condition.get_or_insert(HostCondition::First);
             }
