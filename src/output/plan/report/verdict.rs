@@ -244,7 +244,7 @@ fn uncertain_start<'a>(planned: &SwarmPlan<'a>, risks: &[&'a ReportedFinding]) -
 fn data_at_risk<'a>(planned: &SwarmPlan<'a>, findings: &[&'a ReportedFinding]) -> Option<String> {
     let about_data = findings.iter().filter(|it| it.severity >= Severity::Warning).filter(|it| {
         (rules::definition(it.rule).group == Group::Storage
-            && it.rule != rules::id::RELATIVE_BIND_MOUNT)
+            && !rules::definition(it.rule).has(RuleTag::CanKeepTasksFromStarting))
             || RuleTopic::of(it.rule) == RuleTopic::SplitData
     });
     let services: IndexSet<_> = about_data.filter_map(|it| planned.service_of(it)).collect();
