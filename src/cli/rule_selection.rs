@@ -57,9 +57,18 @@ impl RuleOptions {
         let can_be_disabled = |id: &str| !rules::is_refusal(id, Severity::Error);
         let ignored = resolve_ids(&self.ignore, policies, can_be_disabled)?;
 
-        for levels in deploys.iter_mut().map(|it| &mut it.options.levels) {
+        // On the wrong swarm, no result can be trusted, so ignoring a whole group doesn't hide that.
+        let wrong_swarm = rules::id::DEPLOY_DESTINATION_CHANGED;
+        let mut ignored_on_wrong_swarm = ignored.clone();
+        ignored_on_wrong_swarm
+            .retain(|id| *id != wrong_swarm || self.ignore.iter().any(|it| it == id));
+
+        for deploy in deploys {
+            let ignored =
+                if deploy.swarm.wrong_swarm.is_some() { &ignored_on_wrong_swarm } else { &ignored };
+            let levels = &mut deploy.options.levels;
             levels.preset = self.preset.map_or(levels.preset, Into::into);
-            levels.choose(selected.as_ref(), &ignored);
+            levels.choose(selected.as_ref(), ignored);
         }
         Ok(())
     }

@@ -1,6 +1,5 @@
 //! A deploy that is compared with the swarm of another environment.
 
-use crate::behavior::message_format::backticked;
 use crate::deploy_tools::command::SuggestedCommand;
 
 /// The user has selected one environment, but is connected to the swarm of another.
@@ -17,8 +16,7 @@ pub struct WrongSwarm {
 impl WrongSwarm {
     /// Says what is wrong.
     pub fn message(&self) -> String {
-        let [selected, connected] = [&self.selected, &self.connected].map(|it| backticked(it));
-        format!("this is the swarm of {connected}, and not that of {selected}")
+        format!("this is the swarm of `{}`, and not that of `{}`", self.connected, self.selected)
     }
 
     /// Says how to reach the right swarm.

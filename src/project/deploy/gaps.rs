@@ -18,7 +18,6 @@ use swarm_plan_lint::behavior::calls;
 use swarm_plan_lint::behavior::constraints::parsed_constraints;
 use swarm_plan_lint::behavior::message_format::unreadable;
 use swarm_plan_lint::behavior::traefik;
-use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::inventory::required_port_closed;
 use swarm_plan_lint::rules::shared::engines;
 
@@ -34,7 +33,6 @@ impl DeployInputs {
         self.add_external_objects(stack, &mut gaps);
         self.add_unknown_nodes(stack, knows_nodes, &mut gaps);
         self.add_shared_inventory(stack, &mut gaps);
-        self.add_wrong_swarm(&mut gaps);
         gaps.add(
             GapKind::NodeSizes,
             self.cluster.iter().flat_map(|it| nodes_without_size(stack, it)),
@@ -88,17 +86,6 @@ impl DeployInputs {
         if self.cluster.is_none() {
             let skipped = self.deploy.swarm.skipped_nodes.as_ref();
             gaps.add(GapKind::UnreadParts, skipped.and_then(skipped_inventory));
-        }
-    }
-
-    /// Adds the whole stack if it was compared with the swarm of another environment, and no finding says so.
-    fn add_wrong_swarm(&self, gaps: &mut Gaps) {
-        let rule = rules::definition(rules::id::DEPLOY_DESTINATION_CHANGED);
-        if let Some(wrong) = &self.deploy.swarm.wrong_swarm
-            && self.deploy.options.levels.disables(rule)
-        {
-            let gap = Gap::new(format!("the swarm of {}", wrong.selected), &wrong.help(), None);
-            gaps.add(GapKind::UnreadParts, [Gap { weight: GapWeight::Stack, ..gap }]);
         }
     }
 

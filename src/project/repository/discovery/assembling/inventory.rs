@@ -9,7 +9,7 @@ use swarm_plan_core::cluster::{Cluster, Kind, Problem, inventory, snapshot};
 use swarm_plan_core::source::{FileKind, Files, SourceId, Unreadable, decode_lossy};
 use swarm_plan_lint::rules::near;
 
-use crate::repository::discovery::DeployEnvironment;
+use crate::repository::discovery::label::DeployEnvironment;
 use crate::repository::discovery::reading::settings::{SettingsFile, is_repository};
 use crate::repository::disk::{absolute, is_handed_over, is_yaml};
 
