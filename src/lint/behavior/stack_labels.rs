@@ -9,8 +9,9 @@ pub fn join_labels(labels: &[impl AsRef<str>], most: usize) -> String {
     let mut stacks: IndexMap<(&str, bool), Vec<&str>> = IndexMap::new();
     for label in labels.iter().map(AsRef::as_ref) {
         let parts = label.strip_suffix(')').and_then(|it| it.split_once(" ("));
-        // A list of qualifiers such as `deployed by deploy.sh:3` would be hard to read.
-        match parts.filter(|(_, environment)| !environment.contains(' ')) {
+        // A list of qualifiers such as `deployed by deploy.sh:3` would be hard to read, and one of files
+        // would seem to say that they are merged.
+        match parts.filter(|(_, environment)| !environment.contains([' ', '.'])) {
             Some((name, environment)) => stacks.entry((name, true)).or_default().push(environment),
             None => _ = stacks.entry((label, false)).or_default(),
         }
@@ -32,5 +33,9 @@ mod tests {
         let labels = ["shop (staging)", "blog", "shop (production)"];
         assert_eq!(join_labels(&labels, 3), "shop (staging and production) and blog");
         assert_eq!(join_labels(&labels[..2], 3), "shop (staging) and blog");
+        assert_eq!(
+            join_labels(&["shop (a.yml)", "shop (b.yml)"], 3),
+            "shop (a.yml) and shop (b.yml)"
+        );
     }
 }

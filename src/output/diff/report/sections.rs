@@ -136,7 +136,10 @@ fn heading(stacks: &[&ComparedStack], all: &[&ComparedStack], shows_all: bool) -
     }
 
     let is_environment = |stack: &&ComparedStack| {
-        stack.qualifier.as_ref().is_some_and(|it| !it.names_command && !it.text.contains(' '))
+        stack
+            .qualifier
+            .as_ref()
+            .is_some_and(|it| !it.names_command && !it.text.contains([' ', '.']))
     };
     if are_variants && (2..=NAMED).contains(&stacks.len()) && stacks.iter().all(is_environment) {
         return join_labels(&stacks.iter().map(|it| &it.label).collect::<Vec<_>>(), NAMED);
