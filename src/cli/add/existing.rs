@@ -98,22 +98,25 @@ impl WantedStack<'_> {
                 .is_ok_and(|old| try_with(new, global).is_ok_and(|new| old.lacks_part_of(&new)))
     }
 
-    /// Returns a sentence for each of the `entries` with the name or the files of this stack, except that of the `draft`
-    /// and those of other environments.
+    /// Returns a sentence for each of the `entries` with the name or the files of this stack, except that of the `draft`.
+    /// It offers to delete an entry, unless that is for another environment.
     pub(super) fn remaining(&self, entries: &[SettingsEntry], draft: &Draft) -> Vec<String> {
         let others = entries.iter().filter(|it| it.index != draft.index);
         let related = others.filter(|it| it.name() == self.name || it.files() == self.files);
-        let related = related.filter(|it| !self.is_other_environment_than(**it, &draft.document));
         let sentence = |entry: &SettingsEntry| {
             let setting = entry.setting();
             let paths = setting.files.iter().chain(&setting.env_files);
             let paths: Vec<_> = paths.map(|it| it.value.as_str()).collect();
-            format!(
-                "The other entry for {} ({}) is still there. To delete it, run `{}`.",
+            let fact = format!(
+                "The other entry for {} ({}) is still there.",
                 entry.name(),
-                paths.join(", "),
-                entry.remove_command()
-            )
+                paths.join(", ")
+            );
+            if self.is_other_environment_than(*entry, &draft.document) {
+                fact
+            } else {
+                format!("{fact} To delete it, run `{}`.", entry.remove_command())
+            }
         };
         related.map(sentence).collect()
     }

@@ -4,7 +4,7 @@ echo 'services: {web: {image: "example/web:1.4"}}' | put base.yml
 for stage in staging prod; do echo 'services: {web: {deploy: {replicas: 2}}}' | put $stage.yml; done
 commit
 run add -c base.yml -c staging.yml shop
-run add -c base.yml -c prod.yml --prune shop; says 'still there.*`swarm-plan remove -c base.yml -c staging.yml shop`'
+run add -c base.yml -c prod.yml --prune shop; says 'staging.yml. is still there'; lacks remove
 git mv base.yml common.yml
 attempt check; exits 2; says '`swarm-plan remove -c base.yml -c staging.yml shop`'
 
