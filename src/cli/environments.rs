@@ -1,4 +1,4 @@
-//! Narrows the chosen stacks to the environments that go to the connected swarm, and tells the user if that fails.
+//! Narrows the chosen stacks to the environments that go to the connected swarm, and says if none is known to go there.
 
 use std::collections::BTreeSet;
 

@@ -86,7 +86,7 @@ pub(super) fn open(
         Ok(change) => return Ok(change),
         Err(error) => error,
     };
-    // Invalid settings in the base are no failure of Git, and the commit that repairs them should get its `✓`.
+    // Git has not failed if the base only has invalid settings, so the commit that repairs them can still get `✓`.
     let has_git_failed = matches!(error, InputError::Git(_));
     let error = Error::from(error);
 

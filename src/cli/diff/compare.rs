@@ -143,7 +143,7 @@ impl<'a> Comparer<'a> {
                 |name: &String| assumed.has(GapKind::EarlierValues, &shown_mark(name).into());
             let variables = inputs.release_variables(&loaded, &sources, is_assumed);
             stack.assumed_variables = variables.iter().map(|it| shown_mark(&it.name)).collect();
-            // A placeholder such as `__TAG__` is no variable.
+            // `--was` cannot set a placeholder such as `__TAG__`.
             let is_variable = |name: &String| loaded.variables.iter().any(|it| it.name == *name);
             stack.can_give_old_values = self.args.is_for_people()
                 && self.args.last.is_none()

@@ -27,7 +27,7 @@ pub enum ReleaseRange {
     Series { oldest: ReleaseNumber, length: usize },
     /// The newest release that we know, or any later one, as for `latest`.
     Onward(ReleaseNumber),
-    /// The tag doesn't tell.
+    /// Any release, because the tag has no version that we can read.
     #[default]
     Any,
 }

@@ -54,7 +54,7 @@ impl AddressedLine {
                 break;
             }
             secrets.extend(secrets_in_arguments(line, address.start));
-            // A comment beside a secret can have its old value.
+            // A comment next to a secret might contain its previous value.
             if !secrets.is_empty() || !is_upstream_line(line) {
                 secrets.extend(comment_after(line, address.end));
             }
@@ -146,7 +146,7 @@ fn is_upstream_line(line: &str) -> bool {
         && code.matches(';').count() == 1
 }
 
-/// Whether a `word` is a path, a URL or a host whose parts can be told apart, and none of them is secret.
+/// Whether a `word` has the syntax of [`PLAIN_ADDRESS`], and contains no login or secret parameter.
 pub(super) fn is_plain_and_public(word: &str) -> bool {
     PLAIN_ADDRESS.is_match(word) && secrets_in_address(word).next().is_none()
 }

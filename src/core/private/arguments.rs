@@ -18,7 +18,7 @@ use crate::private::config::{SECRET_WORD, without_comment};
 const HOST_DIRECTIVES: &str = "backend default_backend host hostname reverse_proxy server server_name ServerAlias \
     ServerName upstream use_backend";
 
-/// The directives whose further arguments are no passwords, whatever a path among them is called.
+/// The directives that take paths. A path such as `/login` doesn't make the following arguments secret.
 const PATH_DIRECTIVES: &str = "access_log acl alias CustomLog error_log error_page handle handle_path http-request \
     include location proxy_redirect redir Redirect respond reverse_proxy rewrite RewriteCond RewriteRule root route try_files \
     <Directory <Files <FilesMatch <Location <LocationMatch";

@@ -7,7 +7,7 @@
 //!
 //! - `token`, `url`, `webhook`, `header` and `sql` recognize credentials in any text.
 //! - `named` checks a variable or label, `command` a command line, and `lines` a whole file. In a shell script,
-//!   `script` tells it which lines are code.
+//!   `lines` asks `script` which lines are code.
 //! - The detectors ask `name` whether a name suggests a credential, and `value` whether the value really is
 //!   one, and not a `placeholder`, `path` or `reference`.
 //! - `caution`, `login`, `directives` and `repeated` find further text that output must mask, although it causes no
@@ -92,7 +92,7 @@ const SHORTEST: usize = 8;
 
 /// Returns the credentials in a text, in source order and without overlaps.
 ///
-/// To mask a text, use all of them. To report one, leave out those that are only [lookalikes](Leak::is_lookalike).
+/// All results must be masked, but a [lookalike](Leak::is_lookalike) must not be reported as a finding.
 pub fn find(text: &Text) -> Vec<Leak> {
     find_in(text, command::is_shell_script(text.value))
 }

@@ -18,7 +18,7 @@ const NESTING: usize = 4;
 const FILTERS: [&str; 13] =
     ["awk", "cut", "egrep", "gawk", "grep", "head", "jq", "sed", "sort", "tail", "tr", "wc", "yq"];
 
-/// The texts in a script, as byte ranges.
+/// The byte ranges of the parts of a script that are data, and not code.
 #[derive(Debug, Default)]
 pub(super) struct ScriptTexts {
     /// Here-documents, strings of several lines, and the arguments of clients and of commands that write a file.
