@@ -47,6 +47,69 @@
 //! Some applications can upgrade their own data, but only one major version at a time. In that case, the finding names
 //! the version to deploy first, and you can keep the volume.
 //!
+//! To upgrade PostgreSQL, follow these steps. They assume the stack `shop`, a service `web` that writes to the
+//! database, and `POSTGRES_USER` and `POSTGRES_DB` both set to `shop`. Without those variables, the role and the database
+//! are both named `postgres`.
+//!
+//! 1. On a manager, stop every service that writes to the database. `docker service scale` can return while the tasks
+//!    are still running, so wait for them:
+//!
+//! ```sh
+//! docker service scale shop_web=0 &&
+//!   while docker service ps --format '{{.CurrentState}}' shop_web | grep -q '^Running'; do sleep 1; done
+//! ```
+//!
+//! 2. On the database's node, dump the data. The dump contains password hashes, so `mktemp` creates a file that only
+//!    you can read. `sed` removes the creation of the role that the new server will already have. Continue only if you
+//!    see `Dumped`:
+//!
+//! ```sh
+//! old=$(docker ps -q -f label=com.docker.swarm.service.name=shop_db -f volume=shop_data)
+//! dump=$(mktemp ~/shop.sql.XXXXXX) &&
+//!   docker exec "$old" pg_dumpall -U shop > "$dump" &&
+//!   sed -i '1,/^\\connect /{/^CREATE ROLE shop;$/d;}' "$dump" &&
+//!   mv "$dump" ~/shop.sql && echo Dumped
+//! ```
+//!
+//! 3. Change the image and the volume's name, and add the comment, as shown above. For PostgreSQL 18 and later, mount
+//!    the volume at `/var/lib/postgresql`. Remove any scripts from `/docker-entrypoint-initdb.d`, because the dump has
+//!    what they create. The deploy will start `web` again, so accept `scale-overwritten` with a comment above that
+//!    service: `# swarm-plan: ignore[scale-overwritten: 0] Stopped for the upgrade`.
+//!
+//! 4. Write the release script and run it. It deploys the database, stops with exit code 3, and prints the command that
+//!    continues the release:
+//!
+//! ```sh
+//! swarm-plan diff --live --script release.sh -c stack.yml shop && sh release.sh
+//! ```
+//!
+//! 5. On the database's node, restore the dump. On its first start, the image runs a temporary server that doesn't
+//!    listen on TCP, so the loop waits for the real one. `dropdb` removes the empty database that the image has
+//!    created, so never run it once `web` has started. Leave that line out if the database is `postgres`:
+//!
+//! ```sh
+//! new=$(docker ps -q -f label=com.docker.swarm.service.name=shop_db -f volume=shop_data-17)
+//! test -s ~/shop.sql &&
+//!   docker exec "$new" timeout 120 sh -c 'until pg_isready -q -h 127.0.0.1; do sleep 1; done' &&
+//!   docker exec "$new" dropdb -U shop shop &&
+//!   docker exec -i "$new" psql -X -q -U shop -d postgres -v ON_ERROR_STOP=1 < ~/shop.sql > /dev/null &&
+//!   docker exec "$new" vacuumdb -U shop --all --analyze-only && echo Restored
+//! ```
+//!
+//! Continue only if you see `Restored`. Otherwise, fix the cause. If the restore had begun, repeat from step 3 with
+//! another new volume, and update the names in the comment and in the `volume` filter.
+//!
+//! 6. The dump doesn't include `postgresql.conf` or `pg_hba.conf`, so repeat any changes that you made to them. If the
+//!    old server stored MD5 passwords, which was the default before PostgreSQL 14, set them again with `\password` in
+//!    `psql`, or the new server will reject the logins. Then run the command that the script printed, such as:
+//!
+//! ```sh
+//! sh release.sh 3
+//! ```
+//!
+//! When the application works, delete `~/shop.sql*` and the comment about `scale-overwritten`. Keep the volume
+//! `shop_data` until you have a backup of the new database.
+//!
 //! ## Details
 //!
 //! The supported upgrades depend on the application:
