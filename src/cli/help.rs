@@ -45,6 +45,7 @@ const EXAMPLES: &[(&str, &[Example])] = &[
             ("Compare with a Git revision", "diff main"),
             ("Show only what this branch changes", "diff main...HEAD"),
             ("Compare a deploy with the running swarm", "diff -c stack.yml --prune shop"),
+            ("Write a script that deploys in a safe order", "diff --live --script release.sh shop"),
             ("Compare two files", "diff old.yml stack.yml"),
         ],
     ),
@@ -170,7 +171,10 @@ const GROUPS: &[(&str, &[&str])] = &[
     ("Rules", &["new", "select", "ignore", "preset", "fail-on", "baseline"]),
     ("Fixes", &["fix", "unsafe-fixes", "diff"]),
     ("Firewall", &["as", "clients"]),
-    ("Output", &["format", "show", "show-secrets", "output", "force", "exit-code", "statistics"]),
+    (
+        "Output",
+        &["format", "show", "show-secrets", "output", "script", "force", "exit-code", "statistics"],
+    ),
 ];
 
 /// The id of an argument that `-h` shows, and a description of one line if its own is longer.

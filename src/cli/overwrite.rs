@@ -1,4 +1,4 @@
-//! Decides whether `snapshot -o`, `diff -o` and `export -o` may replace a file. They never replace what someone else wrote.
+//! Decides whether `snapshot -o`, `diff -o`, `diff --script` and `export -o` may replace a file. They never replace what someone else wrote.
 
 use std::fs;
 use std::path::Path;
@@ -6,12 +6,16 @@ use std::path::Path;
 use swarm_plan_core::value::sha256::sha256;
 use swarm_plan_project::deploy;
 use swarm_plan_project::deploy::export::HEADER;
+use swarm_plan_project::repository::discovery::RELEASE_SCRIPT_START;
 use swarm_plan_project::repository::disk::ask_git;
 
 use crate::cli::error::{Error, path_for_display};
 
 /// The start of the line of an export that shows whether the others were edited.
 const CHECKSUM: &str = "# Checksum of this export: ";
+
+/// The same for the script of a release.
+const SCRIPT_CHECKSUM: &str = "# Checksum of this script: ";
 
 /// The number of hexadecimal digits in a checksum.
 const CHECKSUM_DIGITS: usize = 16;
@@ -22,6 +26,8 @@ pub(super) enum Output<'a> {
     Snapshot,
     /// The changes of `diff --output`.
     SavedChanges,
+    /// The script of `diff --script`.
+    ReleaseScript,
     /// A stack file with this `text`. If it `is_forced`, it also replaces an export that was edited.
     Export {
         text: &'a str,
@@ -54,6 +60,12 @@ pub(super) fn check(path: &Path, output: Output) -> Result<(), Error> {
         Output::SavedChanges if !has_schema(&old, &["diff", "diffs"]) => refuse(
             "exists and has no saved changes, so `--output` will not replace it; choose a different file",
         ),
+        Output::ReleaseScript if !old.starts_with(RELEASE_SCRIPT_START) => refuse(
+            "exists and was not written by `--script`, so it will not be replaced; choose a different file",
+        ),
+        Output::ReleaseScript if !is_unedited(&old, SCRIPT_CHECKSUM) => refuse(
+            "was edited since `--script` wrote it, so it will not be replaced; remove it, or choose a different file",
+        ),
         Output::Export { .. } if !old.starts_with(HEADER) => {
             refuse("exists and was not written by `swarm-plan export`; choose another directory")
         }
@@ -71,9 +83,19 @@ pub(super) fn check(path: &Path, output: Output) -> Result<(), Error> {
 
 /// Adds the checksum to the header of an export, below its first sentence and the command that belongs to it.
 pub(super) fn with_checksum(export: &str) -> String {
-    let start = export.split_inclusive('\n').take(2).map(str::len).sum();
-    let (header, rest) = export.split_at(start);
-    format!("{header}{}\n{rest}", checksum_line(export))
+    with_checksum_line(export, CHECKSUM)
+}
+
+/// Adds the checksum to the script of a release, below the line that says who wrote it.
+pub(super) fn with_script_checksum(script: &str) -> String {
+    with_checksum_line(script, SCRIPT_CHECKSUM)
+}
+
+/// Inserts a third line into a `text`, which has its checksum after a `label`.
+fn with_checksum_line(text: &str, label: &str) -> String {
+    let start = text.split_inclusive('\n').take(2).map(str::len).sum();
+    let (header, rest) = text.split_at(start);
+    format!("{header}{}\n{rest}", checksum_line(text, label))
 }
 
 /// Whether a text is a JSON document of ours, of one of these `kinds` and in any version.
@@ -85,19 +107,25 @@ fn has_schema(text: &str, kinds: &[&str]) -> bool {
 
 /// Whether replacing the `old` export at `path` with a `new` one loses nobody's work.
 fn is_dispensable(old: &str, new: &str, path: &Path) -> bool {
-    let own_checksum = checksum_line(old);
-    let is_unedited = old.lines().any(|it| it == own_checksum);
-    is_unedited || content(old).eq(content(new)) || is_in_git(old, path)
+    is_unedited(old, CHECKSUM)
+        || content(old, CHECKSUM) == content(new, CHECKSUM)
+        || is_in_git(old, path)
 }
 
-/// Returns the lines of an export without its checksum. Git can change their endings, which is no edit.
-fn content(export: &str) -> impl Iterator<Item = &str> {
-    export.lines().filter(|it| !it.starts_with(CHECKSUM))
+/// Whether a `text` has its own checksum after a `label`.
+fn is_unedited(text: &str, label: &str) -> bool {
+    let own_checksum = checksum_line(text, label);
+    text.lines().any(|it| it == own_checksum)
 }
 
-fn checksum_line(export: &str) -> String {
-    let hash = sha256(content(export).collect::<Vec<_>>().join("\n").as_bytes());
-    format!("{CHECKSUM}{hash:.CHECKSUM_DIGITS$}")
+/// Returns the lines of a `text` without that of its checksum. Git can change their endings, which is no edit.
+fn content<'a>(text: &'a str, label: &str) -> Vec<&'a str> {
+    text.lines().filter(|it| !it.starts_with(label)).collect()
+}
+
+fn checksum_line(text: &str, label: &str) -> String {
+    let hash = sha256(content(text, label).join("\n").as_bytes());
+    format!("{label}{hash:.CHECKSUM_DIGITS$}")
 }
 
 /// Whether the last commit or the index has this `text` for the file at `path`.

@@ -1,4 +1,5 @@
-//! Hides the private values of a stack that `config` or `specs` prints in a terminal.
+//! What `config` and `specs` do about the values of a printed stack: hide the private ones in a terminal, and name those
+//! that are missing.
 
 use std::collections::BTreeSet;
 use std::io::{self, IsTerminal};
@@ -9,12 +10,15 @@ use swarm_plan_core::private::{MASK, PrivateText, config};
 use swarm_plan_core::secret::{self, Context, Text};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::environment::DeployTimeVariables;
 use swarm_plan_core::swarm::spec::{Data, Specs};
 use swarm_plan_lint::analysis::vocabulary::VOCABULARY;
 use swarm_plan_lint::masking::mask::{Mask, stream};
 use swarm_plan_project::deploy::DeployInputs;
 
 use crate::cli::args::StackArgs;
+use crate::cli::terminal::complain;
+use crate::review::text::join_abbreviated;
 
 /// The number of keys in `configs.NAME.Data`.
 const DEPTH_OF_CONTENT: usize = 3;
@@ -120,4 +124,30 @@ impl PrintedStackMask {
             || !secret::suspects(text).is_empty()
             || !secret::find(&Text { name: None, value: text, context: Context::Config }).is_empty()
     }
+}
+
+/// Names the variables on standard error that the printed `stack` lacks, although they are among those `of_deploy`.
+pub(super) fn name_missing_values(
+    of_deploy: &DeployTimeVariables,
+    inputs: &DeployInputs,
+    stack: &Stack,
+) {
+    let entries = stack.services.iter().flat_map(|it| &it.environment);
+    let bare = entries.filter(|it| it.value.is_none()).map(|it| &it.name.value);
+    let used: BTreeSet<_> = stack.variables.iter().map(|it| &it.name).chain(bare).collect();
+    let missing: Vec<_> = used
+        .into_iter()
+        .filter(|it| of_deploy.holds(it) && !inputs.environment.contains_key(*it))
+        .collect();
+    if missing.is_empty() {
+        return;
+    }
+
+    let sets =
+        if missing.iter().all(|it| of_deploy.names.contains(*it)) { "sets" } else { "might set" };
+    complain(&format!(
+        "this output lacks {}, which {} {sets}; export a value, or pass `--env-file`",
+        join_abbreviated(&missing),
+        inputs.deploy.script().unwrap_or("the deploy"),
+    ));
 }

@@ -19,7 +19,7 @@ use crate::cli::args::{GlobalArgs, StackArgs};
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
-use crate::cli::printed_stack::PrintedStackMask;
+use crate::cli::printed_stack::{PrintedStackMask, name_missing_values};
 use crate::cli::project::OpenProjects;
 use crate::cli::refusal;
 use crate::cli::terminal::Terminal;
@@ -52,6 +52,7 @@ pub(super) fn run(
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let deploy = choose::one(args.word.as_slice(), &args.stack, &mut OpenProjects::new(global)?)?;
+    let of_deploy = deploy.source.deploy_time_variables.clone();
     // Docker treats a variable that is not in the environment as unset, so none is unknown here.
     let inputs = deploy.with_known_inputs().with_given(DeployTimeVariables::default()).read()?;
     inputs.require_readable_values()?;
@@ -66,6 +67,10 @@ pub(super) fn run(
     if let Some(verdict) = verdict.filter(|it| it.step < Step::Manager) {
         refusal::report(&inputs, RejectedFiles { sources, stack, verdict }, &args.stack);
         return Ok(Outcome::Findings);
+    }
+
+    if args.stack.files.is_empty() && !global.quiet {
+        name_missing_values(&of_deploy, &inputs, &stack);
     }
 
     let printed = Printed {

@@ -46,6 +46,18 @@ impl EngineArgs {
             is_read: true,
         })
     }
+
+    /// Like [`Self::selection`], but also names a swarm that the shell or the current context selects, so that a script
+    /// reaches it from any shell.
+    pub(super) fn explicit_selection(&self) -> Result<SwarmSelection, engine::Error> {
+        let target = self.target()?;
+        let host = target.context.is_none().then(|| target.to_string());
+        Ok(SwarmSelection {
+            host,
+            context: target.context,
+            ..SwarmSelection::clone(&self.selection())
+        })
+    }
 }
 
 /// The options that read a running swarm instead of an inventory.

@@ -12,6 +12,7 @@ use swarm_plan_lint::analysis::verdict::ProblemAssessment;
 use swarm_plan_lint::analysis::vocabulary::VOCABULARY;
 use swarm_plan_lint::analysis::{JudgmentScope, PlanRequest};
 use swarm_plan_lint::behavior::stand_ins::StandIns;
+use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::{Finding, FindingCause};
 use swarm_plan_project::change::assess_problems::Scale;
@@ -41,6 +42,8 @@ pub(crate) struct ComparisonOptions<'a> {
     /// `None` if no task is to be placed.
     pub simulation: Option<PlanRequest>,
     pub order: OrderSections,
+    /// If a script is written, the options that reach the compared swarm from any shell.
+    pub script_swarm: Option<&'a SwarmSelection>,
     pub show_secrets: bool,
     /// Whether the report shows the changed lines of configs.
     pub shows_lines: bool,
@@ -90,7 +93,7 @@ pub(crate) fn compare<T>(
     let question =
         ChangeQuestion { scope, least: options.least(), show_secrets: options.show_secrets };
     judge_for_report(inputs, old, question, |change| {
-        let ReportableChange { prepared, outcome, sources, hidden, .. } = change;
+        let ReportableChange { outcome, sources, hidden, .. } = change;
         let diff = change.diff();
 
         let mut secrets = vec![StackDiagnostics { hidden, ..StackDiagnostics::new(sources, &[]) }];
@@ -118,7 +121,7 @@ pub(crate) fn compare<T>(
         let mut review = review(inputs, JudgedChange { new: change, old, options }, comparison);
         // An order is no use for a deploy that Docker rejects, and the editor shows none.
         if diff.succeeds() && !inputs.in_editor {
-            review.order = safe_order(&comparison, &review, prepared, inputs, options);
+            review.order = safe_order(change, &review, options);
         }
 
         show(&ReviewedComparison { comparison, review: &review })

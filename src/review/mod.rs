@@ -3,7 +3,7 @@
 //!
 //! Start with `compare` for `diff`, which makes a `diff_review`, or with `planned` for `plan` and `ports`, whose reports
 //! print a `simulation`. The other files supply parts of these, such as the findings (`status_findings`), the calls
-//! (`connections`), the course of an update (`forecast`) and a deploy in steps (`order`, `steps` and `step_hazards`).
+//! (`connections`), the course of an update (`forecast`) and a deploy in steps (`order` and `release`).
 //! Every verdict comes from `verdict`.
 
 pub(crate) mod about;
@@ -25,6 +25,7 @@ mod outside_inputs;
 pub(crate) mod planned;
 pub(crate) mod port_access;
 pub(crate) mod port_peers;
+pub(crate) mod release;
 mod replaced_contents;
 pub(crate) mod reported_finding;
 pub(crate) mod restart;
@@ -35,8 +36,6 @@ pub(crate) mod single_points;
 pub(crate) mod stable_hash;
 pub(crate) mod stack_diagnostics;
 pub(crate) mod status_findings;
-mod step_hazards;
-mod steps;
 pub(crate) mod text;
 pub(crate) mod undo_risks;
 pub(crate) mod verdict;

@@ -8,15 +8,15 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_lint::analysis::PreparedDeploy;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::shared::order::Dependencies;
+use swarm_plan_project::change::reportable::ReportableChange;
 use swarm_plan_project::deploy::DeployInputs;
 
 use crate::review::compare::ComparisonOptions;
-use crate::review::comparison::{Comparison, ReviewedComparison};
+use crate::review::comparison::ReviewedComparison;
 use crate::review::diff_review::DiffReview;
 use crate::review::order_sentence::order_sentence;
+use crate::review::release::{Release, is_down};
 use crate::review::reported_finding::ReportedFinding;
-use crate::review::step_hazards::{hazard, is_down};
-use crate::review::steps;
 
 /// Sentences, followed by lines that keep their layout.
 #[derive(Clone, Debug)]
@@ -38,6 +38,8 @@ pub(crate) struct SafeDeployOrder<'a> {
     pub steps: Vec<Vec<String>>,
     /// `None` unless the report shows the updates on one time axis.
     pub timeline: Option<Timeline<'a>>,
+    /// `None` unless the report shows the steps, or a script is written.
+    pub release: Option<Release>,
     /// The content of the other sections.
     pub listings: Vec<CaptionedLines>,
     /// Whether the `listings` have the steps, or say why there are none.
@@ -65,16 +67,14 @@ pub(crate) struct OrderSections {
 /// Swarm updates services in parallel, even if `web` needs the new version of `api`. Each step is a set of
 /// services that can be deployed together, after the steps before it.
 pub(super) fn safe_order<'a>(
-    comparison: &Comparison,
+    change: ReportableChange<'a>,
     review: &DiffReview,
-    prepared: &'a PreparedDeploy,
-    inputs: &DeployInputs,
     options: ComparisonOptions,
 ) -> SafeDeployOrder<'a> {
-    let diff = comparison.diff;
+    let diff = change.diff();
     let dependencies = &review.connections.dependencies;
     let sections = options.order;
-    let updated = updated_services(diff, &prepared.stack, inputs);
+    let updated = updated_services(diff, &change.prepared.stack, review.inputs);
     // `dependencies` says which service needs which. `constraints` adds what this deploy requires of the order,
     // such as freeing a port before another service publishes it.
     let constraints = order_constraints(diff, dependencies.clone());
@@ -83,10 +83,9 @@ pub(super) fn safe_order<'a>(
     let mut order = SafeDeployOrder::default();
     // If no spec changes, `updated` can still have services whose variables the deploy sets, as in `app:${TAG}`.
     // They get an order only if the user asks for steps.
-    let is_wanted = sections.steps || !diff.is_empty();
-    // A removal is work too, although it is in none of the `steps`.
-    let has_work = !steps.is_empty() || diff.changes().any(|it| it.outcome == Outcome::Delete);
-    if !is_wanted || !has_work {
+    let wants_release = sections.steps || options.script_swarm.is_some();
+    let has_work = !steps.is_empty() && !diff.is_empty();
+    if !wants_release && !has_work {
         return order;
     }
 
@@ -98,30 +97,23 @@ pub(super) fn safe_order<'a>(
 
     // With `if_needed`, the timeline and the steps appear only if the order matters.
     let shows_both = sections.if_needed && steps.len() > 1;
-    if sections.updates || shows_both {
+    if (sections.updates && !steps.is_empty()) || shows_both {
         let times = options.simulation.unwrap_or_default().assumptions;
-        order.timeline = Some(Timeline { prepared, times });
+        order.timeline = Some(Timeline { prepared: change.prepared, times });
     }
 
     order.shows_steps = sections.steps || shows_both;
+    if wants_release || shows_both {
+        // For a script, the verdict decides whether an error withholds it.
+        let error = new_error(review, options).filter(|_| options.script_swarm.is_none());
+        order.release = Some(match error {
+            Some(reason) => Release::withheld(review.label(), reason),
+            None => Release::of(change, review, &updated, &constraints, options.script_swarm),
+        });
+    }
     if order.shows_steps {
-        let swarm = inputs.deploy.swarm_selection().cloned().unwrap_or_default();
-        // Following the steps can be unsafe, as after a failed migration. Say why instead of printing them.
-        let hazard = hazard(
-            &updated,
-            diff,
-            dependencies,
-            &swarm,
-            &prepared.context.inventory_facts.shared_paths,
-        );
-        let hazard = hazard.or_else(|| new_error(review, options));
-        order.listings = if let Some(reason) = hazard {
-            let label = inputs.deploy.label();
-            vec![format!("There are no steps for {label}, because {reason}.").into()]
-        } else {
-            steps::describe(&steps, diff, dependencies, &prepared.stack, inputs)
-        };
-    } else if sections.updates {
+        order.listings = order.release.as_ref().map_or_default(Release::listing);
+    } else if sections.updates && !diff.specs.facts.is_in_steps {
         // The user asked for the timeline but not for the steps, so only sum up the order in a sentence.
         let known_to_change = true;
         let sentence =

@@ -18,7 +18,7 @@ use crate::cli::args::{GlobalArgs, StackArgs};
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
-use crate::cli::printed_stack::PrintedStackMask;
+use crate::cli::printed_stack::{PrintedStackMask, name_missing_values};
 use crate::cli::project::OpenProjects;
 use crate::cli::refusal;
 use crate::cli::terminal::Terminal;
@@ -53,11 +53,15 @@ pub(super) fn run(
     // The output of `--only` is deployed. With `-c`, it takes its values only from the shell and `--env-file`, because
     // a script that has the same files may deploy them to another environment.
     if !args.only.is_empty() {
-        let deploy =
-            if args.stack.files.is_empty() { deploy } else { as_given(deploy, &args.stack) };
+        let deploy = if args.stack.files.is_empty() {
+            deploy.with_absent_env_files()
+        } else {
+            as_given(deploy, &args.stack)
+        };
         return only::run(&deploy.read()?, args, terminal);
     }
 
+    let of_deploy = deploy.source.deploy_time_variables.clone();
     // Docker treats a variable that is not in the environment as unset, so none is unknown here.
     let mut inputs =
         deploy.with_known_inputs().with_given(DeployTimeVariables::default()).read()?;
@@ -76,6 +80,10 @@ pub(super) fn run(
         let sources = inputs.sources.clone();
         refusal::report(&inputs, RejectedFiles { sources, stack, verdict }, &args.stack);
         return Ok(Outcome::Findings);
+    }
+
+    if !args.skip_interpolation && args.stack.files.is_empty() && !global.quiet {
+        name_missing_values(&of_deploy, &inputs, &stack);
     }
 
     let text = match mask {

@@ -13,11 +13,11 @@ use swarm_plan_lint::analysis::{
 };
 use swarm_plan_lint::masking::mask::stream;
 use swarm_plan_lint::rules;
-use swarm_plan_project::deploy::DeployInputs;
 use swarm_plan_project::deploy::rejected_files::RejectedFiles;
+use swarm_plan_project::deploy::{DeployInputs, relativize_path};
 
 use crate::cli::config::Arguments;
-use crate::cli::error::Error;
+use crate::cli::error::{Error, path_for_display};
 use crate::cli::outcome::Outcome;
 use crate::cli::printed_stack::PrintedStackMask;
 use crate::cli::refusal;
@@ -52,6 +52,11 @@ pub(super) fn run(
         return Ok(Outcome::Findings);
     }
 
+    if let Some(reason) = missing_env_file(inputs, &whole.stack) {
+        terminal::complain(&format!("the stack is not ready to deploy: {reason}"));
+        return Ok(Outcome::Findings);
+    }
+
     let keys = args.only.iter().map(|it| key(it, &whole.stack, &inputs.name));
     let keys = keys.collect::<Result<Vec<_>, _>>()?;
     let text = stack::show_deployable(&whole.stack, &keys);
@@ -74,6 +79,20 @@ pub(super) fn run(
 
     write!(terminal.out(), "{text}")?;
     Ok(Outcome::Clean)
+}
+
+/// Names an env file that the deploy loads and that cannot be read here, if the `stack` could get a value from it.
+fn missing_env_file(inputs: &DeployInputs, stack: &Stack) -> Option<String> {
+    let mut entries = stack.services.iter().flat_map(|it| &it.environment);
+    let has_variables =
+        !stack.variables.is_empty() || entries.any(|it| it.from_shell || it.value.is_none());
+    let mut files = inputs.deploy.absent_env_files().filter(|_| has_variables);
+    let missing = files.find(|it| inputs.tree().read(it).is_err())?;
+    let script = inputs.deploy.script().unwrap_or("its deploy");
+    Some(format!(
+        "{script} loads {}, which cannot be read here",
+        path_for_display(&relativize_path(missing))
+    ))
 }
 
 /// Whether the deployable `text` of a stack may show a secret. In that text, each `$` is escaped as `$$`.

@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 use swarm_plan_core::value::release::Version;
 use swarm_plan_lint::analysis::verdict::{FailingDeploys, Policy};
+use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 use swarm_plan_project::repository::disk::DirectoryOverlay;
 
 use crate::cli::args::{self, GlobalArgs};
@@ -68,6 +69,10 @@ pub(in crate::cli) struct Arguments {
     /// Exit with code 1 if the changes differ from those that `--output` saved to this file
     #[arg(long, value_name = "FILE")]
     pub check: Option<PathBuf>,
+    /// Write a shell script that deploys the changes in a safe order, and judge the deploy as that
+    /// script will do it. Needs a running swarm, and one stack
+    #[arg(long, value_name = "FILE", conflicts_with = "last")]
+    pub script: Option<PathBuf>,
     /// Durations to assume when estimating updates, such as `pull=45s,start=20s,stop=5s`
     #[arg(long, value_name = "TIMES", value_delimiter = ',')]
     pub assume: Vec<String>,
@@ -82,6 +87,9 @@ pub(in crate::cli) struct Arguments {
     pub engine: Option<Version>,
     #[arg(skip)]
     pub baseline: Option<PathBuf>,
+    /// With `script`, the options that reach the compared swarm from any shell.
+    #[arg(skip)]
+    pub script_swarm: Option<SwarmSelection>,
     /// The file or directory that was taken out of `sides`.
     #[arg(skip)]
     pub path_side: Option<PathSide>,
@@ -122,6 +130,8 @@ impl Arguments {
             fail_on: None,
             output: None,
             check: None,
+            script: None,
+            script_swarm: None,
             assume: Vec::new(),
             show: Vec::new(),
             format: match check.format {
@@ -201,7 +211,7 @@ impl Arguments {
 
     /// Whether the whole swarm is compared with the repository.
     pub(super) fn compares_whole_swarm(&self) -> bool {
-        self.live.live && !self.names_stack() && !self.is_saved()
+        self.live.live && !self.names_stack() && !self.is_saved() && self.script.is_none()
     }
 
     /// Whether the old side is a revision or a directory, whose stacks are all known.
@@ -220,5 +230,28 @@ impl Arguments {
     /// Returns whether the format is the one for terminals.
     pub(super) fn is_for_people(&self) -> bool {
         matches!(self.format, args::PlanFormatArg::Human)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::CommandFactory;
+    use swarm_plan_project::repository::discovery::DIFF_OPTIONS_WITH_VALUE;
+
+    #[test]
+    fn discovery_knows_each_option_with_a_value() {
+        let mut program = crate::cli::command::Arguments::command();
+        program.build();
+        let options = program.find_subcommand("diff").unwrap().get_arguments();
+        let with_value =
+            options.filter(|it| it.get_action().takes_values() && !it.is_require_equals_set());
+
+        let mut names = Vec::new();
+        for option in with_value {
+            names.extend(option.get_long().map(|it| format!("--{it}")));
+            names.extend(option.get_short().map(|it| format!("-{it}")));
+        }
+        names.sort();
+        assert_eq!(names, DIFF_OPTIONS_WITH_VALUE.split_whitespace().collect::<Vec<_>>());
     }
 }

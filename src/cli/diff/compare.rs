@@ -429,7 +429,7 @@ fn check_size(inputs: &DeployInputs) -> Result<(), Error> {
 
 /// Fails if `--assume` is invalid.
 fn options<'a>(
-    args: &Arguments,
+    args: &'a Arguments,
     global: &GlobalArgs,
     secret_files: &'a [PathBuf],
 ) -> Result<ComparisonOptions<'a>, Error> {
@@ -437,6 +437,7 @@ fn options<'a>(
     Ok(ComparisonOptions {
         simulation: Some(PlanRequest { assumptions, is_brief: false }),
         order: args.order_sections(global),
+        script_swarm: args.script_swarm.as_ref(),
         show_secrets: args.stack.show_secrets,
         shows_failures: PlanFormat::from(args.format) == PlanFormat::Html,
         shows_lines: args.shows_lines(global),

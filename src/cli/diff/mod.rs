@@ -2,7 +2,8 @@
 //!
 //! Start at the function `run`. `operands` interprets the arguments, and `sides` makes a `StackPair` for each stack,
 //! using `revision` if the old side is a commit or a directory. `run.rs` passes each pair to `compare`, and prints
-//! the report. `last`, `drift` and `saved` serve `--last`, the overview of a swarm, and `--output` and `--check`.
+//! the report. `last`, `drift`, `saved` and `script` serve `--last`, the overview of a swarm, `--output` and `--check`,
+//! and `--script`.
 
 mod arguments;
 mod compare;
@@ -14,6 +15,7 @@ mod pair;
 mod revision;
 mod run;
 mod saved;
+mod script;
 mod sides;
 
 pub(super) use arguments::Arguments;
@@ -45,12 +47,22 @@ pub(super) fn run(
         overwrite::check(path, Output::SavedChanges)?;
     }
 
+    if let Some(path) = &args.script {
+        script::remove_earlier(path)?;
+    }
+
     if let Some(wanted) = args.last {
         return last::run(wanted.get(), args, global, terminal);
     }
 
     let mut projects = operands::resolve(&mut args, global)?;
+    if args.script.is_some() {
+        args.script_swarm = Some(script::swarm(&args)?);
+    }
     let mut sides = sides(&args, &mut projects, global)?;
+    if args.script.is_some() {
+        script::check_sides(&sides)?;
+    }
     let expected = args.check.as_deref().map(saved::SavedChanges::read).transpose()?;
     if let Some(expected) = &expected {
         expected.restore_names(&mut sides.pairs);

@@ -11,6 +11,7 @@ use crate::cli::diff::compare::{Comparer, IfSame};
 use crate::cli::diff::drift::{self, Detail, SwarmOverview};
 use crate::cli::diff::pair::StackPair;
 use crate::cli::diff::saved::{self, CurrentChanges, SavedChanges};
+use crate::cli::diff::script;
 use crate::cli::diff::sides::Sides;
 use crate::cli::error::Error;
 use crate::cli::history_tip;
@@ -68,8 +69,14 @@ pub(super) fn report(
 
     let has_no_changes =
         !has_differences && !change.has_effect() && verdict.status() == DeployStatus::Works;
-    if has_no_changes && options.format == PlanFormat::Human {
+    if has_no_changes && options.format == PlanFormat::Human && args.script.is_none() {
         change.notes.extend(history_tip::suggestion(".".as_ref()).map(str::to_owned));
+    }
+
+    // A script that cannot be written fails the command. The report would have no verdict that says so.
+    if let Some(path) = args.script.as_deref().filter(|_| !verdict.fails()) {
+        let notes = script::write(path, &change)?;
+        change.notes.extend(notes);
     }
 
     // `--quiet` omits a passing report, unless a program is going to read it.

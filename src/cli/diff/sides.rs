@@ -156,6 +156,9 @@ fn choose_stacks(
         }
         deploy.options.requested_flags = args.deploy.flags(args.prune);
         deploy.options.levels.engine = args.engine;
+        if args.script.is_some() {
+            *deploy = std::mem::take(deploy).in_steps();
+        }
     }
     args.rules.apply(&mut deploys)?;
     Ok((old, deploys))

@@ -15,6 +15,8 @@ pub struct SpecFacts {
     services: BTreeMap<String, ServiceFacts>,
     /// Whether `docker stack rm` runs before the deploy.
     pub removes_stack: bool,
+    /// Whether the services are deployed in the steps of a safe order, and pruned last.
+    pub is_in_steps: bool,
     /// For the earlier side of a comparison, its stack with the contents of its configuration files.
     pub stack: Option<Arc<Stack>>,
 }
@@ -92,7 +94,8 @@ impl ServiceFacts {
 
 impl SpecFacts {
     /// No facts about any service.
-    pub const NONE: &Self = &Self { services: BTreeMap::new(), removes_stack: false, stack: None };
+    pub const NONE: &Self =
+        &Self { services: BTreeMap::new(), removes_stack: false, is_in_steps: false, stack: None };
 
     /// Returns the facts about a service.
     pub fn of(&self, spec: &ServiceSpec) -> &ServiceFacts {

@@ -37,7 +37,7 @@ use crate::behavior::traefik::polling::RunningProxies;
 use crate::deploy_tools::command::SwarmSelection;
 use crate::deploy_tools::compose::mounted_file;
 use crate::deploy_tools::wrong_swarm::WrongSwarm;
-use crate::deploy_tools::{DeployFlags, DeployMethod};
+use crate::deploy_tools::{DeployFlags, DeployMethod, ReleaseMode};
 use crate::rules;
 use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::rule::{CheckedStack, RuleTag, Surroundings};
@@ -288,6 +288,7 @@ fn convert(
     // The stand-in for a value such as `memory: ${MEMORY}` must not decide what the manager accepts or places.
     unknown::withdraw(stack, request.stack_name, &mut specs);
     specs.facts.removes_stack = context.method.removal.is_some();
+    specs.facts.is_in_steps = context.method.release != ReleaseMode::AtOnce;
     add_written_names(stack, sources, &mut specs);
     if !context.is_export {
         for (key, spec) in &specs.services {

@@ -268,7 +268,7 @@ pub(crate) fn recent_update(service: &RunningService, stack: &Stack) -> Option<D
 }
 
 /// Returns the spec to which a deploy can take a service back, and how long ago it was replaced.
-fn before_last_update<'a>(
+pub(crate) fn before_last_update<'a>(
     service: &'a RunningService,
     stack: &Stack,
 ) -> Option<(&'a ServiceSpec, Duration)> {

@@ -33,10 +33,80 @@ pub struct LoadedFile {
     pub unread_line: Option<usize>,
 }
 
+/// One command with which a deploy loads variables.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum EnvLoading {
+    /// A file of the repository.
+    Present(LoadedFile),
+    /// A file that the repository lacks, such as one that Git ignores. Its path can be absolute.
+    Absent {
+        file: LoadedFile,
+        /// Whether all its variables are exported, and not only those with `export`.
+        exports_all: bool,
+    },
+    /// A program, a file with an unknown path, or one of several files.
+    Unknown,
+}
+
+/// The loadings of a deploy, in their order.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct EnvLoadings(pub Vec<EnvLoading>);
+
+impl EnvLoading {
+    /// Returns its file, if that is known.
+    pub fn file(&self) -> Option<&LoadedFile> {
+        match self {
+            Self::Present(file) | Self::Absent { file, .. } => Some(file),
+            Self::Unknown => None,
+        }
+    }
+}
+
+impl EnvLoadings {
+    /// Adds a loading. If it repeats an earlier one, only the later counts, because its values win.
+    pub fn push(&mut self, loading: EnvLoading) {
+        self.0.retain(|it| *it != loading);
+        self.0.push(loading);
+    }
+
+    /// Combines two ways through a deploy. If each loads a file that the other doesn't, neither file is certain.
+    pub fn merge(&mut self, other: &Self) {
+        let includes = |all: &Self, some: &Self| some.0.iter().all(|it| all.0.contains(it));
+        if includes(self, other) {
+            return;
+        }
+        if includes(other, self) {
+            self.clone_from(other);
+        } else {
+            self.0.retain(|it| other.0.contains(it));
+            self.push(EnvLoading::Unknown);
+        }
+    }
+
+    /// Returns the files that the repository lacks.
+    pub fn absent_files(&self) -> impl Iterator<Item = &LoadedFile> {
+        self.0
+            .iter()
+            .filter(|it| matches!(it, EnvLoading::Absent { .. }))
+            .filter_map(EnvLoading::file)
+    }
+
+    /// Whether the file at the path `later` is loaded after that at `earlier`.
+    pub fn has_in_order(&self, earlier: &str, later: &str) -> bool {
+        let position = |path: &str| {
+            self.0.iter().rposition(|it| it.file().is_some_and(|file| file.path == path))
+        };
+        position(earlier).zip(position(later)).is_some_and(|(earlier, later)| earlier < later)
+    }
+}
+
 /// What following a deploy has shown about its env files.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct LoadedEnvFiles {
+    /// The files of the repository that were read, including libraries of shell functions.
     pub files: Vec<LoadedFile>,
+    /// What another shell has to repeat to get the same variables.
+    pub sequence: EnvLoadings,
     /// The variables that reach Docker, each with the path of its file and its value.
     pub values: BTreeMap<String, (String, UnexpandedValue)>,
 }
@@ -56,6 +126,7 @@ impl LoadedEnvFiles {
             std::cmp::Ordering::Greater => {}
         }
         self.add_files(&other.files);
+        self.sequence.merge(&other.sequence);
     }
 
     /// Adds the files that are not listed yet.

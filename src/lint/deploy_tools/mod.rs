@@ -123,6 +123,18 @@ impl ResolveImage {
     }
 }
 
+/// Whether the services of a stack are deployed together, or in the steps of a safe order.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum ReleaseMode {
+    /// By one `docker stack deploy`.
+    #[default]
+    AtOnce,
+    /// The deploy command in the repository is `diff --script`.
+    StepsOfDeployCommand,
+    /// This run writes a script in place of the repository's deploy command.
+    StepsOnRequest,
+}
+
 /// A removal of the whole stack that precedes its deploy in the same run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StackRemoval {
@@ -182,6 +194,7 @@ pub struct DeployMethod {
     pub interpolates_twice: bool,
     /// Whether the deploy has `--detach=false`.
     pub waits_for_tasks: bool,
+    pub release: ReleaseMode,
     /// The values with which the stack file is rendered as a Go template.
     pub values_file: Option<String>,
     /// The parts of the stack that are written in a playbook.
@@ -298,6 +311,9 @@ impl DeployMethod {
 
         // What either command does counts: waiting for the tasks, creating objects, and loading env files.
         self.waits_for_tasks |= other.waits_for_tasks;
+        if self.release != other.release {
+            self.release = ReleaseMode::AtOnce;
+        }
         self.created_objects.append(&mut other.created_objects);
         if self.loaded_env_files != other.loaded_env_files {
             Arc::make_mut(&mut self.loaded_env_files).merge(&other.loaded_env_files);

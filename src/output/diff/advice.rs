@@ -100,8 +100,8 @@ pub(super) fn advice(
                 _ => None,
             })?;
             Some(advise_removal(
-                SuggestedAction::Remove(&old.spec, diff.specs)
-                    .sentence_with_caveats("remove the old service before the deploy"),
+                SuggestedAction::Replace(&old.spec, diff.specs)
+                    .sentence_with_caveats("remove the old service just before the deploy"),
                 &old.spec.name,
             ))
         }

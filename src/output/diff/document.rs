@@ -33,6 +33,7 @@ use swarm_plan_lint::masking::mask::{FieldPlace, Mask, Reader};
 
 use crate::review::connections::Connections;
 use crate::review::location::place;
+use crate::review::release::Release;
 
 const SCHEMA: &str = "swarm-plan/diff/1";
 
@@ -81,6 +82,11 @@ pub(super) struct DiffJson<'a> {
     /// same time. Absent if none of them needs another.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     safe_order: &'a [Vec<String>],
+    /// The steps of the release, with their commands. Only with `--show steps` or `--script`, and with `-v` if the
+    /// order matters.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, schemars(with = "Release", transform = schema::may_be_absent))]
+    release: Option<&'a Release>,
     /// What the deploy does to the addresses that Traefik serves, the losses first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(test, schemars(with = "Vec<schema::findings::RouteChangeSchema>"))]
@@ -314,6 +320,7 @@ impl<'a> DiffJson<'a> {
             gaps: reviewed.review.gaps(),
             connections: reviewed.review.connections(),
             safe_order: &reviewed.review.order().steps,
+            release: reviewed.review.order().release.as_ref(),
             route_changes: review.routes(mask),
             versions: diff.running.versions(),
             plan: reviewed.plan.map(|plan| PlanJson {
@@ -361,6 +368,7 @@ impl<'a> DiffJson<'a> {
             gaps,
             connections,
             safe_order: &[],
+            release: None,
             route_changes: Vec::new(),
             versions: BTreeMap::new(),
             plan: None,
@@ -458,7 +466,9 @@ impl<'a> StepBuilder<'_, 'a> {
     ) -> Vec<String> {
         let mut remarks: Vec<_> = remarks.collect();
         remarks.sort_by_key(|it| it.is_about_update());
-        let sentences = remarks.into_iter().filter_map(words::note);
+        let sentences = remarks
+            .into_iter()
+            .filter_map(|it| words::note(it, self.comparison.diff.specs.facts.is_in_steps));
         let mut notes: Vec<_> = sentences.map(|it| self.mask.redact(&it)).collect();
 
         if change.object == Object::Service {

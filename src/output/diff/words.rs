@@ -92,8 +92,9 @@ fn field_note(note: FieldNote) -> String {
     text.to_owned()
 }
 
-/// Returns a remark on an object as a sentence, or `None` if the row or a finding already shows it.
-pub(super) fn note(note: &Remark) -> Option<String> {
+/// Returns a remark on an object as a sentence, or `None` if the row or a finding already shows it. The deploy
+/// `is_in_steps` if a script runs it in a safe order.
+pub(super) fn note(note: &Remark, is_in_steps: bool) -> Option<String> {
     let text = match note {
         Remark::RollbackLost { image } => {
             let image = image.find('@').and_then(|at| image.get(..at + SHORT_DIGEST)).unwrap_or(image);
@@ -103,11 +104,17 @@ pub(super) fn note(note: &Remark) -> Option<String> {
             "This looks like {old} with a new name. Docker does not rename services: {old} will keep \
              running."
         ),
+        Remark::RenamedFrom { old, runs_on: false } if is_in_steps => {
+            format!("This looks like {old} with a new name.")
+        }
         Remark::RenamedFrom { old, runs_on: false } => format!(
             "This looks like {old} with a new name. Docker will remove {old} first, so it will be down \
              until the new tasks run."
         ),
         Remark::TakenOver => "It belongs to another stack, and this one will take it over.".to_owned(),
+        Remark::PortFreed { port, by } if is_in_steps => {
+            format!("An earlier step takes port {port} from {by}.")
+        }
         Remark::PortFreed { port, by } => format!(
             "{by} uses port {port} until a moment after this deploy updates it. Docker updates services \
              in random order, so the deploy might fail."

@@ -316,6 +316,7 @@ fn collect_change_facts(
     for_change_review(ChangeFacts {
         routes,
         stale_calls: stale::of_deploy(diff, stack, old.specs().facts.stack.as_deref()),
+        recently_left_data: swarm_plan_lint::rules::recently_left_data(diff, stack),
         deploy: compared.map(|it| it.deploy.clone()),
         moved_directories: moved_directories::find(inputs, old_tree, diff),
         files: old_inputs.map(|it| file_edits(new, it, stack, diff, if_accepted)),

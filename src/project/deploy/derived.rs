@@ -7,6 +7,7 @@ use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::environment::DeployTimeVariables;
 use swarm_plan_core::stack::unknown::{UnknownDeployInputs, UnknownDeployment};
 use swarm_plan_lint::analysis::settings::Levels;
+use swarm_plan_lint::deploy_tools::ReleaseMode;
 
 use crate::deploy::lookups::ImageLookups;
 use crate::deploy::{DeploySource, InputError, RunOptions, StackDeploy, full_path};
@@ -65,6 +66,23 @@ impl StackDeploy {
     /// Treats all variables as unknown, for comparing with a deploy that ran elsewhere.
     pub fn with_unknown_variables(mut self) -> Self {
         self.own_source().deploy_time_variables.others = true;
+        self
+    }
+
+    /// Deploys the services in the steps of a safe order.
+    pub fn in_steps(mut self) -> Self {
+        let method = &mut self.own_source().method;
+        method.waits_for_tasks = false;
+        if method.release == ReleaseMode::AtOnce {
+            method.release = ReleaseMode::StepsOnRequest;
+        }
+        self
+    }
+
+    /// Reads the env files that the deploy loads and the repository lacks, as the deploy would on this machine.
+    pub fn with_absent_env_files(mut self) -> Self {
+        self.options.reads_absent_env_files = true;
+        self.own_source().deploy_time_variables.others = self.has_unknown_source_of_variables();
         self
     }
 

@@ -10,6 +10,7 @@
 //! Start with [`StackDeploy`] and its parts: `source`, `options` and `swarm_context`. From there:
 //!
 //! - `read`, `variables` and `lookups` read the inputs, and `inputs` passes them to the analysis.
+//! - `step_variables` finds what a shell has to do to give a step of a release the variables of the deploy.
 //! - `environments` decides which of the environments of a stack a running swarm has.
 //! - `neighbors`, `footprint` and `shared_simulation` link the stacks of one swarm.
 //! - `report` checks the stacks of a repository, and `judged_swarm` judges those of a swarm for `plan` and `ports`.
@@ -44,6 +45,7 @@ pub mod rejected_files;
 pub mod report;
 pub mod shared_simulation;
 mod source;
+pub mod step_variables;
 pub mod supplied;
 mod swarm;
 mod swarm_context;

@@ -12,6 +12,9 @@ use swarm_plan_lint::deploy_tools::fresh_value::FreshValue;
 use crate::deploy::{DeployInputs, Workspace, full_path, variables};
 use crate::repository::disk::is_in_index;
 
+/// Every shell sets these. They describe the machine, and say nothing about what is deployed.
+pub(super) const MACHINE_VARIABLES: [&str; 3] = ["HOME", "PWD", "USER"];
+
 /// A variable from outside Git that restarts a service in a typical release: it can hold the tag of the image, or is
 /// new each time.
 ///
@@ -140,9 +143,6 @@ impl DeployInputs {
     /// Returns the names of the variables and placeholders that a stack uses, and whose values come from outside
     /// Git: from the user's shell, or from the script or pipeline that deploys.
     pub fn outside_values(&self, stack: &Stack) -> BTreeSet<String> {
-        /// Every shell sets these. They describe the machine, and say nothing about what is deployed.
-        const MACHINE_VARIABLES: [&str; 3] = ["HOME", "PWD", "USER"];
-
         let shell = variables::of_process();
         // The deploy is known to set the variable, but we have no value, as with `export TAG=$(git describe)`.
         let is_set_by_deploy = |name: &String| {

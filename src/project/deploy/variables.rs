@@ -350,14 +350,17 @@ impl VariableOrigins for DeployInputs {
     fn env_file_locations(&self) -> BTreeMap<String, EnvFileLocation> {
         let deploy = &self.deploy;
         let mut locations = BTreeMap::new();
-        for path in
-            ignored_env_files(deploy, self.tree()).iter().chain(&deploy.source.sourced_env_files)
-        {
+        let ignored = ignored_env_files(deploy, self.tree());
+        for path in ignored.iter().chain(&deploy.source.sourced_env_files) {
             locations.extend(self.assignments_in(path));
         }
         for file in &deploy.source.method.loaded_env_files.files {
             let assignments = self.assignments_in(&deploy.source.root.join(&file.path)).into_iter();
             locations.extend(assignments.filter(|(name, _)| comes_from(file, name, deploy)));
+        }
+        for path in &ignored {
+            let assignments = self.assignments_in(path).into_iter();
+            locations.extend(assignments.filter(|(name, _)| is_overridden_by(path, name, deploy)));
         }
         locations.retain(|name, _| !deploy.source.method.variables.contains_key(name));
         for path in &deploy.source.env_files {
@@ -409,7 +412,7 @@ pub fn of_process() -> Environment {
 /// Merges all sources of variables. A later source overrides an earlier one:
 ///
 /// 1. Env files that Git ignores, if the deploy is compared with a running swarm, or in strict mode.
-/// 2. The `sourced` files, and the other env files that the deploy script loads.
+/// 2. The `sourced` files, and the other env files that the deploy script loads, unless it loads an ignored one later.
 /// 3. Values that the script or the deploy tool sets itself, as in `export TAG=1.4`.
 /// 4. Env files that the user names.
 /// 5. The user's shell.
@@ -443,6 +446,9 @@ fn merge_variables(
         reader.read_sourced(path, unread_lines)?;
     }
     reader.add_script_env_files(unread_lines);
+    for path in &git_ignored {
+        reader.override_earlier_files(path)?;
+    }
     reader.variables.extend(deploy.source.method.variables.clone());
     for path in &deploy.source.env_files {
         reader.read_named(path, unread_lines)?;
@@ -456,6 +462,12 @@ fn merge_variables(
 /// Returns the Git-ignored env files that the deploy loads, if this machine's copies are the real ones. That is assumed
 /// when comparing with a running swarm and in strict mode. Otherwise their values stay unknown.
 pub(super) fn ignored_env_files(deploy: &StackDeploy, files: &dyn Files) -> Vec<PathBuf> {
+    let is_readable = |path: &Path| {
+        text(path, files).inspect_err(|error| error.log("skipping a Git-ignored env file")).is_ok()
+    };
+    if deploy.options.reads_absent_env_files && !deploy.source.method.is_rendered_by_compose() {
+        return deploy.absent_env_files().filter(|it| is_readable(it)).collect();
+    }
     if deploy.swarm.live.is_none() && !deploy.options.strict {
         return Vec::new();
     }
@@ -464,9 +476,6 @@ pub(super) fn ignored_env_files(deploy: &StackDeploy, files: &dyn Files) -> Vec<
     let absent = of_compose
         .chain(&deploy.source.method.absent_env_files)
         .map(|it| deploy.source.root.join(it));
-    let is_readable = |path: &Path| {
-        text(path, files).inspect_err(|error| error.log("skipping a Git-ignored env file")).is_ok()
-    };
     absent.filter(|path| files.is_ignored(path) && is_readable(path)).collect()
 }
 
@@ -514,6 +523,19 @@ impl Reader<'_> {
             // The values of the script count only if the file is text.
             text(path, &*self.workspace.files)?;
         }
+        Ok(())
+    }
+
+    /// Gives the variables of an ignored file their values again, if the deploy loads it after the files that set them.
+    fn override_earlier_files(&mut self, ignored: &Path) -> Result<(), InputError> {
+        let deploy = self.deploy;
+        if !self.variables.keys().any(|name| is_overridden_by(ignored, name, deploy)) {
+            return Ok(());
+        }
+        let mut kept = self.variables.clone();
+        kept.retain(|name, _| !is_overridden_by(ignored, name, deploy));
+        self.read(ignored, Some(&mut Vec::new()))?;
+        self.variables.append(&mut kept);
         Ok(())
     }
 
@@ -736,6 +758,16 @@ impl Reader<'_> {
     }
 }
 
+/// Whether a deploy loads the file at the absolute path `ignored` after the committed file that sets a `variable`.
+fn is_overridden_by(ignored: &Path, variable: &str, deploy: &StackDeploy) -> bool {
+    let loaded = &deploy.source.method.loaded_env_files;
+    let Some((committed, _)) = loaded.values.get(variable) else { return false };
+    loaded.sequence.absent_files().any(|it| {
+        deploy.source.root.join(&it.path) == ignored
+            && loaded.sequence.has_in_order(committed, &it.path)
+    })
+}
+
 /// Whether a deploy gets the value of a `variable` from this file.
 fn comes_from(file: &LoadedFile, variable: &str, deploy: &StackDeploy) -> bool {
     deploy
@@ -770,7 +802,7 @@ fn may_set_variables(line: &str) -> bool {
 }
 
 /// Reads an env file. Docker never does, and neither a shell nor Compose needs it to be UTF-8.
-fn text(path: &Path, files: &dyn Files) -> Result<String, InputError> {
+pub(super) fn text(path: &Path, files: &dyn Files) -> Result<String, InputError> {
     FileKind::Other
         .decode(&bytes(path, files)?)
         .map_err(|source| InputError::Decode { path: path.to_owned(), source })

@@ -4,41 +4,32 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::cluster::running::VersionState;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, RetryKind};
-use swarm_plan_core::plan::is_system_path;
-use swarm_plan_core::swarm::spec::{Mount, ServiceSpec};
+use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::shared_paths::SharedPaths;
 use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 use swarm_plan_lint::rules::advice::force_restart_advice;
 use swarm_plan_lint::rules::shared::order::Dependencies;
+use swarm_plan_lint::rules::shared::removal::share_storage;
+
+use crate::review::release::ReleaseFacts;
 
 /// Returns the reason to withhold the steps that update these services, and what to do first.
-pub(super) fn hazard(
-    updated: &BTreeSet<&str>,
-    diff: &Diff,
-    dependencies: &Dependencies,
-    swarm: &SwarmSelection,
-    shared_paths: &SharedPaths,
-) -> Option<String> {
-    failing_version(diff)
+pub(super) fn find(updated: &BTreeSet<&str>, facts: ReleaseFacts) -> Option<String> {
+    let ReleaseFacts { change, diff, inputs, dependencies, script_swarm, .. } = facts;
+    let swarm = inputs.deploy.swarm_selection().map_or(SwarmSelection::DEFAULT, |it| it);
+    let shared_paths = &change.prepared.context.inventory_facts.shared_paths;
+    // A finding reports such a version too. For a script, the verdict decides, so that a fixed cause blocks no release.
+    let failing = failing_version(diff).filter(|_| script_swarm.is_none());
+    failing
         .or_else(|| unfinished_migration(updated, diff, dependencies, swarm, shared_paths))
         .or_else(|| member_that_stays_down(diff, dependencies))
         .or_else(|| second_writer(diff))
 }
 
 /// Whether a service does not exist yet, or is known to lack a task that serves.
-pub(super) fn is_down(change: &Change, diff: &Diff) -> bool {
+pub(in crate::review) fn is_down(change: &Change, diff: &Diff) -> bool {
     let running = diff.running.service(&change.name);
     running.is_none_or(|it| it.tasks.is_some() && it.versions().serving().next().is_none())
-}
-
-/// Whether both services write to one volume or directory.
-pub(super) fn share_storage(one: &ServiceSpec, other: &ServiceSpec) -> bool {
-    fn written(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
-        let mounts = spec.task_template.container_spec.mounts.iter();
-        mounts.filter(|it| !it.read_only && !it.source.is_empty() && !is_system_path(&it.source))
-    }
-
-    written(one).any(|own| written(other).any(|it| it.source == own.source))
 }
 
 fn services<'a>(diff: &'a Diff) -> impl Iterator<Item = &'a Change> {
@@ -116,7 +107,7 @@ fn second_writer(diff: &Diff) -> Option<String> {
         let old = &diff.running.service(&left.name)?.spec;
         let new = created.iter().find(|it| share_storage(old, it))?;
         Some(format!(
-            "{} would write to the data of {}, which keeps running",
+            "{} would write to the data of {}, which keeps running without `--prune`",
             diff.specs.facts.shown_name(&new.name),
             old.name
         ))

@@ -1,23 +1,21 @@
-//! The commands that deploy a stack in steps.
+//! Decides which steps a release has, and in which order.
 
-use indexmap::IndexSet;
+use std::collections::BTreeSet;
+use std::iter::once;
+
 use rustc_hash::FxHashMap;
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
-use swarm_plan_core::plural::format_count;
-use swarm_plan_core::stack::Stack;
 use swarm_plan_core::swarm::lifetime::has_health_check;
 use swarm_plan_core::swarm::spec::ServiceSpec;
-use swarm_plan_lint::deploy_tools::command::{SOME_STACK, SuggestedCommand, SwarmSelection};
-use swarm_plan_lint::deploy_tools::{DeployFlags, Tool};
+use swarm_plan_lint::rules::RuleTopic;
 use swarm_plan_lint::rules::advice::SuggestedAction;
+use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::shared::order::Dependencies;
-use swarm_plan_project::deploy::{DeployInputs, StackDeploy, is_stdin};
-use swarm_plan_project::repository::discovery::Origin;
-use swarm_plan_project::repository::disk::is_handed_over;
+use swarm_plan_lint::rules::shared::removal::heirs;
+use swarm_plan_lint::rules::shared::restores::{self, Restore};
 
-use crate::review::order::CaptionedLines;
-use crate::review::step_hazards::share_storage;
-use crate::review::text::{join_abbreviated, join_at_most};
+use crate::review::release::ReleaseFacts;
+use crate::review::text::join_abbreviated;
 
 /// Docker's default `stop_grace_period`, in seconds.
 const STOP_GRACE_PERIOD: i64 = 10;
@@ -25,85 +23,99 @@ const STOP_GRACE_PERIOD: i64 = 10;
 /// The seconds that a node may take to hear of a removal, and to kill a task.
 const STOP_MARGIN: i64 = 5;
 
-/// The most variables that the instructions name.
-const MAX_VARIABLES: usize = 12;
-
-enum Step<'a> {
-    /// Removes the services with these full names. If others take over their data, it waits for so many seconds.
-    Remove { names: Vec<&'a str>, wait: Option<i64> },
+/// A step before it is put into words.
+pub(super) enum Step<'a> {
     /// Deploys the services with these keys.
     Deploy(Vec<&'a str>),
+    Wait(Restore),
+    Remove {
+        specs: Vec<&'a ServiceSpec>,
+        /// Whether it makes room for a service of the next step.
+        is_for_heir: bool,
+        /// How long to wait for their tasks to stop. `docker service rm` returns before they have.
+        seconds: Option<i64>,
+    },
 }
 
-/// Returns the instructions for deploying a stack in `steps`, followed by their caveats. Each step has the full names
-/// of the services that can be updated together. The removals of `--prune` become an extra first step.
-///
-/// The instructions are commands if possible. If those would not do what the real deploy does, as when a script renders
-/// the files first, the order is given in words.
-pub(super) fn describe(
-    steps: &[Vec<&str>],
-    diff: &Diff,
-    dependencies: &Dependencies,
-    stack: &Stack,
-    inputs: &DeployInputs,
-) -> Vec<CaptionedLines> {
-    let keys_by_name: FxHashMap<&str, &str> =
+/// Returns the steps that deploy the `updated` services in an `order`, with the stops and the removals between them.
+pub(super) fn in_order<'a>(
+    updated: &BTreeSet<&'a str>,
+    order: &Dependencies,
+    facts: ReleaseFacts<'a>,
+) -> Vec<Step<'a>> {
+    let diff = facts.diff;
+    let keys: FxHashMap<&str, &str> =
         diff.specs.services.iter().map(|(key, it)| (&*it.name, &**key)).collect();
-    let updates = steps.iter().map(|step| {
-        Step::Deploy(step.iter().filter_map(|it| keys_by_name.get(it).copied()).collect())
-    });
-    let steps: Vec<Step> = removal(diff).into_iter().chain(updates).collect();
-
-    let deploy = &inputs.deploy;
-    // A single step usually needs no instructions beyond "deploy it as usual". That advice is withheld if a service of
-    // the stack is failing, because a deploy of the whole stack would also write to that one.
-    let has_outage = diff.running.services_of(diff.name).any(|(_, it)| it.is_failing());
-    let listing = match obstacle_to_commands(deploy, stack) {
-        // Plain commands do what the deploy does, and it supplies no values. They can be pasted as they are, so they
-        // are printed even for a single step.
-        None if !supplies_values(deploy, stack) => for_terminal(&steps, diff, stack, deploy),
-        _ if steps.len() == 1 && !has_outage => {
-            format!("{} needs only one step, so deploy it as usual.", deploy.label()).into()
-        }
-        // The commands work, but only with the variables that the deploy sets.
-        None => for_script(&steps, diff, stack, deploy),
-        Some(reason) => in_words(&steps, diff, deploy, &reason),
-    };
-    let caveats = costs_of_removal(diff).into_iter().chain(caveat(diff, dependencies));
-    [listing].into_iter().chain(caveats.map(CaptionedLines::from)).collect()
-}
-
-/// Returns a sentence for each pruned service whose removal costs a route or data.
-fn costs_of_removal(diff: &Diff) -> Vec<String> {
-    let pruned = diff.changes().filter(|it| it.outcome == Outcome::Delete);
-
-    let mut sentences = Vec::new();
-    for service in pruned.filter_map(|it| diff.running.service(&it.name)) {
-        let action = SuggestedAction::Remove(&service.spec, diff.specs);
-        if !action.losses().is_empty() {
-            sentences.push(
-                action
-                    .sentence_with_caveats(format!("The first step removes {}", service.spec.name))
-                    + ".",
-            );
-        }
+    let mut released: BTreeSet<&str> =
+        updated.iter().copied().chain(with_moving_tags(facts)).collect();
+    if released.is_empty() {
+        released.extend(carrier_of_objects(diff));
     }
-    sentences
+
+    let mut pruned = pruned(diff);
+    let mut restores = needed_restores(facts);
+    let mut steps = Vec::new();
+    if !released.is_empty() {
+        steps.extend(restores.extract_if(.., |it| it.is_overdue).map(Step::Wait));
+    }
+    for names in order.steps(&released) {
+        steps.extend(removal_for_heirs(&names, &mut pruned, diff));
+        let services: Vec<&str> = names.iter().filter_map(|it| keys.get(it).copied()).collect();
+        let due: Vec<_> = restores.extract_if(.., |it| services.contains(&&*it.service)).collect();
+        steps.push(Step::Deploy(services));
+        steps.extend(due.into_iter().map(Step::Wait));
+    }
+    // The other services answer their callers and their routes until the new version has taken over.
+    if !pruned.is_empty() {
+        steps.push(Step::Remove { specs: pruned, is_for_heir: false, seconds: None });
+    }
+    steps
 }
 
-/// Returns the step that does the work of `--prune`, which Docker does before anything else.
-fn removal<'a>(diff: &'a Diff) -> Option<Step<'a>> {
-    let pruned =
+/// Returns the running services whose tags the deploy looks up again, although this run hasn't.
+fn with_moving_tags(facts: ReleaseFacts<'_>) -> impl Iterator<Item = &str> {
+    let ReleaseFacts { change, diff, inputs, .. } = facts;
+    let stack = &change.prepared.stack;
+    let looks_up_tags = diff.running.is_real_swarm() && inputs.deploy.flags().resolves(false);
+    let unseen =
+        stack.services.iter().filter(move |it| looks_up_tags && stack.images.facts(it).is_none());
+    let specs = unseen.filter_map(|it| diff.specs.services.get(&it.name.value));
+    specs.filter(|it| !it.task_template.container_spec.image.contains('@')).map(|it| &*it.name)
+}
+
+/// Returns a service to deploy if only secrets or configs change. Each step sends all of those, but needs a service.
+fn carrier_of_objects<'a>(diff: &Diff<'a>) -> Option<&'a str> {
+    let mut objects =
+        diff.changes().filter(|it| matches!(it.object, Object::Secret | Object::Config));
+    objects.find(|it| it.outcome >= Outcome::InPlace && !it.is_unread())?;
+    diff.specs.services.values().next().map(|it| &*it.name)
+}
+
+/// Returns the services that `--prune` removes.
+fn pruned<'a>(diff: &Diff<'a>) -> Vec<&'a ServiceSpec> {
+    let removed =
         diff.changes().filter(|it| it.object == Object::Service && it.outcome == Outcome::Delete);
-    let names: Vec<&str> = pruned.map(|it| it.name.as_str()).collect();
+    removed.filter_map(|it| diff.running.service(&it.name)).map(|it| &it.spec).collect()
+}
 
-    // `docker service rm` returns while the tasks still stop.
-    let specs = names.iter().filter_map(|it| diff.running.service(it)).map(|it| &it.spec);
-    let with_heir =
-        specs.filter(|old| diff.specs.services.values().any(|new| share_storage(old, new)));
-    let wait = with_heir.map(seconds_to_stop).max();
-
-    (!names.is_empty()).then_some(Step::Remove { names, wait })
+/// Returns the step that removes those of the `pruned` services whose ports or storage the services with these `names`
+/// need, and takes them out of the list.
+fn removal_for_heirs<'a>(
+    names: &[&str],
+    pruned: &mut Vec<&'a ServiceSpec>,
+    diff: &Diff<'a>,
+) -> Option<Step<'a>> {
+    let heirs_in_step = |old: &ServiceSpec| {
+        heirs(old, diff)
+            .into_iter()
+            .filter(|it| names.contains(&&*it.spec.name))
+            .collect::<Vec<_>>()
+    };
+    let specs: Vec<_> = pruned.extract_if(.., |it| !heirs_in_step(it).is_empty()).collect();
+    let awaited =
+        specs.iter().filter(|it| heirs_in_step(it).iter().any(|heir| heir.waits_for_tasks));
+    let seconds = awaited.map(|it| seconds_to_stop(it)).max();
+    (!specs.is_empty()).then_some(Step::Remove { specs, is_for_heir: true, seconds })
 }
 
 /// Returns the time after which the tasks of a removed service are gone.
@@ -112,235 +124,61 @@ fn seconds_to_stop(spec: &ServiceSpec) -> i64 {
     nanoseconds.map_or(STOP_GRACE_PERIOD, |it| it.max(0) / 1_000_000_000) + STOP_MARGIN
 }
 
-fn in_words(steps: &[Step], diff: &Diff, deploy: &StackDeploy, reason: &str) -> CaptionedLines {
-    let shown = |key: &&str| match diff.specs.services.get(*key) {
-        Some(spec) => diff.specs.facts.shown_key(&spec.name, key).to_owned(),
-        None => (*key).to_owned(),
-    };
-    let lines = steps.iter().zip(1..).map(|(step, number)| match step {
-        Step::Remove { names, .. } => format!("{number}. the removal of {}", names.join(", ")),
-        Step::Deploy(keys) => {
-            format!("{number}. {}", keys.iter().map(shown).collect::<Vec<_>>().join(", "))
-        }
-    });
-
-    let label = deploy.label();
-    CaptionedLines {
-        text: format!(
-            "There are no commands for {label}, because {reason}. `swarm-plan config --only SERVICES` prints the \
-             stack file for one step. Deploy its changes in this order, and wait for each step:"
-        ),
-        lines: lines.collect(),
-    }
+/// Returns the findings of the deploy, including those that comments accept.
+fn all_findings(facts: ReleaseFacts<'_>) -> impl Iterator<Item = &Finding> {
+    let report = &facts.change.outcome.report;
+    let all = report.findings.iter().chain(report.silenced.iter().map(|it| &it.finding));
+    all.flat_map(|it| once(it).chain(&it.stage.parts))
 }
 
-/// Returns the steps as one shell command, joined by `&&`, and the sentence that introduces it.
-///
-/// A step prints the stack with `--only` its services, and pipes that to Docker. The `&&` keeps later steps from
-/// running after a failure.
-fn for_terminal(
-    steps: &[Step],
-    diff: &Diff,
-    stack: &Stack,
-    deploy: &StackDeploy,
-) -> CaptionedLines {
-    // If the stack's name is a guess and no swarm confirms it, the commands have the variable `STACK` in its place.
-    let is_guessed = stack.unknown.name && !diff.running.is_real_swarm();
-    let name = (!is_guessed).then_some(diff.name);
-    let guessed_name = is_guessed.then_some(diff.name);
-
-    let mut lines = Vec::new();
-    for (index, step) in steps.iter().enumerate() {
-        let is_last = index + 1 == steps.len();
-        let separator = if is_last { "" } else { " &&" };
-        match step {
-            // `docker service rm` returns while the tasks still stop. If a service of the deploy uses the same storage,
-            // `wait` has the seconds that they need.
-            Step::Remove { names, wait } => {
-                let wait = wait.map_or_default(|it| format!(" && sleep {it}"));
-                lines
-                    .push(format!("{}{wait}{separator}", remove_part(deploy, names, guessed_name)));
-            }
-            Step::Deploy(keys) => {
-                lines.push(format!(
-                    "{} |",
-                    print_stack(deploy).option("--only", &keys.join(",")).arguments(name)
-                ));
-                lines.push(format!("  {}{separator}", deploy_part(deploy, name)));
-            }
-        }
-    }
-
-    let unknown = Vec::from_iter(&stack.unknown_variables);
-    let export = if unknown.is_empty() {
-        String::new()
-    } else {
-        format!("export {}, then ", join_abbreviated(&unknown))
-    };
-    let set = if is_guessed { "set STACK to its name, then " } else { "" };
-    let label = deploy.label();
-
-    CaptionedLines {
-        text: format!(
-            "To deploy {label} in {}, {set}{export}run:",
-            format_count(steps.len(), "step")
-        ),
-        lines,
-    }
+fn needed_restores(facts: ReleaseFacts) -> Vec<Restore> {
+    let ReleaseFacts { change, diff, dependencies, .. } = facts;
+    change.outcome.report.change.as_ref().map_or_default(|it| {
+        restores::needed(all_findings(facts), it, diff, &change.prepared.stack, dependencies)
+    })
 }
 
-/// Returns the steps for a deploy that sets the variables of the stack. Each command has its own line, so that it also
-/// works in PowerShell, a Makefile or a pipeline.
-fn for_script(steps: &[Step], diff: &Diff, stack: &Stack, deploy: &StackDeploy) -> CaptionedLines {
-    // If the stack's name is a guess and no swarm confirms it, the commands have the variable `STACK` in its place.
-    let is_guessed = stack.unknown.name && !diff.running.is_real_swarm();
-    let name = (!is_guessed).then_some(diff.name);
-
-    let mut lines = Vec::new();
-    for step in steps {
-        match step {
-            // `docker service rm` returns while the tasks still stop. If a service of the deploy uses the same storage,
-            // `wait` has the seconds that they need.
-            Step::Remove { names, wait } => {
-                lines.push(remove_part(deploy, names, is_guessed.then_some(diff.name)).to_string());
-                lines.extend(wait.map(|seconds| format!("sleep {seconds}")));
-            }
-            Step::Deploy(keys) => {
-                let print = print_stack(deploy).option("--only", &keys.join(",")).arguments(name);
-                lines.push(format!("{print} | {}", deploy_part(deploy, name)));
-            }
-        }
-    }
-
-    let script = deploy.script().unwrap_or("your deploy");
-    let set = if is_guessed { "set STACK to its name, and " } else { "" };
-    CaptionedLines {
-        text: format!(
-            "To deploy {} in {}, {set}export the variables that {script} sets ({}). Then run these commands \
-             in order, and stop if one fails:",
-            deploy.label(),
-            format_count(steps.len(), "step"),
-            join_at_most(&variable_names(stack), MAX_VARIABLES, "and")
-        ),
-        lines,
-    }
-}
-
-/// Returns the names of the variables that a stack takes from its deploy. Those with a default come first, because a
-/// step would use the default without any complaint.
-fn variable_names(stack: &Stack) -> Vec<&str> {
-    let (with_default, others): (Vec<_>, Vec<_>) =
-        stack.variables.iter().partition(|it| it.has_default);
-    let interpolated = with_default.into_iter().chain(others).map(|it| it.name.as_str());
-
-    let environment = stack.services.iter().flat_map(|it| &it.environment);
-    let passed = environment.filter(|it| it.from_shell || it.value.is_none());
-    let names: IndexSet<&str> =
-        passed.map(|it| it.name.value.as_str()).chain(interpolated).collect();
+/// Returns the names of the services that have left the stack file, and that keep running for lack of `--prune`.
+pub(super) fn left_running(facts: ReleaseFacts<'_>) -> Vec<&str> {
+    let orphans =
+        all_findings(facts).filter(|it| RuleTopic::of(it.rule) == RuleTopic::OrphanedService);
+    let names: BTreeSet<_> =
+        orphans.filter_map(Finding::removed_service).map(String::as_str).collect();
     names.into_iter().collect()
 }
 
-/// Returns the command that removes services. The variable `STACK` replaces the name of a `guessed_stack`.
-fn remove_part(
-    deploy: &StackDeploy,
-    names: &[&str],
-    guessed_stack: Option<&str>,
-) -> SuggestedCommand {
-    let swarm = deploy.swarm_selection().cloned().unwrap_or_default();
-
-    let mut command = SuggestedCommand::docker(&swarm, "service rm").behind(sudo(deploy));
-    for name in names {
-        command = command.service(name, guessed_stack);
+/// Returns the sentences about what the `steps` need first, and what they cost.
+pub(super) fn notes(steps: &[Step], facts: ReleaseFacts) -> Vec<String> {
+    let mut notes = Vec::new();
+    for step in steps {
+        match step {
+            Step::Wait(restore) if !restore.is_overdue => notes.push(format!(
+                "Before the first step, stop what writes to {} and dump its data, because the steps stop for its restore.",
+                restore.service
+            )),
+            Step::Remove { specs, is_for_heir, .. } => {
+                notes.extend(specs.iter().filter_map(|it| cost_of_removal(it, *is_for_heir, facts.diff)));
+            }
+            Step::Deploy(_) | Step::Wait(_) => {}
+        }
     }
-    command
+    notes.extend(members_without_check(facts));
+    notes.iter().map(|it| facts.mask.message(it)).collect()
 }
 
-/// Whether the stack uses values that only its real deploy provides.
-fn supplies_values(deploy: &StackDeploy, stack: &Stack) -> bool {
-    let method = &deploy.source.method;
-    let loads_files =
-        !deploy.source.sourced_env_files.is_empty() || !method.loaded_env_files.files.is_empty();
-    let has_outside_values =
-        !deploy.source.deploy_time_variables.is_empty() || !stack.unknown_variables.is_empty();
-    let script_may_set_values = deploy.script().is_some() && has_outside_values;
-    let gives_values = loads_files || !method.variables.is_empty() || script_may_set_values;
-
-    gives_values && !variable_names(stack).is_empty()
-}
-
-/// Returns the reason why plain commands would not do what the real deploy does.
-///
-/// For example, if `deploy.sh` renders the stack file first, a command that reads the file directly would deploy
-/// something else. The result is then "deploy.sh prepares its files".
-fn obstacle_to_commands(deploy: &StackDeploy, stack: &Stack) -> Option<String> {
-    let method = &deploy.source.method;
-    let script = deploy.script();
-
-    // Docker gets something other than these files as they are here: they may be rewritten or merged with others, pass
-    // through `docker stack config`, need env files that only the deploy has, or be read from another directory.
-    let prepares_files = !stack.unknown.reaches_docker_unchanged()
-        || method.interpolates_twice
-        || !stack.files_elsewhere.is_empty()
-        || method.working_dir.is_some();
-    // A script deploys the stack, but to no swarm that a command could name: none is selected, or only the placeholder
-    // for an SSH host.
-    let runs_elsewhere = matches!(deploy.source.origin, Some(Origin::Deployed { .. }))
-        && script.is_some()
-        && deploy.swarm_selection().is_none_or(|it| **it == SwarmSelection::some_ssh_host());
-    let mut files = deploy.source.files.iter().chain(&deploy.source.env_files);
-
-    // The first reason that applies is given. A substitution marker is a text such as `__TAG__`, which a script
-    // replaces.
-    let action = if method.tool() != Tool::Docker {
-        "deploys it through another tool"
-    } else if !stack.unknown.substitution_markers.is_empty() {
-        "supplies its values"
-    } else if prepares_files {
-        "prepares its files"
-    } else if method.removal.is_some() {
-        "removes it first"
-    } else if runs_elsewhere {
-        "deploys it from another machine"
-    } else if files.any(|it| is_stdin(it) || is_handed_over(it)) {
-        return Some("a pipe can be read only once".to_owned());
+/// Returns a sentence if removing a service costs uptime, a route or data.
+fn cost_of_removal(spec: &ServiceSpec, is_for_heir: bool, diff: &Diff) -> Option<String> {
+    let (action, when) = if is_for_heir {
+        (SuggestedAction::Replace(spec, diff.specs), "just before its replacement")
     } else {
-        return None;
+        (SuggestedAction::Remove(spec, diff.specs), "at the end")
     };
-
-    Some(format!("{} {action}", script.unwrap_or("its deploy")))
-}
-
-/// Returns the start of the command that prints the services of one step.
-fn print_stack(deploy: &StackDeploy) -> SuggestedCommand {
-    SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "config")
-        .stack_files(&deploy.source.files)
-        .env_files(&deploy.source.env_files)
-}
-
-/// Returns the command that deploys its input, and waits for it. With `--prune`, it would remove all other services.
-fn deploy_part(deploy: &StackDeploy, name: Option<&str>) -> String {
-    let swarm = deploy.swarm_selection().cloned().unwrap_or_default();
-    let docker = SuggestedCommand::deploy(&swarm, DeployFlags { prune: None, ..deploy.flags() })
-        .text("-c -");
-    let docker = match name {
-        Some(name) => docker.argument(name),
-        None => docker.text(SOME_STACK),
-    };
-    // `watch` reads the Docker socket too, so it needs the same rights as the deploy that it starts.
-    let watch = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "watch").behind(sudo(deploy));
-    format!("{watch} -- {docker}")
-}
-
-/// Returns the `sudo` of the deploy script, unless this run reaches the swarm through the user's own host or context.
-fn sudo(deploy: &StackDeploy) -> &[String] {
-    let has_own_access = deploy
-        .swarm_selection()
-        .is_some_and(|it| it.is_read && (it.host.is_some() || it.context.is_some()));
-    if has_own_access { &[] } else { &deploy.source.method.sudo }
+    let sentence = format!("The steps remove {} {when}", spec.name);
+    (!action.losses().is_empty()).then(|| action.sentence_with_caveats(sentence) + ".")
 }
 
 /// Returns a sentence about the members of a cluster whose steps can end too early.
-fn caveat(diff: &Diff, dependencies: &Dependencies) -> Option<String> {
+fn members_without_check(ReleaseFacts { diff, dependencies, .. }: ReleaseFacts) -> Option<String> {
     let restarted =
         diff.changes().filter(|it| it.object == Object::Service && it.outcome == Outcome::Restart);
     let members = restarted

@@ -1,4 +1,4 @@
-# In PowerShell and Make, each step is a command of its own, and the instructions name the variables.
+# The steps also repeat the assignments of PowerShell and Make.
 . "$LIB/lib.sh"
 put stack.yml <<'END'
 services:
@@ -17,7 +17,5 @@ for script in Makefile deploy.ps1; do
     commit
     sed -i 's/:1\.1/:1.2/' stack.yml
     run diff HEAD --show steps
-    says "variables that $script sets \(MODE\)"
-    says 'only store shop \| swarm-plan watch -- docker stack deploy -c - shop swarm-plan config'
-    lacks 'step\(\)|&&'
+    says 'export MODE=live && .*only store shop .*only api shop'
 done

@@ -1,4 +1,4 @@
-# Each changed service is in one step, after the removal of what the deploy would prune. If a script supplies values, the report names them.
+# Each changed service is in one step, before the removal of what the deploy would prune. The steps repeat the script's values.
 . "$LIB/lib.sh"
 put stack.yml <<'END'
 services:
@@ -14,8 +14,11 @@ run diff main; lacks 'only db|in parallel'
 run diff main --show updates; says 'shop_db 1st ░[^ ]+ shop_web 1st'; says 'in parallel.* db before web'
 run diff main --format json; says '"safe_order": \[ \[ "shop_db" \], \[ "shop_web" \] \]'
 for format in markdown html; do run diff main --show steps --format $format; says 'only db shop'; done
-run diff main --show steps; lacks 'deploy --prune|only api'; says 'docker --context live service rm shop_old && .*only db'
+run diff main --show steps; lacks 'deploy --prune|only api'; says 'only web .* && docker --context live service rm shop_old'
 says 'only db shop \| swarm-plan watch -- docker --context live stack deploy --with-registry-auth -c - shop && .*only web shop'
 sed -i 's/web:1.1/web:${TAG}/' stack.yml
 sed -i '1i export TAG=1.1' deploy.sh
-run diff main --show steps; says 'variables that deploy.sh sets.* service rm shop_old swarm-plan config .*only db .*only web'; lacks 'step\(\)'
+run diff main --show steps; says 'export TAG=1.1 && swarm-plan config .*only db .*only web .* service rm shop_old\)'
+run diff main shop --show steps --format json
+holds 'report["release"]["variables"] == ["export TAG=1.1"]'
+holds '[(it["action"], it["services"]) for it in report["release"]["steps"]] == [("deploy", ["shop_db"]), ("deploy", ["shop_web"]), ("remove", ["shop_old"])]'

@@ -13,7 +13,7 @@ networks:
 for deploy, word, result, message in [
     (DEPLOY, "db:", "both write to `shop_data`; run `docker service rm shop_db`", ""),
     (DEPLOY.replace("-c", "--prune -c"), "db:", "  new:\n", ""),
-    (DEPLOY, "web:\n", "  new:\n", "`shop_web` will keep running next to `shop_new`; deploy with `--prune`"),
+    (DEPLOY, "web:\n", "  new:\n", "`shop_web` will keep running next to `shop_new`; accept this finding, deploy, and then run"),
     (DEPLOY, "inner", "[new]", "will restart `db`"),
     (DEPLOY, "data:", "name: shop_data", ""),
 ]:

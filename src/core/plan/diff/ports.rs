@@ -38,6 +38,13 @@ pub(super) fn refuse_swaps(changes: &mut [Change]) {
     }
 }
 
+/// Withdraws the doubt about the ports that move, for a deploy in steps. Their holders are updated first.
+pub(super) fn accept_moves(changes: &mut [Change]) {
+    for change in changes.iter_mut().filter(|it| it.may_fail() && !direct_waits(it).is_empty()) {
+        change.message = None;
+    }
+}
+
 /// Returns the services that must release a port before this change can succeed.
 fn direct_waits(change: &Change) -> BTreeSet<String> {
     let holders = change.remarks.iter().filter_map(|remark| match remark {

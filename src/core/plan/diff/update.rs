@@ -29,6 +29,9 @@ pub(super) fn changes(context: &DiffContext) -> Vec<Change> {
     let mut changes: Vec<Change> =
         services.map(|(key, spec)| service_change(context, key, spec, &clashes)).collect();
     ports::refuse_swaps(&mut changes);
+    if context.request.specs.facts.is_in_steps {
+        ports::accept_moves(&mut changes);
+    }
     changes.sort_by(|a, b| a.name.cmp(&b.name));
     changes
 }

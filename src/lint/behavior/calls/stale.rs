@@ -46,9 +46,14 @@ pub fn of_deploy(diff: &Diff, stack: &Stack, earlier: Option<&Stack>) -> Vec<Sta
     }
 
     // Without `--prune`, a service that leaves the file keeps running, and keeps its names.
+    // In steps, it is removed only after its callers are updated.
     let mut lost_names = lost_names(diff);
     lost_names.retain(|lost| {
-        !diff.left.iter().any(|it| it.object == Object::Service && it.name == lost.service)
+        let is_pruned =
+            || diff.changes().any(|it| it.outcome == Outcome::Delete && it.name == lost.service);
+        let is_left =
+            diff.left.iter().any(|it| it.object == Object::Service && it.name == lost.service);
+        !(is_left || (diff.specs.facts.is_in_steps && is_pruned()))
     });
 
     let mut stale = Vec::new();

@@ -48,8 +48,18 @@ impl Help {
     /// Creates a help that says to run a `command` with one `argument`, which is quoted for a shell. The `rest` of the
     /// sentence is empty, or starts with a space.
     pub fn run(command: String, argument: String, rest: String) -> Self {
-        let action = HelpAction::Run { command, arguments: vec![argument], rest };
+        let action = HelpAction::Run { lead: "", command, arguments: vec![argument], rest };
         Self::of_option(HelpOption::new(action))
+    }
+
+    /// Puts `words`, which end with a space, before the commands of [`Self::run`].
+    pub(crate) fn led_by(mut self, words: &'static str) -> Self {
+        for option in &mut self.options {
+            if let HelpAction::Run { lead, .. } = &mut option.action {
+                *lead = words;
+            }
+        }
+        self
     }
 
     /// Creates a help that has a `name` of its own finding, such as its service. It is of one kind with the helps that

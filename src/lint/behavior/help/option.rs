@@ -34,6 +34,8 @@ pub(super) enum HelpAction {
     Words(String),
     /// As in "run `docker service rm shop_web` before the deploy".
     Run {
+        /// The words before "run", with a space at their end.
+        lead: &'static str,
         command: String,
         arguments: Vec<String>,
         rest: String,
@@ -150,7 +152,7 @@ impl HelpAction {
     pub(super) fn texts_mut(&mut self) -> Vec<&mut String> {
         match self {
             Self::Words(words) => vec![words],
-            Self::Run { command, arguments, rest } => {
+            Self::Run { command, arguments, rest, .. } => {
                 arguments.iter_mut().chain([command, rest]).collect()
             }
         }
@@ -161,8 +163,8 @@ impl fmt::Display for HelpAction {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Words(words) => f.write_str(words),
-            Self::Run { command, arguments, rest } => {
-                write!(f, "run `{}`{rest}", command_line(command, arguments))
+            Self::Run { lead, command, arguments, rest } => {
+                write!(f, "{lead}run `{}`{rest}", command_line(command, arguments))
             }
         }
     }

@@ -14,6 +14,8 @@ use crate::rules::framework::finding::{CostRole, Help};
 pub enum ActionCost {
     /// The service has no task until the next deploy.
     DownUntilDeploy,
+    /// Nothing answers in place of a removed service until its replacement runs.
+    DownUntilReplaced,
     /// The service has to be removed, because Swarm cannot change its mode.
     Mode,
     /// An object that exists cannot change, so it needs a new name.
@@ -163,6 +165,7 @@ impl fmt::Display for ActionCost {
         let names = |names: &[String]| backticked_short_list(names.iter().map(String::as_str));
         let text: &str = match self {
             Self::DownUntilDeploy => "the service will be down until the deploy",
+            Self::DownUntilReplaced => "it will be down until its replacement has started",
             Self::Mode => {
                 "to change `deploy.mode`, a deployed service has to be removed, and will be down \
                  until the deploy"

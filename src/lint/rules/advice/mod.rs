@@ -64,7 +64,9 @@ use crate::rules::shared::engines::UPDATES_ALIASES_SINCE;
 pub enum SuggestedAction<'a> {
     /// Remove a service. Holds the services of its stack that can take over its routes.
     Remove(&'a ServiceSpec, &'a Specs),
-    /// Like `Remove`, for a service that has left its file, and that others may still call.
+    /// Like `Remove`, before the deploy of the service that needs its port or its storage.
+    Replace(&'a ServiceSpec, &'a Specs),
+    /// Like `Replace`, for a service that has left its file, and that others may still call.
     RemoveOrphan {
         spec: &'a ServiceSpec,
         others: &'a Specs,
@@ -174,6 +176,10 @@ impl SuggestedAction<'_> {
             }
             Self::RemoveOrphan { spec, others, diff, context } => {
                 losses.extend(callers_of_orphan(spec, diff, context));
+                losses.extend(SuggestedAction::Replace(spec, others).losses());
+            }
+            Self::Replace(spec, others) => {
+                losses.push(ActionCost::DownUntilReplaced);
                 losses.extend(SuggestedAction::Remove(spec, others).losses());
             }
             Self::Recreate(spec, shared_paths) => {

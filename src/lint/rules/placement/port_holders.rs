@@ -72,8 +72,8 @@ pub(super) fn help_with_leftover(
     }
 
     let swarm = context.swarm_selection();
-    let remove_holder = SuggestedAction::Remove(holder, deployment.all)
-        .help_with_caveats(remove_service(&swarm, &holder.name, None, " before the deploy"));
+    let remove_holder = SuggestedAction::Replace(holder, deployment.all)
+        .help_with_caveats(remove_service(&swarm, &holder.name, None, " just before the deploy"));
     let change_port = Help::from("publish a different port").provided("you need both");
     let condition = format!("this service replaces {}", backticked(&holder.name));
     Some(remove_holder.provided(&condition).or(change_port))

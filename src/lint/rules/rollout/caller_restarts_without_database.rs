@@ -65,7 +65,8 @@
 //! secrets: {db: {external: true}}
 //! ```
 //!
-//! To get commands that deploy the services in this order, run `swarm-plan diff main --show steps`. Alternatively,
+//! To get commands that deploy the services in this order, run `swarm-plan diff main --show steps`. A deploy with
+//! [`diff --script`](../deploying.md#deploying-in-steps) keeps that order, so it doesn't get this finding. Alternatively,
 //! make the application wait for its database.
 //!
 //! ## Details
@@ -164,6 +165,9 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
                 dependencies.needs_of(name).any(|it| it == database)
                     || (is_down_now && callees_in_other_stacks(name, diff).any(|it| it == database))
             })
+            .filter(|caller| {
+                outage != Outage::Deployed || !follows(caller, database, diff, &dependencies)
+            })
             .filter(|caller| !is_down_now || replaces_working_version(caller, diff))
             .filter(|caller| !is_repaired(caller, database, diff, &facts.running.reverts))
             .filter_map(|it| Some((it.service, lasting_impact(it, outage, stack)?)));
@@ -196,6 +200,18 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             finding.note(format!("This also affects {}.", backticked_sorted_list(other_callers)));
         }
     }
+}
+
+/// Whether the deploy runs in steps, and has the `database` in an earlier one than the `caller`.
+fn follows(
+    caller: &RestartedService,
+    database: &str,
+    diff: &Diff,
+    dependencies: &Dependencies,
+) -> bool {
+    diff.specs.facts.is_in_steps
+        && dependencies.steps(&[database, &caller.change.name].into()).first()
+            == Some(&vec![database])
 }
 
 /// Returns the databases that are down in the running swarm, or that go down as one of the restarted `stores`, by their full names.

@@ -38,7 +38,8 @@
 //!   kv3: {image: "example/kv:3.1", environment: {PEERS: "kv1,kv2,kv3"}}
 //! ```
 //!
-//! To get commands that deploy the members one by one, run `swarm-plan diff main --show steps`.
+//! To get commands that deploy the members one by one, run `swarm-plan diff main --show steps`. A deploy with
+//! [`diff --script`](../deploying.md#deploying-in-steps) does that, so it doesn't get this finding.
 //!
 //! ## Details
 //!
@@ -79,7 +80,8 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         .into_iter()
         .filter(RestartedService::is_outage);
     let outages: FxHashSet<&str> = outages.map(|it| it.service.name.value.as_str()).collect();
-    if outages.len() < 2 {
+    // In steps, the members take turns.
+    if outages.len() < 2 || diff.specs.facts.is_in_steps {
         return;
     }
 

@@ -36,6 +36,14 @@
 //!     image: redis:7.4
 //! ```
 //!
+//! ## Details
+//!
+//! If the running version still calls the service or routes to it, removing it first causes an outage, and so does
+//! `docker stack deploy --prune`. [Accept the finding](../ignoring.md#allowing-an-intentional-change), deploy, and then
+//! remove the service. If a new service needs its published port or its writable volume, remove it just before the deploy
+//! instead. It is then down until the new one has started. With `--prune`, the
+//! [steps of a release](../deploying.md#removing-services) do either for you.
+//!
 //! ## Source
 //!
 //! docker/cli, `cli/command/stack`, `--prune`. Reported in moby/moby#29898.
@@ -55,6 +63,7 @@ use crate::rules::framework::finding::{Finding, Help, Stated};
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
+use crate::rules::shared::removal::{heirs, is_in_use};
 
 pub(crate) const RULE: Rule = Rule {
     id: "orphaned-service",
@@ -126,8 +135,39 @@ pub fn describe_removed(names: &[&str]) -> String {
     format!("{} {verb} removed from the stack file but will keep running", joined(&quoted, "and"))
 }
 
+/// When the removal of a service does the least harm.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum RemovalTime {
+    Any,
+    /// The running version still needs it.
+    AfterDeploy,
+    /// A new service needs its port or its storage.
+    JustBeforeDeploy,
+}
+
+impl RemovalTime {
+    fn of(spec: &ServiceSpec, diff: &Diff) -> Self {
+        if !heirs(spec, diff).is_empty() {
+            Self::JustBeforeDeploy
+        } else if is_in_use(spec, diff) {
+            Self::AfterDeploy
+        } else {
+            Self::Any
+        }
+    }
+
+    /// Returns the words before and after the command.
+    fn words(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Any => ("", ""),
+            Self::AfterDeploy => ("accept this finding, deploy, and then ", ""),
+            Self::JustBeforeDeploy => ("", " just before the deploy"),
+        }
+    }
+}
+
 /// Returns the help for a service that is no longer in the stack file but keeps running: deploy with `--prune`, or run
-/// `docker service rm`. It includes what removing the service would cost.
+/// `docker service rm`. It includes when to remove the service, and what that would cost.
 fn help(
     spec: &ServiceSpec,
     diff: &Diff,
@@ -135,18 +175,28 @@ fn help(
     context: &RuleContext,
 ) -> Help {
     let swarm = context.swarm_selection();
+    let time = RemovalTime::of(spec, diff);
     // If the stack's name is only inferred, it could be that of another stack, so no command may contain it.
     let is_name_known = unconfirmed_stack_name(diff, deployment.stack).is_none();
-    // Pruning would also remove the services of another file that is deployed under the same name.
-    let can_prune = deployment.stack.unknown.namesake.is_none();
+    // Pruning would also remove the services of another file that is deployed under the same name. Docker prunes
+    // before it updates the callers, unlike the steps of a release.
+    let can_prune = deployment.stack.unknown.namesake.is_none()
+        && (time != RemovalTime::AfterDeploy || diff.specs.facts.is_in_steps);
 
-    let action = SuggestedAction::Remove(spec, deployment.all);
+    let action = if time == RemovalTime::JustBeforeDeploy {
+        SuggestedAction::Replace(spec, deployment.all)
+    } else {
+        SuggestedAction::Remove(spec, deployment.all)
+    };
+    let (lead, when) = time.words();
     let removal = action.help_with_caveats(if is_name_known {
         // A report joins the commands for the services of one stack.
-        remove_service(&swarm, &spec.name, None, "").of_kind("remove")
+        remove_service(&swarm, &spec.name, None, when)
+            .led_by(lead)
+            .of_kind(format!("{lead}remove{when}"))
     } else {
         Help::from(format!(
-            "run `{}` with the name that `{}` shows",
+            "{lead}run `{}`{when} with the name that `{}` shows",
             SuggestedCommand::docker(&swarm, "service rm"),
             SuggestedCommand::docker(&swarm, "service ls")
         ))

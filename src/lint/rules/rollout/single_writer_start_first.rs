@@ -242,8 +242,12 @@ fn report_shared(
         SuggestedAction::RemoveOrphan { spec: old, others: deployment.all, diff, context };
     let guessed = unconfirmed_stack_name(diff, deployment.stack);
     let swarm = context.swarm_selection();
-    let mut help =
-        removal.help_with_caveats(remove_service(&swarm, &old.name, guessed, " before the deploy"));
+    let mut help = removal.help_with_caveats(remove_service(
+        &swarm,
+        &old.name,
+        guessed,
+        " just before the deploy",
+    ));
     if !belongs_to_stack(&old.labels, diff.name) {
         help = help.provided("the new service replaces it");
     }

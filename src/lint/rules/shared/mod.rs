@@ -26,6 +26,8 @@ pub(crate) mod named_files;
 pub(crate) mod node_agent;
 pub mod order;
 pub(crate) mod overwritten;
+pub mod removal;
+pub mod restores;
 pub(crate) mod running_twin;
 pub(crate) mod socket;
 pub(crate) mod start;

@@ -181,6 +181,12 @@ impl Dependencies {
         self.needs.get(service).into_iter().flatten().map(String::as_str)
     }
 
+    /// Returns the services that directly need one, or probably do.
+    pub(crate) fn users_of<'a>(&'a self, service: &'a str) -> impl Iterator<Item = &'a str> {
+        let all = self.needs.iter().chain(&self.may_need);
+        all.filter(move |(_, needed)| needed.contains(service)).map(|(user, _)| user.as_str())
+    }
+
     /// Returns the services that are updated directly before one.
     fn before(&self, service: &str) -> impl Iterator<Item = &str> {
         let guessed = self.may_need.get(service).into_iter().flatten();

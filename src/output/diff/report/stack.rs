@@ -41,6 +41,7 @@ use crate::review::mask::mask_of;
 use crate::review::needs;
 use crate::review::objects::ExternalObjects;
 use crate::review::order::CaptionedLines;
+use crate::review::release::Release;
 
 /// The gaps that could hide an effect of this very deploy. They only arise with a swarm, a registry or a deploy tool.
 const HIDING: [GapKind; 8] = [
@@ -98,6 +99,8 @@ pub(crate) struct ComparedStack {
     pub with_edited_source: Vec<String>,
     /// The services that still run, if the stack was removed from the repository.
     pub left: Vec<String>,
+    /// Its steps, if they are shown or written as a script.
+    pub release: Option<Release>,
     pub details: Details,
     /// Its JSON document, if that was asked for.
     pub document: Vec<u8>,
@@ -178,6 +181,7 @@ impl ComparedStack {
             base_note: review.base_note(),
             needs: needs(reviewed, &external_objects, &mask),
             all_gaps: review.gaps().clone(),
+            release: review.order().release.clone(),
             details: optional_sections(reviewed, options),
             ..Self::new(about, review.label(), StackState::Unchanged)
         };
@@ -592,7 +596,7 @@ fn optional_sections(reviewed: &ReviewedComparison, options: ReportOptions) -> D
         timeline: update_chart(reviewed),
         listings,
         has_steps: review.order().shows_steps
-            && review.order().listings.iter().any(|it| !it.lines.is_empty()),
+            && review.order().release.as_ref().is_some_and(Release::has_commands),
         placement: plan
             .map(|it| placement_table(it, &review.connections().entrances, &reviewed.broken())),
         plan: None,

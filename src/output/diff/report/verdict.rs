@@ -15,7 +15,8 @@ use crate::output::diff::report::counts;
 use crate::output::diff::report::stack::{ComparedStack, StackState};
 use crate::output::gaps::STACKS_BEYOND_LIMIT;
 use crate::output::summary::finding_counts;
-use crate::review::text::join_with_and;
+use crate::review::release::Release;
+use crate::review::text::{join_abbreviated, join_with_and};
 
 /// The most stacks that the verdict names.
 const MAX_STACKS: usize = 2;
@@ -90,8 +91,17 @@ pub(super) fn ending(verdict: &Verdict, counts: &Counts) -> Ending {
     if lacks_answer {
         clauses.push(counts::without_effect(counts.stacks));
     }
+    clauses.extend(stop_of_steps(counts).filter(|_| !verdict.fails()));
     clauses.extend(objection.map(str::to_owned));
     Ending { verdict: clauses.join("; "), repair, says_no_changes }
+}
+
+/// Returns the clause that says that the steps of a release wait for a person.
+fn stop_of_steps(counts: &Counts) -> Option<String> {
+    let releases = counts.stacks.iter().filter_map(|it| it.release.as_ref());
+    let databases: Vec<_> = releases.flat_map(Release::restored_services).collect();
+    let names = join_abbreviated(&databases);
+    (!databases.is_empty()).then(|| format!("the steps stop for the restore of {names}"))
 }
 
 /// Returns all clauses that apply, the most important first.

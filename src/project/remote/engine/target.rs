@@ -19,6 +19,8 @@ pub struct Target {
     pub(super) transport: EngineTransport,
     /// The address for messages, without a password.
     name: String,
+    /// The Docker context that has the address, unless that is the default one.
+    pub context: Option<String>,
     /// The value of the header `Host`.
     pub(super) authority: String,
     /// The path below which a gateway forwards the API, or an empty string.
@@ -145,7 +147,8 @@ impl Target {
     fn new(transport: EngineTransport, name: String) -> Self {
         let authority = "docker".to_owned();
         let base_path = String::new();
-        Self { transport, name, authority, base_path, headers: Headers::default(), uses_ssh: false }
+        let headers = Headers::default();
+        Self { transport, name, context: None, authority, base_path, headers, uses_ssh: false }
     }
 
     /// Returns the Engine of the Docker context `name`. The Docker CLI stores a context in a directory that is named by
@@ -178,6 +181,7 @@ impl Target {
         // A context uses TLS if it has stored keys, or if it turns off their verification.
         let is_tls = keys.is_dir() || endpoint.skip_tls_verify;
         let direct = Self::of_host(&endpoint.host, is_tls).map_err(|it| error(it.kind))?;
+        let direct = Self { context: Some(name.to_owned()), ..direct };
 
         // The Docker CLI finds the keys only through the name of the context.
         Ok(match direct.transport {

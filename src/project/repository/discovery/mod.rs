@@ -62,7 +62,7 @@ pub use project::Project;
 pub use project::root_of;
 pub use reading::file_matching::{is_specific, path_matcher};
 pub use reading::marks::template_marks;
-pub use reading::script_text::mentions_deploy;
+pub use reading::script_text::{RELEASE_SCRIPT_START, mentions_deploy};
 pub use reading::settings::{
     Failure, NAME, ProjectSettings, SettingsCache, SettingsFile, Unreadable, is_repository,
 };
@@ -71,6 +71,7 @@ pub use resolving::deploy_gap::DeployGap;
 pub use resolving::missing_files::AbsentFile;
 pub use script::make::MakeRule;
 pub use script::{mentions_rollout, recipes};
+pub use shell::release_command::DIFF_OPTIONS_WITH_VALUE;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

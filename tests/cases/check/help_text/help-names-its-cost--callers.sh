@@ -9,6 +9,6 @@ volumes: {data: {}}
 END
 commit
 sed -i 's/^  db:/  store:/' stack.yml
-run check --new; says 'service rm shop_db. before the deploy; that will cut off .shop_web'
+run check --new; says 'service rm shop_db. just before the deploy; that will cut off .shop_web.* down until its replacement'
 sed -i 's/HOST: db/HOST: store/' stack.yml
 run check --new; says 'service rm shop_db'; lacks 'will cut off'

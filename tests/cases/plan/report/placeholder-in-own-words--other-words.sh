@@ -27,4 +27,4 @@ for format in human markdown; do
 done
 sed -i 's/:1.4/:1.5/' stack.yml.j2
 run diff HEAD --show all
-says 'config --only SERVICES'; says '2\. \{\{ revision \}\}, \{\{ services \}\}'; lacks 'shop_(REVISION|SERVICES)'
+says 'config --only SERVICES'; says '2\. deploy \{\{ revision \}\}, \{\{ services \}\}'; lacks 'shop_(REVISION|SERVICES)'

@@ -24,6 +24,8 @@ pub(crate) enum FindingFact {
     TasksWillNotStart,
     /// The name in the swarm of the config or secret that its fix renames, because Docker rejects the new content.
     RenamedObject(String),
+    /// The deploy certainly starts its service without this data.
+    LeavesData(Box<LeftData>),
 }
 
 /// A variable whose value a service stores in its volume when it first starts, such as `POSTGRES_USER`.
@@ -32,6 +34,38 @@ pub struct FirstStartVariable {
     /// The key of the service.
     pub service: String,
     pub name: String,
+}
+
+/// The data that a service starts without. Its texts are not masked.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LeftData {
+    /// The volume or the directory that keeps the data. `None` if it is in a task, and is lost with that.
+    pub storage: Option<String>,
+    pub destination: DataDestination,
+}
+
+/// Where a service looks for its data after it has left that behind.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum DataDestination {
+    /// This volume or directory.
+    Storage(String),
+    /// The storage of the same name on another node.
+    OtherNode,
+    /// The file system of its task.
+    Task,
+}
+
+impl LeftData {
+    /// Describes the data in a `storage` that stays on its node, while the service moves to another.
+    pub(crate) fn on_node(storage: &str) -> Self {
+        Self { storage: Some(storage.to_owned()), destination: DataDestination::OtherNode }
+    }
+}
+
+impl From<LeftData> for FindingFact {
+    fn from(data: LeftData) -> Self {
+        Self::LeavesData(Box::new(data))
+    }
 }
 
 /// A deploy of only the changed services that an outage does not affect.
@@ -112,6 +146,13 @@ impl<S> Finding<S> {
     pub fn renamed_object(&self) -> Option<&str> {
         self.facts.iter().find_map(|it| {
             if let FindingFact::RenamedObject(name) = it { Some(name.as_str()) } else { None }
+        })
+    }
+
+    /// Returns the data that the deploy certainly leaves behind.
+    pub(crate) fn left_data(&self) -> Option<&LeftData> {
+        self.facts.iter().find_map(|it| {
+            if let FindingFact::LeavesData(data) = it { Some(&**data) } else { None }
         })
     }
 

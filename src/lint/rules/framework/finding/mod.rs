@@ -22,7 +22,7 @@ mod text;
 pub use crate::behavior::help::{CostRole, Help, HelpAlternative, with_clause};
 pub use cause::FindingCause;
 pub(crate) use fact::FindingFact;
-pub use fact::{FirstStartVariable, PartialRelease};
+pub use fact::{DataDestination, FirstStartVariable, LeftData, PartialRelease};
 pub use listing::Listing;
 pub use password::{ExposedPassword, PassedSecret, PasswordKind, PasswordStrength};
 pub use stage::{Decided, Stage, Stated};

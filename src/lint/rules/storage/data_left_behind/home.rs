@@ -16,7 +16,7 @@ use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 use crate::behavior::message_format::{backticked, backticked_sorted_list};
 use crate::behavior::services::backticked_name;
 use crate::rules::framework::acceptance;
-use crate::rules::framework::finding::{Finding, Help, Stated};
+use crate::rules::framework::finding::{Finding, Help, LeftData, Stated};
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::storage::data_left_behind::moved::{AddedConstraints, NodeStorage, node_storage};
 
@@ -89,7 +89,9 @@ impl<'a> DataHomes<'a> {
 
         // If the service is unchanged, any restart would move it, so the finding does not count as new in this change.
         let needs_no_deploy = change.fields.is_empty() && self.running.spec.name == self.new.name;
-        self.report(&self.running.spec, message, needs_no_deploy, context).help(help);
+        let finding = self.report(&self.running.spec, message, needs_no_deploy, context);
+        finding.help(help);
+        finding.add_facts((!needs_no_deploy).then(|| LeftData::on_node(name).into()));
         true
     }
 

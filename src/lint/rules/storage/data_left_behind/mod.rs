@@ -63,6 +63,9 @@
 //! If you are reverting a change like the one above, don't copy anything, because the earlier volume still has its
 //! data. With `--live`, the finding is info-level if your change undoes the last deployment.
 //!
+//! If a database with callers leaves its data behind, the [steps of a release](../deploying.md#stopping-for-a-restore)
+//! stop for its restore, even if a comment accepts the finding.
+//!
 //! This rule needs an earlier version to compare with, as in `diff`, the hook, the editor and `check --live`.
 //!
 //! ## Source
@@ -76,6 +79,8 @@ mod restart;
 mod returns;
 mod reverted;
 
+use std::collections::BTreeMap;
+
 use swarm_plan_core::image::image_repository_name;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
 use swarm_plan_core::plan::local_volumes;
@@ -85,8 +90,10 @@ use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::namespace::Namespace;
 
+use crate::behavior::revert::{RECENT, before_last_update};
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::LeftData;
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, RuleTag, StackOnCluster,
 };
@@ -144,6 +151,21 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             restart::of_change(change, old, service, deployment, context);
         }
     }
+}
+
+/// Returns the data that the last update of each running database has left behind, by its key, if that update is recent
+/// and the deploy keeps the new storage.
+pub fn of_recent_updates(diff: &Diff, stack: &Stack) -> BTreeMap<String, LeftData> {
+    let between = |old: &ServiceSpec, new: &ServiceSpec| {
+        replaced::between(old, new).or_else(|| moved::between(old, new))
+    };
+    let left = diff.specs.services.iter().filter_map(|(key, new)| {
+        let running = diff.running.service(&new.name).filter(|it| it.is_database())?;
+        let (previous, _) = before_last_update(running, stack).filter(|(_, age)| *age <= RECENT)?;
+        let data = between(previous, &running.spec)?;
+        between(&running.spec, new).is_none().then(|| (key.clone(), data))
+    });
+    left.collect()
 }
 
 /// Returns a running service that has one of the local volumes of `new`, preferably its `own` predecessor.

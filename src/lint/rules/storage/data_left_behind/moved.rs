@@ -1,6 +1,7 @@
 //! Finds data that stays on a node which a new constraint excludes.
 
 use swarm_plan_core::plan::diff::{Change, FieldNote, Outcome};
+use swarm_plan_core::plan::local_volumes;
 use swarm_plan_core::source::{Named, Span, Spanned};
 use swarm_plan_core::stack::model::text;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
@@ -13,6 +14,7 @@ use crate::behavior::message_format::backticked;
 use crate::behavior::mounts::{data_mount, host_path, local_volume};
 use crate::behavior::services;
 use crate::rules::framework::assumption::Assumption;
+use crate::rules::framework::finding::LeftData;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::shared::data::is_scratch;
 
@@ -46,7 +48,7 @@ pub(super) fn by_constraint(
     // constraint that doesn't contradict the old ones may still allow its node. It is then reported only if the update
     // of the same service may move a task (`may_leave`). For a service with a new name, the caller checks the restart
     // instead.
-    let excludes_old_node = after.iter().any(|new| before.iter().any(|old| contradicts(old, new)));
+    let excludes_old_node = excludes_nodes(&before, &after);
     let may_leave = old.name == new.name && may_move_tasks(change);
     if !excludes_old_node && !may_leave {
         return false;
@@ -73,7 +75,19 @@ pub(super) fn by_constraint(
     finding.service = Some(service.name.value.clone());
     finding.note(note);
     finding.help(format!("copy the {kind} to the new node before the deploy"));
+    finding.add_facts(excludes_old_node.then(|| LeftData::on_node(name).into()));
     true
+}
+
+/// Returns the local volume that an update from `old` to `new` has left on another node.
+pub(super) fn between(old: &ServiceSpec, new: &ServiceSpec) -> Option<LeftData> {
+    let volume = local_volumes(old).find(|it| !is_scratch(&it.target))?;
+    excludes_nodes(&constraints(old), &constraints(new)).then(|| LeftData::on_node(&volume.source))
+}
+
+/// Whether no node that meets the constraints `before` can meet those `after`.
+fn excludes_nodes(before: &[Constraint], after: &[Constraint]) -> bool {
+    after.iter().any(|new| before.iter().any(|old| contradicts(old, new)))
 }
 
 /// The constraints that a new version of a service adds.

@@ -20,7 +20,7 @@ use crate::behavior::service_update::ServiceUpdate;
 use crate::behavior::unmounted_paths::UnmountedPath;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::Help;
+use crate::rules::framework::finding::{DataDestination, Help, LeftData};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::data::{
     DataDirectory, chosen_directory, data_mounts, gets_same_data, major_jump, repairs_share, share,
@@ -32,6 +32,8 @@ use crate::rules::storage::data_left_behind::reverted::RevertedMove;
 struct Loss<'a> {
     /// The volume or directory that has the data.
     storage: String,
+    /// Whether that directory is in the task, and on no mount.
+    is_in_task: bool,
     /// The mount in which the service now looks.
     after: Option<&'a Mount>,
     /// The volume or directory in which it now looks, unless that is in the task.
@@ -39,6 +41,18 @@ struct Loss<'a> {
     /// The end of the message.
     reason: String,
     help: Help,
+}
+
+impl Loss<'_> {
+    fn left_data(&self) -> LeftData {
+        LeftData {
+            storage: (!self.is_in_task).then(|| self.storage.clone()),
+            destination: self
+                .destination
+                .clone()
+                .map_or(DataDestination::Task, DataDestination::Storage),
+        }
+    }
 }
 
 /// Reports the data of the `old` spec that the `new` one does not find.
@@ -84,6 +98,7 @@ pub(super) fn check(
         // Going back to earlier storage is no empty start. If the current storage was never used, nothing is lost
         // at all.
         let reverted = running.and_then(|it| reverted_move(it, new, &loss));
+        let left_data = reverted.is_none().then(|| loss.left_data().into());
         let (message, help) = match (reverted, &loss.destination) {
             (Some(RevertedMove::NeverUsed), _) => continue,
             (Some(_), Some(destination)) => describe_return(&subject, &loss.storage, destination),
@@ -102,7 +117,14 @@ pub(super) fn check(
             .report(span(loss.after, service), message);
         finding.service = Some(service.name.value.clone());
         finding.help(help);
+        finding.add_facts(left_data);
     }
+}
+
+/// Returns the data that an update from `old` to `new` has left in other storage.
+pub(super) fn between(old: &ServiceSpec, new: &ServiceSpec) -> Option<LeftData> {
+    let loss = replaced_mounts(old, new).into_iter().next().or_else(|| moved_directory(old, new));
+    Some(loss?.left_data())
 }
 
 /// Gives the mounts of the `old` spec the sources to which Git has moved all their files, since those lose nothing.
@@ -288,6 +310,7 @@ fn lost_mount<'a>(before: &Mount, after: Option<&'a Mount>) -> Loss<'a> {
     };
     Loss {
         storage: before.source.clone(),
+        is_in_task: false,
         after,
         destination: after.map(|it| it.source.clone()).filter(|it| !it.is_empty()),
         reason,
@@ -343,6 +366,7 @@ fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'
     let storage = old_directory.location().unwrap_or_else(|| old_directory.path.to_owned());
     Some(Loss {
         storage,
+        is_in_task: old_directory.location().is_none(),
         after: new_directory.mount,
         destination: new_directory.location(),
         reason,
@@ -358,6 +382,7 @@ fn unmounted_directory<'a>(update: ServiceUpdate, stack: &Stack) -> Option<Loss<
     let setting = backticked(&path.setting.name);
     Some(Loss {
         storage: source.clone(),
+        is_in_task: false,
         after: None,
         destination: None,
         reason: format!(

@@ -87,15 +87,15 @@ fn report(
     // name.
     let is_orphan = Namespace(deployment.name).is_prefix_of(name);
     finding.help(if is_orphan && deployment.stack.unknown.namesake.is_none() {
-        let when = " before the deploy, if that service was removed from the stack file";
-        SuggestedAction::Remove(&other.spec, deployment.all)
+        let when = " just before the deploy, if that service was removed from the stack file";
+        SuggestedAction::Replace(&other.spec, deployment.all)
             .help_with_caveats(remove_service(&swarm, name, None, when))
     } else if is_of_former_stack(name, deployment) {
-        SuggestedAction::Remove(&other.spec, deployment.all).help_with_caveats(remove_service(
+        SuggestedAction::Replace(&other.spec, deployment.all).help_with_caveats(remove_service(
             &swarm,
             name,
             None,
-            " before the deploy",
+            " just before the deploy",
         ))
     } else {
         "publish a different port".into()

@@ -1,12 +1,13 @@
 //! A port is still published by a running service.
 
 use swarm_plan_core::plan::diff::{Change, Diff, Remark};
-use swarm_plan_core::swarm::spec::{PortConfig, ServiceSpec};
+use swarm_plan_core::swarm::spec::PortConfig;
 
 use crate::behavior::message_format::backticked;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{FailureScope, RuleContext, StackOnCluster};
+use crate::rules::shared::removal::published_ports;
 
 /// Reports a port that a running service still has when the deploy gives it to another. Even moving a port from `web`
 /// to `proxy` in one deploy can fail, because Docker updates services in random order.
@@ -16,6 +17,7 @@ use crate::rules::framework::rule::{FailureScope, RuleContext, StackOnCluster};
 pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for change in diff.changes() {
         let freed = change.remarks.iter().find_map(|remark| match remark {
+            Remark::PortFreed { .. } if diff.specs.facts.is_in_steps => None,
             Remark::PortFreed { port, by } | Remark::PortSwapped { port, by } => Some((port, by)),
             _ => None,
         });
@@ -76,8 +78,4 @@ fn taken_port_message(change: &Change, diff: &Diff) -> String {
         }
     }
     "a published port is already used by a running service".to_owned()
-}
-
-fn published_ports(spec: &ServiceSpec) -> impl Iterator<Item = &PortConfig> {
-    spec.endpoint_spec.iter().flat_map(|it| &it.ports).filter(|it| it.published_port > 0)
 }

@@ -10,6 +10,12 @@ use crate::repository::discovery::reading::{batch, powershell};
 /// The maximum size of a script in bytes.
 pub(crate) const MAX_SCRIPT: usize = 1 << 20;
 
+/// The start of each script that `diff --script` writes.
+pub const RELEASE_SCRIPT_START: &str = "#!/bin/sh\n# Written by `swarm-plan diff --script`.";
+
+/// How far the options of one command can be from each other, in bytes.
+const COMMAND_LENGTH: usize = 400;
+
 /// The language of a script.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Dialect {
@@ -54,12 +60,36 @@ pub(crate) fn read_script(tree: &Tree, path: &str) -> Option<String> {
         text = text.replace("\r\n", "\n").replace('\r', "\n");
     }
 
+    // It has the steps of one release, and says nothing about how the stack is deployed.
+    if text.starts_with(RELEASE_SCRIPT_START) {
+        text.clear();
+    }
+
     let extension = path.rsplit_once('.').map_or("", |(_, extension)| extension);
     Some(Dialect::from_name(extension).translate(text))
 }
 
-/// Returns whether `text` contains `stack deploy`, possibly written as a list of words.
+/// Returns whether `text` contains `stack deploy`, possibly written as a list of words, or the `diff --script` that
+/// replaces it.
 pub fn mentions_deploy(text: &str) -> bool {
+    (mentions_docker_deploy(text) || mentions_release_command(text))
+        && !text.starts_with(RELEASE_SCRIPT_START)
+}
+
+/// Whether a text seems to have `swarm-plan diff` with `--script` and a stack file.
+fn mentions_release_command(text: &str) -> bool {
+    static OPTION: LazyLock<memmem::Finder> = LazyLock::new(|| memmem::Finder::new("--script"));
+
+    let bytes = text.as_bytes();
+    OPTION.find_iter(bytes).any(|at| {
+        let around =
+            &bytes[at.saturating_sub(COMMAND_LENGTH)..bytes.len().min(at + COMMAND_LENGTH)];
+        let has = |word: &str| memmem::find(around, word.as_bytes()).is_some();
+        has("swarm-plan") && (has(" -c") || has("--compose-file"))
+    })
+}
+
+fn mentions_docker_deploy(text: &str) -> bool {
     // Each line of a long script is searched, so the searchers are built once.
     static WORDS: LazyLock<[memmem::Finder; 2]> =
         LazyLock::new(|| ["stack", "docker deploy"].map(memmem::Finder::new));

@@ -7,7 +7,9 @@ use swarm_plan_core::shell::deploy::DeployArguments;
 use swarm_plan_core::shell::{is_shell_identifier, without_wrappers};
 use swarm_plan_core::stack::loader::{LostVariable, VariableLoss};
 use swarm_plan_lint::deploy_tools::compose::{ComposePipeline, DEFAULT_FILES, OVERRIDE_FILES};
-use swarm_plan_lint::deploy_tools::{DeployFlags, DeployMethod, DockerLogin, ResolveImage, Tool};
+use swarm_plan_lint::deploy_tools::{
+    DeployFlags, DeployMethod, DockerLogin, ReleaseMode, ResolveImage, Tool,
+};
 
 use crate::repository::discovery::base::path;
 use crate::repository::discovery::base::placeholder::{self, StringPart};
@@ -44,10 +46,13 @@ impl ShellInterpreter<'_, '_> {
             !word.starts_with('-')
                 && word.as_bytes().iter().all(|it| matches!(it, b'a'..=b'z' | b'-'))
         };
-        if words.iter().skip(1).any(may_be_subcommand)
-            && let Some(after) = self.run_subcommand(state, words)
-        {
-            return Some(vec![after]);
+        if words.iter().skip(1).any(may_be_subcommand) {
+            if let Some(after) = self.release_command(state, words) {
+                return Some(after);
+            }
+            if let Some(after) = self.run_subcommand(state, words) {
+                return Some(vec![after]);
+            }
         }
 
         let is_standalone =
@@ -63,10 +68,10 @@ impl ShellInterpreter<'_, '_> {
     /// it, and `at` is the index of the first argument after them.
     fn run_subcommand(&mut self, state: &ShellState, words: &[String]) -> Option<ShellState> {
         if let Some(at) = subcommand(words, &["stack"], &["deploy", "up"]) {
-            return Some(self.deploy(state, words, at));
+            return Some(self.deploy(state, words, at, ReleaseMode::AtOnce));
         }
         if let Some(at) = subcommand(words, &["docker"], &["deploy"]) {
-            return Some(self.deploy(state, words, at));
+            return Some(self.deploy(state, words, at, ReleaseMode::AtOnce));
         }
         if let Some(at) = subcommand(words, &["stack"], &["rm", "remove", "down"]) {
             return Some(self.stack_rm(state, words, at));
@@ -149,7 +154,13 @@ impl ShellInterpreter<'_, '_> {
     ///
     /// `words` is the whole expanded command, including wrappers such as `sudo` or `ssh`, and the arguments of `deploy`
     /// start at the index `at`. A word can have unknown parts, as `"$1"` does. The state is returned unchanged.
-    fn deploy(&mut self, state: &ShellState, words: &[String], at: usize) -> ShellState {
+    pub(super) fn deploy(
+        &mut self,
+        state: &ShellState,
+        words: &[String],
+        at: usize,
+        release: ReleaseMode,
+    ) -> ShellState {
         let (command_words, argument_words) = words.split_at(at);
         // A variable can hold an option by default, as `${FLAGS:---prune}` does.
         let is_default_option = |word: &str| {
@@ -160,8 +171,8 @@ impl ShellInterpreter<'_, '_> {
         let arguments = DeployArguments::read(all_arguments.map(String::as_str));
         // The reason why Docker would refuse these arguments, such as an unknown option. It counts only if they
         // certainly reach Docker, since an unknown wrapper might accept them.
-        let refusal =
-            arguments.refusal(placeholder::is_known).filter(|_| runs_docker(command_words));
+        let is_for_docker = release == ReleaseMode::AtOnce && runs_docker(command_words);
+        let refusal = arguments.refusal(placeholder::is_known).filter(|_| is_for_docker);
 
         let mut paths = arguments.files();
         // Find the files that a mistaken command was meant to deploy, so that the mistake is reported for their
@@ -184,6 +195,7 @@ impl ShellInterpreter<'_, '_> {
         let mut method = DeployMethod {
             flags: deploy_flags(argument_words),
             waits_for_tasks: arguments.switch("--detach") == Some(false),
+            release,
             lost_variables: self.lost_variables(state, command_words),
             is_in_powershell: self.place.path.rsplit('.').next() == Some("ps1"),
             ..DeployMethod::default()

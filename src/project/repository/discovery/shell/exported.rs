@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
 
-use swarm_plan_lint::deploy_tools::loaded_env_files::LoadedEnvFiles;
+use swarm_plan_lint::deploy_tools::loaded_env_files::{EnvLoadings, LoadedEnvFiles};
 use swarm_plan_lint::deploy_tools::shell_file::UnexpandedValue;
 
 use crate::repository::discovery::reading::marks::used;
@@ -92,8 +92,11 @@ impl ExportedEnvironment {
     /// left out.
     pub(in crate::repository::discovery) fn of(state: &ShellState, is_document: bool) -> Self {
         let mut values = if is_document { BTreeMap::new() } else { state.known_values() };
-        let mut loaded =
-            LoadedEnvFiles { files: state.loaded_files.to_vec(), ..LoadedEnvFiles::default() };
+        let mut loaded = LoadedEnvFiles {
+            files: state.loaded_files.to_vec(),
+            sequence: EnvLoadings::clone(&state.loadings),
+            values: BTreeMap::new(),
+        };
         let mut env_files = state.env_files.to_vec();
 
         // `given` has the names of the exported variables. Those from an env file move from `values` to `loaded`.
@@ -186,7 +189,9 @@ impl ExportedEnvironment {
         self.env_files.extend_from_slice(&exported.env_files);
         self.absent_env_files.retain(|it| !exported.absent_env_files.contains(it));
         self.absent_env_files.extend_from_slice(&exported.absent_env_files);
-        Arc::make_mut(&mut self.loaded).add_files(&exported.loaded.files);
+        let loaded = Arc::make_mut(&mut self.loaded);
+        loaded.add_files(&exported.loaded.files);
+        loaded.sequence.merge(&exported.loaded.sequence);
 
         // These also fill in the names without a value under `environment`.
         if matches!(renderer, Renderer::Docker | Renderer::Compose) {

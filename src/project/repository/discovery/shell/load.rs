@@ -5,7 +5,7 @@ use swarm_plan_core::shell::command::ShellCommand;
 use swarm_plan_core::shell::is_shell_identifier;
 use swarm_plan_core::stack::loader::Misreading;
 use swarm_plan_lint::deploy_tools::env_file;
-use swarm_plan_lint::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
+use swarm_plan_lint::deploy_tools::loaded_env_files::{EnvFileSyntax, EnvLoading, LoadedFile};
 use swarm_plan_lint::deploy_tools::shell_file::{self, UnexpandedValue};
 
 use crate::repository::discovery::base::name_words::{environment, split_lowercase_words};
@@ -39,22 +39,22 @@ pub(super) enum LoadedTextUse {
 }
 
 impl ShellInterpreter<'_, '_> {
-    /// Calls `load` with each file that a path can refer to, and returns all resulting states.
+    /// Calls `load` with each file that a path can refer to, and returns all resulting states. `written` has that path,
+    /// and the way in which the file is read.
     fn with_each_file(
         &mut self,
         mut state: ShellState,
-        path: &str,
+        written: &LoadedFile,
         exports: bool,
         load: &dyn Fn(&mut Self, ShellState, &PathMatch) -> Vec<ShellState>,
     ) -> Vec<ShellState> {
+        let path = written.path.as_str();
         // The reader of a document fills in a blank such as `<folder>`, so it stands for no file in particular.
         let has_blank = self.place.is_document && path.contains(&placeholder::unknown());
         let mut found = if has_blank { Vec::new() } else { self.find(&state, path) };
         found.retain(|it| !is_mistaken_for_env_file(path, &it.path));
         if found.is_empty() {
-            if exports {
-                state.miss_env_file(path);
-            }
+            state.miss_file(written, exports);
             state.forget_literals();
             return vec![state];
         }
@@ -72,7 +72,8 @@ impl ShellInterpreter<'_, '_> {
 
     /// Exports the variables of a file as a tool such as `dotenv` does.
     pub(super) fn env_file(&mut self, state: ShellState, path: &str) -> Vec<ShellState> {
-        self.with_each_file(state, path, true, &|runner, mut state, file| {
+        let written = LoadedFile::new(path, EnvFileSyntax::Dotenv);
+        self.with_each_file(state, &written, true, &|runner, mut state, file| {
             state.read_env_file(
                 runner.repository_files,
                 &file.path,
@@ -91,10 +92,10 @@ impl ShellInterpreter<'_, '_> {
         }
 
         let exports = state.exports_all;
-        self.with_each_file(state, path, exports, &|runner, state, found| {
+        let written = LoadedFile { keeps_cr: true, ..LoadedFile::new(path, EnvFileSyntax::Shell) };
+        self.with_each_file(state, &written, exports, &|runner, state, found| {
             let text = read_script(runner.repository_files.tree, &found.path).unwrap_or_default();
-            let file =
-                LoadedFile { keeps_cr: true, ..LoadedFile::new(&found.path, EnvFileSyntax::Shell) };
+            let file = LoadedFile { path: found.path.clone(), ..written.clone() };
             let is_env_file = !found.values.is_empty() || !is_library(&found.path);
             runner.run_file(state, file, &text, is_env_file)
         })
@@ -173,8 +174,11 @@ impl ShellInterpreter<'_, '_> {
             state.doubt_assignments(unparsed, exports || unparsed.contains("export "));
             // The file as a whole counts as exported only after `set -a`. Otherwise, each line decides for its
             // variable.
-            let is_in_environment = is_env_file && exports && !text.is_empty();
-            state.note_file(file.clone(), is_in_environment);
+            if is_env_file {
+                state.note_file(file.clone(), exports && !text.is_empty());
+            } else {
+                state.note_read(file.clone());
+            }
         }
         distinct(states)
     }
@@ -238,6 +242,9 @@ impl ShellInterpreter<'_, '_> {
         if paths.is_empty() {
             // Output from an unknown source can set any variable.
             state.others |= is_exported;
+            if is_exported {
+                state.loadings.push(EnvLoading::Unknown);
+            }
             state.forget_literals();
         }
 
@@ -248,9 +255,10 @@ impl ShellInterpreter<'_, '_> {
         let mut states = vec![state];
         for path in self.facts.budget.exceeded_limits.take(Limit::EnvFiles, &paths) {
             for path in self.expanded_glob(&states, path) {
+                let written = filtered_file(&path, &output.processing.filters, usage);
                 let next = states
                     .into_iter()
-                    .flat_map(|it| self.with_each_file(it, &path, is_exported, &load));
+                    .flat_map(|it| self.with_each_file(it, &written, is_exported, &load));
                 states = distinct(next.collect());
             }
         }
@@ -365,24 +373,43 @@ impl ShellState {
         is_known.then(|| path::join(folder, file)).filter(|it| placeholder::is_known(it))
     }
 
-    /// Records that the deploy exports the variables of a file that the tree lacks.
+    /// Records that a tool exports the variables of a file that the tree lacks.
     pub(in crate::repository::discovery) fn miss_env_file(&mut self, path: &str) {
-        self.others = true;
-        if let Some(file) = self.absent_env_file(path)
-            && self.absent_env_files.len() < MAX_ABSENT_FILES
-        {
-            self.absent_env_files.push(file);
+        self.miss_file(&LoadedFile::new(path, EnvFileSyntax::Dotenv), true);
+    }
+
+    /// Records that the deploy loads a file that the tree lacks. `written` has the path as the script gives it.
+    fn miss_file(&mut self, written: &LoadedFile, exports_all: bool) {
+        let path = self.absent_env_file(&written.path);
+        if exports_all {
+            self.others = true;
+            if self.absent_env_files.len() < MAX_ABSENT_FILES {
+                self.absent_env_files.extend(path.clone());
+            }
+        } else if is_foreign_library(&written.path, path.as_deref()) {
+            return;
         }
+
+        let has_room = self.loadings.0.len() < MAX_ABSENT_FILES;
+        self.loadings.push(
+            match path.filter(|it| has_room && !it.starts_with('~') && !has_glob(it)) {
+                Some(path) => {
+                    EnvLoading::Absent { file: LoadedFile { path, ..written.clone() }, exports_all }
+                }
+                None => EnvLoading::Unknown,
+            },
+        );
     }
 
     /// Takes over the env files and their values from an earlier block of a document.
     pub(in crate::repository::discovery) fn keep_env_files_of(&mut self, earlier: &Self) {
         self.env_files.clone_from(&earlier.env_files);
         self.loaded_files.clone_from(&earlier.loaded_files);
+        self.loadings.clone_from(&earlier.loadings);
         self.from_files.clone_from(&earlier.from_files);
     }
 
-    /// Records that a file was read, and whether all its variables are exported.
+    /// Records that an env file was read, and whether all its variables are exported.
     pub(in crate::repository::discovery) fn note_file(
         &mut self,
         file: LoadedFile,
@@ -391,6 +418,12 @@ impl ShellState {
         if is_exported && !self.env_files.contains(&file.path) {
             self.env_files.push(file.path.clone());
         }
+        self.loadings.push(EnvLoading::Present(file.clone()));
+        self.note_read(file);
+    }
+
+    /// Records that a file was read, which can also be a library of functions.
+    fn note_read(&mut self, file: LoadedFile) {
         if !self.loaded_files.contains(&file) {
             self.loaded_files.push(file);
         }
@@ -577,6 +610,16 @@ fn is_library(file: &str) -> bool {
     let name = path::name(file);
     !name.contains("env")
         && ([".sh", ".bash", ".ps1"].iter().any(|it| name.contains(it)) || !name.contains('.'))
+}
+
+/// Whether a sourced file that the tree lacks belongs to another program, as `/etc/profile` and `venv/bin/activate` do.
+/// An ignored `secrets.sh` doesn't. `resolved` is the `written` path from the root, if that is known.
+fn is_foreign_library(written: &str, resolved: Option<&str>) -> bool {
+    match resolved {
+        Some(path) if path.starts_with(['/', '~']) => is_library(path) || path.ends_with("rc"),
+        Some(path) => is_library(path) && !path::name(path).contains('.'),
+        None => is_library(written) && path::name(written).contains('.'),
+    }
 }
 
 /// Whether `file` is a script such as `build.sh`, which only matches because the path `wanted` is a variable such as

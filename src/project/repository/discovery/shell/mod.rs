@@ -33,6 +33,7 @@ mod option_loops;
 mod output;
 mod processing;
 mod program;
+pub(super) mod release_command;
 mod relevant;
 mod run;
 mod run_state;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
-use swarm_plan_lint::deploy_tools::loaded_env_files::LoadedFile;
+use swarm_plan_lint::deploy_tools::loaded_env_files::{EnvLoadings, LoadedFile};
 use swarm_plan_lint::deploy_tools::shell_file::UnexpandedValue;
 
 use crate::repository::discovery::base::{path, placeholder};
@@ -41,6 +41,8 @@ pub(crate) struct ShellState {
     pub(in crate::repository::discovery) env_files: CopyOnWrite<Vec<String>>,
     /// All files that were read for their variables, even if these are not exported.
     pub(super) loaded_files: CopyOnWrite<Vec<LoadedFile>>,
+    /// The commands that have loaded variables, also from files that the repository lacks.
+    pub(super) loadings: CopyOnWrite<EnvLoadings>,
     /// The variables that env files have set. Each has the path of its file, a NUL, and its [`UnexpandedValue`].
     pub(super) from_files: VariableTable,
     /// Whether a command that was not understood may have set or exported variables.
@@ -307,6 +309,9 @@ impl ShellState {
         // A path with other env files is another deploy.
         if self.env_files == other.env_files {
             self.from_files.intersect(&other.from_files);
+            if self.loadings != other.loadings {
+                self.loadings.merge(&other.loadings);
+            }
         }
         self.literals.intersect_except(&other.literals, |name| self.from_files.get(name).is_some());
         if self.run_state != other.run_state {

@@ -3,6 +3,7 @@
 use swarm_plan_core::shell::{
     UnwrappedCommand, WrapperEnvironment, is_assignment, without_wrappers,
 };
+use swarm_plan_lint::deploy_tools::loaded_env_files::EnvLoading;
 
 use crate::repository::discovery::base::placeholder;
 use crate::repository::discovery::shell::docker::options;
@@ -42,6 +43,7 @@ pub(super) fn state_behind_sudo(
 
     // The reset drops the variables of unknown names too. The known ones are remembered, to report them as lost.
     state.others = false;
+    state.loadings.0.retain(|it| matches!(it, EnvLoading::Present(_)));
     for name in outer.given.iter().filter(|it| !preserved.contains(it) && !SET_BY_SUDO.contains(it))
     {
         state.unset(name);

@@ -1,0 +1,95 @@
+//! `diff --script`: writes the steps of a release to a file, if `diff` passes.
+
+use std::fs;
+use std::path::Path;
+
+use swarm_plan_core::plural::format_count;
+use swarm_plan_core::value::shell;
+use swarm_plan_lint::deploy_tools::command::SwarmSelection;
+use swarm_plan_project::deploy::{directory_of, full_path};
+
+use crate::cli::diff::arguments::Arguments;
+use crate::cli::diff::pair::OldSideSource;
+use crate::cli::diff::sides::Sides;
+use crate::cli::error::{Error, path_for_display};
+use crate::cli::overwrite::{self, Output};
+use crate::cli::write;
+use crate::output::ComparedChange;
+use crate::review::text::join_abbreviated;
+
+/// Removes the script of an earlier run, so that nobody runs it if this one fails or is killed. Fails if the file at
+/// `path` is anything else.
+pub(super) fn remove_earlier(path: &Path) -> Result<(), Error> {
+    overwrite::check(path, Output::ReleaseScript)?;
+    // An empty file, as from `mktemp`, is not ours to remove.
+    if fs::metadata(path).is_ok_and(|it| it.is_file() && it.len() > 0) {
+        let removal = fs::canonicalize(path).and_then(fs::remove_file);
+        removal.map_err(|source| Error::Create { path: path.to_owned(), source })?;
+    }
+    Ok(())
+}
+
+/// Returns the options with which the script reaches the compared swarm. Fails if the old side is something else.
+pub(super) fn swarm(args: &Arguments) -> Result<SwarmSelection, Error> {
+    if args.git.is_some() || args.snapshot.is_some() || args.path_side.is_some() {
+        return Err(needs_swarm());
+    }
+    Ok(args.live.engine.explicit_selection()?)
+}
+
+/// Fails unless one stack in one environment is compared with a running swarm.
+pub(super) fn check_sides(Sides { pairs, .. }: &Sides) -> Result<(), Error> {
+    if !pairs.iter().all(|it| matches!(it.old, OldSideSource::Live(..))) {
+        return Err(needs_swarm());
+    }
+    if pairs.len() > 1 {
+        let deploys = pairs.iter().filter_map(|it| it.new.as_ref());
+        let labels: Vec<_> = deploys.map(|it| shell::word(&it.label())).collect();
+        return Err(Error::usage(format!(
+            "`--script` is for one stack in one environment; choose one of {}",
+            join_abbreviated(&labels)
+        )));
+    }
+    Ok(())
+}
+
+fn needs_swarm() -> Error {
+    Error::usage(
+        "`--script` needs `--live`, because only the running swarm shows which services need a step",
+    )
+}
+
+/// Writes the script of a `change`, and returns the sentences that the report says about it. Fails if its steps cannot
+/// do what the deploy does.
+pub(super) fn write(path: &Path, change: &ComparedChange) -> Result<Vec<String>, Error> {
+    let refuse = |reason: &str| {
+        Error::usage(format!("cannot write {}, because {reason}", path_for_display(path)))
+    };
+    let stack = change.stacks.first();
+    let Some(release) = stack.and_then(|it| it.release.as_ref()) else {
+        return Err(refuse("Docker rejects the stack"));
+    };
+    if let Some(reason) = &release.obstacle {
+        return Err(refuse(reason));
+    }
+
+    let text =
+        overwrite::with_script_checksum(&release.script(&full_path(path), &directory_of(None)?));
+    write::public(path, text.as_bytes())
+        .map_err(|source| Error::Create { path: path.to_owned(), source })?;
+
+    // The listing of the steps has the notes itself.
+    let is_listed = stack.is_some_and(|it| it.details.has_steps);
+    let mut notes = if is_listed { Vec::new() } else { release.notes.clone() };
+    let name = path.to_string_lossy();
+    notes.push(match release.steps.len() {
+        0 => format!("{name} has no steps, because nothing would change."),
+        count => format!(
+            "To deploy {} in {}, run `sh {}`.",
+            release.label,
+            format_count(count, "step"),
+            shell::argument(&name)
+        ),
+    });
+    Ok(notes)
+}

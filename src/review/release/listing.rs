@@ -1,0 +1,75 @@
+//! Lays out a release for a report, as commands that can be pasted into a shell.
+
+use swarm_plan_core::plural::format_count;
+
+use crate::review::order::CaptionedLines;
+use crate::review::release::{Release, ReleaseStep, StepAction, StepCommand};
+
+impl Release {
+    /// Returns the notes, and then the instructions. Without commands, the order is given in words.
+    pub(crate) fn listing(&self) -> Vec<CaptionedLines> {
+        let label = &self.label;
+        let instructions = match (&self.obstacle, &self.steps[..]) {
+            (Some(reason), []) => {
+                vec![format!("There are no steps for {label}, because {reason}.").into()]
+            }
+            (Some(_), [_]) => {
+                vec![format!("{label} needs only one step, so deploy it as usual.").into()]
+            }
+            (Some(reason), _) => vec![self.in_words(reason)],
+            (None, _) => self.in_commands(),
+        };
+        self.notes.iter().cloned().map(CaptionedLines::from).chain(instructions).collect()
+    }
+
+    fn in_words(&self, reason: &str) -> CaptionedLines {
+        let lines =
+            self.steps.iter().zip(1..).map(|(step, number)| format!("{number}. {}", step.text));
+        CaptionedLines {
+            text: format!(
+                "There are no commands for {}, because {reason}. `swarm-plan config --only SERVICES` prints the \
+                 stack file for one step. Make its changes in this order, and wait for each step:",
+                self.label
+            ),
+            lines: lines.collect(),
+        }
+    }
+
+    /// Returns one command for the steps up to each stop, so that pasting it cannot run past that stop.
+    fn in_commands(&self) -> Vec<CaptionedLines> {
+        let set_name = if self.has_stack_placeholder { "set STACK to its name, then " } else { "" };
+        let count = format_count(self.steps.len(), "step");
+        let mut opening = format!("To deploy {} in {count}, {set_name}", self.label);
+
+        let mut listing = Vec::new();
+        for part in self.steps.split_inclusive(|it| it.action == StepAction::Wait) {
+            if part.iter().any(|it| !it.commands.is_empty()) {
+                listing.push(CaptionedLines { text: opening + "run:", lines: self.chained(part) });
+                opening = "Then ".to_owned();
+            }
+            if let Some(stop) = part.last().filter(|it| it.action == StepAction::Wait) {
+                listing.push(format!("{opening}{}.", stop.text).into());
+                opening = "After that, ".to_owned();
+            }
+        }
+        listing
+    }
+
+    /// Joins the commands of some `steps` with `&&`, so that none runs after a failure.
+    fn chained(&self, steps: &[ReleaseStep]) -> Vec<String> {
+        let variables = self.variables.iter().cloned().map(StepCommand::from);
+        let commands: Vec<_> =
+            variables.chain(steps.iter().flat_map(|it| it.commands.clone())).collect();
+        // A subshell keeps the variables of one environment out of the user's later commands.
+        let (start, end) = if self.variables.is_empty() { ("", "") } else { ("(", ")") };
+
+        let mut lines = Vec::new();
+        for (command, number) in commands.iter().zip(1..) {
+            lines.extend(command.lines(if number == commands.len() { end } else { " &&" }));
+        }
+        if let Some(first) = lines.first_mut() {
+            first.insert_str(0, start);
+        }
+        lines
+    }
+}

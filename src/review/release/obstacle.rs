@@ -1,0 +1,84 @@
+//! Finds the reasons for which the commands of a release would not do what the real deploy does.
+
+use swarm_plan_lint::deploy_tools::Tool;
+use swarm_plan_lint::deploy_tools::command::SwarmSelection;
+use swarm_plan_project::deploy::step_variables::StepVariables;
+use swarm_plan_project::deploy::{StackDeploy, is_stdin};
+use swarm_plan_project::repository::discovery::Origin;
+use swarm_plan_project::repository::disk::is_handed_over;
+
+use crate::review::release::ReleaseFacts;
+use crate::review::text::join_abbreviated;
+
+/// Returns the first reason, as a clause that follows "because".
+///
+/// For example, if `deploy.sh` renders the stack file first, a command that reads the file directly would deploy
+/// something else. The result is then "deploy.sh prepares its files".
+pub(super) fn find(variables: &StepVariables, facts: ReleaseFacts) -> Option<String> {
+    let deploy = &facts.inputs.deploy;
+    let script = deploy.script().unwrap_or("its deploy");
+    if let Some(action) = unrepeatable_action(facts) {
+        return Some(format!("{script} {action}"));
+    }
+    let mut files = deploy.source.files.iter().chain(&deploy.source.env_files);
+    if files.any(|it| is_stdin(it) || is_handed_over(it)) {
+        return Some("a pipe can be read only once".to_owned());
+    }
+
+    // A script promises to deploy what was reviewed.
+    facts.script_swarm?;
+    if !variables.overridden.is_empty() {
+        let names = join_abbreviated(&variables.overridden);
+        return Some(format!(
+            "the shell and {script} have different values for {names}; unset the shell's"
+        ));
+    }
+    doubt_about_environment(deploy).map(str::to_owned)
+}
+
+/// Returns what the deploy does that the steps cannot.
+fn unrepeatable_action(facts: ReleaseFacts) -> Option<&'static str> {
+    let (deploy, stack) = (&facts.inputs.deploy, &facts.change.prepared.stack);
+    let method = &deploy.source.method;
+
+    // Docker gets something other than these files as they are here: they may be rewritten or merged with others, pass
+    // through `docker stack config`, need env files that only the deploy has, or be read from another directory.
+    let prepares_files = !stack.unknown.reaches_docker_unchanged()
+        || method.interpolates_twice
+        || !stack.files_elsewhere.is_empty()
+        || method.working_dir.is_some();
+    // A script deploys the stack, but to no swarm that a command could name: none is selected, or only the placeholder
+    // for an SSH host.
+    let has_no_swarm = matches!(deploy.source.origin, Some(Origin::Deployed { .. }))
+        && deploy.script().is_some()
+        && deploy.swarm_selection().is_none_or(|it| **it == SwarmSelection::some_ssh_host());
+    // A client behind `ssh` has the env files and the paths of that machine, which a script here would not repeat.
+    let has_remote_client = facts.script_swarm.is_some()
+        && !deploy.source.routes.is_empty()
+        && method.tool == Some(Tool::Docker)
+        && method.swarm.as_ref().is_none_or(|it| **it == SwarmSelection::some_ssh_host());
+
+    // A substitution marker is a text such as `__TAG__`, which a script replaces.
+    if method.tool() != Tool::Docker {
+        Some("deploys it through another tool")
+    } else if !stack.unknown.substitution_markers.is_empty() {
+        Some("supplies its values")
+    } else if prepares_files {
+        Some("prepares its files")
+    } else if method.removal.is_some() {
+        Some("removes it first")
+    } else {
+        (has_no_swarm || has_remote_client).then_some("deploys it from another machine")
+    }
+}
+
+/// Returns why the compared values might be those of another environment than the swarm's.
+fn doubt_about_environment(deploy: &StackDeploy) -> Option<&'static str> {
+    if deploy.swarm.wrong_swarm.is_some() {
+        Some("this swarm belongs to another environment")
+    } else {
+        (!deploy.swarm.other_environments.is_empty()).then_some(
+            "several environments have these files; pass the name of one instead of `-c`, or its `--env-file`",
+        )
+    }
+}
