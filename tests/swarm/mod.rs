@@ -36,6 +36,7 @@ mod random;
 mod recovery;
 mod refusal;
 mod registry;
+mod release_script;
 mod requests;
 mod retry;
 mod sequences;
