@@ -132,7 +132,7 @@ fn the_plan_in_the_readme_has_the_inventory_that_it_shows() {
 fn the_page_and_the_diff_in_the_readme_work_in_a_clone() {
     let readme = read(&root().join("README.md"));
     for (start, code, expected) in
-        [("swarm-plan plan ", 0, "</html>"), ("swarm-plan diff ", 1, "image-major-jump")]
+        [("swarm-plan plan ", 0, "</html>"), ("swarm-plan diff fixtures/", 1, "image-major-jump")]
     {
         let command = readme.lines().rfind(|it| it.starts_with(start)).unwrap();
         let done = run(command.trim_end_matches("> plan.html"), &root(), "");
