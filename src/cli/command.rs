@@ -128,3 +128,26 @@ pub(super) enum CliCommand {
     #[command(hide = true)]
     CiBase(ci_base::Arguments),
 }
+
+#[cfg(test)]
+mod tests {
+    use clap::CommandFactory;
+    use swarm_plan_project::repository::discovery::DIFF_OPTIONS_WITH_VALUE;
+
+    #[test]
+    fn discovery_knows_each_option_of_diff_that_takes_a_value() {
+        let mut program = super::Arguments::command();
+        program.build();
+        let options = program.find_subcommand("diff").unwrap().get_arguments();
+        let with_value =
+            options.filter(|it| it.get_action().takes_values() && !it.is_require_equals_set());
+
+        let mut names = Vec::new();
+        for option in with_value {
+            names.extend(option.get_long().map(|it| format!("--{it}")));
+            names.extend(option.get_short().map(|it| format!("-{it}")));
+        }
+        names.sort();
+        assert_eq!(names, DIFF_OPTIONS_WITH_VALUE.split_whitespace().collect::<Vec<_>>());
+    }
+}

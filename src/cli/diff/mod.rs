@@ -61,7 +61,7 @@ pub(super) fn run(
     }
     let mut sides = sides(&args, &mut projects, global)?;
     if args.script.is_some() {
-        script::check_sides(&sides)?;
+        script::check_sides(&sides, &args)?;
     }
     let expected = args.check.as_deref().map(saved::SavedChanges::read).transpose()?;
     if let Some(expected) = &expected {

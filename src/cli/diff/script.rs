@@ -6,7 +6,7 @@ use std::path::Path;
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::value::shell;
 use swarm_plan_lint::deploy_tools::command::SwarmSelection;
-use swarm_plan_project::deploy::{directory_of, full_path};
+use swarm_plan_project::deploy::{StackDeploy, directory_of, full_path, is_stdin};
 
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::pair::OldSideSource;
@@ -20,6 +20,11 @@ use crate::review::text::join_abbreviated;
 /// Removes the script of an earlier run, so that nobody runs it if this one fails or is killed. Fails if the file at
 /// `path` is anything else.
 pub(super) fn remove_earlier(path: &Path) -> Result<(), Error> {
+    if is_stdin(path) {
+        return Err(Error::usage(
+            "`--script` needs a file, so that a failed release can go on at a later step",
+        ));
+    }
     overwrite::check(path, Output::ReleaseScript)?;
     // An empty file, as from `mktemp`, is not ours to remove.
     if fs::metadata(path).is_ok_and(|it| it.is_file() && it.len() > 0) {
@@ -37,8 +42,8 @@ pub(super) fn swarm(args: &Arguments) -> Result<SwarmSelection, Error> {
     Ok(args.live.engine.explicit_selection()?)
 }
 
-/// Fails unless one stack in one environment is compared with a running swarm.
-pub(super) fn check_sides(Sides { pairs, .. }: &Sides) -> Result<(), Error> {
+/// Fails unless one stack in one environment is compared with the running swarm that it is deployed to.
+pub(super) fn check_sides(Sides { pairs, .. }: &Sides, args: &Arguments) -> Result<(), Error> {
     if !pairs.iter().all(|it| matches!(it.old, OldSideSource::Live(..))) {
         return Err(needs_swarm());
     }
@@ -50,7 +55,33 @@ pub(super) fn check_sides(Sides { pairs, .. }: &Sides) -> Result<(), Error> {
             join_abbreviated(&labels)
         )));
     }
-    Ok(())
+    pairs.iter().filter_map(|it| it.new.as_ref()).try_for_each(|it| check_destination(it, args))
+}
+
+/// Fails if the deploy command names another manager than the compared one. A context that this machine lacks proves
+/// nothing.
+fn check_destination(deploy: &StackDeploy, args: &Arguments) -> Result<(), Error> {
+    let engine = &args.live.engine;
+    let named = deploy.source.method.swarm.as_deref().filter(|it| !it.has_placeholder());
+    let (option, value) = match named {
+        Some(SwarmSelection { host: Some(host), .. }) => ("--host", host),
+        Some(SwarmSelection { context: Some(context), .. }) if context != "default" => {
+            ("--context", context)
+        }
+        _ => return Ok(()),
+    };
+    let own =
+        named.and_then(|it| engine.client.target(it.host.as_deref(), it.context.as_deref()).ok());
+    let compared = engine.target()?.to_string();
+    if own.is_none_or(|it| it.to_string() == compared) {
+        return Ok(());
+    }
+    Err(Error::usage(format!(
+        "{} deploys {} to another swarm than {compared}; to write its script, pass `{option} {}`",
+        deploy.script().unwrap_or("its command"),
+        deploy.label(),
+        shell::word(value)
+    )))
 }
 
 fn needs_swarm() -> Error {
@@ -84,6 +115,7 @@ pub(super) fn write(path: &Path, change: &ComparedChange) -> Result<Vec<String>,
     let name = path.to_string_lossy();
     notes.push(match release.steps.len() {
         0 => format!("{name} has no steps, because nothing would change."),
+        _ if is_listed => format!("{name} has these steps."),
         count => format!(
             "To deploy {} in {}, run `sh {}`.",
             release.label,

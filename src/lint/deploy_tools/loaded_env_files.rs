@@ -29,6 +29,8 @@ pub struct LoadedFile {
     pub keeps_cr: bool,
     /// Whether quotes around a value would become a part of it.
     pub keeps_quotes: bool,
+    /// Whether it reaches the shell through more than the usual filters, which only drop comments, quotes and CRs.
+    pub has_own_filter: bool,
     /// The first line, counted from 1, that may set variables in a way that is not followed.
     pub unread_line: Option<usize>,
 }
@@ -43,9 +45,20 @@ pub enum EnvLoading {
         file: LoadedFile,
         /// Whether all its variables are exported, and not only those with `export`.
         exports_all: bool,
+        need: FileNeed,
     },
     /// A program, a file with an unknown path, or one of several files.
     Unknown,
+}
+
+/// Whether a deploy goes on without a file that it loads.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum FileNeed {
+    Required,
+    /// The script has tested whether it exists, but no way to the deploy skips it so far.
+    Tested,
+    /// It is loaded only if it exists.
+    Optional,
 }
 
 /// The loadings of a deploy, in their order.
@@ -60,6 +73,11 @@ impl EnvLoading {
             Self::Unknown => None,
         }
     }
+
+    /// Returns whether the deploy needs its file.
+    pub fn need(&self) -> FileNeed {
+        if let Self::Absent { need, .. } = self { *need } else { FileNeed::Required }
+    }
 }
 
 impl EnvLoadings {
@@ -69,18 +87,38 @@ impl EnvLoadings {
         self.0.push(loading);
     }
 
-    /// Combines two ways through a deploy. If each loads a file that the other doesn't, neither file is certain.
+    /// Combines two ways through a deploy. An absent file that only one loads is optional if the script tests whether it
+    /// exists. Otherwise it depends on something unknown, such as the environment, and no other shell may load it.
     pub fn merge(&mut self, other: &Self) {
-        let includes = |all: &Self, some: &Self| some.0.iter().all(|it| all.0.contains(it));
-        if includes(self, other) {
-            return;
+        let certain =
+            |all: &Self| all.0.iter().filter(|it| it.need() != FileNeed::Optional).count();
+        let own = std::mem::take(self);
+        // The way that loads more files shows their order.
+        let (fuller, rest) =
+            if certain(other) > certain(&own) { (other, &own) } else { (&own, other) };
+        let only_in_rest: Vec<_> =
+            rest.0.iter().filter(|it| fuller.counterpart(it).is_none()).collect();
+        let has_rival_files = only_in_rest.iter().any(|it| matches!(it, EnvLoading::Present(_)));
+
+        let of_fuller = fuller.0.iter().map(|it| (it, rest.counterpart(it)));
+        for (loading, counterpart) in of_fuller.chain(only_in_rest.into_iter().map(|it| (it, None)))
+        {
+            let mut merged = loading.clone();
+            match (&mut merged, counterpart) {
+                (EnvLoading::Absent { need, .. }, Some(same)) => *need = same.need().max(*need),
+                (EnvLoading::Absent { need: FileNeed::Required, .. }, None) => {
+                    merged = EnvLoading::Unknown;
+                }
+                (EnvLoading::Absent { need, .. }, None) => *need = FileNeed::Optional,
+                (EnvLoading::Present(_), None) if has_rival_files => merged = EnvLoading::Unknown,
+                _ => {}
+            }
+            self.push(merged);
         }
-        if includes(other, self) {
-            self.clone_from(other);
-        } else {
-            self.0.retain(|it| other.0.contains(it));
-            self.push(EnvLoading::Unknown);
-        }
+    }
+
+    fn counterpart(&self, loading: &EnvLoading) -> Option<&EnvLoading> {
+        self.0.iter().find(|it| it.file() == loading.file())
     }
 
     /// Returns the files that the repository lacks.
@@ -107,6 +145,8 @@ pub struct LoadedEnvFiles {
     pub files: Vec<LoadedFile>,
     /// What another shell has to repeat to get the same variables.
     pub sequence: EnvLoadings,
+    /// The literals that a script assigns before it loads an absent file, which can replace them or refer to them.
+    pub earlier_literals: BTreeMap<String, String>,
     /// The variables that reach Docker, each with the path of its file and its value.
     pub values: BTreeMap<String, (String, UnexpandedValue)>,
 }
@@ -127,6 +167,7 @@ impl LoadedEnvFiles {
         }
         self.add_files(&other.files);
         self.sequence.merge(&other.sequence);
+        self.earlier_literals.retain(|name, it| other.earlier_literals.get(name) == Some(it));
     }
 
     /// Adds the files that are not listed yet.
@@ -150,6 +191,13 @@ impl LoadedFile {
     /// Describes a file that is read completely, and without its CRs.
     pub fn new(path: &str, syntax: EnvFileSyntax) -> Self {
         let keeps_quotes = syntax == EnvFileSyntax::Lines;
-        Self { path: path.to_owned(), syntax, keeps_cr: false, keeps_quotes, unread_line: None }
+        Self {
+            path: path.to_owned(),
+            syntax,
+            keeps_cr: false,
+            keeps_quotes,
+            has_own_filter: false,
+            unread_line: None,
+        }
     }
 }

@@ -147,7 +147,9 @@ impl StackDeploy {
         used.method.builds.networks.retain(|it| may_use(&it.name));
         used.method.builds.network_volumes.retain(|it| may_use(&it.name));
         used.method.builds.recreated.retain(|it| may_use(&it.name));
-        Arc::make_mut(&mut used.method.loaded_env_files).values.retain(|name, _| may_use(name));
+        let loaded = Arc::make_mut(&mut used.method.loaded_env_files);
+        loaded.values.retain(|name, _| may_use(name));
+        loaded.earlier_literals.retain(|name, _| may_use(name));
 
         // These describe all scripts of the repository. They can change a stack's findings, but not its specs.
         used.method.builds.all = Arc::default();

@@ -7,10 +7,10 @@ use std::path::PathBuf;
 
 use swarm_plan_core::stack::environment::Environment;
 
-use crate::deploy::StackDeploy;
+use crate::deploy::{DeploySource, StackDeploy};
 use crate::repository::disk::normalize_path;
 
-const VARIABLE: &str = "PWD";
+pub(super) const VARIABLE: &str = "PWD";
 
 /// The directory in which the deploy command runs.
 pub(super) enum WorkingDirectory {
@@ -31,7 +31,11 @@ impl WorkingDirectory {
         if is_deployed_here {
             return Self::OfProcess;
         }
+        Self::of_commands(source)
+    }
 
+    /// Returns the directory that the deploy commands of a repository run in.
+    pub(super) fn of_commands(source: &DeploySource) -> Self {
         let mut directories = source.routes.iter().map(|it| it.directory.as_ref());
         match directories.next().flatten() {
             Some(first) if directories.all(|it| it == Some(first)) => {

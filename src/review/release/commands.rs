@@ -2,8 +2,11 @@
 
 use std::path::PathBuf;
 
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_lint::deploy_tools::DeployFlags;
 use swarm_plan_lint::deploy_tools::command::{SOME_STACK, SuggestedCommand, SwarmSelection};
+use swarm_plan_lint::rules::advice::SuggestedAction;
 use swarm_plan_lint::rules::framework::finding::DataDestination;
 use swarm_plan_lint::rules::shared::restores::Restore;
 
@@ -141,4 +144,19 @@ impl<'a> CommandWriter<'a> {
             names.iter().fold(start, |command, name| command.service(name, guessed_stack));
         (!names.is_empty()).then(|| command.into())
     }
+}
+
+/// Returns a sentence if removing a service costs uptime, a route or data.
+pub(super) fn cost_of_removal(
+    spec: &ServiceSpec,
+    is_for_heir: bool,
+    diff: &Diff,
+) -> Option<String> {
+    let (action, when) = if is_for_heir {
+        (SuggestedAction::Replace(spec, diff.specs), "just before its replacement")
+    } else {
+        (SuggestedAction::Remove(spec, diff.specs), "at the end")
+    };
+    let sentence = format!("The steps remove {} {when}", spec.name);
+    (!action.losses().is_empty()).then(|| action.sentence_with_caveats(sentence) + ".")
 }

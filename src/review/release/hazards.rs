@@ -9,7 +9,7 @@ use swarm_plan_core::value::shared_paths::SharedPaths;
 use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 use swarm_plan_lint::rules::advice::force_restart_advice;
 use swarm_plan_lint::rules::shared::order::Dependencies;
-use swarm_plan_lint::rules::shared::removal::share_storage;
+use swarm_plan_lint::rules::shared::removal::takes_own_storage;
 
 use crate::review::release::ReleaseFacts;
 
@@ -104,12 +104,12 @@ fn second_writer(diff: &Diff) -> Option<String> {
         created.filter_map(|it| diff.specs.services.get(it.key.as_ref()?)).collect();
 
     diff.left.iter().filter(|it| it.object == Object::Service).find_map(|left| {
-        let old = &diff.running.service(&left.name)?.spec;
-        let new = created.iter().find(|it| share_storage(old, it))?;
+        let old = diff.running.service(&left.name)?;
+        let new = created.iter().find(|it| takes_own_storage(it, old, diff))?;
         Some(format!(
             "{} would write to the data of {}, which keeps running without `--prune`",
             diff.specs.facts.shown_name(&new.name),
-            old.name
+            old.spec.name
         ))
     })
 }

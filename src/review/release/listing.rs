@@ -39,17 +39,21 @@ impl Release {
     fn in_commands(&self) -> Vec<CaptionedLines> {
         let set_name = if self.has_stack_placeholder { "set STACK to its name, then " } else { "" };
         let count = format_count(self.steps.len(), "step");
-        let mut opening = format!("To deploy {} in {count}, {set_name}", self.label);
+        let introduction = format!("To deploy {} in {count}, {set_name}", self.label);
+        let mut opening = introduction.as_str();
 
         let mut listing = Vec::new();
         for part in self.steps.split_inclusive(|it| it.action == StepAction::Wait) {
             if part.iter().any(|it| !it.commands.is_empty()) {
-                listing.push(CaptionedLines { text: opening + "run:", lines: self.chained(part) });
-                opening = "Then ".to_owned();
+                listing.push(CaptionedLines {
+                    text: format!("{opening}run:"),
+                    lines: self.chained(part),
+                });
+                opening = "Then ";
             }
             if let Some(stop) = part.last().filter(|it| it.action == StepAction::Wait) {
                 listing.push(format!("{opening}{}.", stop.text).into());
-                opening = "After that, ".to_owned();
+                opening = "After that, ";
             }
         }
         listing

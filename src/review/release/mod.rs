@@ -1,12 +1,13 @@
 //! A release: the steps that deploy a stack in a safe order, and their commands.
 //!
 //! `steps` decides what the steps are, unless `hazards` finds that following them would do harm. `commands` words them,
-//! after the `variables` that they need, unless an `obstacle` keeps commands from doing what the deploy does. `listing`
-//! and `script` only lay out the resulting [`Release`].
+//! after the `variables` that they need, unless an `obstacle` keeps commands from doing what the deploy does. `notes`
+//! adds what they cost. `listing` and `script` only lay out the resulting [`Release`].
 
 mod commands;
 mod hazards;
 mod listing;
+mod notes;
 mod obstacle;
 mod script;
 mod steps;
@@ -123,7 +124,7 @@ impl Release {
         let mut release = Self {
             steps: steps.iter().map(|it| writer.step(it)).collect(),
             removal_afterwards: writer.removal(&steps::left_running(facts)),
-            notes: steps::notes(&steps, facts),
+            notes: notes::of_steps(&steps, facts),
             label: review.label(),
             has_stack_placeholder: writer.is_name_guessed,
             ..Self::default()
@@ -132,6 +133,7 @@ impl Release {
         let variables = variables::of_steps(&steps, facts);
         release.obstacle = obstacle::find(&variables, facts);
         if release.obstacle.is_none() {
+            release.notes.extend(variables::note(&variables));
             release.variables = variables::commands(&variables, writer.needs_host_variable);
             writer.add_commands(&steps, &variables.named_files, &mut release.steps);
         }

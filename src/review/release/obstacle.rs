@@ -5,9 +5,10 @@ use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 use swarm_plan_project::deploy::step_variables::StepVariables;
 use swarm_plan_project::deploy::{StackDeploy, is_stdin};
 use swarm_plan_project::repository::discovery::Origin;
-use swarm_plan_project::repository::disk::is_handed_over;
+use swarm_plan_project::repository::disk::{is_handed_over, path_for_display};
 
 use crate::review::release::ReleaseFacts;
+use crate::review::release::variables::HOST_VARIABLE;
 use crate::review::text::join_abbreviated;
 
 /// Returns the first reason, as a clause that follows "because".
@@ -26,7 +27,21 @@ pub(super) fn find(variables: &StepVariables, facts: ReleaseFacts) -> Option<Str
     }
 
     // A script promises to deploy what was reviewed.
-    facts.script_swarm?;
+    let swarm = facts.script_swarm?;
+    if let Some(directory) = &variables.other_directory {
+        let directory = path_for_display(directory);
+        return Some(format!(
+            "the stack uses PWD, and {script} deploys it from {directory}; run `diff` there"
+        ));
+    }
+    // Discovery has seen the variables of committed files, whose swarm is known without reading them.
+    for (name, compared) in [(HOST_VARIABLE, &swarm.host), ("DOCKER_CONTEXT", &swarm.context)] {
+        if facts.inputs.ignored_values.get(name).is_some_and(|it| Some(it) != compared.as_ref()) {
+            return Some(format!(
+                "an env file of {script} selects another swarm with {name}; export that variable"
+            ));
+        }
+    }
     if !variables.overridden.is_empty() {
         let names = join_abbreviated(&variables.overridden);
         return Some(format!(

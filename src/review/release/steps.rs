@@ -5,17 +5,14 @@ use std::iter::once;
 
 use rustc_hash::FxHashMap;
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
-use swarm_plan_core::swarm::lifetime::has_health_check;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_lint::rules::RuleTopic;
-use swarm_plan_lint::rules::advice::SuggestedAction;
 use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::shared::order::Dependencies;
 use swarm_plan_lint::rules::shared::removal::heirs;
 use swarm_plan_lint::rules::shared::restores::{self, Restore};
 
 use crate::review::release::ReleaseFacts;
-use crate::review::text::join_abbreviated;
 
 /// Docker's default `stop_grace_period`, in seconds.
 const STOP_GRACE_PERIOD: i64 = 10;
@@ -145,58 +142,4 @@ pub(super) fn left_running(facts: ReleaseFacts<'_>) -> Vec<&str> {
     let names: BTreeSet<_> =
         orphans.filter_map(Finding::removed_service).map(String::as_str).collect();
     names.into_iter().collect()
-}
-
-/// Returns the sentences about what the `steps` need first, and what they cost.
-pub(super) fn notes(steps: &[Step], facts: ReleaseFacts) -> Vec<String> {
-    let mut notes = Vec::new();
-    for step in steps {
-        match step {
-            Step::Wait(restore) if !restore.is_overdue => notes.push(format!(
-                "Before the first step, stop what writes to {} and dump its data, because the steps stop for its restore.",
-                restore.service
-            )),
-            Step::Remove { specs, is_for_heir, .. } => {
-                notes.extend(specs.iter().filter_map(|it| cost_of_removal(it, *is_for_heir, facts.diff)));
-            }
-            Step::Deploy(_) | Step::Wait(_) => {}
-        }
-    }
-    notes.extend(members_without_check(facts));
-    notes.iter().map(|it| facts.mask.message(it)).collect()
-}
-
-/// Returns a sentence if removing a service costs uptime, a route or data.
-fn cost_of_removal(spec: &ServiceSpec, is_for_heir: bool, diff: &Diff) -> Option<String> {
-    let (action, when) = if is_for_heir {
-        (SuggestedAction::Replace(spec, diff.specs), "just before its replacement")
-    } else {
-        (SuggestedAction::Remove(spec, diff.specs), "at the end")
-    };
-    let sentence = format!("The steps remove {} {when}", spec.name);
-    (!action.losses().is_empty()).then(|| action.sentence_with_caveats(sentence) + ".")
-}
-
-/// Returns a sentence about the members of a cluster whose steps can end too early.
-fn members_without_check(ReleaseFacts { diff, dependencies, .. }: ReleaseFacts) -> Option<String> {
-    let restarted =
-        diff.changes().filter(|it| it.object == Object::Service && it.outcome == Outcome::Restart);
-    let members = restarted
-        .filter(|it| dependencies.is_member(&it.name))
-        .filter_map(|it| diff.specs.services.get(it.key.as_ref()?));
-
-    let is_unchecked = |spec: &&ServiceSpec| {
-        !has_health_check(spec) && spec.update_config.iter().all(|it| it.monitor == 0)
-    };
-    let unchecked: Vec<_> =
-        members.filter(is_unchecked).map(|it| diff.specs.facts.shown_name(&it.name)).collect();
-    if unchecked.is_empty() {
-        return None;
-    }
-
-    Some(format!(
-        "Without a health check, a step can end before its member is ready. Give {} an \
-         `update_config.monitor` that outlasts the start.",
-        join_abbreviated(&unchecked)
-    ))
 }

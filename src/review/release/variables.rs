@@ -12,9 +12,13 @@ use swarm_plan_project::deploy::step_variables::{
 
 use crate::review::release::ReleaseFacts;
 use crate::review::release::steps::Step;
+use crate::review::text::join_at_most;
 
 /// The variable from which Docker takes the address of the swarm.
 pub(super) const HOST_VARIABLE: &str = "DOCKER_HOST";
+
+/// The most variables that a sentence names.
+const MAX_VARIABLES: usize = 12;
 
 /// Starts the name of a copy that keeps the value of a variable while env files are loaded.
 const COPY_PREFIX: &str = "given_";
@@ -55,6 +59,13 @@ fn is_public(name: &str, value: &str, facts: ReleaseFacts) -> bool {
             || images.any(|it| it.contains(value) && is_shown(it)))
 }
 
+/// Returns the sentence that asks for the required variables which have no value here.
+pub(super) fn note(variables: &StepVariables) -> Option<String> {
+    let names = Vec::from_iter(&variables.missing);
+    let list = join_at_most(&names, MAX_VARIABLES, "and");
+    (!names.is_empty()).then(|| format!("Export {list} before you run the steps."))
+}
+
 /// Returns the shell commands for some `variables`, in order. Each fails if what it needs is missing.
 pub(super) fn commands(variables: &StepVariables, needs_host_variable: bool) -> Vec<String> {
     let mut after_files = variables.after_files.clone();
@@ -90,22 +101,31 @@ fn settings(all: &BTreeMap<String, VariableSetting>) -> Vec<String> {
 }
 
 /// Returns the commands that load one file.
-fn loading(ShellEnvFile { path, reading }: &ShellEnvFile) -> Vec<String> {
+fn loading(ShellEnvFile { path, reading, is_optional }: &ShellEnvFile) -> Vec<String> {
     // `.` searches `PATH` for a bare name.
     let start = if path.is_absolute() || path.starts_with("..") { "" } else { "./" };
     let path = shell::word(&format!("{start}{}", path.display()));
-    let ShellReading::Words { keeps_quotes, keeps_cr } = *reading else {
-        return vec![format!(". {path}")];
+    let command = match *reading {
+        ShellReading::Sourced { .. } => format!(". {path}"),
+        ShellReading::Words { keeps_quotes, keeps_cr } => {
+            export_of_words(&path, keeps_quotes, keeps_cr)
+        }
     };
+    match reading {
+        _ if *is_optional => vec![format!("if [ -f {path} ]; then {command}; fi")],
+        ShellReading::Sourced { .. } => vec![command],
+        // A command substitution hides that the file is missing.
+        ShellReading::Words { .. } => vec![format!(": < {path}"), command],
+    }
+}
 
+/// Returns the command that exports each word `NAME=value` of the file at a quoted `path`.
+fn export_of_words(path: &str, keeps_quotes: bool, keeps_cr: bool) -> String {
     let without_cr = if keeps_cr { "" } else { r" | tr -d '\r'" };
     let without_quotes = if keeps_quotes { "" } else { " | xargs" };
     // A plain `export $(…)` would print all variables for an empty file, and quote a part of a password in an error.
-    vec![
-        format!(": < {path}"),
-        format!(
-            "for word in $(grep -v '^#' {path}{without_cr}{without_quotes}); do \
-             case ${{word%%=*}} in \"$word\" | '' | [0-9]* | *[!A-Za-z0-9_]*) ;; *) export \"${{word?}}\" ;; esac; done"
-        ),
-    ]
+    format!(
+        "for word in $(grep -v '^#' {path}{without_cr}{without_quotes}); do \
+         case ${{word%%=*}} in \"$word\" | '' | [0-9]* | *[!A-Za-z0-9_]*) ;; *) export \"${{word?}}\" ;; esac; done"
+    )
 }

@@ -19,3 +19,15 @@ for deploy, stack, reason in (
     attempt(f"{LIVE} --script release.sh").exits(2).says(reason)
     expect(not Path("release.sh").exists(), f"there is a script for `{deploy}`")
 run(f"{LIVE} --script release.sh shop").exits(0).says("1 step")
+
+running(STACK, context="staging")
+running(STACK.replace("1.4", "1.3"))
+put("deploy.sh", "docker --context staging stack deploy -c stack.yml shop\n")
+attempt(f"{LIVE} --script release.sh shop").exits(2).says("another swarm.*--context staging")
+run(f"{LIVE} --context staging --script release.sh shop").exits(0)
+
+put("deploy.sh", "docker stack deploy -c stack.yml shop\n")
+put("ops/deploy.sh", 'cd "$(dirname "$0")"\ndocker stack deploy -c blog.yml blog\n')
+put("ops/blog.yml", STACK + '    volumes: ["${PWD}/uploads:/uploads"]\n')
+commit()
+attempt(f"{LIVE} --script release.sh blog").exits(2).says("deploys it from ops")

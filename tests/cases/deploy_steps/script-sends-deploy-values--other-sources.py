@@ -34,3 +34,15 @@ commit()
 attempt(f"{LIVE} --script release.sh shop", REGION="south").exits(2).says("different values for REGION")
 expect(not Path("release.sh").exists(), "there is a script that sends another value than was reviewed")
 run(f"{LIVE} --script release.sh shop", REGION="north").exits(0)
+
+# Only the argument decides which of the ignored files count.
+put(".gitignore", "*.private\nrelease.sh\n")
+put("one.private", "REGION=east\n")
+put("other.private", "REGION=west\n")
+for loader in ('. ./one.private; if [ "$1" = other ]; then . ./other.private; fi',
+               'case $1 in one) . ./one.private ;; *) . ./other.private ;; esac'):
+    put("deploy.sh", f"set -a\n{loader}\ndocker stack deploy -c stack.yml shop\n")
+    commit()
+    run(f"{LIVE} --script release.sh shop").exits(0).says("Export LEVEL")
+    done = release(LEVEL="info")
+    done.expect("west" not in done.sent and "nowhere" not in done.sent, f"after `{loader}`, sends {done.sent}")

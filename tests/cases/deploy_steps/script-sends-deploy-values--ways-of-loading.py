@@ -21,8 +21,19 @@ LOADERS = [
     "SIDE=right; set -a; . ./derived.env",
     "set -a; . ./live.env; export REGION=south",
     ". ./exports.env",
+    ". ./secrets",
+    "export LEVEL=error; set -a; . ./private.env",
+    "SIDE=far; set -a; . ./derived.private",
+    "set -a; . ./private.env; [ -f .env.local ] && . ./.env.local",
+    "set -a; if [ -f private.env ]; then . ./private.env; fi",
+    """while IFS= read -r line; do export "$line"; done < spaced.private""",
+    "export $(sed 's/#.*//' commented.env | xargs)",
 ]
-put(".gitignore", "private.env\nexports.env\nrelease.sh\n")
+put(".gitignore", "private.env\nexports.env\nsecrets\n*.private\n.env.local\nrelease.sh\n")
+put("secrets", "export REGION=middle\n")
+put("derived.private", "REGION=${SIDE}-shore\n")
+put("spaced.private", "REGION=far north\n")
+put("commented.env", "LEVEL=warn # don't change\nREGION=coast\n")
 put("live.env", '# The live site\nLEVEL=info\nREGION="north"\n')
 put("private.env", 'REGION="east"\n')
 put("exports.env", "export REGION=west\nLEVEL=debug\n")
@@ -33,7 +44,7 @@ for loader in LOADERS:
     put("deploy.sh", f"{loader}\ndocker stack deploy -c stack.yml shop\n")
     commit()
     real = subprocess.run(["sh", "-c", loader + '\nprintenv LEVEL || echo notice; printenv REGION'], capture_output=True, text=True)
-    level, region = real.stdout.split()
+    level, region = real.stdout.splitlines()
     run(f"{LIVE} --script release.sh shop").exits(0)
     done = release()
     done.exits(0)

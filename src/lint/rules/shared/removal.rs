@@ -1,5 +1,6 @@
 //! When a service that has left its stack file can be removed without harm.
 
+use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::plan::diff::{Change, Diff, Remark};
 use swarm_plan_core::plan::is_system_path;
 use swarm_plan_core::swarm::lifetime;
@@ -33,9 +34,15 @@ pub fn heirs<'a>(old: &ServiceSpec, diff: &Diff<'a>) -> Vec<Heir<'a>> {
     heirs.collect()
 }
 
-/// Whether both services write to one volume or directory.
-pub fn share_storage(one: &ServiceSpec, other: &ServiceSpec) -> bool {
-    written_sources(one).any(|it| writes_to(other, it))
+/// Whether a `new` service writes to a volume or a directory that an `old` one needs for itself. It doesn't if another
+/// service of the deploy already writes there too, unless the old one is a database.
+pub fn takes_own_storage(new: &ServiceSpec, old: &RunningService, diff: &Diff) -> bool {
+    let is_shared = |source: &str| {
+        let mut staying =
+            diff.specs.services.values().filter_map(|it| diff.running.service(&it.name));
+        !old.is_database() && staying.any(|it| writes_to(&it.spec, source))
+    };
+    written_sources(&old.spec).any(|it| writes_to(new, it) && !is_shared(it))
 }
 
 /// Whether the version that runs before a deploy still needs the `old` service, or probably does.

@@ -87,6 +87,7 @@ use swarm_plan_core::plan::local_volumes;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::neighborhood::StackName;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
+use swarm_plan_core::swarm::lifetime;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::namespace::Namespace;
 
@@ -161,7 +162,13 @@ pub fn of_recent_updates(diff: &Diff, stack: &Stack) -> BTreeMap<String, LeftDat
     };
     let left = diff.specs.services.iter().filter_map(|(key, new)| {
         let running = diff.running.service(&new.name).filter(|it| it.is_database())?;
-        let (previous, _) = before_last_update(running, stack).filter(|(_, age)| *age <= RECENT)?;
+        let recent = before_last_update(running, stack).filter(|(_, age)| *age <= RECENT);
+        // After a rename, the old database runs on, and keeps its callers until the release goes on.
+        let is_called = |old: &&ServiceSpec| {
+            diff.running.services.values().any(|it| lifetime::calls(&it.spec, old))
+        };
+        let renamed = || replaced_service(new, diff).filter(is_called);
+        let previous = recent.map(|(spec, _)| spec).or_else(renamed)?;
         let data = between(previous, &running.spec)?;
         between(&running.spec, new).is_none().then(|| (key.clone(), data))
     });

@@ -2,6 +2,7 @@
 
 use swarm_plan_core::shell::command::{ShellCommand, SimpleCommand};
 
+use crate::repository::discovery::base::path;
 use crate::repository::discovery::base::placeholder::{self, StringPart};
 use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::ShellState;
@@ -25,6 +26,9 @@ impl ShellInterpreter<'_, '_> {
             ["-n", a] if placeholder::is_known(a) && !a.is_empty() => Some(true),
             ["-f" | "-e" | "-r" | "-s", path] => {
                 let is_there = !self.find(state, path).is_empty();
+                if !is_there {
+                    self.tested_files.insert(path::name(path).to_owned());
+                }
                 is_there.then_some(true)
             }
             _ => None,

@@ -5,7 +5,9 @@ use swarm_plan_core::shell::command::ShellCommand;
 use swarm_plan_core::shell::is_shell_identifier;
 use swarm_plan_core::stack::loader::Misreading;
 use swarm_plan_lint::deploy_tools::env_file;
-use swarm_plan_lint::deploy_tools::loaded_env_files::{EnvFileSyntax, EnvLoading, LoadedFile};
+use swarm_plan_lint::deploy_tools::loaded_env_files::{
+    EnvFileSyntax, EnvLoading, FileNeed, LoadedFile,
+};
 use swarm_plan_lint::deploy_tools::shell_file::{self, UnexpandedValue};
 
 use crate::repository::discovery::base::name_words::{environment, split_lowercase_words};
@@ -54,8 +56,10 @@ impl ShellInterpreter<'_, '_> {
         let mut found = if has_blank { Vec::new() } else { self.find(&state, path) };
         found.retain(|it| !is_mistaken_for_env_file(path, &it.path));
         if found.is_empty() {
-            state.miss_file(written, exports);
-            state.forget_literals();
+            let is_tested = self.tested_files.contains(path::name(path));
+            let need = if is_tested { FileNeed::Tested } else { FileNeed::Required };
+            state.miss_file(written, exports, need);
+            state.doubt_literals();
             return vec![state];
         }
 
@@ -373,13 +377,32 @@ impl ShellState {
         is_known.then(|| path::join(folder, file)).filter(|it| placeholder::is_known(it))
     }
 
-    /// Records that a tool exports the variables of a file that the tree lacks.
+    /// Forgets the exact values after an absent file that can replace them, and keeps them as `earlier_literals`.
+    fn doubt_literals(&mut self) {
+        let mut earlier = std::mem::take(&mut self.earlier_literals);
+        let is_own = |name: &str| is_shell_identifier(name) && self.from_files.get(name).is_none();
+        let own = self.literals.unordered().filter(|(name, _)| is_own(name));
+        earlier.extend(own.map(|(name, value)| (name.to_owned(), value.to_owned())));
+        self.forget_literals();
+        self.earlier_literals = earlier;
+    }
+
+    /// Records that Make exports the variables of an included file that the tree lacks.
+    pub(in crate::repository::discovery) fn miss_include(&mut self, path: &str) {
+        let file = self.absent_env_file(path).map(|it| LoadedFile::new(&it, EnvFileSyntax::Lines));
+        // It is not known whether the directive is `include` or `-include`.
+        let absent =
+            |file| EnvLoading::Absent { file, exports_all: true, need: FileNeed::Required };
+        self.loadings.push(file.map_or(EnvLoading::Unknown, absent));
+    }
+
+    /// Records that a tool exports the variables of a file that the tree lacks, and goes on without it.
     pub(in crate::repository::discovery) fn miss_env_file(&mut self, path: &str) {
-        self.miss_file(&LoadedFile::new(path, EnvFileSyntax::Dotenv), true);
+        self.miss_file(&LoadedFile::new(path, EnvFileSyntax::Dotenv), true, FileNeed::Optional);
     }
 
     /// Records that the deploy loads a file that the tree lacks. `written` has the path as the script gives it.
-    fn miss_file(&mut self, written: &LoadedFile, exports_all: bool) {
+    fn miss_file(&mut self, written: &LoadedFile, exports_all: bool, need: FileNeed) {
         let path = self.absent_env_file(&written.path);
         if exports_all {
             self.others = true;
@@ -393,9 +416,11 @@ impl ShellState {
         let has_room = self.loadings.0.len() < MAX_ABSENT_FILES;
         self.loadings.push(
             match path.filter(|it| has_room && !it.starts_with('~') && !has_glob(it)) {
-                Some(path) => {
-                    EnvLoading::Absent { file: LoadedFile { path, ..written.clone() }, exports_all }
-                }
+                Some(path) => EnvLoading::Absent {
+                    file: LoadedFile { path, ..written.clone() },
+                    exports_all,
+                    need,
+                },
                 None => EnvLoading::Unknown,
             },
         );
@@ -558,7 +583,19 @@ fn filtered_file(path: &str, filters: &[Vec<String>], usage: LoadedTextUse) -> L
 
     let keeps_cr = filters.iter().flatten().all(|it| !it.contains("\\r") && it != "dos2unix");
     let keeps_quotes = syntax == EnvFileSyntax::Words && !has("xargs");
-    LoadedFile { keeps_cr, keeps_quotes, ..LoadedFile::new(path, syntax) }
+    let has_own_filter =
+        usage == LoadedTextUse::Unknown || !filters.iter().all(|it| is_usual_filter(it));
+    LoadedFile { keeps_cr, keeps_quotes, has_own_filter, ..LoadedFile::new(path, syntax) }
+}
+
+/// Whether the filter command `words` only drops the comments, the quotes or the CRs of an env file.
+fn is_usual_filter(words: &[String]) -> bool {
+    let words: Vec<_> = words.iter().map(String::as_str).collect();
+    match words[..] {
+        ["cat", ..] | ["xargs" | "dos2unix"] | ["tr", "-d", "\\r"] => true,
+        ["grep" | "egrep", "-v" | "-Ev" | "-vE", pattern, ..] => matches!(pattern, "^#" | "^$"),
+        _ => false,
+    }
 }
 
 /// Returns what a pipeline of filters prints for a text. Their arguments can include the `paths` that they read.
@@ -615,11 +652,20 @@ fn is_library(file: &str) -> bool {
 /// Whether a sourced file that the tree lacks belongs to another program, as `/etc/profile` and `venv/bin/activate` do.
 /// An ignored `secrets.sh` doesn't. `resolved` is the `written` path from the root, if that is known.
 fn is_foreign_library(written: &str, resolved: Option<&str>) -> bool {
-    match resolved {
-        Some(path) if path.starts_with(['/', '~']) => is_library(path) || path.ends_with("rc"),
-        Some(path) => is_library(path) && !path::name(path).contains('.'),
-        None => is_library(written) && path::name(written).contains('.'),
-    }
+    const NAMES: [&str; 8] = [
+        "activate",
+        "bash_profile",
+        "bashrc",
+        "init-functions",
+        "lsb-release",
+        "nvm.sh",
+        "os-release",
+        "profile",
+    ];
+    let name = path::name(written).trim_start_matches('.');
+    let is_script_of_unknown_folder =
+        resolved.is_none() && is_library(written) && name.contains('.');
+    NAMES.contains(&name) || written.contains("/profile.d/") || is_script_of_unknown_folder
 }
 
 /// Whether `file` is a script such as `build.sh`, which only matches because the path `wanted` is a variable such as

@@ -65,6 +65,8 @@ pub(in crate::repository::discovery) struct ShellInterpreter<'w, 't> {
     pub(super) relevant: FxHashSet<String>,
     /// The variables that the script reads but never sets, and so expects from its environment.
     pub(super) inputs: FxHashSet<String>,
+    /// The names of the absent files for which a condition asks whether they exist.
+    pub(super) tested_files: FxHashSet<String>,
     /// Whether the environment may have additional variables that the repository does not show.
     pub(super) has_more: bool,
 }
@@ -100,6 +102,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
                 .into_iter()
                 .collect(),
             inputs: FxHashSet::default(),
+            tested_files: FxHashSet::default(),
             has_more: false,
         }
     }

@@ -297,7 +297,12 @@ impl<'s, 't> MakeScope<'s, 't> {
                 Some(first) if placeholder::is_known(&file) => {
                     self.include_file(&first.path, *is_conditional);
                 }
-                _ => is_missing = true,
+                _ => {
+                    is_missing = true;
+                    if make.exports_all {
+                        self.state.miss_include(&file);
+                    }
+                }
             }
         }
         self.export_included();
